@@ -134,7 +134,7 @@ import TextSearch
 
   @Test func lesson_countsItsPlaceOnItsPath() throws {
     let place = try #require(Self.course.place(of: "lying-cache", on: "break-it"))
-    #expect(place.index == 1 && place.count == 6)
+    #expect(place.index == 1 && place.section.lessons.count == 6)
   }
 
   /// A prefix, a related word and a phrase that merely contains a term are not that term.

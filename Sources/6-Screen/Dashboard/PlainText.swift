@@ -136,11 +136,10 @@ public enum PlainText {
       lines.append("Type 'run \(Int(growth.watchDuration.seconds))s' to see the load rise.")
     } else {
       if step.growth != nil {
-        lines =
-          (lesson.earlyScore.map { [LessonLines.verdict($0)] } ?? []) + [
-            "Type a change, such as 'add web', 'add replica x2', 'resize web large' or "
-              + "'remove cache'."
-          ]
+        lines = lesson.earlyScore.map { [LessonLines.verdict($0)] } ?? []
+        lines.append(
+          "Type a change, such as 'add web', 'add replica x2', 'resize web large' or 'remove cache'."
+        )
       }
       lines += lesson.goals.map { "\($0.holds ? "Reached" : "Still to do"): \($0.text)." }
       if lesson.wait == .forResult { lines.append("Waiting for the result.") }
@@ -175,10 +174,8 @@ public enum PlainText {
     if case .inVain(let measured)? = lesson.wait {
       return ["This run turned out differently: \(measured). Type 'retry' to restart the step."]
     }
-    return lesson.mistake(in: simulation).map {
-      [$0 + " Type 'retry' to restart the step, or 'undo'."]
-    }
-      ?? []
+    guard let mistake = lesson.mistake(in: simulation) else { return [] }
+    return [mistake + " Type 'retry' to restart the step, or 'undo'."]
   }
 
   /// The replays of a finished step: what became of its items, and their messages.

@@ -138,7 +138,7 @@ extension ScreenKey {
       key, label, priority, help: "Open the related lesson. Esc there returns to this screen.",
       refusal: id == nil ? "No lesson is about this." : nil
     ) { _, reducer in
-      if let id { reducer.commands.append(.lesson(.start(id: id))) }
+      if let id { reducer.startLesson(id) }
     }
   }
 

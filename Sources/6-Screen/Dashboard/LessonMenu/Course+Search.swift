@@ -7,16 +7,16 @@ extension Course {
   public struct SearchResults: Sendable {
     /// The glossary terms that the query names, perhaps in other words. A term that merely resembles
     /// the query is in `relatedTerms`.
-    public fileprivate(set) var definitions: [Term]
-    public let lessons: [LessonEntry]
-    public let statements: [Statement]
-    public let questions: [InterviewQuestion]
-    public fileprivate(set) var relatedTerms: [Term]
+    public fileprivate(set) var definitions: [Term] = []
+    public fileprivate(set) var lessons: [LessonEntry] = []
+    public fileprivate(set) var statements: [Statement] = []
+    public fileprivate(set) var questions: [InterviewQuestion] = []
+    public fileprivate(set) var relatedTerms: [Term] = []
     /// Whether the query is neither a term nor a topic's title, so that all results are only
     /// related to it.
-    public fileprivate(set) var isUndefined: Bool
+    public fileprivate(set) var isUndefined = false
     /// Whether the query is a topic's title or one of its keywords.
-    let isTopic: Bool
+    fileprivate var isTopic = false
     /// Whether the query is the name of a topic or glossary term, rather than just appearing in a
     /// description.
     public fileprivate(set) var isName: Bool
@@ -54,10 +54,7 @@ extension Course {
     if Self.asksForCheatSheet(query) {
       let paths = topics.filter { $0.path != nil }
       let named = paths.filter { query.lowercased().contains($0.path!) }
-      return SearchResults(
-        definitions: [], lessons: [], statements: [], questions: [], relatedTerms: [],
-        isUndefined: false, isTopic: false, isName: true, cheatSheets: named.isEmpty ? paths : named
-      )
+      return SearchResults(isName: true, cheatSheets: named.isEmpty ? paths : named)
     }
     let found = find(query, terms)
     if found.definitions.isEmpty, let reworded = findReworded(query, terms, literal: found) {

@@ -45,13 +45,11 @@ public struct Course: Sendable {
   public init(_ lessons: [LessonEntry], userTopics: [ReviewTopic] = []) {
     self.lessons = lessons
     topics = Catalog.review + userTopics
-    var subjects = topics.filter { $0.path == nil }
-    for entry in lessons
-    where !topics.contains(where: { $0.name == entry.topic })
-      && !subjects.contains(where: { $0.name == entry.topic })
-    {
-      subjects.append(ReviewTopic(name: entry.topic, about: ""))
+    let unlisted = lessons.map(\.topic).uniqued.filter { [topics] name in
+      !topics.contains { $0.name == name }
     }
+    let subjects =
+      topics.filter { $0.path == nil } + unlisted.map { ReviewTopic(name: $0, about: "") }
     let contents = subjects.map(self.contents(of:)).filter { !$0.rows.isEmpty }
     for path in topics where path.path != nil { add(self.contents(of: path)) }
     add((Self.figuresTopic, [], Catalog.figureNames.map(Row.figure)))
@@ -146,23 +144,15 @@ public struct Course: Sendable {
     case results(ReviewTopic)
   }
 
-  /// A lesson's position in a learning path or a topic.
-  struct Place {
-    let section: Section
-    let index: Int
-
-    var count: Int { section.lessons.count }
-  }
-
   /// Finds lesson `id` on the learning path `path`, or else in the lesson's own topic.
-  func place(of id: String, on path: String?) -> Place? {
+  func place(of id: String, on path: String?) -> (section: Section, index: Int)? {
     let listing = sections.filter { $0.lessons.contains { $0.id == id } }
     guard
       let section = listing.first(where: { path != nil && $0.topic.path == path })
         ?? listing.first(where: { $0.topic.tour.isEmpty }) ?? listing.first,
       let index = section.lessons.firstIndex(where: { $0.id == id })
     else { return nil }
-    return Place(section: section, index: index)
+    return (section, index)
   }
 
   /// What the top row calls lesson `id`: its learning path or its topic, and its place there.
@@ -177,8 +167,7 @@ public struct Course: Sendable {
 
   /// Returns what comes after lesson `id` in its `place`: the next lesson, or the results page.
   public func next(after id: String, on path: String? = nil) -> Next? {
-    guard let place = place(of: id, on: path) else { return nil }
-    let (section, index) = (place.section, place.index)
+    guard let (section, index) = place(of: id, on: path) else { return nil }
     var following = section.lessons.dropFirst(index + 1).first
     if following == nil {
       if section.topic.path != nil { return .results(section.topic) }

@@ -18,8 +18,8 @@ extension LearnMenu {
   private static let indent = 4
 
   func lines(_ section: Course.Section, width: Int) -> [Line] {
-    var lines = TextWrap.lines(section.topic.about, width: max(8, width - 3)).map {
-      Line(text: .soft($0))
+    var lines = Phrase.wrapped(section.topic.about, .soft, width: max(8, width - 3)).map {
+      Line(text: $0)
     }
     var heading: String?
     for (offset, row) in section.rows.enumerated() {
@@ -102,17 +102,11 @@ extension LearnMenu {
     let pointerLine = lines.firstIndex { $0.row == row }
     part.scrolling(lines, from: first) { line, y, part in
       let isChosen = line.row == row && !overlay.isInLeftPane
-      let background: Role = isChosen ? .chip : .page
-      if isChosen {
-        part.fill(Rect(x: 0, y: y, width: part.width - 1, height: 1), " ", Style(.text, on: .chip))
-      }
       if isChosen, first + y == pointerLine { part.pointer(0, y, "▶") }
-      if line.isDone { part.put(2, y, "✓", Style(.fresh, on: background)) }
-      let x = line.row == nil ? 1 : Self.indent
-      let end = part.phrase(x, y, line.text, end: part.width - 1, on: background)
-      if end + line.note.columns + 2 < part.width {
-        part.phraseRight(part.width - 2, y, line.note, on: background)
-      }
+      if line.isDone { part.put(2, y, "✓", Style(.fresh)) }
+      let end = part.phrase(line.row == nil ? 1 : Self.indent, y, line.text, end: part.width - 1)
+      if end + line.note.columns + 2 < part.width { part.phraseRight(part.width - 2, y, line.note) }
+      if isChosen { part.shade(Rect(x: 0, y: y, width: part.width - 1, height: 1), .chip) }
       if let row = line.row { part.clickable(y: y, .row(row)) }
     }
   }

@@ -97,18 +97,16 @@ struct LearnMenu: PageDialog {
   // MARK: Keys
 
   private func enter(_ reducer: inout AppReducer) {
-    func play(_ id: String) { reducer.commands.append(.lesson(.start(id: id))) }
     reducer.state.learn.path = found == nil ? section.topic.path : nil
     switch chosen {
-    case .lesson(let entry)?: play(entry.id)
+    case .lesson(let entry)?: reducer.startLesson(entry.id)
     case .results(let path)?: reducer.state.overlays.append(.results(path))
     case .question(let question)?: reducer.state.overlays.append(.answer(question))
     case .statement(let statement)?:
-      open(
-        statement, among: found?.results.statements ?? section.topic.statements, then: nil, &reducer
-      )
+      let all = found?.results.statements ?? section.topic.statements
+      open(statement, among: all, then: nil, &reducer)
     case .term(let term)?:
-      if let lesson = term.lesson { return play(lesson) }
+      if let lesson = term.lesson { return reducer.startLesson(lesson) }
       if let scenario = term.scenario { reducer.commands.append(.open(scenario)) }
     case .userCluster?: reducer.commands.append(.showMyClusterForm)
     case .figure(let name)?: reducer.commands.append(.open(name))
@@ -214,8 +212,8 @@ struct LearnMenu: PageDialog {
   private func drawTop(_ page: inout Canvas, isLarge: Bool, height: Int) {
     page.inside(Rect(x: 0, y: 0, width: page.width, height: height)) { part in
       part.fill()
-      RowPreview(chosen, isNext: row == course.nextRow(on: state.path), state).draw(
-        &part, isLarge: isLarge)
+      let isNext = row == course.nextRow(on: state.path)
+      RowPreview(chosen: chosen, isNext: isNext, state: state).draw(&part, isLarge: isLarge)
       part.shade(part.bounds, .bar)
     }
     Page.drawField(overlay.filter, "Type any term", &page, y: height)
@@ -240,22 +238,16 @@ struct LearnMenu: PageDialog {
   }
 
   private func drawTopic(_ section: Course.Section, isChosen: Bool, y: Int, _ part: inout Canvas) {
-    if isChosen {
-      part.fill(Rect(x: 1, y: y, width: part.width - 2, height: 1), " ", Style(.text, on: .chip))
-    }
-    if isChosen, overlay.isInLeftPane {
-      part.put(0, y, "▶", Style(.strong, .bold))
-      part.placeCursor(0, y)
-    }
-    let background: Role = isChosen ? .chip : .page
     let name = section.topic.name
-    part.text(2, y, name, (isChosen ? Style.strong : .text).on(background), width: part.width - 3)
+    part.text(2, y, name, isChosen ? .strong : .text, width: part.width - 3)
     let (done, count) = section.lessons.progress
     // A long name takes the room of the count, which the heading also shows.
-    guard count > 0, name.columns <= 23 else { return }
-    part.phraseRight(
-      part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft),
-      on: background)
+    if count > 0, name.columns <= 23 {
+      part.phraseRight(
+        part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft))
+    }
+    if isChosen { part.shade(Rect(x: 1, y: y, width: part.width - 2, height: 1), .chip) }
+    if isChosen, overlay.isInLeftPane { part.pointer(0, y, "▶") }
   }
 }
 

@@ -52,7 +52,7 @@ struct LessonEnd: PageDialog {
       + [
         ScreenKey(.copyScreen, "screenshot"),
         ScreenKey("R", "replay", refusal: entry == nil ? "" : nil) { _, reducer in
-          if let entry { reducer.commands.append(.lesson(.start(id: entry.id))) }
+          if let entry { reducer.startLesson(entry.id) }
         },
         ScreenKey(.lessons, "all lessons"), .close("stay here"),
         ScreenKey(
@@ -173,26 +173,24 @@ struct LessonEnd: PageDialog {
   }
 
   private func nextSteps(isBrief: Bool) -> [Phrase] {
-    var rows: [(key: String, text: Phrase)] = []
-    if let tryNow { rows.append((tryNow.key, .soft("try now: ") + Phrase(tryNow.text))) }
+    var rows: [Phrase] = []
+    func add(_ key: String, _ label: String, _ text: String) {
+      rows.append(.key(key) + "".leftAligned(6 - key.columns) + .soft(label) + text)
+    }
+    if let tryNow { add(tryNow.key, "try now: ", tryNow.text) }
     if let dialedSetting,
       let dial = try? DialSelection(changing: dialedSetting, in: scene.simulation).title
     {
-      rows.append(("z", .soft("turn the dial: ") + Phrase(dial)))
+      add("z", "turn the dial: ", dial)
     }
-    if let title = figure?.story?.title {
-      rows.append(("f", .soft("see the figure: ") + Phrase(title)))
-    }
+    if let title = figure?.story?.title { add("f", "see the figure: ", title) }
     switch next {
     case .lesson(let entry, let why)?:
-      rows.append(("Enter", .soft("next: ") + Phrase(entry.title)))
-      if !isBrief { rows.append(("", .soft(why))) }
-    case .results(let path)?:
-      rows.append(("Enter", .soft("\(path.name): ") + Phrase("your cheat sheet")))
+      add("Enter", "next: ", entry.title)
+      if !isBrief { add("", why, "") }
+    case .results(let path)?: add("Enter", "\(path.name): ", "your cheat sheet")
     case nil: break
     }
-    return rows.map { key, text in
-      (key.isEmpty ? "" : .key(key)) + Phrase("".leftAligned(6 - key.columns)) + text
-    }
+    return rows
   }
 }

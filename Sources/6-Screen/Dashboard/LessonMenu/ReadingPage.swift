@@ -69,7 +69,7 @@ struct ReadingPage: PageDialog {
     [
       .lesson(lesson?.id, "play the lesson", .high),
       .enter(lesson == nil ? "back" : "play the lesson", .helpOnly) { reducer in
-        if let lesson { reducer.commands.append(.lesson(.start(id: lesson.id))) }
+        if let lesson { reducer.startLesson(lesson.id) }
       },
       .rows("scroll"), ScreenKey(.copyScreen, "screenshot"), .close("back"),
     ]

@@ -7,15 +7,9 @@ import ScenarioFiles
 /// A preview of the selected entry in the learning menu. For a lesson, the preview charts the
 /// request outcomes up to the moment when the learner must act.
 struct RowPreview {
-  private let chosen: Course.Row?
-  private let isNext: Bool
-  private let state: LearnState
-
-  init(_ chosen: Course.Row?, isNext: Bool, _ state: LearnState) {
-    self.chosen = chosen
-    self.isNext = isNext
-    self.state = state
-  }
+  let chosen: Course.Row?
+  let isNext: Bool
+  let state: LearnState
 
   private var texts: (about: String, title: String, note: String, lines: [String], does: String) {
     switch chosen {
@@ -93,8 +87,7 @@ struct RowPreview {
     let columns = (0..<known).map { column -> SIMD3<Double> in
       let index = column * all.count / known
       let near = all[max(0, index - 3)..<min(all.count, index + 4)]
-      let sum = near.reduce(Outcomes(), +)
-      return SIMD3(Double(sum.fresh), Double(sum.stale), Double(sum.failed)) / Double(near.count)
+      return near.reduce(Outcomes(), +).finished / Double(near.count)
     }
     let maxHeight = columns.reduce(1) { max($0, $1.sum()) } * 1.1
     part.inside(Rect(x: 0, y: 0, width: known, height: height)) {
@@ -106,4 +99,9 @@ struct RowPreview {
     part.text(0, height, NumberFormat.rate(Double(before.rate)), .soft)
     part.text(known, height, "▲ your turn", .soft)
   }
+}
+
+extension Outcomes {
+  /// The layers of a chart of finished requests.
+  var finished: SIMD3<Double> { SIMD3(Double(fresh), Double(stale), Double(failed)) }
 }

@@ -42,9 +42,7 @@ struct StatementPage: PageDialog {
   }
 
   private var position: Int? { state.playlist.firstIndex(of: statement) }
-  private var next: Statement? {
-    position.flatMap { $0 + 1 < state.playlist.count ? state.playlist[$0 + 1] : nil }
-  }
+  private var next: Statement? { position.flatMap { state.playlist.dropFirst($0 + 1).first } }
   private var topic: ReviewTopic? {
     (Catalog.review + state.userTopics).first { $0.statements.contains(statement) }
   }
@@ -68,7 +66,7 @@ struct StatementPage: PageDialog {
     if let next {
       reducer.state.overlays.append(.statement(next))
     } else if let lesson = state.nextLesson {
-      reducer.commands.append(.lesson(.start(id: lesson)))
+      reducer.startLesson(lesson)
     }
   }
 
@@ -206,12 +204,10 @@ extension StatementPage {
     let digits = String(words.prefix { $0.isNumber || $0 == " " || $0 == "," || $0 == "." })
     let number = String(digits.reversed().drop { $0 == " " }.reversed())
     let unit = words.dropFirst(number.count).trimmed
-    var end = 0
-    if !number.isEmpty, BigText.columns(number).map({ $0 + 12 < part.width }) == true {
-      end = BigText.draw(number, Style(role(trial)), &part, 0, y)
-    } else {
-      end = part.text(0, y + 1, number.isEmpty ? words : number, Style(role(trial), .bold)) + 1
-    }
+    var end =
+      !number.isEmpty && BigText.columns(number).map { $0 + 12 < part.width } == true
+      ? BigText.draw(number, Style(role(trial)), &part, 0, y)
+      : part.text(0, y + 1, number.isEmpty ? words : number, Style(role(trial), .bold)) + 1
     end += part.text(end, y + 2, unit, Style(role(trial), .bold)) + 2
     part.lines(end, y + 1, Phrase.wrapped(trial.label, width: max(6, part.width - end)).suffix(3))
     let area = Rect(x: 0, y: y + 3, width: part.width, height: part.height - y - 4)
@@ -229,10 +225,7 @@ extension StatementPage {
     guard top > 0, !result.series.isEmpty else { return }
     func slice(_ column: Int) -> Int { column * result.series.count / max(1, part.width) }
     guard !isOutcome(trial) else {
-      let columns = (0..<part.width).map { column -> SIMD3<Double> in
-        let outcomes = result.outcomes[slice(column)]
-        return SIMD3(Double(outcomes.fresh), Double(outcomes.stale), Double(outcomes.failed)) / top
-      }
+      let columns = (0..<part.width).map { result.outcomes[slice($0)].finished / top }
       return StackedOutcomes(columns, height: part.height).draw(&part)
     }
     for column in 0..<part.width {
@@ -253,25 +246,15 @@ extension StatementPage {
     for (index, each) in trial.sides.enumerated() {
       let left = start + index * width
       let isChosen = index == side
-      let background: Role = isChosen ? .chip : .page
-      if isChosen {
-        page.fill(
-          Rect(x: left - 1, y: y, width: width - 1, height: isLarge ? 3 : 2), " ",
-          Style(.text, on: .chip))
-      }
-      page.text(
-        left, y, each.name, (isChosen ? Style.strong : .text).on(background), width: width - 3)
+      page.text(left, y, each.name, isChosen ? .strong : .text, width: width - 3)
       if isLarge, let value = values[index], maxValue > 0 {
         let length = max(1, Int((value / maxValue * Double(width - 4)).rounded()))
-        page.fill(
-          Rect(x: left, y: y + 1, width: length, height: 1), "█", Style(role(trial), on: background)
-        )
+        page.fill(Rect(x: left, y: y + 1, width: length, height: 1), "█", Style(role(trial)))
       }
-      page.text(
-        left, y + (isLarge ? 2 : 1),
-        values[index] == nil ? "…" : trial.metric.unit.words(values[index]),
-        Style.soft.on(background),
-        width: width - 3)
+      let words = values[index].map(trial.metric.unit.words) ?? "…"
+      page.text(left, y + (isLarge ? 2 : 1), words, .soft, width: width - 3)
+      let cell = Rect(x: left - 1, y: y, width: width - 1, height: isLarge ? 3 : 2)
+      if isChosen { page.shade(cell, .chip) }
     }
     return y + (isLarge ? 4 : 2)
   }

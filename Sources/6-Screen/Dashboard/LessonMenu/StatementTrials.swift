@@ -19,10 +19,6 @@ public struct StatementTrials {
     case side(sentence: String, side: Int, StatementRun)
     case lesson(id: String, LessonPreview, Fork)
   }
-  private enum Request {
-    case side(Statement, Int)
-    case lesson(String)
-  }
   private var work: Work?
 
   public init() {}
@@ -50,53 +46,42 @@ public struct StatementTrials {
         state.learn.lessonPreviews[id] = preview
       }
     case nil:
-      switch Self.nextRequest(state, lessons) {
-      case .side(let statement, let side)?: begin(statement, side, &state)
-      case .lesson(let id)?: begin(id, &state)
-      case nil: return false
-      }
+      return beginNext(&state, lessons)
     }
     return true
   }
 
-  private mutating func begin(_ statement: Statement, _ side: Int, _ state: inout AppState) {
-    if let trial = statement.trial,
-      let run = try? StatementRun(trial, side: side, seed: 1, slices: 50)
+  /// Begins the experiment that tests the claim on screen, or else a preview of the selected lesson.
+  /// No preview starts while the user is searching, so that typing stays responsive.
+  private mutating func beginNext(_ state: inout AppState, _ lessons: () -> [LessonEntry]) -> Bool {
+    guard let top = state.top else { return false }
+    if let statement = top.kind.statement { return begin(statement, &state) }
+    guard top.kind == .lessons, top.filter.text.isEmpty,
+      case .lesson(let entry)? = top.contents(lessons(), state.learn.userTopics).course.row(top.row),
+      state.learn.lessonPreviews[entry.id] == nil
+    else { return false }
+    state.learn.lessonPreviews[entry.id] = LessonPreview()
+    if let scenario = try? Catalog.builtIn(entry.id), let step = scenario.lesson?.steps.first,
+      LessonSubject.of(step) == nil, let simulation = try? Simulation(scenario.configuration)
     {
+      let rate = Int(scenario.configuration.settings.workload.rate)
+      work = .lesson(id: entry.id, LessonPreview(rate: rate), Fork(simulation, keepsPlan: true))
+    }
+    return true
+  }
+
+  /// Begins the first of the claim's runs that has no result yet, if there is one.
+  private mutating func begin(_ statement: Statement, _ state: inout AppState) -> Bool {
+    guard let trial = statement.trial else { return false }
+    let sides = [0, trial.sides.count - 1] + (1..<trial.sides.count - 1)
+    guard let side = sides.first(where: { state.learn.result(statement, $0) == nil }) else {
+      return false
+    }
+    if let run = try? StatementRun(trial, side: side, seed: 1, slices: 50) {
       work = .side(sentence: statement.sentence, side: side, run)
     } else {
       state.learn.results[statement.sentence, default: [:]][side] = .init()
     }
-  }
-
-  private mutating func begin(_ id: String, _ state: inout AppState) {
-    state.learn.lessonPreviews[id] = LessonPreview()
-    guard let scenario = try? Catalog.builtIn(id), let step = scenario.lesson?.steps.first,
-      LessonSubject.of(step) == nil, let simulation = try? Simulation(scenario.configuration)
-    else { return }
-    let rate = Int(scenario.configuration.settings.workload.rate)
-    work = .lesson(id: id, LessonPreview(rate: rate), Fork(simulation, keepsPlan: true))
-  }
-
-  /// Picks what to simulate next: the experiment that tests the claim on screen, or else a preview
-  /// of the selected lesson. No preview starts while the user is searching, so that typing stays
-  /// responsive.
-  private static func nextRequest(_ state: AppState, _ lessons: () -> [LessonEntry]) -> Request? {
-    guard let top = state.top else { return nil }
-    if let statement = top.kind.statement { return missing(statement, state) }
-    guard top.kind == .lessons, top.filter.text.isEmpty else { return nil }
-    let course = top.contents(lessons(), state.learn.userTopics).course
-    guard case .lesson(let entry)? = course.row(top.row),
-      state.learn.lessonPreviews[entry.id] == nil
-    else {
-      return nil
-    }
-    return .lesson(entry.id)
-  }
-
-  private static func missing(_ statement: Statement, _ state: AppState) -> Request? {
-    guard let trial = statement.trial else { return nil }
-    let sides = [0, trial.sides.count - 1] + (1..<trial.sides.count - 1)
-    return sides.first { state.learn.result(statement, $0) == nil }.map { .side(statement, $0) }
+    return true
   }
 }

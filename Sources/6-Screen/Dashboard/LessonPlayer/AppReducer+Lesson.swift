@@ -4,6 +4,8 @@ import ScenarioFiles
 
 // Handles the keyboard shortcuts of a lesson. They work in every panel.
 extension AppReducer {
+  mutating func startLesson(_ id: String) { commands.append(.lesson(.start(id: id))) }
+
   mutating func performLesson(_ intent: Intent) {
     guard let lesson = context.lesson else {
       return say(.note, "no lesson is running; press t to list the lessons")

@@ -176,13 +176,10 @@ enum ClusterPanel: Panel {
       lines.append(
         .soft("median query latency ") + .strong(NumberFormat.duration(milliseconds: median)))
     }
-    if asked.contains(where: { $0.hasPrefix("lost_writes") || $0 == "overwritten_writes" }),
-      let lost = value("lost_writes", .step), lost > 0
-    {
-      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged write")) lost", .failed))
-    }
-    if asked.contains("lost_items"), let lost = value("lost_items", .step), lost > 0 {
-      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged item")) lost", .failed))
+    let asksLoss = asked.contains { $0.hasPrefix("lost_writes") || $0 == "overwritten_writes" }
+    for (noun, isAsked) in [("write", asksLoss), ("item", asked.contains("lost_items"))] {
+      guard isAsked, let lost = value("lost_\(noun)s", .step), lost > 0 else { continue }
+      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged " + noun)) lost", .failed))
     }
     for (name, title) in [
       ("linearizable", "linearizable"), ("read_your_writes", "read your writes"),

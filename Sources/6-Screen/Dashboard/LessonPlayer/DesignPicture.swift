@@ -38,20 +38,14 @@ struct DesignPicture {
     let weight = cluster.locations.reduce(0) { $0 + $1.weight }
     for (location, column) in layout.columns.enumerated() {
       let rate = cluster.settings.workload.rate * cluster.locations[location].weight / weight
+      let link = Phrase("│", Style(.location(location)))
       var lines = [
         LocationColumns.clientsTitle(scene, location, width: column.clients.width),
         Phrase(NumberFormat.rate(rate)),
       ]
-      if webServers > 0 {
-        lines += [
-          Phrase("│", Style(.location(location))), .strong(counted(webServers, "web server")),
-        ]
-      }
+      if webServers > 0 { lines += [link, .strong(counted(webServers, "web server"))] }
       if cache.enabled {
-        lines += [
-          Phrase("│", Style(.location(location))),
-          .strong("cache") + " for \(counted(cache.capacity, "key"))",
-        ]
+        lines += [link, .strong("cache") + " for \(counted(cache.capacity, "key"))"]
       }
       canvas.inside(column.clients) { part in
         for (y, line) in lines.enumerated() {

@@ -100,10 +100,9 @@ extension Action {
 extension LessonRunner {
   /// The partition that the step asks for, which the dialog then lists first.
   var askedPartition: PartitionShape? {
-    guard let step, step.isGuided else { return nil }
-    return step.act.lazy.compactMap {
-      if case .partition(let shape) = $0.action { shape } else { nil }
-    }
-    .first
+    guard let step, step.isGuided,
+      case .partition(let shape)? = step.act.first(where: \.action.isPartition)?.action
+    else { return nil }
+    return shape
   }
 }

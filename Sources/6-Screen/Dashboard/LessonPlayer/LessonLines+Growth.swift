@@ -12,19 +12,19 @@ extension LessonLines {
     let wantsHint = scene.state.lessonStep.showsHint
     switch lesson.stage {
     case .asking:
-      first = wantsHint ? lines(Self.predictionHint, Self.emphasis) : story
+      first = wantsHint ? lines(Self.predictionHint, .strong) : story
       guard let predict = step.predict else { return }
-      second = lines(lesson.text(predict.ask, in: lesson.start), Self.emphasis) + answers(predict)
+      second = lines(lesson.text(predict.ask, in: lesson.start), .strong) + answers(predict)
     case .watching:
       first = story
-      second = lines("Watch the utilization bars.", Self.emphasis)
+      second = lines("Watch the utilization bars.", .strong)
       second += lines("Traffic: " + NumberFormat.rate(scene.settings.workload.rate), .text)
       second += predictionText(step).map { [blank] + lines($0, .soft) } ?? []
     case .acting:
       first = nextStep(step) ?? verdict
-      first += [blank] + (wantsHint ? lines(step.hint, Self.emphasis) : instructions)
+      first += [blank] + (wantsHint ? lines(step.hint, .strong) : instructions)
       let par = step.growth?.par.map { " (par \(NumberFormat.dollars($0)))" } ?? ""
-      second = lines("Your goal" + par, Self.emphasis) + goalLines + [blank] + progress(step)
+      second = lines("Your goal" + par, .strong) + goalLines + [blank] + progress(step)
     case .concluding:
       if let result = lesson.results.last, let report = result.report {
         addReport(report, conclusion: result.conclusion, rows: rows)
@@ -49,7 +49,7 @@ extension LessonLines {
     guard lesson.needsAnotherChange, !lesson.isBlocked(scene.simulation),
       held(step) == nil || step.growth?.period != nil
     else { return nil }
-    return lines("The goal is not met yet. Press I to see what else would help.", Self.emphasis)
+    return lines("The goal is not met yet. Press I to see what else would help.", .strong)
   }
 
   private var instructions: [Line] {
@@ -97,7 +97,7 @@ extension LessonLines {
     case .solution?: first += lines("The lesson's own solution.", .soft)
     case nil: break
     }
-    let moral = lines(conclusion, Self.emphasis)
+    let moral = lines(conclusion, .strong)
     for explanation in report.explanations {
       let paragraph = lines(explanation, .text)
       guard second.isEmpty || second.count + paragraph.count + moral.count <= rows else { break }

@@ -10,6 +10,9 @@ struct LessonLines {
   struct Line: Equatable {
     var text: Phrase
     var mark: Unicode.Scalar?
+
+    /// The mark has the color of the text.
+    var markPhrase: Phrase { Phrase(mark.map { "\($0)" } ?? "", text.parts.first?.style ?? .text) }
   }
 
   var first: [Line] = []
@@ -37,8 +40,6 @@ struct LessonLines {
     }
   }
 
-  static let emphasis = Style.strong
-
   func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil) -> [Line] {
     TextWrap.lines(text, width: width).enumerated().map {
       Line(text: Phrase($1, style), mark: $0 == 0 ? mark : nil)
@@ -48,13 +49,8 @@ struct LessonLines {
   var blank: Line { Line(text: "") }
 
   /// Returns a blank line, followed by a line of keyboard shortcuts with their labels.
-  private func keys(_ keys: (String, String)...) -> [Line] { self.keys(keys) }
-
   func keys(_ keys: [(String, String)]) -> [Line] {
-    let parts = keys.enumerated().map { index, key in
-      Phrase(index == 0 ? "" : "   ") + .key(key.0) + .soft(" \(key.1)")
-    }
-    return [blank, Line(text: parts.reduce(Phrase()) { $0 + $1 })]
+    [blank, Line(text: keys.map { .key($0) + .soft(" " + $1) }.joined("   "))]
   }
 
   var story: [Line] {
@@ -82,7 +78,7 @@ struct LessonLines {
     if let estimate = lesson.step?.estimate { second = input(for: estimate) }
     if let questions = lesson.step?.scope, !questions.isEmpty { second = choices(among: questions) }
     guard let predict = lesson.step?.predict else { return }
-    second = lines("Predict first", Self.emphasis) + [blank]
+    second = lines("Predict first", .strong) + [blank]
     second += lines(lesson.text(predict.ask, in: lesson.start), .text) + [blank]
     second += answers(predict)
   }
@@ -95,15 +91,15 @@ struct LessonLines {
       let chosen = PredictionInput.position(scene.state, predict)
       return choices.enumerated().flatMap { index, choice in
         lines(
-          "\(index + 1)  \(choice.text)", index == chosen ? Self.emphasis : .text,
+          "\(index + 1)  \(choice.text)", index == chosen ? .strong : .text,
           mark: index == chosen ? "▸" : nil)
-      } + keys(("↑ ↓", "choose"), ("Enter", "predict"))
+      } + keys([("↑ ↓", "choose"), ("Enter", "predict")])
     case .number(let metric, _, let maxValue):
       let guess = PredictionInput.value(scene.state, predict)
       let (low, high) = (metric.unit.words(0), metric.unit.words(maxValue))
       return slider(guess, maxValue, "your prediction \(metric.unit.words(guess))")
         + [Line(text: .soft(low.leftAligned(max(0, width - high.columns)) + high))]
-        + keys(("← →", "move"), ("0-9", "type"), ("Enter", "predict"))
+        + keys([("← →", "move"), ("0-9", "type"), ("Enter", "predict")])
     }
   }
 
@@ -117,21 +113,19 @@ struct LessonLines {
     }
     first += design.worksheet(values, lesson.start.settings).flatMap { lines($0, .text) }
     let row = min(design.parts.count - 1, max(0, scene.state.lessonStep.prediction ?? 0))
-    second = lines("Your design", Self.emphasis)
+    second = lines("Your design", .strong)
     for (index, part) in design.parts.enumerated() {
       let isChosen = index == row
-      let price = part.price > 0 ? cost(design, index, values, locations) : ""
+      let only = values.indices.map { $0 == index ? values[index] : "0" }
+      let price =
+        part.price > 0 ? MetricUnit.count.words(design.cost(only, locations: locations)) : ""
       let plain = Int(values[index]).map { MetricUnit.count.words(Double($0)) } ?? values[index]
       let value = isChosen ? "‹ \(plain) ›" : "  \(plain)  "
       let labelWidth = width - value.columns - (design.budget == nil ? 0 : 5)
-      second.append(
-        Line(
-          text: Phrase(
-            String(part.what.prefix(max(0, labelWidth))).leftAligned(labelWidth),
-            isChosen ? .strong : .text)
-            + .strong(value)
-            + .soft(String(repeating: " ", count: max(0, 5 - price.columns)) + price),
-          mark: isChosen ? "▸" : nil))
+      let label = part.what.prefix(max(0, labelWidth)).leftAligned(labelWidth)
+      let text =
+        Phrase(label, isChosen ? .strong : .text) + .strong(value) + .soft(price.rightAligned(5))
+      second.append(Line(text: text, mark: isChosen ? "▸" : nil))
     }
     if let budget = design.budget {
       let sum = design.cost(values, locations: locations)
@@ -139,14 +133,7 @@ struct LessonLines {
         "\(MetricUnit.count.words(sum)) of \(MetricUnit.count.words(budget)) spent",
         sum > budget ? Style(.failed, .bold) : .soft)
     }
-    second += keys(("↑ ↓", "choose"), ("← →", "change"), ("Enter", "run"))
-  }
-
-  private func cost(_ design: Design, _ index: Int, _ values: [String], _ locations: Int) -> String
-  {
-    var only = values
-    for other in only.indices where other != index { only[other] = "0" }
-    return MetricUnit.count.words(design.cost(only, locations: locations))
+    second += keys([("↑ ↓", "choose"), ("← →", "change"), ("Enter", "run")])
   }
 
   /// A slider that marks the prediction, and the actual value if it is known.
@@ -170,7 +157,7 @@ struct LessonLines {
     guard let step = lesson.step else { return }
     let task =
       step.isUnguided ? "Find and fix the fault" : step.design == nil ? "Your task" : "Now watch"
-    first = lines(task, Self.emphasis) + [blank] + story
+    first = lines(task, .strong) + [blank] + story
     if let control = step.control { first += [blank] + controlLines(control) }
     if !step.offers.isEmpty { first += [blank] + offerLines }
     first += shortcuts(step)
@@ -188,10 +175,10 @@ struct LessonLines {
     second += waitLines(step)
     if let mistake = lesson.mistake(in: scene.simulation) {
       second += lines(mistake, Style(.stale), mark: "○")
-      second += keys(("u", "undo"), ("R", "restart the step")).dropFirst()
+      second += keys([("u", "undo"), ("R", "restart the step")]).dropFirst()
     }
     if let guess = predictionText(step) { second += [blank] + lines(guess, .soft) }
-    if scene.state.isPaused { second += keys(("Enter", "paused: continue")) }
+    if scene.state.isPaused { second += keys([("Enter", "paused: continue")]) }
     addHint()
     if step.isUnguided, !scene.state.lessonStep.showsHint { second += clues }
   }
@@ -215,7 +202,7 @@ struct LessonLines {
       ]
     case .inVain(let measured)?:
       lines("This run turned out differently: \(measured).", Style(.stale))
-        + keys(("R", "restart the step")).dropFirst()
+        + keys([("R", "restart the step")]).dropFirst()
     }
   }
 
@@ -226,14 +213,14 @@ struct LessonLines {
     if scene.state.lessonStep.showsHint {
       if lesson.stage == .asking {
         let reassurance = step.predict == nil ? "" : "A wrong guess costs nothing. Next: "
-        first = lines(reassurance + step.hint, Self.emphasis)
+        first = lines(reassurance + step.hint, .strong)
       } else {
-        second += [blank] + lines(step.hint, Self.emphasis)
+        second += [blank] + lines(step.hint, .strong)
       }
     } else if scene.status.isWaiting,
       lesson.stage == .asking || lesson.goals.contains(where: { !$0.holds })
     {
-      second += keys(("i", "show a hint"))
+      second += keys([("i", "show a hint")])
     }
   }
 
@@ -244,12 +231,8 @@ struct LessonLines {
     guard step.predict != nil || lesson.stepIndex == 0, !step.isUnguided, step.puzzle == nil else {
       return []
     }
-    var shortcuts: [(String, String)] = []
-    for action in step.unofferedActions {
-      guard let shortcut = shortcut(action, step.control),
-        !shortcuts.contains(where: { $0 == shortcut })
-      else { continue }
-      shortcuts.append(shortcut)
+    let shortcuts = step.unofferedActions.compactMap { shortcut($0, step.control) }.uniqued {
+      [$0, $1]
     }
     return shortcuts.isEmpty ? [] : keys(shortcuts)
   }
@@ -277,27 +260,25 @@ struct LessonLines {
   /// Adds the status of an on-call exercise. Before the incident begins, the status says that all
   /// is quiet. After that, it gives the number of failed or stale requests.
   private mutating func addAlarm(_ shift: Shift) {
-    first = lines("On call", Self.emphasis) + story
+    first = lines("On call", .strong) + story
     guard scene.now >= shift.fault.at else {
       second = lines("No alerts so far.", .text)
       return
     }
     let left = (shift.fault.at + OnCall.length - scene.now).seconds
     second = lines("Something is wrong.", Style(.failed, .bold))
-    second += lines(
-      "Failed or stale: "
-        + "\(MetricUnit.count.words(Double(OnCall.clientImpact(scene.simulation)))) requests",
-      .text)
+    let impact = MetricUnit.count.words(Double(OnCall.clientImpact(scene.simulation)))
+    second += lines("Failed or stale: \(impact) requests", .text)
     second += lines("\(Int(max(0, left)))s left in your shift", .soft)
   }
 
   /// Lines that list the keyboard shortcuts for finding the fault.
   private var clues: [Line] {
     if lesson.trace.subject != nil {
-      return keys(("Q", "show query costs")) + keys((",", "all settings")).dropFirst()
+      return keys([("Q", "show query costs")]) + keys([(",", "all settings")]).dropFirst()
     }
     let servers = scene.simulation.hasWebTier ? "9 z" : "3 z"
-    return keys(("w", "show failures")) + keys((servers, "compare servers")).dropFirst()
+    return keys([("w", "show failures")]) + keys([(servers, "compare servers")]).dropFirst()
   }
 
   /// Returns the lines that show this lesson step's adjustable setting. The possible values are
@@ -331,13 +312,13 @@ struct LessonLines {
 
   private mutating func addConclusion() {
     if lesson.hasFailed {
-      first = lines("Not yet.", Self.emphasis)
-      second = lines(lesson.failureSummary, .text) + keys(("Enter", "change the design"))
+      first = lines("Not yet.", .strong)
+      second = lines(lesson.failureSummary, .text) + keys([("Enter", "change the design")])
       return
     }
     guard let result = lesson.results.last else { return }
     if let score = result.score {
-      let style = score.grade.map { Style($0.role, .bold) } ?? Self.emphasis
+      let style = score.grade.map { Style($0.role, .bold) } ?? .strong
       first = lines(Self.verdict(score), style, mark: score.grade?.mark)
       if case .number(let guess) = score.answer, let actual = score.value,
         case .number(_, _, let maxValue)? = lesson.step?.predict?.kind
@@ -345,16 +326,13 @@ struct LessonLines {
         first += [blank] + slider(guess, maxValue, "your prediction", actual: actual)
       }
     } else {
-      first = lines("Done.", Self.emphasis)
+      first = lines("Done.", .strong)
     }
     second = table(lesson.twinRuns.map(TwinTable.init(answersOf:)))
-    second += lines(result.conclusion, .text) + replayLines(lesson.replays.compactMap(\.items))
-    second += keys(("Enter", "continue"))
-  }
-
-  private func replayLines(_ replays: [ItemsLeft]) -> [Line] {
-    replays.isEmpty
-      ? [] : [blank] + lines("Your actions, replayed", Self.emphasis) + replayRows(replays)
+    second += lines(result.conclusion, .text)
+    let replays = replayRows(lesson.replays.compactMap(\.items))
+    if !replays.isEmpty { second += [blank] + lines("Your actions, replayed", .strong) + replays }
+    second += keys([("Enter", "continue")])
   }
 
   /// A table with one row for each variant. A row that is too wide takes two lines.
@@ -380,11 +358,11 @@ struct LessonLines {
 
   private mutating func addEnd() {
     let grades = lesson.results.compactMap(\.score?.grade)
-    first = lines("Done.", Self.emphasis)
+    first = lines("Done.", .strong)
     if !grades.isEmpty { first += lines("Your predictions: \(grades.summary).", .text) }
     second = lines("You can now experiment freely with this cluster.", .text)
     guard scene.dial?.previewed == nil else { return }
-    second += keys(("Enter", "next lesson"), ("t", "all lessons"))
+    second += keys([("Enter", "next lesson"), ("t", "all lessons")])
   }
 }
 

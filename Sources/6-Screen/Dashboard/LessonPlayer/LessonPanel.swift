@@ -47,9 +47,7 @@ enum LessonPanel: Panel {
       }
       let skip = max(0, lines.count - canvas.height)
       for (y, line) in lines.dropFirst(skip).enumerated() {
-        if let mark = line.mark {
-          canvas.put(x, y, mark, line.text.parts.first?.style ?? .text)
-        }
+        canvas.phrase(x, y, line.markPhrase)
         canvas.phrase(x + 2, y, line.text, end: x + 2 + width)
       }
     }

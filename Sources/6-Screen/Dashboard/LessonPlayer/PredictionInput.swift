@@ -22,11 +22,8 @@ enum PredictionInput {
   private static func typedValue(_ state: AppState, _ predict: Lesson.Prediction) -> Double? {
     let text = state.lessonStep.typed.text
     let number = String(text.prefix { $0.isNumber || $0 == "." })
-    guard case .number(let value)? = predict.answer(from: text) ?? predict.answer(from: number)
-    else {
-      return nil
-    }
-    return value
+    let answer = predict.answer(from: text) ?? predict.answer(from: number)
+    return if case .number(let value)? = answer { value } else { nil }
   }
 
   static func value(_ state: AppState, _ predict: Lesson.Prediction) -> Double {

@@ -17,13 +17,10 @@ enum SubjectHosts: Panel {
   /// Moves the selection up or down the list of servers other than storage nodes. Returns false if
   /// none of those servers is currently selected.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) -> Bool {
-    let simulation = scene.simulation
-    let others = simulation.everyServer.dropFirst(simulation.storageNodes.count)
-    guard let chosen = state.selectedHost, let row = others.firstIndex(of: chosen) else {
-      return false
-    }
-    let to = moved(row - others.startIndex, move, count: others.count)
-    state.selectedHost = others[others.startIndex + to]
+    let others = scene.simulation.everyServer.dropFirst(scene.simulation.storageNodes.count).map(
+      \.self)
+    guard let row = state.selectedHost.flatMap(others.firstIndex) else { return false }
+    state.selectedHost = others[moved(row, move, count: others.count)]
     return true
   }
 

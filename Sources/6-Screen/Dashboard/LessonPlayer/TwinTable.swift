@@ -5,10 +5,7 @@ import MessageDiagrams
 
 /// A table with a column for the learner's run, and one for its twin.
 struct TwinTable {
-  private struct Row {
-    let label: String
-    let cells: [Phrase]
-  }
+  private typealias Row = (label: String, cells: [Phrase])
 
   private let heading: Row
   private let rows: [Row]
@@ -24,14 +21,15 @@ struct TwinTable {
     var rows: [Row] = []
     if shown.lowerBound > 0 {
       let counts = runs.map { Phrase(counted($0.deliveries.count - shown.count, "message")) }
-      rows.append(Row(label: "earlier, and equal", cells: counts))
+      rows.append((label: "earlier, and equal", cells: counts))
     }
     rows += shown.map { index in
-      Row(
+      (
         label: "\(deliveries[index].sender) → \(deliveries[index].receiver)",
-        cells: runs.map { Phrase($0.deliveries[index].content) })
+        cells: runs.map { Phrase($0.deliveries[index].content) }
+      )
     }
-    rows.append(Row(label: "the right answer", cells: runs.map { .strong("\($0.rightAnswer)") }))
+    rows.append((label: "the right answer", cells: runs.map { .strong("\($0.rightAnswer)") }))
     self.init("the \(twins.side) received", rows, twins)
   }
 
@@ -43,13 +41,13 @@ struct TwinTable {
           .bold($0.rawValue, $0 == .stale ? .stale : .failed)
         } ?? .bold("right", .fresh)
       }
-      return Row(label: twins.text(of: answer), cells: cells)
+      return (label: twins.text(of: answer), cells: cells)
     }
     self.init("if the \(twins.side) answers", rows, twins)
   }
 
   private init(_ title: String, _ rows: [Row], _ twins: TwinRuns) {
-    heading = Row(label: title, cells: twins.namedRuns.map { .soft($0.name) })
+    heading = (label: title, cells: twins.namedRuns.map { .soft($0.name) })
     self.rows = rows
   }
 

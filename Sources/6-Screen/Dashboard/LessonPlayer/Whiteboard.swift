@@ -64,7 +64,7 @@ extension LessonLines {
     let reading =
       scene.state.keyInEstimate?.word.map { "Press Enter for \"\($0)\", or keep typing." }
       ?? estimate.parse(typed).map { "= " + estimate.words($0) }
-    return lines("Estimate", Self.emphasis) + [blank] + lines(estimate.ask, .text)
+    return lines("Estimate", .strong) + [blank] + lines(estimate.ask, .text)
       + [blank, Line(text: field)] + lines(reading ?? estimate.request(after: typed), .soft)
       + keys([("Enter", "answer")])
   }
@@ -75,12 +75,12 @@ extension LessonLines {
     let chosen = min(questions.count - 1, scene.state.lessonStep.prediction ?? 0)
     let heading =
       "Ask \(counted(lesson.questionsLeft, asked.isEmpty ? "question" : "more question"))"
-    return lines(heading, Self.emphasis)
+    return lines(heading, .strong)
       + questions.enumerated().flatMap { index, question in
         let isAsked = asked.contains(index)
         return lines(
           "\(index + 1) \(question.text)",
-          isAsked ? .soft : index == chosen ? Self.emphasis : .text,
+          isAsked ? .soft : index == chosen ? .strong : .text,
           mark: index == chosen ? "▸" : isAsked ? "·" : nil)
       } + keys([("↑ ↓", "choose"), ("Enter", "ask")])
   }

@@ -63,9 +63,7 @@ struct LessonBanner {
   func draw(_ canvas: inout Canvas) {
     canvas.phrase(1, 0, title)
     for (row, line) in lines.enumerated() {
-      if let mark = line.mark {
-        canvas.put(1, row + 1, mark, line.text.parts.first?.style ?? .text)
-      }
+      canvas.phrase(1, row + 1, line.markPhrase)
       canvas.phrase(line.mark == nil ? 1 : 3, row + 1, line.text)
     }
     canvas.shade(canvas.bounds, .pop)

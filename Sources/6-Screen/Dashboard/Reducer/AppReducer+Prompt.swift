@@ -215,7 +215,7 @@ extension AppReducer {
       guard context.lessons.contains(where: { $0.id == rest || $0.paths.contains(rest) }) else {
         return Nearest.message("lesson", rest, among: context.lessons.map(\.id))
       }
-      commands.append(.lesson(.start(id: rest)))
+      startLesson(rest)
     }
     return nil
   }

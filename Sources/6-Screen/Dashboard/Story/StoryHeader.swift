@@ -77,10 +77,7 @@ struct StoryHeader {
     let hasMore = isAsking || staged.run.cluster.actions.contains { $0.at > scene.now }
     var keys = hasMore && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
     if let id = story.lesson {
-      keys.append(
-        ScreenKey("i", "play the figure's lesson", .helpOnly) {
-          $1.commands.append(.lesson(.start(id: id)))
-        })
+      keys.append(ScreenKey("i", "play the figure's lesson", .helpOnly) { $1.startLesson(id) })
     }
     guard let variant = story.variant else { return keys }
     // Once the header names the variant, the footer needn't.
