@@ -189,7 +189,6 @@ public struct Canvas {
     }
   }
 
-  /// Changes the style of every cell in `rect`.
   public mutating func restyle(_ rect: Rect, _ change: (Style) -> Style) {
     let area = rect.offset(x: frame.x, y: frame.y).intersection(visible)
     for y in area.y..<max(area.y, area.maxY) {

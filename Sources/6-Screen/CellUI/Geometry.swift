@@ -90,7 +90,6 @@ public struct Rect: Equatable, Hashable, Sendable {
     )
   }
 
-  /// Splits off the bottom `rows` rows, and returns the remainder and those rows.
   public func splitBottom(_ rows: Int) -> (rest: Rect, bottom: Rect) {
     let (rest, bottom) = splitTop(height - min(max(0, rows), height))
     return (rest, bottom)
@@ -105,7 +104,6 @@ public struct Rect: Equatable, Hashable, Sendable {
     )
   }
 
-  /// Splits off the rightmost `columns` columns, and returns the remainder and those columns.
   public func splitRight(_ columns: Int) -> (rest: Rect, right: Rect) {
     let (rest, right) = splitLeft(width - min(max(0, columns), width))
     return (rest, right)

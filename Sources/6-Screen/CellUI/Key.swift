@@ -33,7 +33,6 @@ public enum Key: Equatable, Hashable, Sendable {
   case function(Int)
   case mouse(MouseEvent)
   case paste(String)
-  /// The terminal has been resized.
   case resize
   /// The terminal's late reply to the query about its background color. A reply within 50ms is
   /// handled by `pageVariant()` and never becomes a `Key`.

@@ -10,12 +10,10 @@ public struct RGB: Equatable, Hashable, Sendable {
     self.blue = blue
   }
 
-  /// Creates a color from a `0xRRGGBB` value.
   public init(hex: UInt32) {
     self.init(UInt8(hex >> 16 & 255), UInt8(hex >> 8 & 255), UInt8(hex & 255))
   }
 
-  /// The color as a `0xRRGGBB` value.
   public var hex: UInt32 { UInt32(red) << 16 | UInt32(green) << 8 | UInt32(blue) }
 
   /// The color as six hexadecimal digits.

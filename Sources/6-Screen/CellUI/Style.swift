@@ -1,4 +1,3 @@
-/// Text attributes other than color, such as bold and underline.
 public struct Attributes: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
@@ -23,7 +22,6 @@ public struct Attributes: OptionSet, Hashable, Sendable {
 /// shades, and text attributes.
 public struct Style: Equatable, Hashable, Sendable {
   public var role: Role
-  /// The color role of the cell's background.
   public var background: Role
   public var attributes: Attributes
   private var shades: UInt8
@@ -48,14 +46,12 @@ public struct Style: Equatable, Hashable, Sendable {
   public static let strong = Style(.strong, .bold)
   public static let soft = Style(.soft)
 
-  /// The same style with attributes added.
   public func with(_ more: Attributes) -> Style {
     var result = self
     result.attributes.formUnion(more)
     return result
   }
 
-  /// Returns the style with the `.selected` attribute added if `selected` is true.
   public func selected(_ selected: Bool = true) -> Style {
     selected ? with(.selected) : self
   }

@@ -2,9 +2,7 @@
 public protocol Terminal: AnyObject {
   /// The terminal's current size. It is up to date once `.resize` has been delivered.
   var size: Size { get }
-  /// The set of characters that this terminal can show.
   var glyphs: Glyphs { get }
-  /// How many colors this terminal can show.
   var depth: ColorDepth { get }
   /// Shows a frame, sending only what differs from the previous one. If the grid is larger than the
   /// terminal, only its top left part is shown.

@@ -35,8 +35,6 @@ extension Theme {
     return (foreground, background)
   }
 
-  /// Returns the colors and attributes with which to draw `style` on a terminal of the given color
-  /// depth.
   public func look(_ style: Style, _ depth: ColorDepth) -> Look {
     var attributes = style.attributes.subtracting([.selected, .veiled, .nodeColor])
     switch depth {

@@ -2,7 +2,6 @@
 public struct Theme: Equatable, Sendable {
   public enum Variant: String, Sendable { case dark, light }
 
-  /// The theme's name, as shown to the user.
   public var name: String
   public var variant: Variant
   /// The color of each role, indexed by `Role.rawValue`. Filled areas in charts are drawn as
@@ -13,7 +12,6 @@ public struct Theme: Equatable, Sendable {
   /// a guess at that color, which is used for blending.
   private var terminalColorRoles: UInt32 = 0
 
-  /// Whether a role uses the terminal's default color.
   public func usesTerminalColor(_ role: Role) -> Bool {
     terminalColorRoles & 1 << UInt32(role.rawValue) != 0
   }

@@ -34,7 +34,6 @@ struct Layout: Equatable {
     var hasClients = true
     /// Whether the learner is choosing a number of servers. If so, only that design is shown.
     var isDesigning = false
-    /// The height of a figure's header.
     var headerRows = 0
   }
 

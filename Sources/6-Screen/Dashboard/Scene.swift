@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 import Lessons
 import Plots
@@ -69,7 +68,6 @@ public final class Scene {
   public private(set) lazy var diagnosis: Diagnosis = Diagnosis(
     simulation, blame: cache?.blame ?? .init(),
     table: state.top == nil ? lesson?.quotedRequests(in: simulation) : nil)
-  /// The leaders of the replica groups.
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
@@ -86,7 +84,6 @@ public final class Scene {
     $0.missedLatencyLimit(in: simulation)
   }.first
   var gossipSpread: GossipSpread { cache?.gossipSpread ?? GossipSpread() }
-  /// What formulas predict for the cluster.
   private(set) lazy var predictions: [Prediction] = (cache?.memo ?? Memo()).value(for: [
     simulation.metrics.samples, simulation.steadyPeriod.since,
     simulation.activeFaultTimelines.count, settings,
@@ -182,7 +179,6 @@ public final class Scene {
 
   var isUndoable: Bool { state.undo.contains { $0.inverse(in: simulation) != nil } }
 
-  /// The actual number of replicas per key, which is less than N if there are too few nodes.
   var replicationFactor: Int { promises.n }
 
   var settings: Settings { simulation.settings }

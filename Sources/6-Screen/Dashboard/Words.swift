@@ -52,7 +52,6 @@ enum Words {
     }
   }
 
-  /// Returns the symbol and word for the role of a Raft server.
   static func server(_ server: RaftServerView, _ glyphs: Glyphs) -> Mark {
     if server.isRunning, let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     return switch server.state {
@@ -70,7 +69,6 @@ enum Words {
     Mark(glyph: glyphs.joining, word: "sync \(Int(share * 100))%", style: Style(.soft))
   }
 
-  /// Returns the symbol and word for the role of a server in a replica group.
   static func server(_ server: ReplicaServerView, _ glyphs: Glyphs, leader: String) -> Mark {
     if !server.isRunning { return Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed)) }
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }

@@ -45,7 +45,6 @@ struct DiagramBox {
   /// The height that the box needs to give every machine and note its own row.
   var fullHeight: Int { 2 + max(1, machines.count + notes.count) }
 
-  /// Returns the box's height in rows, which is at most `limit`.
   func height(within limit: Int) -> Int {
     guard machines.count > limit - 2 else { return min(fullHeight, limit) }
     // There is no room for one row per machine, so the machines are drawn side by side as vertical

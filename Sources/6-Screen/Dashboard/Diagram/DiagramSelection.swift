@@ -1,6 +1,5 @@
 import ClusterSim
 
-/// Identifies a box of the system diagram.
 public enum BoxID: Hashable, Sendable {
   case users, dataCenter, dns
   case tier(SystemTier)
@@ -27,7 +26,6 @@ public enum BoxID: Hashable, Sendable {
   }
 }
 
-/// The selected box of the system diagram, and the selected machine in it.
 public struct DiagramSelection: Equatable, Sendable {
   public var box: BoxID
   /// The selected machine. If nil, the box's first machine is selected.

@@ -132,7 +132,6 @@ struct SystemDiagram {
     return box
   }
 
-  /// Returns the placeholder box for a tier that has no machines.
   private func placeholder(_ tier: SystemTier, isOn: Bool) -> DiagramBox {
     let id = BoxID.tier(tier)
     return switch tier {

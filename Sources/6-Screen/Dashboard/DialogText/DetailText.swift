@@ -2,7 +2,6 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Builds the text of the details dialogs.
 enum DetailText {
   static func dialog(_ detail: Detail, _ overlay: Overlay, _ scene: Scene) -> any Dialog {
     let simulation = scene.simulation

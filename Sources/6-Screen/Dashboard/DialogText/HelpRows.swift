@@ -1,6 +1,3 @@
-import CellUI
-import ClusterSim
-
 /// The rows of the help dialog. The most important keyboard shortcuts come near the top, and the
 /// others follow in groups.
 enum HelpRows {

@@ -1,5 +1,4 @@
 import CellUI
-import ClusterSim
 import Formatting
 import Predictions
 

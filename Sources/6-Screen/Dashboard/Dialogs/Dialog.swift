@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 
 /// The contents of a dialog box that is shown in front of the dashboard's panels. A new `Dialog`
 /// value is created for each key press and each frame.
@@ -14,7 +13,6 @@ protocol Dialog {
   /// The number of selectable rows in a dialog of this size. For a dialog that only scrolls, it is
   /// the number of scroll positions.
   func count(_ size: Size) -> Int
-  /// The first row that can be selected.
   var firstRow: Int { get }
   /// The number of rows that PgDn moves by.
   func page(_ size: Size) -> Int
@@ -24,13 +22,11 @@ protocol Dialog {
   var keys: [ScreenKey] { get }
   /// Whether the keys are shown in the last row of the screen, and not inside the dialog's frame.
   var hasKeyBar: Bool { get }
-  /// Whether typing filters the rows.
   var isFilterable: Bool { get }
   /// Whether the dialog fills the screen, with `subtitle` next to its title.
   var isPage: Bool { get }
   var subtitle: String { get }
   func draw(_ canvas: inout Canvas)
-  /// The dialog's frame on a screen of this size.
   func area(_ size: Size) -> Rect
   /// Returns the content area within the dialog's frame. Its size is passed to `count(_:)`.
   func inside(_ area: Rect) -> Rect

@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 
 /// Opens on one page of keys: a newcomer's, or those of the screen that the help covers. Its last
 /// row, and any search, lead to all bindings.

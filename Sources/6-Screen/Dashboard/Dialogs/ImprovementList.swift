@@ -22,7 +22,6 @@ extension AppState {
   /// Whether the list of improvements is open, possibly behind another dialog.
   public var showsImprovements: Bool { shows(.improve) }
 
-  /// The measurements of the open list of improvements.
   var improvements: ImprovementResults? {
     get { self[page: .improve]?[ImprovementResults.self] }
     set { self[page: .improve]?[ImprovementResults.self] = newValue ?? ImprovementResults() }

@@ -10,7 +10,6 @@ struct ListDialog: Dialog {
   let width: Int
   /// Titles above the columns of `ListRow.values`.
   var columns: [String] = []
-  /// The text that says what pressing Enter does.
   var enterLabel: String
   /// Why Enter does nothing on the selected row, if it does nothing.
   var enterRefusal: String?

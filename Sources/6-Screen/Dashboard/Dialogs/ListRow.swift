@@ -1,9 +1,7 @@
-import Formatting
 import TextSearch
 
 /// One row in a list dialog. The dialog's filter searches all of the row's text fields.
 struct ListRow: Equatable {
-  /// The heading that the row is listed under.
   var group = ""
   /// The shortcut that performs the same action outside the dialog.
   var key = ""

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 /// A cluster that can be opened by name.
@@ -43,7 +42,6 @@ extension Scenario {
 }
 
 extension Settings.Engine {
-  /// The engine's name as shown in the list of engines.
   public var title: String { record?.title ?? "Leaderless" }
 }
 

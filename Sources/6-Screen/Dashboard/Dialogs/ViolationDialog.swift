@@ -134,7 +134,6 @@ struct ViolationDialog: Dialog {
     }
   }
 
-  /// Explains the violation briefly.
   static func explain(_ violation: LiveChecker.Violation) -> String {
     let operations = violation.operations
     guard violation.isSmallest else {

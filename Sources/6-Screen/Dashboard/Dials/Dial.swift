@@ -121,7 +121,6 @@ extension Dial.Value {
       label: label, actions: changes.map { .set(path: $0.path, value: $0.value) }, about: about)
   }
 
-  /// The settings that the value changes.
   var changes: [(path: String, value: String)] {
     actions.compactMap { if case .set(let path, let value) = $0 { (path, value) } else { nil } }
   }

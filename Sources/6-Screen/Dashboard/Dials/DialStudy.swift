@@ -47,7 +47,6 @@ struct DialStudy {
 
   enum Progress { case idle, worked, foundFigures }
 
-  /// The results by the title of their dial.
   private var results: [String: Results] = [:]
   private var work: Work?
 

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import Products
 
 /// The dial of a database whose leaders are watched by Raft or by failover voters.

@@ -35,7 +35,6 @@ public struct DialSelection: Equatable, Sendable {
 
   init(panel: PanelID? = nil, title: String? = nil) { (self.panel, self.title) = (panel, title) }
 
-  /// The settings that the cluster's dials change.
   static func settings(in simulation: Simulation) -> [SettingDefinition] {
     let values = PanelCatalog.all.flatMap { $0.dials(simulation) }.flatMap(\.values)
     let paths = Set(values.flatMap(\.changes).compactMap { SettingCatalog.find($0.path)?.path })
@@ -73,7 +72,6 @@ struct OpenDial {
     }
   }
 
-  /// Whether choosing the previewed value opens a new cluster.
   var opensNewCluster: Bool { reopening.contains(cursor) }
 
   /// Where the figures come from.

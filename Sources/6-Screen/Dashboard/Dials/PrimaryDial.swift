@@ -205,6 +205,5 @@ struct PrimaryDial {
 }
 
 extension Simulation {
-  /// The number that the next fault will get.
   var nextFaultNumber: Int { (faults.map(\.number).max() ?? 0) + 1 }
 }

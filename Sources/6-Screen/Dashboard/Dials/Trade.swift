@@ -1,5 +1,3 @@
-import Formatting
-
 /// What a dial usually trades for what. The caption says only as much of it as the figures show.
 struct Trade {
   /// A difference between the two compared values, and the row that would show it.

@@ -1,6 +1,4 @@
 import CellUI
-import ClusterSim
-import Formatting
 
 /// The three parts of an instrument's zoom, below its title: a sentence on what the instrument
 /// shows now, a picture of its mechanism, and a dial.

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 
 /// The picture in the failure detector's zoom: the table of silences and, as far as there is room,
 /// the detector's rule, the recent heartbeats and the recent events.

@@ -46,7 +46,6 @@ public enum Intent: Hashable, Sendable {
   case lessons, lessonContinue, lessonHint, lessonRetry, lessonPrevious, lessonSkip, lessonLeave
 }
 
-/// A direction in which to move the selection.
 public enum Move: Equatable, Sendable {
   case up, down, left, right, first, last, pageUp, pageDown
 }

@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 
 // Shows a screen's keys in one row.
 extension KeyTable {

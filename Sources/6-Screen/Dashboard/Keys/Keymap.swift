@@ -1,8 +1,7 @@
 import CellUI
 import ClusterSim
 
-/// All key bindings. The bindings that inject faults or change the cluster come from
-/// `FaultCatalog`.
+/// All key bindings. Those of faults and changes to the cluster come from `FaultCatalog`.
 public enum Keymap {
   /// All bindings, under the headings of the manual and in the order in which the help lists them.
   public static let groups: [(title: String, bindings: [KeyBinding])] = [
@@ -37,7 +36,6 @@ public enum Keymap {
     return move
   }
 
-  /// The first binding with this intent.
   public static func record(doing intent: Intent) -> KeyBinding? { byIntent[intent] }
 
   private static let byIntent = Dictionary(records.map { ($0.intent, $0) }) { first, _ in first }

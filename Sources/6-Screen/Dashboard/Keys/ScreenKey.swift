@@ -26,7 +26,6 @@ struct ScreenKey {
   /// Why the keys can't be used now. A binding needs none, because the reducer is asked.
   let refusal: String?
   let effect: Effect
-  /// The keys that `name` stands for.
   private(set) var keys: [Key]
   /// Further keys, which only the help names.
   private(set) var otherKeys: [Key] = []
@@ -190,7 +189,6 @@ extension Key {
     if case .character(let scalar) = self { scalar != "?" } else { false }
   }
 
-  /// The value of a digit key.
   var digit: Int? {
     guard case .character(let scalar) = self, ("0"..."9").contains(scalar) else { return nil }
     return Int(scalar.value) - 48

@@ -29,7 +29,6 @@ struct ClosingPicture {
 
   private let kind: Kind
   private let ending: LessonEnding
-  /// The scene of the decisive moment.
   private let scene: Scene
   private let lesson: LessonRunner
 

@@ -102,7 +102,6 @@ public struct Course: Sendable {
 
   var count: Int { sections.last?.end ?? 0 }
 
-  /// The index of the section that contains `row`.
   func sectionIndex(of row: Int) -> Int { sections.firstIndex { row < $0.end } ?? 0 }
 
   func row(_ index: Int) -> Row? {

@@ -138,7 +138,6 @@ extension Course.Row {
     }
   }
 
-  /// The label that says what Enter does when this menu entry is selected.
   var enterLabel: String {
     switch self {
     case .lesson: "play"

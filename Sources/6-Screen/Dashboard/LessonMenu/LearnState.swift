@@ -5,7 +5,6 @@ import Studies
 
 /// The state of the learning menu and its pages. It doesn't include the state of a running lesson.
 public struct LearnState: Equatable, Sendable {
-  /// The course topics that are defined in the user's own files.
   public var userTopics: [ReviewTopic] = []
   /// The measured values for each system design claim that the user has viewed, in this session or
   /// an earlier one. The key is the claim's ID, or its sentence if the mark is from before it had one.

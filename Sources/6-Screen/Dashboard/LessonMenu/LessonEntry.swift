@@ -33,7 +33,6 @@ public struct LessonEntry: Equatable, Sendable {
   public var sources: [String] = []
   /// The conclusion of the last step, if it needs no measurement.
   var lastConclusion: String?
-  /// The fields that a search matches against.
   public var fields: [ReviewSearch.Field] = []
 
   /// Whether a learning path means this lesson by `name`. A file's extension may be left out.

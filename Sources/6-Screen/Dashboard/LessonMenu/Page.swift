@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 
 /// A dialog that fills the screen and draws its own frame.
 protocol PageDialog: Dialog {}
@@ -21,7 +20,6 @@ extension PageDialog {
 
 /// Draws the common parts of a full-screen page: its fields and headings.
 enum Page {
-  /// Draws a labeled text field.
   static func drawField(_ input: InputLine, _ name: String, _ canvas: inout Canvas, y: Int) {
     let x = canvas.phrase(3, y, .soft(name)) + (name.isEmpty ? 0 : 2)
     input.draw(
@@ -29,7 +27,6 @@ enum Page {
       style: Style(.strong, .bold, on: .chip))
   }
 
-  /// Draws a heading on a horizontal rule.
   static func rule(_ title: String, _ note: String, _ canvas: inout Canvas, y: Int) {
     canvas.hline(0, y, canvas.width)
     canvas.phrase(2, y, .strong(" \(title) ") + .soft(note.isEmpty ? "" : note + " "))

@@ -1,5 +1,4 @@
 import FileFormats
-import Formatting
 import Lessons
 import ScenarioFiles
 

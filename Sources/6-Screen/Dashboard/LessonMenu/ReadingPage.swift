@@ -1,10 +1,8 @@
 import CellUI
-import Formatting
 import Lessons
 import ScenarioFiles
 
 extension Overlay {
-  /// The model answer to an interview question.
   static func answer(_ question: InterviewQuestion) -> Overlay {
     Overlay(
       Kind("model answer: \(question.text)") { overlay, _, lessons in

@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 import ScenarioFiles
 
 // The keys with which the learner answers a step's question. No digit selects a panel meanwhile.

@@ -65,7 +65,6 @@ struct LessonLines {
     table?.lines(width: width).map { Line(text: $0) } ?? []
   }
 
-  /// The step's offered actions, each with its key.
   var offerLines: [Line] {
     (lesson.step?.offers ?? []).enumerated().map {
       Line(text: .key("\($0 + 1)") + Phrase(" " + $1.label))

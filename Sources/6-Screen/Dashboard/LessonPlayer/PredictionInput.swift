@@ -40,7 +40,6 @@ enum PredictionInput {
 }
 
 extension LessonLines {
-  /// Compares a prediction with the actual result.
   static func verdict(_ score: PredictionScore) -> String {
     if let verdict = score.verdict { return verdict }
     if case .choice = score.answer, score.isCorrect == false {

@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 import Lessons
 import MessageDiagrams
@@ -48,7 +47,6 @@ extension AppReducer {
     openMessages(MessageQuery(subject, in: simulation))
   }
 
-  /// Opens the view on one request.
   mutating func openMessages(ofOperation number: UInt64) {
     guard let trace = simulation.traces.trace(number) else {
       return say(.note, "This request's details are no longer kept.")

@@ -32,7 +32,6 @@ struct DiagramColumns {
   private static let minPitch = 8
   private static let maxPitch = 30
 
-  /// How many columns fit in this width.
   static func room(in width: Int) -> Int { max(3, (width - margin) / minPitch) }
 
   /// Lays out `wanted`, which is in order of importance. If they don't all fit, the rest share a

@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 import Lessons
 
 /// A lesson's text above the message view, in as few rows as possible, or a figure's header.

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import Lessons
 
 /// The keys of the message view. Those that it doesn't list, such as the faults, work as they do on

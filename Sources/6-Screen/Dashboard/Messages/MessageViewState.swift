@@ -81,7 +81,6 @@ public struct MessageViewState: Equatable, Sendable {
   /// Moves the selection to the latest news, and keeps it there.
   mutating func followRun() { (selected, anchor) = (nil, nil) }
 
-  /// The index of the selected line.
   var selection: Int? { content?.line(of: selected) }
 }
 

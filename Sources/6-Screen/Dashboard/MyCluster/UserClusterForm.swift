@@ -26,7 +26,6 @@ public struct UserClusterForm: Equatable, Sendable {
 
   /// A preview of the user's cluster, which the form computes before any fault is injected.
   struct Preview: Equatable {
-    /// The number of keys on each node.
     var keys: [Int] = []
     var names: [String] = []
     var failures = 0

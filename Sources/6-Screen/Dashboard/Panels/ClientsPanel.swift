@@ -113,7 +113,6 @@ enum ClientsPanel: Panel {
 
   // MARK: The chart
 
-  /// The legend for the chart of request outcomes.
   static let legend = [(Role.freshArea, "fresh"), (.staleArea, "stale"), (.failedArea, "failed")]
     .reduce(Phrase()) { phrase, kind in
       phrase + Phrase(phrase.isEmpty ? "" : "  ") + Phrase("■", Style(kind.0, shade: 15))

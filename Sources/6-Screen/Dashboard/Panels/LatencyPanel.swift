@@ -28,7 +28,6 @@ enum LatencyPanel: Panel {
     }
   }
 
-  /// The width of the latency labels at the left.
   private static let labelWidth = 9
 
   private static func drawMap(

@@ -286,7 +286,6 @@ enum NodesPanel: Panel {
     canvas.phrase(x + 1, y, scene.label(scene.nodes[index], width: width), end: x + 1 + width)
   }
 
-  /// Draws a `▸` pointer if the node at `index` is the selected one.
   static func drawPointer(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int)
   {
     if index == scene.selected { canvas.pointer(x, y) }

@@ -1,5 +1,4 @@
 import CellUI
-import ClusterSim
 
 // These methods handle keys while a dialog is open.
 extension AppReducer {

@@ -7,7 +7,6 @@ import ScenarioFiles
 typealias PromptChoice = (text: String, meaning: String, line: String)
 
 extension KeyTable {
-  /// The keys of the input line.
   init(prompt line: LineEntry, _ simulation: Simulation, lessons: () -> [LessonEntry]) {
     var rows = [ScreenKey("Enter", line.words.enter, .high) { $1.submit(line) }]
     if line.purpose == .command {

@@ -9,7 +9,6 @@ extension AppReducer {
     [1, 1.5, 2, 3, 4, 6, 8].map { $0 * scale }
   }
 
-  /// Adds a machine to the box that is selected in the system diagram.
   mutating func addMachine() {
     let selection = DiagramOutline(simulation).resolve(state.diagram)
     if selection.box == .users { return changeTraffic(up: true) }
@@ -19,7 +18,6 @@ extension AppReducer {
     inject(.add(kind))
   }
 
-  /// Removes the machine that is selected in the system diagram.
   mutating func removeMachine() {
     let outline = DiagramOutline(simulation)
     let selection = outline.resolve(state.diagram)

@@ -145,8 +145,6 @@ public struct AppReducer {
 
   mutating func say(_ kind: Message.Kind, _ text: String) { state.message = Message(kind, text) }
 
-  /// Performs the operation that the user requested with a keyboard shortcut, in the help dialog or
-  /// at the prompt.
   mutating func perform(_ intent: Intent) {
     if isRefused(intent) { return }
     switch intent {

@@ -1,6 +1,4 @@
-import CellUI
 import ClusterSim
-import Formatting
 import Plots
 
 /// Words the positions of a ring that is small enough to number them.

@@ -30,7 +30,6 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// two runs side by side.
   case preview([Action], for: SimDuration)
   case quit
-  /// Redraw the whole screen.
   case redraw
   /// Restore the terminal and suspend the process (^Z).
   case suspend
@@ -46,18 +45,15 @@ public indirect enum AppCommand: Equatable, Sendable {
   case listClusters
   /// Open a scenario by name or file path.
   case open(String)
-  /// Reopen this cluster with another engine.
   case openEngine(Settings.Engine)
   /// Reopen this cluster with other settings, each given as `PATH=VALUE`.
   case openWith([String])
   /// Run the open figure again, with its variant or without.
   case switchVariant
-  /// Open a new cluster with this configuration.
   case openCluster(ClusterConfiguration, name: String)
   /// Open a new cluster and run it until `after` has elapsed. Then show the latest request that
   /// failed or returned stale data.
   case openIncident(ClusterConfiguration, name: String, after: SimDuration)
-  /// Show the form that asks the user five questions about their own cluster.
   case showMyClusterForm
   /// Show the page of failures of the user's own cluster.
   case startMyClusterTrial
@@ -91,7 +87,6 @@ public indirect enum AppCommand: Equatable, Sendable {
   }
 }
 
-/// Requests to the lesson runner.
 public enum LessonCommand: Equatable, Sendable {
   /// Start or resume the lesson. Esc there returns to the dialogs that are open now.
   case start(id: String)

@@ -20,13 +20,10 @@ public struct AppState: Equatable, Sendable {
   private(set) var marksKey = false
   /// The index of the location whose clients the details dialog describes.
   public var location = 0
-  /// The selected box of the system diagram.
   var selectedBox = DiagramSelection().box
   public var quorumField = QuorumField.r
-  /// The text of the last search.
   public var searched = ""
 
-  /// Whether virtual time is paused.
   public var isPaused = false
   /// The requested speed in virtual seconds per second, 0.1 to 100.
   public var speed = 1.0

@@ -11,7 +11,6 @@ public struct Overlay: Equatable, Sendable {
   public var name: String
   /// What the top row begins with, if the page is about another cluster than the open one.
   public var heading: String?
-  /// The text that the user typed to filter the dialog's rows.
   public var filter = InputLine(limit: Overlay.filterLimit)
   /// In a list, the selected row among those that match the filter. In a text dialog, the first
   /// visible line.
@@ -47,8 +46,8 @@ public struct Overlay: Equatable, Sendable {
     return overlay
   }
 
-  /// Identifies a dialog. Most dialogs declare their `Kind` in their own file, and are opened by a
-  /// shortcut in `Keymap`.
+  /// Identifies a dialog. `DialogCatalog.swift` lists the kinds, and most are opened by a shortcut
+  /// in `Keymap`.
   public struct Kind: Hashable, Sendable {
     /// What the top row calls the dialog. A colon begins a part that it leaves out.
     public let name: String
@@ -94,14 +93,11 @@ public enum Detail: Equatable, Sendable {
   case key(String)
   /// A replica group, by zero-based index.
   case group(Int)
-  /// The details of the locations and the network links between them.
   case topology
   /// The dialog that describes the shards, including shard moves, request routing, key families
   /// (such as users or orders) and multi-key queries.
   case shards
-  /// The list of all faults, each with its timeline.
   case faults
-  /// A cache server, by index.
   case cache(Int)
   /// A server that is neither a storage node nor a cache.
   case server(NodeID)

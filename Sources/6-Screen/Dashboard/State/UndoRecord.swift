@@ -6,7 +6,6 @@ import ClusterSim
 /// restarts a killed node or heals a partition. Otherwise, undoing rewinds the session to just
 /// before the action.
 public struct UndoRecord: Equatable, Sendable {
-  /// The action to undo.
   public let action: Action
   /// The simulated time at which the action happened. If the user has rewound, this may be later
   /// than the current time.
@@ -23,7 +22,6 @@ public struct UndoRecord: Equatable, Sendable {
     case rewind
   }
 
-  /// A way to undo a change.
   public enum Undo: Equatable, Sendable {
     case actions([Action])
     /// Rewind to just before the action, because no inverse action would restore the state.

@@ -10,7 +10,6 @@ public final class StagedStory: Equatable, Sendable {
     /// Nil unless the figure is a message diagram without traffic. Under traffic, two runs differ in
     /// nearly every message.
     let diagram: MessageDiagram?
-    /// The steps of each cache server.
     let cacheSteps: [[CacheJournal.Step]]
     /// The nodes that hold each key in use.
     let holders: [String: [String]]

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 /// The header and the keys of a figure, on the screen that shows its point.

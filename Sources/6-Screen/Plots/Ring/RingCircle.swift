@@ -4,7 +4,6 @@ import ClusterSim
 /// The dots of the ring: its arcs, and inside them thin bands and a key's walk.
 /// Radii are in braille dots.
 public struct RingCircle {
-  /// The cells that have been drawn.
   public struct Cells {
     fileprivate let inks: [Point: PolarGrid.Ink]
     /// The cells of the arcs that have an owner.

@@ -42,7 +42,6 @@ public struct RingMarks {
     }
   }
 
-  /// The mark of each arc.
   public var all: [Mark] { model.arcs.map(mark) }
 
   /// The indexes of the arcs: the highlighted ones first, and then the longest.

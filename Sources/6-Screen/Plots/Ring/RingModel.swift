@@ -98,7 +98,6 @@ public struct RingModel {
     }
   }
 
-  /// The index of the arc that contains a position.
   public func index(at position: Double) -> Int {
     var (low, high) = (0, arcs.count)
     while low < high {
