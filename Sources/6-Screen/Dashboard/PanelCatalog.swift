@@ -63,3 +63,10 @@ func moved(_ index: Int, _ move: Move, count: Int, page: Int = 10) -> Int {
     }
   return min(max(0, next), max(0, count - 1))
 }
+
+extension Array where Element: Equatable {
+  /// The element `step` places from `current`, or from the first. The last is followed by the first.
+  func cycled(from current: Element?, by step: Int) -> Element {
+    self[((firstIndex { $0 == current } ?? 0) + step + count) % count]
+  }
+}

@@ -78,20 +78,16 @@ enum FaultMenu {
     dialog.detail = chosen.map { (rows: 2, text: summary(entries[$0]).capitalizedFirst + ".") }
     let entry = chosen.map { entries[$0] }
     let hasAmounts = entry.map { choice($0, -1) != choice($0, 1) }
-    let current = entry.flatMap(host)
+    let current = entry.flatMap(host).flatMap(simulation.hostID)
     let servers = simulation.everyServer
     dialog.extraKeys = [
       ScreenKey("← →", "amount", refusal: hasAmounts == true ? nil : "") {
-        $1.overlay.amount += $0 == .left ? -1 : 1
+        $1.overlay.amount += $0.step
       },
       ScreenKey(
         "Tab", "another node", also: [.backTab],
         refusal: current != nil && servers.count > 1 ? nil : ""
-      ) { key, reducer in
-        let now = servers.firstIndex { simulation.host($0).name == current } ?? 0
-        let next = (now + (key == .tab ? 1 : servers.count - 1)) % servers.count
-        reducer.state.select(servers[next], in: simulation)
-      },
+      ) { $1.state.select(servers.cycled(from: current, by: $0.step), in: simulation) },
     ]
     return dialog
   }

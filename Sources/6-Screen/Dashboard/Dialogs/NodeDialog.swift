@@ -29,7 +29,7 @@ struct NodeDialog: Dialog {
       onNode(.fault("gray"), "gray failure"), onNode(.fault("decommission"), "remove", .helpOnly),
       onNode(.observer, "node's view"),
       ScreenKey("↑ ↓", "another node", .low, refusal: all.count > 1 ? nil : "") { key, reducer in
-        let index = (all.firstIndex(of: host.id) ?? 0) + (key == .down ? 1 : -1)
+        let index = (all.firstIndex(of: host.id) ?? 0) + key.step
         guard all.indices.contains(index) else { return }
         reducer.state.selectedHost = all[index]
         reducer.overlay = .details(.node(all[index]))

@@ -193,7 +193,7 @@ struct PartitionDialog: Dialog {
 
   private func move(_ key: Key, _ reducer: inout AppReducer) {
     let rows = Self.isGrid(min(width, reducer.context.size.width) - 4) ? Self.perRow : 1
-    let row = chosen + (key == .left ? -1 : key == .right ? 1 : key == .up ? -rows : rows)
+    let row = chosen + key.step * (key == .up || key == .down ? rows : 1)
     if choices.indices.contains(row) { reducer.overlay.row = row }
   }
 }

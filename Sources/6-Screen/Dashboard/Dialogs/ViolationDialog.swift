@@ -36,7 +36,7 @@ struct ViolationDialog: Dialog {
         if let query { reducer.openMessages(query) }
       },
       ScreenKey("↑ ↓", "another key", refusal: count > 1 ? nil : "") { key, reducer in
-        let next = index + (key == .down ? 1 : -1)
+        let next = index + key.step
         if (0..<count).contains(next) { reducer.overlay = .details(.violation(next)) }
       },
       .close("back"),

@@ -23,12 +23,6 @@ extension AppReducer {
     state.dial.preview = value == open.present ? nil : value
   }
 
-  mutating func switchDial(by step: Int, from open: OpenDial) {
-    let index = open.tabs.firstIndex { $0.title == open.dial.title } ?? 0
-    let next = open.tabs[(index + step + open.tabs.count) % open.tabs.count]
-    state.dial = DialSelection(panel: state.focus, title: next.title)
-  }
-
   /// Gives the cluster the value that the dial previews.
   mutating func chooseValue() {
     guard let open = scene.dial, let value = open.previewed else { return }

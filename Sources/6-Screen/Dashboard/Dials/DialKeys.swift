@@ -29,7 +29,8 @@ enum DialKeys {
     if open.tabs.count > 1 {
       rows.append(
         ScreenKey("Tab", "next dial", also: [.backTab], help: "Show the dial of another setting.") {
-          $1.switchDial(by: $0 == .tab ? 1 : -1, from: open)
+          let title = open.tabs.map(\.title).cycled(from: open.dial.title, by: $0.step)
+          $1.state.dial = DialSelection(panel: $1.state.focus, title: title)
         })
     }
     return rows

@@ -11,7 +11,7 @@ enum ClickTarget: Equatable, Sendable {
   case box(DiagramSelection)
   /// Rewinds to a time.
   case time(Instant)
-  case quorum([QuorumChange])
+  case quorum(QuorumField, Int)
   /// Opens the dial with this title.
   case dial(String)
   /// Previews a value of the open dial. A double click also chooses it.

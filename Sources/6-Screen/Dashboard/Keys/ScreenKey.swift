@@ -183,6 +183,8 @@ extension Key {
 
   var isPaste: Bool { if case .paste = self { true } else { false } }
   var isDigit: Bool { digit != nil }
+  /// The direction in which a key of a pair, such as ← and →, goes through values: -1 or 1.
+  var step: Int { [.left, .up, .backTab, .character("-")].contains(self) ? -1 : 1 }
 
   /// No search begins with a question mark, which asks for help.
   var beginsSearch: Bool {

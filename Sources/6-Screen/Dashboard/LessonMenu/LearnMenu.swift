@@ -37,7 +37,7 @@ struct LearnMenu: PageDialog {
     let index = course.sectionIndex(of: row)
     func topic(_ name: String, _ priority: ScreenKey.Priority) -> ScreenKey {
       ScreenKey(name, "topic", priority, help: "Go to another topic.") { key, reducer in
-        let next = index + (key == .up || key == .backTab ? -1 : 1)
+        let next = index + key.step
         guard listedSections.contains(next) else { return }
         (reducer.overlay.row, reducer.overlay.first) = (first(of: next), nil)
       }

@@ -25,7 +25,7 @@ struct StatementPage: PageDialog {
       .enter(next == nil && state.nextLesson == nil ? "back" : "next", action: enter),
       ScreenKey(
         "← →", "change", help: "Compare with another value.", refusal: sides > 2 ? nil : ""
-      ) { $1.overlay.row = min(sides - 1, max(1, side + ($0 == .left ? -1 : 1))) },
+      ) { $1.overlay.row = min(sides - 1, max(1, side + $0.step)) },
       ScreenKey("o", "open live", refusal: sides == 0 ? "This page has no cluster." : nil) {
         openCluster(atExample: false, &$1)
       },

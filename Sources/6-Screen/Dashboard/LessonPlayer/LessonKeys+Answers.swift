@@ -8,7 +8,7 @@ extension LessonKeys {
     var rows: [ScreenKey]
     func choose(_ name: String, also: [Key], last: Int) -> ScreenKey {
       ScreenKey(name, "choose", also: also, help: "Choose your prediction.") { key, reducer in
-        let position = PredictionInput.position(reducer.state, predict) + direction(key)
+        let position = PredictionInput.position(reducer.state, predict) + key.step
         reducer.state.lessonStep.choose(min(last, max(0, position)))
       }
     }
@@ -73,7 +73,7 @@ extension LessonKeys {
     }
     return [
       ScreenKey("↑↓", "choose", help: "Choose a question.") {
-        select(($1.state.lessonStep.prediction ?? 0) + direction($0), &$1)
+        select(($1.state.lessonStep.prediction ?? 0) + $0.step, &$1)
       },
       .typing("1-\(questions.count)", "choose the question with that number", accepts: \.isDigit) {
         select(($0.digit ?? 1) - 1, &$1)
@@ -88,7 +88,7 @@ extension LessonKeys {
     }
     return [
       ScreenKey("↑↓", "part", help: "Select a part of the design.") {
-        $1.state.lessonStep.choose(part($1.state, by: direction($0)))
+        $1.state.lessonStep.choose(part($1.state, by: $0.step))
       },
       .typing(
         "0-9", "type the selected part's value", accepts: \.editsNumber
@@ -96,7 +96,7 @@ extension LessonKeys {
       ScreenKey("←→", "change", also: signs, help: "Change the selected part.") { key, reducer in
         let row = part(reducer.state)
         var choice = reducer.scene.designChoice
-        choice[row] = min(design.parts[row].values.count - 1, max(0, choice[row] + direction(key)))
+        choice[row] = min(design.parts[row].values.count - 1, max(0, choice[row] + key.step))
         reducer.state.lessonStep.design = choice
         reducer.state.lessonStep.choose(row)
       },

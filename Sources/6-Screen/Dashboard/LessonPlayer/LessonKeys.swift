@@ -118,15 +118,13 @@ enum LessonKeys {
     }
   }
 
-  private static let lessKeys: [Key] = [.left, .up, .character("-")]
   static let signs: [Key] = [.character("-"), .character("+"), .character("=")]
-  static func direction(_ key: Key) -> Int { lessKeys.contains(key) ? -1 : 1 }
 
   /// The keys that adjust the setting that the learner controls in this step.
   private static func adjusting(_ step: Lesson.Step) -> ScreenKey {
     guard let control = step.control else {
       return ScreenKey("- +", "change the speed", .helpOnly, also: [.character("=")]) {
-        $1.perform(direction($0) > 0 ? .faster : .slower)
+        $1.perform($0.step > 0 ? .faster : .slower)
         let speed = AppReducer.short($1.state.speed)
         $1.say(.note, "No setting to adjust here. Speed is now \(speed)x; press 0 to reset it.")
       }
@@ -135,7 +133,7 @@ enum LessonKeys {
     return ScreenKey(
       "- +", name, .high, also: [.left, .right, .character("=")], help: "Change \(name)."
     ) { key, reducer in
-      let by = direction(key)
+      let by = key.step
       if let action = control.adjusted(by: by, from: reducer.simulation.settings) {
         return reducer.inject(action)
       }

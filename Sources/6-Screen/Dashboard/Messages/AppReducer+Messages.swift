@@ -212,9 +212,7 @@ extension AppReducer {
     commands.append(.runToMessage(after: content.lines.last { !$0.last.isOngoing }?.last.id))
   }
 
-  mutating func moveSide(by step: Int, among sides: [NodeID], _ view: MessageViewState) {
-    let index = view.side.flatMap(sides.firstIndex) ?? 0
-    let side = sides[(index + step + sides.count) % sides.count]
+  mutating func move(to side: NodeID, in view: MessageViewState) {
     if case .gossip = view.query.subject { return openMessages(about: .gossip(side)) }
     state.messageView?.side = side
     selectSide()

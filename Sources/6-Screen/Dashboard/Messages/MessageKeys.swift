@@ -117,16 +117,12 @@ struct MessageKeys {
 
   private var subject: ScreenKey {
     let subjects = AppReducer.subjects(around: view.query.subject, scene.state, scene.simulation)
-    let index = subjects.firstIndex(of: view.query.subject) ?? 0
     return ScreenKey(
       "Tab", "subject", .high, also: [.backTab],
       help: "Show another subject: a key, gossip or an election.",
       refusal: subjects.count > 1 || view.query.isFocused
         ? nil : "This database has neither gossip nor elections."
-    ) { key, reducer in
-      let step = key == .tab ? 1 : subjects.count - 1
-      reducer.openMessages(about: subjects[(index + step) % subjects.count])
-    }
+    ) { $1.openMessages(about: subjects.cycled(from: view.query.subject, by: $0.step)) }
   }
 
   private func back(_ label: String) -> ScreenKey {
@@ -142,7 +138,7 @@ struct MessageKeys {
     return ScreenKey(
       "←→", label, .high, help: "Choose the node, or from where reads and writes are sent.",
       refusal: view.query.isFocused || sides.count < 2 ? "" : nil
-    ) { $1.moveSide(by: $0 == .left ? -1 : 1, among: sides, view) }
+    ) { $1.move(to: sides.cycled(from: view.side, by: $0.step), in: view) }
   }
 
   private var requests: [ScreenKey] {

@@ -24,16 +24,10 @@ struct SandboxKeys {
     let change = ScreenKey(
       "- +", "change \(letter)", .essential, also: [.character("=")],
       help: "Lower or raise the value marked ▸."
-    ) { key, reducer in
-      reducer.setQuorum([QuorumChange(field, value + (key == .character("-") ? -1 : 1))])
-    }
+    ) { $1.setQuorum(field, to: value + $0.step) }
     let choose = ScreenKey(
       "Tab", "N, R or W", .essential, also: [.backTab], help: "Mark N, R or W."
-    ) { key, reducer in
-      let fields = QuorumField.allCases
-      let step = key == .tab ? 1 : fields.count - 1
-      reducer.state.quorumField = fields[(field.rawValue + step) % fields.count]
-    }
+    ) { $1.state.quorumField = QuorumField.allCases.cycled(from: field, by: $0.step) }
     let repair = ScreenKey(
       "B", "blocking read repair: \(blocks ? "on" : "off")", .essential,
       help: "Turn blocking read repair on or off."

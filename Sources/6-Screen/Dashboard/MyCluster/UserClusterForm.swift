@@ -103,9 +103,7 @@ public struct UserClusterForm: Equatable, Sendable {
   // MARK: Moving
 
   mutating func nextField(_ step: Int) {
-    let all = fields
-    let now = all.firstIndex(of: field) ?? 0
-    field = all[(now + step + all.count) % all.count]
+    field = fields.cycled(from: field, by: step)
     isTyping = false
   }
 
@@ -136,7 +134,8 @@ public struct UserClusterForm: Equatable, Sendable {
     isTyping = false
     switch field {
     case .product:
-      cluster.product = Self.next(cluster.product, Product.Kind.allCases.flatMap(\.products), step)
+      cluster.product = Product.Kind.allCases.flatMap(\.products).cycled(
+        from: cluster.product, by: step)
     case .location(let index):
       let count = cluster.locations[index].nodes + step
       if cluster.isPasted, cluster.locations.count > 1 {
@@ -146,7 +145,7 @@ public struct UserClusterForm: Equatable, Sendable {
       }
       fitReplicas()
     case .racks: try? cluster.apply(racks: "\((cluster.askedRacks ?? 1) + step)")
-    case .voters: cluster.voters = Self.next(cluster.voters, voterLayouts, step)
+    case .voters: cluster.voters = voterLayouts.cycled(from: cluster.voters, by: step)
     case .minInSync: try? cluster.apply(minInSync: "\((minInSync ?? 1) + step)")
     case .minReplicas:
       try? cluster.apply(minReplicas: "\((cluster.minReplicasToWrite?.value ?? 0) + step)")
@@ -163,10 +162,8 @@ public struct UserClusterForm: Equatable, Sendable {
       } else {
         setReplicasPerLocation(min(count, cluster.locations.map(\.nodes).min() ?? 1))
       }
-    case .read:
-      cluster.read = Self.next(cluster.read, cluster.product.reads, step)
-    case .write:
-      cluster.write = Self.next(cluster.write, cluster.product.writes, step)
+    case .read: cluster.read = cluster.product.reads.cycled(from: cluster.read, by: step)
+    case .write: cluster.write = cluster.product.writes.cycled(from: cluster.write, by: step)
     case .ping:
       let now = Int(cluster.ping.nanoseconds / 1_000_000)
       let steps = [1, 2, 5, 10, 14, 20, 30, 50, 80, 100, 150, 200, 300]
@@ -183,10 +180,6 @@ public struct UserClusterForm: Equatable, Sendable {
     locations[index > 0 ? index - 1 : 1].nodes -= step
     cluster.locations = locations.filter { $0.nodes > 0 }
     field = .location(min(index, cluster.locations.count - 1))
-  }
-
-  private static func next<Value: Equatable>(_ value: Value, _ all: [Value], _ step: Int) -> Value {
-    all[((all.firstIndex(of: value) ?? 0) + step + all.count) % all.count]
   }
 
   /// The number of replicas, and whether it is that of each location.

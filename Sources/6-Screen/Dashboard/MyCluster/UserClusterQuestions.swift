@@ -29,7 +29,7 @@ struct UserClusterQuestions: Dialog {
       page.isLastQuestion
         ? send("Enter", breakLabel, .startMyClusterTrial)
         : ScreenKey("Enter", "next question") { $1.state.own.nextQuestion(1) },
-      ScreenKey("← →", "change") { $1.state.own.change($0 == .left ? -1 : 1) },
+      ScreenKey("← →", "change") { $1.state.own.change($0.step) },
       ScreenKey(
         "- +", "data center", location == nil ? .helpOnly : .normal,
         help: "Remove or add a data center."
@@ -43,12 +43,10 @@ struct UserClusterQuestions: Dialog {
       ScreenKey("r", "rename", refusal: location == nil ? "" : nil) {
         $1.state.own.nameInput = InputLine(location ?? "", limit: 24)
       },
-      ScreenKey("Tab", "next field", also: [.backTab]) {
-        $1.state.own.nextField($0 == .tab ? 1 : -1)
-      },
+      ScreenKey("Tab", "next field", also: [.backTab]) { $1.state.own.nextField($0.step) },
       send("b", "run tests", .startMyClusterTrial), send("s", "save", .saveMyCluster),
       send("o", "dashboard", .openMyCluster), .close("back"),
-      ScreenKey("↑ ↓", "go to another row", .helpOnly) { $1.state.own.nextRow($0 == .up ? -1 : 1) },
+      ScreenKey("↑ ↓", "go to another row", .helpOnly) { $1.state.own.nextRow($0.step) },
       .typing("0-9", "type a number", accepts: \.isDigit) {
         $1.state.own.type($0.digit ?? 0)
       },

@@ -52,7 +52,7 @@ struct QuorumControls {
         canvas.put(firstSquare + 2 * square, y, glyph, square < value ? .text : .soft)
         canvas.clickable(
           Rect(x: firstSquare + 2 * square, y: y, width: 2, height: 1),
-          .quorum([QuorumChange(field, square + 1)]))
+          .quorum(field, square + 1))
       }
       let words = level == .count ? Self.meanings(field) : [level.rawValue.uppercased()]
       canvas.phrase(wordsStart, y, .longest(words.map { Phrase($0) }, within: width - wordsStart))

@@ -142,39 +142,35 @@ extension AppReducer {
         .note, "With the \(engine.rawValue) engine, N is fixed, and R and W have no effect.")
     }
     let value = state.quorumField.value(in: simulation.settings.storage) + by
-    setQuorum([QuorumChange(state.quorumField, value)])
+    setQuorum(state.quorumField, to: value)
   }
 
-  /// Sets one or more of N, R and W, and selects the last field that was set.
-  mutating func setQuorum(_ changes: [QuorumChange]) {
+  /// Sets N, R or W, and selects that field.
+  mutating func setQuorum(_ field: QuorumField, to value: Int) {
     if isRefused(.increase) { return }
     let storage = simulation.settings.storage
-    for change in changes {
-      let (field, value) = (change.field, change.value)
-      state.quorumField = field
-      if field == .n, !storage.replicasPerLocation.isEmpty {
-        return say(.note, "N is set per location. Change storage.n in the settings (press ',').")
-      }
-      let level = field == .n ? .count : field == .r ? storage.readLevel : storage.writeLevel
-      guard level == .count else {
-        let path = field == .r ? "storage.read_level" : "storage.write_level"
-        let name = level.rawValue.uppercased()
-        return say(.note, "The level is \(name). Change \(path) in the settings (press ',').")
-      }
-      guard value != field.value(in: storage) else { continue }
-      if field == .n, value > max(storage.n, scene.present) {
-        return say(
-          .note, "N can't exceed the number of nodes, \(scene.present). Press A to add one.")
-      }
-      if field != .n, value > max(storage.n, field.value(in: storage)) {
-        return say(.note, "R and W can't exceed N, which is \(storage.n).")
-      }
-      if let kind = SettingCatalog.find(field.path)?.kind, case .integer(let range) = kind.single,
-        !range.contains(value)
-      {
-        return say(.error, "\(field.path) must be \(kind.range)")
-      }
-      inject(.set(path: field.path, value: "\(value)"))
+    state.quorumField = field
+    if field == .n, !storage.replicasPerLocation.isEmpty {
+      return say(.note, "N is set per location. Change storage.n in the settings (press ',').")
     }
+    let level = field == .n ? .count : field == .r ? storage.readLevel : storage.writeLevel
+    guard level == .count else {
+      let path = field == .r ? "storage.read_level" : "storage.write_level"
+      let name = level.rawValue.uppercased()
+      return say(.note, "The level is \(name). Change \(path) in the settings (press ',').")
+    }
+    guard value != field.value(in: storage) else { return }
+    if field == .n, value > max(storage.n, scene.present) {
+      return say(.note, "N can't exceed the number of nodes, \(scene.present). Press A to add one.")
+    }
+    if field != .n, value > max(storage.n, field.value(in: storage)) {
+      return say(.note, "R and W can't exceed N, which is \(storage.n).")
+    }
+    if let kind = SettingCatalog.find(field.path)?.kind, case .integer(let range) = kind.single,
+      !range.contains(value)
+    {
+      return say(.error, "\(field.path) must be \(kind.range)")
+    }
+    inject(.set(path: field.path, value: "\(value)"))
   }
 }

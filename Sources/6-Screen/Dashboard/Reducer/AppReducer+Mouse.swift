@@ -34,7 +34,7 @@ extension AppReducer {
     switch target {
     case .host(let host): state.selectedHost = host
     case .box(let selection): state.diagram = selection
-    case .quorum(let changes): return setQuorum(changes)
+    case .quorum(let field, let value): return setQuorum(field, to: value)
     case .dial(let title):
       state.dial = DialSelection(panel: panel, title: title)
       return

@@ -28,8 +28,7 @@ extension AppReducer {
     let order = PanelCatalog.numbered.enumerated().filter {
       $1 == state.focus || Intent.panel($0 + 1).isOffered(simulation)
     }.map(\.element)
-    let index = order.firstIndex(of: state.focus) ?? 0
-    state.focus = order[(index + by + order.count) % order.count]
+    state.focus = order.cycled(from: state.focus, by: by)
   }
 
   private mutating func openDetails() {

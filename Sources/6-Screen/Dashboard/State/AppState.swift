@@ -68,14 +68,6 @@ public enum QuorumField: Int, CaseIterable, Sendable {
   }
 }
 
-/// A new value for N, R or W.
-struct QuorumChange: Equatable, Sendable {
-  let field: QuorumField
-  let value: Int
-
-  init(_ field: QuorumField, _ value: Int) { (self.field, self.value) = (field, value) }
-}
-
 /// A status message for the user. The cost panel shows it until the next key press.
 public struct Message: Equatable, Sendable {
   public enum Kind: Sendable { case note, done, error }
