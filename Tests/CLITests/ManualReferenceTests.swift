@@ -258,7 +258,7 @@ struct ManualReferenceTests {
 
   private static func heading(_ entry: (group: String, binding: KeyBinding)) -> String {
     if case .panel(let panel) = entry.binding.context {
-      "In the \(panel.name) panel"
+      "In the \(panel.rawValue) panel"
     } else {
       entry.group
     }

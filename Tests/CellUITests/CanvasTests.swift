@@ -177,13 +177,13 @@ import Testing
     canvas.inside(Rect(x: 30, y: 0, width: 30, height: 12)) {
       $0.frame(.text)
       $0.inside($0.bounds.inset(x: 1, y: 1)) {
-        $0.text(0, 0, "→ 1 · 2", .text)
+        $0.text(0, 0, "→ 1 · 2 ★", .text)
         Scroll.drawBar(&$0, x: 27, y: 0, rows: 10, offset: 3, count: 30)
       }
     }
     Bar(0.5).draw(&canvas, 0, 13, width: 20)
     #expect(canvas.grid.cells.allSatisfy { $0.code >= 32 && $0.code < 127 })
-    for glyph in [Glyphs.ascii.alive, Glyphs.ascii.frozen, Glyphs.ascii.leader] {
+    for glyph in [Glyphs.ascii.alive, Glyphs.ascii.frozen] {
       #expect(glyph.isASCII)
     }
   }
@@ -198,7 +198,7 @@ import Testing
     for glyphs in Glyphs.allCases {
       let states = [
         glyphs.alive, glyphs.suspect, glyphs.dead, glyphs.slow, glyphs.frozen, glyphs.joining,
-        glyphs.left, glyphs.unknown,
+        glyphs.left,
       ]
       #expect(Set(states).count == states.count)
       #expect(states.allSatisfy { $0.columns == 1 })

@@ -132,7 +132,7 @@ import Testing
     let circle = try #require(RingCircle(marks, size, margin: 8, bands: [.lostReplicas([])]))
     func dots(_ cell: Point) -> Int {
       let drawn = canvas.grid[cell.x, cell.y]
-      let isInside = PolarGrid(size: size).polar(cell).radius < circle.inner - 1
+      let isInside = PolarGrid(size: size).radius(of: cell) < circle.inner - 1
       let isBand = isInside && drawn.style.role == .failed && drawn.code > 0x2800
       return isBand ? (drawn.code & 255).nonzeroBitCount : 0
     }

@@ -199,20 +199,23 @@ public struct Canvas {
     }
   }
 
-  public mutating func hline(_ x: Int, _ y: Int, _ length: Int, _ style: Style = Style(.rule)) {
-    fill(Rect(x: x, y: y, width: length, height: 1), "─", style)
+  public mutating func hline(
+    _ x: Int, _ y: Int, _ length: Int, _ style: Style = Style(.rule), _ stroke: Unicode.Scalar = "─"
+  ) {
+    fill(Rect(x: x, y: y, width: length, height: 1), stroke, style)
   }
 
-  public mutating func vline(_ x: Int, _ y: Int, _ length: Int, _ style: Style = Style(.rule)) {
-    fill(Rect(x: x, y: y, width: 1, height: length), "│", style)
+  public mutating func vline(
+    _ x: Int, _ y: Int, _ length: Int, _ style: Style = Style(.rule), _ stroke: Unicode.Scalar = "│"
+  ) {
+    fill(Rect(x: x, y: y, width: 1, height: length), stroke, style)
   }
 
   /// Draws a border around the current drawing area.
-  public mutating func frame(_ edge: Style) {
-    hline(1, 0, width - 2, edge)
-    hline(1, height - 1, width - 2, edge)
-    vline(0, 1, height - 2, edge)
-    vline(width - 1, 1, height - 2, edge)
+  public mutating func frame(_ edge: Style, isDotted: Bool = false) {
+    let (across, down) = isDotted ? (glyphs.dottedHorizontal, glyphs.dottedVertical) : ("─", "│")
+    for y in [0, height - 1] { hline(1, y, width - 2, edge, across) }
+    for x in [0, width - 1] { vline(x, 1, height - 2, edge, down) }
     put(0, 0, "╭", edge)
     put(width - 1, 0, "╮", edge)
     put(0, height - 1, "╰", edge)

@@ -84,10 +84,7 @@ public struct Rect: Equatable, Hashable, Sendable {
   /// height.
   public func splitTop(_ rows: Int) -> (top: Rect, rest: Rect) {
     let n = min(max(0, rows), height)
-    return (
-      Rect(x: x, y: y, width: width, height: n),
-      Rect(x: x, y: y + n, width: width, height: height - n)
-    )
+    return (inset(bottom: height - n), inset(top: n))
   }
 
   public func splitBottom(_ rows: Int) -> (rest: Rect, bottom: Rect) {
@@ -98,10 +95,7 @@ public struct Rect: Equatable, Hashable, Sendable {
   /// Splits off the leftmost `columns` columns, and returns them and the remainder.
   public func splitLeft(_ columns: Int) -> (left: Rect, rest: Rect) {
     let n = min(max(0, columns), width)
-    return (
-      Rect(x: x, y: y, width: n, height: height),
-      Rect(x: x + n, y: y, width: width - n, height: height)
-    )
+    return (inset(right: width - n), inset(left: n))
   }
 
   public func splitRight(_ columns: Int) -> (rest: Rect, right: Rect) {

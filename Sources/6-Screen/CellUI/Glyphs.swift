@@ -21,7 +21,6 @@ public enum Glyphs: String, CaseIterable, Sendable {
   public var frozen: Unicode.Scalar { pick("❄", "*") }
   public var joining: Unicode.Scalar { pick("◌", "o") }
   public var left: Unicode.Scalar { pick("○", "-") }
-  public var unknown: Unicode.Scalar { pick("·", ".") }
 
   public var warning: Unicode.Scalar { pick("▲", "!") }
   public var partition: Unicode.Scalar { pick("╳", "X") }

@@ -39,7 +39,7 @@ public enum PlainText {
       ? scene.observer.map { scene.nodes[$0].name } ?? "nobody" : "the cluster"
     return scene.nodes.indices.map { index in
       let node = scene.nodes[index]
-      let belief = Words.belief(scene.belief(index), .ascii).word
+      let belief = scene.belief(index)?.name ?? "unknown"
       let truth = Words.truth(node, .ascii).word
       return "\(node.name) in \(scene.simulation.locationNames[node.location]): \(belief) to "
         + "\(observer), really \(truth), owns \(NumberFormat.percentDigits(node.ringShare)) percent, "

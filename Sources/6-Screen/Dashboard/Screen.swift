@@ -157,13 +157,12 @@ public enum Screen {
     let widest = min(30, choices.reduce(0) { max($0, $1.text.columns) })
     let width = canvas.width - (count > rows ? 1 : 0)
     canvas.fill()
-    for (y, choice) in choices[first...].prefix(rows).enumerated() {
+    canvas.scrolling(choices, from: first) { choice, y, canvas in
       let style = Style.text.selected(first + y == selected)
       canvas.fill(Rect(x: 0, y: y, width: width, height: 1), " ", style)
       if first + y == selected { canvas.put(0, y, "▶", Style.strong.selected()) }
       let text = choice.text.leftAligned(widest) + "  " + choice.meaning
       canvas.text(2, y, text, style, width: max(0, width - 2))
     }
-    Scroll.drawBar(&canvas, x: width, y: 0, rows: rows, offset: first, count: count)
   }
 }

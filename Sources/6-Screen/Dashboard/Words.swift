@@ -14,16 +14,6 @@ struct Mark: Equatable {
 
 /// The words and symbols that represent the states of nodes and servers throughout the dashboard.
 enum Words {
-  static func belief(_ belief: Belief?, _ glyphs: Glyphs) -> Mark {
-    guard let belief else { return Mark(glyph: glyphs.unknown, word: "unknown", style: .soft) }
-    return switch belief {
-    case .alive: Mark(glyph: glyphs.alive, word: belief.name, style: Style(.text))
-    case .suspect: Mark(glyph: glyphs.suspect, word: belief.name, style: Style(.strong, .bold))
-    case .dead: Mark(glyph: glyphs.dead, word: belief.name, style: Style(.failed, .bold))
-    case .left: Mark(glyph: glyphs.left, word: belief.name, style: Style(.soft))
-    }
-  }
-
   /// Returns the symbol and word for the host's actual state, such as "killed", or "up" if nothing
   /// is wrong.
   static func truth(_ host: HostView, _ glyphs: Glyphs) -> Mark {

@@ -93,7 +93,7 @@ struct DiagramBox {
   /// - Parameter showsRate: Whether to show the request rate, for layouts that have no arrows.
   func draw(_ canvas: inout Canvas, showsRate: Bool) {
     guard canvas.height >= 3 else { return drawRow(&canvas, showsRate: showsRate) }
-    drawBorder(&canvas)
+    canvas.frame(edgeStyle, isDotted: isDotted)
     let rate = Self.label(showsRate ? rate : nil, width: 8)
     let marked = bottleneck == nil ? [] : titles.map { $0 + ": bottleneck" }
     let room = canvas.width - 4 - (rate.isEmpty ? 0 : rate.columns + 3)
@@ -121,21 +121,6 @@ struct DiagramBox {
     guard !text.isEmpty else { return }
     canvas.phrase(
       text.columns + 2 <= inner.width ? 2 : 1, canvas.height - 1, Phrase(" ") + text + " ")
-  }
-
-  private func drawBorder(_ canvas: inout Canvas) {
-    canvas.frame(edgeStyle)
-    guard isDotted else { return }
-    for y in [0, canvas.height - 1] {
-      canvas.fill(
-        Rect(x: 1, y: y, width: canvas.width - 2, height: 1), canvas.glyphs.dottedHorizontal,
-        edgeStyle)
-    }
-    for x in [0, canvas.width - 1] {
-      canvas.fill(
-        Rect(x: x, y: 1, width: 1, height: canvas.height - 2), canvas.glyphs.dottedVertical,
-        edgeStyle)
-    }
   }
 
   /// Draws the box as one row, with a cell for each machine.

@@ -112,7 +112,7 @@ struct DiagramLayout {
     }
   }
 
-  /// Returns a box's anchor, which is an area in the diagram's middle row. The box is drawn
+  /// Returns a box's anchor: the area of the middle row that a line connects it to. The box is drawn
   /// directly above or below its anchor.
   private func anchor(of id: BoxID) -> Rect {
     func interior(_ id: BoxID) -> Rect? {
@@ -130,23 +130,19 @@ struct DiagramLayout {
     }
   }
 
-  /// Places the diagram's top or bottom row of boxes. Each box has an anchor: the area of the
-  /// middle row that it is connected to by a line. The box goes as close to its anchor as it can
+  /// Places the diagram's top or bottom row of boxes. Each box goes as close to its anchor as it can
   /// without overlapping another box.
   private mutating func hang(_ boxes: [DiagramBox], in row: Rect, isAbove: Bool) {
     let anchors = boxes.map { anchor(of: $0.id) }
     var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
     var starts = Self.starts(widths, anchors, in: row)
-    /// Returns the screen columns where a box overlaps its anchor. The anchor is the part of the
-    /// diagram's middle row that the box connects to. The connecting line can be drawn in any of
-    /// these columns.
+    /// The columns where a box overlaps its anchor, in any of which the connecting line can be drawn.
     func overlap(_ index: Int) -> Range<Int> {
       let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
       return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
     // Narrow the boxes until they fit in the row. Keep narrowing them until each box lines up with
-    // its anchor (the part of the diagram that it attaches to) or all boxes are at their minimum
-    // width.
+    // its anchor or all boxes are at their minimum width.
     while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
       $0.element < $1.element
     }) {

@@ -81,9 +81,7 @@ struct ViolationDialog: Dialog {
     }
     for partition in partitions {
       canvas.phrase(1, y, .bold(partition.action.label(simulation), .failed))
-      canvas.fill(
-        Rect(x: head, y: y, width: timelineWidth, height: 1), canvas.glyphs.partition,
-        Style(.failed))
+      canvas.hline(head, y, timelineWidth, Style(.failed), canvas.glyphs.partition)
       y += 1
     }
     canvas.text(head, y, "order of events; time is not to scale", .soft)

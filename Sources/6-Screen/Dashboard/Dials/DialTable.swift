@@ -47,9 +47,8 @@ struct DialTable {
       // Noise among tiny shares must not look large.
       if case .share = rows[row].unit { largest = max(largest, 0.1) }
       let cells = max(1, Int((number / largest * Double(barWidth)).rounded()))
-      canvas.fill(
-        Rect(x: end + 1, y: row + 1, width: cells, height: 1), "━",
-        Style(figure?.role ?? .soft, shade: isAtCursor ? 0 : 5))
+      canvas.hline(
+        end + 1, row + 1, cells, Style(figure?.role ?? .soft, shade: isAtCursor ? 0 : 5), "━")
     }
   }
 }

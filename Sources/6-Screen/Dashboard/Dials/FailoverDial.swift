@@ -70,9 +70,9 @@ enum FailoverDial {
       return run.takeover(from: victim).map { .duration(seconds: ($0 - run.start.now).seconds) }
         ?? .noFailover("none", after: victim, run)
     }
-    return onLeader(for: { $0.reactionTime + $0.raft.electionMax * 4 + .seconds(5) }, row) {
-      [(.zero, .kill(host: $0))]
-    }
+    return onLeader(
+      for: { $0.reactionTime + $0.raft.electionMax * 4 + .seconds(5) }, row,
+      faults: { [(.zero, .kill(host: $0))] })
   }
 
   private static func pause(_ length: SimDuration) -> Experiment {
@@ -81,9 +81,9 @@ enum FailoverDial {
       return run.takeover(from: victim) == nil
         ? Figure("no", rank: 0) : Figure("yes", rank: 1, role: .failed)
     }
-    return onLeader(for: { _ in length + .seconds(2) }, row) {
-      [(.zero, .freeze(host: $0)), (length, .thaw(host: $0))]
-    }
+    return onLeader(
+      for: { _ in length + .seconds(2) }, row,
+      faults: { [(.zero, .freeze(host: $0)), (length, .thaw(host: $0))] })
   }
 
   private static var others: Dial.Row {

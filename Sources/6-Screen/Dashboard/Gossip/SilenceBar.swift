@@ -55,7 +55,7 @@ struct SilenceBar {
       silence.passed == silence.thresholds.count
       ? Style(.failed) : silence.passed > 0 ? Style(.stale) : color
     let length = length(silence)
-    canvas.fill(Rect(x: x, y: y, width: length / 2, height: 1), "━", style)
+    canvas.hline(x, y, length / 2, style, "━")
     if length % 2 == 1 { canvas.put(x + length / 2, y, "╸", style) }
   }
 }

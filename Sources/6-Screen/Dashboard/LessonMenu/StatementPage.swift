@@ -249,7 +249,7 @@ extension StatementPage {
       page.text(left, y, each.name, isChosen ? .strong : .text, width: width - 3)
       if isLarge, let value = values[index], maxValue > 0 {
         let length = max(1, Int((value / maxValue * Double(width - 4)).rounded()))
-        page.fill(Rect(x: left, y: y + 1, width: length, height: 1), "█", Style(role(trial)))
+        page.hline(left, y + 1, length, Style(role(trial)), "█")
       }
       let words = values[index].map(trial.metric.unit.words) ?? "…"
       page.text(left, y + (isLarge ? 2 : 1), words, .soft, width: width - 3)

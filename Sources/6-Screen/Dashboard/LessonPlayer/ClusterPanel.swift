@@ -48,9 +48,8 @@ enum ClusterPanel: Panel {
         scene.simulation.links(from: location + $0, to: location + $1)
       }
       if links.contains(where: { $0.blocked == $0.pairs && $0.pairs > 0 }) {
-        for y in column.clients.y..<column.box.maxY {
-          canvas.put(gap.x + (gap.width - 1) / 2, y, "┊", Style(.failed))
-        }
+        let x = gap.x + (gap.width - 1) / 2
+        canvas.vline(x, column.clients.y, column.box.maxY - column.clients.y, Style(.failed), "┊")
       }
       canvas.inside(gap) { NodesPanel.drawLink(scene, from: location, &$0) }
     }

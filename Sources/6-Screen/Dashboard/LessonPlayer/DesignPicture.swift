@@ -60,7 +60,7 @@ struct DesignPicture {
       }
       guard location + 1 < groups.count else { continue }
       let gap = layout.gap(after: location)
-      canvas.fill(Rect(x: gap.x, y: gap.y, width: gap.width, height: 1), "━", .soft)
+      canvas.hline(gap.x, gap.y, gap.width, .soft, "━")
     }
   }
 }

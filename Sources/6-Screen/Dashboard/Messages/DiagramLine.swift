@@ -34,38 +34,20 @@ struct DiagramLine {
     return lines
   }
 
-  enum Time: Equatable {
-    case clock(Instant)
-    /// The time since the last line that has a clock.
-    case offset(SimDuration)
-  }
-
-  /// The time of each line. The clock starts again where something new begins after a pause.
-  static func times(of lines: ArraySlice<DiagramLine>) -> [Time] {
+  /// The time of each line: the clock where something new begins after a pause, and otherwise the
+  /// time since the last line that has a clock.
+  static func times(of lines: ArraySlice<DiagramLine>) -> [(text: String, isClock: Bool)] {
     var origin: Instant?
     return lines.map { line in
       if let elapsed = origin.map({ line.first.at - $0 }), line.first.action == nil,
         elapsed < (line.isBeginning ? .milliseconds(100) : .seconds(1))
       {
-        return .offset(elapsed)
+        let offset = "+" + NumberFormat.duration(nanoseconds: elapsed.nanoseconds)
+        return (elapsed < .microseconds(50) ? "" : offset, false)
       }
       if line.first.heldNumber == nil { origin = line.first.at }
-      return .clock(line.first.at)
+      return (NumberFormat.clock(line.first.at), true)
     }
-  }
-}
-
-extension DiagramLine.Time {
-  var text: String {
-    switch self {
-    case .clock(let instant): NumberFormat.clock(instant)
-    case .offset(let span) where span < .microseconds(50): ""
-    case .offset(let span): "+" + NumberFormat.duration(nanoseconds: span.nanoseconds)
-    }
-  }
-
-  var isClock: Bool {
-    if case .clock = self { true } else { false }
   }
 }
 

@@ -131,7 +131,7 @@ struct DiagramPainter {
     let low = min(source.x, heads.map(\.x).min() ?? source.x)
     let high = max(source.x, heads.map(\.x).max() ?? source.x)
     let stroke: Unicode.Scalar = line.first.fate == .held ? "╌" : "─"
-    canvas.fill(Rect(x: low, y: y, width: high - low, height: 1), stroke, shaft)
+    canvas.hline(low, y, high - low, shaft, stroke)
     // A held message has not passed a partition.
     for wall in walls where line.first.fate == .held && (low...high).contains(wall) {
       heads.append((wall, "╱", Style(.failed)))
@@ -235,7 +235,7 @@ struct DiagramPainter {
     let role: Role = actions[0].endsFault ? .fresh : actions[0].isSetting ? .strong : .failed
     let text = actions.map { ActionRows.label($0, simulation).text }.joined(separator: ", ")
     let width = canvas.width - DiagramColumns.margin - 1
-    canvas.fill(Rect(x: DiagramColumns.margin, y: y, width: width, height: 1), "╌", Style(.rule))
+    canvas.hline(DiagramColumns.margin, y, width, Style(.rule), "╌")
     let x = DiagramColumns.margin + max(0, width - text.columns - 2) / 2
     canvas.text(x, y, " \(text) ", Style(role, .bold), width: max(0, width))
   }

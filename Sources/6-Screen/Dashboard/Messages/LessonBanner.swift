@@ -1,16 +1,12 @@
 import CellUI
 import Lessons
 
-/// A lesson's text above the message view, in as few rows as possible, or a figure's header.
+/// A lesson's text above the message view, in as few rows as possible.
 struct LessonBanner {
   private var title: Phrase
   private var lines: [LessonLines.Line] = []
 
   var rows: Int { 1 + lines.count }
-
-  init(title: Phrase, lines: [Phrase]) {
-    (self.title, self.lines) = (title, lines.map { LessonLines.Line(text: $0) })
-  }
 
   init(_ scene: Scene, width: Int, maxRows: Int) {
     title = LessonPanel.heading(scene)

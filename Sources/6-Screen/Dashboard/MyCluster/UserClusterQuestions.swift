@@ -72,27 +72,22 @@ struct UserClusterQuestions: Dialog {
 
   func draw(_ canvas: inout Canvas) {
     let gap = canvas.height >= 34 ? 1 : 0
-    var y = gap
-    y = drawQuestion(1, "Which kind of database?", from: "", y, &canvas)
-    y = drawKinds(&canvas, y) + gap
-    y = drawQuestion(2, "Where are the nodes?", from: nodesSource, y, &canvas)
-    canvas.phrase(6, y, locationsPhrase)
-    y = drawQuestion(
-      3,
+    drawQuestion(1, "Which kind of database?", from: "", gap, &canvas)
+    var y = drawKinds(&canvas, gap + 1) + gap
+    let replication =
       cluster.failoverTimer == nil
-        ? "Replication factor?" : "Replication factor and failover timer?",
-      from: cluster.product.replicasFrom, y + 1 + gap, &canvas)
-    canvas.phrase(6, y, replicasPhrase + timerPhrase, end: canvas.width)
-    y = drawQuestion(
-      4, "How many replicas must respond?",
-      from: cluster.product.kind == .leaderless ? "consistency level in your driver" : "",
-      y + 1 + gap,
-      &canvas)
-    canvas.phrase(6, y, consistencyPhrase)
-    y = drawQuestion(
-      5, "Latency between data centers?", from: "ping", y + 1 + gap, &canvas)
-    canvas.phrase(6, y, pingPhrase)
-    y += 1 + gap
+      ? "Replication factor?" : "Replication factor and failover timer?"
+    let level = cluster.product.kind == .leaderless ? "consistency level in your driver" : ""
+    let questions = [
+      ("Where are the nodes?", nodesSource, locationsPhrase),
+      (replication, cluster.product.replicasFrom, replicasPhrase + timerPhrase),
+      ("How many replicas must respond?", level, consistencyPhrase),
+      ("Latency between data centers?", "ping", pingPhrase),
+    ]
+    for (number, (question, source, answer)) in zip(2..., questions) {
+      drawQuestion(number, question, from: source, y, &canvas)
+      y = canvas.lines(6, y + 1, [answer]) + gap
+    }
     Page.rule("Your cluster", "", &canvas, y: y)
     y += 1 + gap
     let freeRows = canvas.height - y - 2 * gap - max(2, observationLines(canvas.width).count)
@@ -112,14 +107,13 @@ struct UserClusterQuestions: Dialog {
 
   private func drawQuestion(
     _ number: Int, _ text: String, from source: String, _ y: Int, _ canvas: inout Canvas
-  ) -> Int {
+  ) {
     let hasFocus = page.field.question == number
     canvas.phrase(
       3, y, (hasFocus ? .strong("\(number)") : .soft("\(number)")) + "  " + .strong(text))
     if text.columns + source.columns + 14 < canvas.width {
       canvas.phraseRight(canvas.width - 2, y, .soft(source))
     }
-    return y + 1
   }
 
   /// Formats an editable value, highlighted if its field has the focus.

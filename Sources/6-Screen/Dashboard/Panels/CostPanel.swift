@@ -12,16 +12,13 @@ enum CostPanel: Panel {
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    let message = scene.state.line == nil ? scene.state.message : nil
+    defer { if let message { drawMessage(message, &canvas, canvas.height - 1) } }
     if NodeGridView.showsGossipSpread(scene), canvas.height >= 5 {
       let legend = NodeGridView.legend(scene, screen: canvas.grid.size)
       drawTitle("How gossip spreads", note: legend, scene, &canvas)
-      NodeGridView.drawGossipSpread(scene, &canvas)
-      if scene.state.line == nil, let message = scene.state.message {
-        drawMessage(message, &canvas, canvas.height - 1)
-      }
-      return
+      return NodeGridView.drawGossipSpread(scene, &canvas)
     }
-    let message = scene.state.line == nil ? scene.state.message : nil
     let rows = ActionRows.rows(scene, limit: max(1, canvas.height))
     let choice = scene.choice
     let planned = PlannedActions(scene)
@@ -55,7 +52,6 @@ enum CostPanel: Panel {
         drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
       }
     }
-    if let message { drawMessage(message, &canvas, canvas.height - 1) }
   }
 
   /// Draws the title with the run's losses, and with those of the other notes that fit beside them.

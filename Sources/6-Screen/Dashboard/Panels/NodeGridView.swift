@@ -58,7 +58,7 @@ enum NodeGridView {
       scene.simulation.links(from: 0, to: 1).blocked > 0
     else { return }
     let x = (grid.frames[0].maxX + grid.frames[1].x) / 2
-    for y in 2..<canvas.height { canvas.put(x, y, "╎", Style(.failed)) }
+    canvas.vline(x, 2, canvas.height - 2, Style(.failed), "╎")
     canvas.text(x - 1, 2 + (canvas.height - 2) / 2, " ✂ ", Style(.failed, .bold))
   }
 
@@ -117,8 +117,8 @@ enum NodeGridView {
         + SimDuration(nanoseconds: Int64(Double((end - fault.at).nanoseconds) * x / Double(width)))
     }
     canvas.inside(Rect(x: 1, y: 1, width: width, height: rows)) { part in
-      part.fill(Rect(x: 0, y: rows - 1, width: width, height: 1), "▁", Style(.track))
-      part.fill(Rect(x: 0, y: 0, width: width, height: 1), "·", Style(.track))
+      part.hline(0, rows - 1, width, Style(.track), "▁")
+      part.hline(0, 0, width, Style(.track), "·")
       part.text(0, 0, "all ", .soft)
       for x in 0..<part.width {
         let at = instant(Double(x) + 0.5)

@@ -226,7 +226,7 @@ enum NodesPanel: Panel {
       return
     }
     guard canvas.width >= 3 else { return }
-    canvas.fill(Rect(x: 0, y: middle, width: canvas.width, height: 1), "━", .soft)
+    canvas.hline(0, middle, canvas.width, .soft, "━")
     let added = Double(max(outbound.added, inbound.added))
     if added == 0, outbound.degraded + inbound.degraded > 0, !scene.hidesCause {
       centered(middle + 1, .strong("lossy"))

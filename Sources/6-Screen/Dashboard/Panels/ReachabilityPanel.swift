@@ -71,7 +71,7 @@ enum ReachabilityPanel: Panel {
       return
     }
     canvas.fill(Rect(x: x, y: y, width: width, height: size.height - 1), "█", style)
-    canvas.fill(Rect(x: x, y: y + size.height - 1, width: width, height: 1), "▀", style)
+    canvas.hline(x, y + size.height - 1, width, style, "▀")
   }
 }
 

@@ -68,7 +68,7 @@ extension PanelID {
     case .ring: settings.storage.engine == .leaderless ? "Hash ring" : "Shards"
     case .nodes: settings.actsOnGossip ? "Gossip" : "Nodes"
     case .cache where !settings.cache.enabled: "Panel 5"
-    default: name.capitalizedFirst
+    default: rawValue.capitalizedFirst
     }
   }
 }

@@ -27,11 +27,11 @@ struct StoryHeader {
     guard canvas.height > 0 else { return }
     let settings = story.settings.map { "  " + $0.text(in: scene.simulation) } ?? ""
     let title = Phrase.strong(story.title) + .soft(settings)
-    let source = Phrase.longest(corners, within: canvas.width - title.columns - 4)
-    let gap = String(
-      repeating: " ", count: max(0, canvas.width - 2 - title.columns - source.columns))
     let lines = lines(width: max(1, canvas.width - 2), rows: canvas.height - 1)
-    LessonBanner(title: title + gap + source, lines: lines).draw(&canvas)
+    canvas.lines(1, 0, [title] + lines)
+    canvas.phraseRight(
+      canvas.width - 1, 0, .longest(corners, within: canvas.width - title.columns - 4))
+    canvas.shade(canvas.bounds, .pop)
   }
 
   /// The wordings of the upper right corner: the source and, once the figure has played, its lesson.

@@ -29,10 +29,10 @@ struct PolarGrid {
     return Point(Int(x.rounded(.down)), Int(y.rounded(.down)))
   }
 
-  /// The polar coordinates of the middle of a cell.
-  func polar(_ cell: Point) -> (turns: Double, radius: Double) {
+  /// The distance of the middle of a cell from the center.
+  func radius(of cell: Point) -> Double {
     let (x, y) = offset(Double(cell.x * 2 + 1), Double(cell.y * 4 + 2))
-    return (Self.turns(x, y), (x * x + y * y).squareRoot())
+    return (x * x + y * y).squareRoot()
   }
 
   private func offset(_ x: Double, _ y: Double) -> (x: Double, y: Double) {
@@ -68,8 +68,7 @@ struct PolarGrid {
     var inks: [(ink: Ink, bit: UInt32)] = []
     for row in 0..<size.height {
       for column in 0..<size.width {
-        let middle = offset(Double(column * 2 + 1), Double(row * 4 + 2))
-        let distance = (middle.x * middle.x + middle.y * middle.y).squareRoot()
+        let distance = radius(of: Point(column, row))
         guard distance > radii.lowerBound - 2, distance < radii.upperBound + 2 else { continue }
         inks.removeAll(keepingCapacity: true)
         for (dot, bit) in Self.bits.enumerated() {

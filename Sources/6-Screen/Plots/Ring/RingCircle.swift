@@ -178,8 +178,7 @@ public struct RingCircle {
     return frames(touching: own, near: turns, width: width).first { frame in
       Rect(dial.size).intersection(frame) == frame
         && (frame.x..<frame.maxX).allSatisfy {
-          cells.inks[Point($0, frame.y)] == nil
-            && dial.polar(Point($0, frame.y)).radius > outer - 1
+          cells.inks[Point($0, frame.y)] == nil && dial.radius(of: Point($0, frame.y)) > outer - 1
         }
         && taken.allSatisfy { $0.inset(x: -1, y: 0).intersection(frame).isEmpty }
     }
