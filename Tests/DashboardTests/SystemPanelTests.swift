@@ -153,7 +153,8 @@ import Testing
     let cache = DrawCache()
     let scene = Scene(simulation, AppState(), cache: cache)
     func text(_ detail: Detail) -> String {
-      DetailText.lines(detail, scene, width: 100).map(\.text).joined(separator: "\n")
+      let dialog = DetailText.dialog(detail, .details(detail), scene) as? TextDialog
+      return (dialog?.lines(100) ?? []).map(\.text).joined(separator: "\n")
     }
     #expect(text(.server(simulation.balancerHosts[0])).contains("round-robin: each server in turn"))
     #expect(
@@ -196,7 +197,7 @@ import Testing
       var state = AppState()
       state.focus = .path
       let scene = Scene(simulation, state, lesson: nil)
-      let boxes = SystemDiagram(scene, glyphs: .braille).boxes
+      let boxes = SystemDiagram(scene: scene, glyphs: .braille).boxes
       for (width, height) in [77, 80, 99, 120, 250].flatMap({ w in (7...30).map { (w, $0) } }) {
         let panel = Rect(x: 0, y: 0, width: width, height: height)
         let layout = DiagramLayout(boxes, scene.diagramOutline, in: panel.size)

@@ -84,13 +84,9 @@ public struct Rect: Equatable, Hashable, Sendable {
   /// height.
   public func splitTop(_ rows: Int) -> (top: Rect, rest: Rect) {
     let n = min(max(0, rows), height)
-    return (
-      Rect(x: x, y: y, width: width, height: n),
-      Rect(x: x, y: y + n, width: width, height: height - n)
-    )
+    return (inset(bottom: height - n), inset(top: n))
   }
 
-  /// Splits off the bottom `rows` rows, and returns the remainder and those rows.
   public func splitBottom(_ rows: Int) -> (rest: Rect, bottom: Rect) {
     let (rest, bottom) = splitTop(height - min(max(0, rows), height))
     return (rest, bottom)
@@ -99,29 +95,11 @@ public struct Rect: Equatable, Hashable, Sendable {
   /// Splits off the leftmost `columns` columns, and returns them and the remainder.
   public func splitLeft(_ columns: Int) -> (left: Rect, rest: Rect) {
     let n = min(max(0, columns), width)
-    return (
-      Rect(x: x, y: y, width: n, height: height),
-      Rect(x: x + n, y: y, width: width - n, height: height)
-    )
+    return (inset(right: width - n), inset(left: n))
   }
 
-  /// Splits off the rightmost `columns` columns, and returns the remainder and those columns.
   public func splitRight(_ columns: Int) -> (rest: Rect, right: Rect) {
     let (rest, right) = splitLeft(width - min(max(0, columns), width))
     return (rest, right)
-  }
-
-  /// Splits into columns whose widths are proportional to `weights` and add up to the full width.
-  /// Negative weights count as 0; if all are 0, the columns are equal.
-  public func columns(_ weights: [Int]) -> [Rect] {
-    let positive = weights.map { max(0, $0) }
-    let total = positive.reduce(0, +)
-    if total == 0 && !weights.isEmpty { return columns(weights.map { _ in 1 }) }
-    var before = 0
-    return positive.map { weight in
-      let start = width * before / total
-      before += weight
-      return Rect(x: x + start, y: y, width: width * before / total - start, height: height)
-    }
   }
 }

@@ -8,22 +8,12 @@ struct Mark: Equatable {
   let style: Style
   /// Whether the mark says that nothing is wrong with a host, and nothing is going on.
   var isNormal = false
+
+  var phrase: Phrase { Phrase("\(glyph) \(word)", style) }
 }
 
 /// The words and symbols that represent the states of nodes and servers throughout the dashboard.
 enum Words {
-  static func belief(_ belief: Belief?, _ glyphs: Glyphs) -> Mark {
-    guard let belief else {
-      return Mark(glyph: glyphs.unknown, word: "unknown", style: Style(.soft))
-    }
-    return switch belief {
-    case .alive: Mark(glyph: glyphs.alive, word: belief.name, style: Style(.text))
-    case .suspect: Mark(glyph: glyphs.suspect, word: belief.name, style: Style(.strong, .bold))
-    case .dead: Mark(glyph: glyphs.dead, word: belief.name, style: Style(.failed, .bold))
-    case .left: Mark(glyph: glyphs.left, word: belief.name, style: Style(.soft))
-    }
-  }
-
   /// Returns the symbol and word for the host's actual state, such as "killed", or "up" if nothing
   /// is wrong.
   static func truth(_ host: HostView, _ glyphs: Glyphs) -> Mark {
@@ -52,11 +42,10 @@ enum Words {
     }
   }
 
-  /// Returns the symbol and word for the role of a Raft server.
   static func server(_ server: RaftServerView, _ glyphs: Glyphs) -> Mark {
     if server.isRunning, let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     return switch server.state {
-    case .leader: Mark(glyph: glyphs.leader, word: "leader", style: Style(.strong, .bold))
+    case .leader: Mark(glyph: "★", word: "leader", style: Style(.strong, .bold))
     case .staleLeader: Mark(glyph: glyphs.warning, word: "deposed", style: Style(.failed, .bold))
     case .follower: Mark(glyph: glyphs.alive, word: "follower", style: Style(.text))
     case .candidate: Mark(glyph: glyphs.suspect, word: "candidate", style: Style(.strong, .bold))
@@ -70,23 +59,18 @@ enum Words {
     Mark(glyph: glyphs.joining, word: "sync \(Int(share * 100))%", style: Style(.soft))
   }
 
-  /// Returns the symbol and word for the role of a server in a replica group.
   static func server(_ server: ReplicaServerView, _ glyphs: Glyphs, leader: String) -> Mark {
     if !server.isRunning { return Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed)) }
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     if server.role == .primary, !server.isBlank, server.counts {
-      return server.isServing
-        ? Mark(glyph: glyphs.leader, word: leader, style: Style(.strong, .bold))
-        : Mark(
-          glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting",
-          style: Style(.strong, .bold))
+      if server.isServing { return Mark(glyph: "★", word: leader, style: .strong) }
+      return Mark(
+        glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting", style: .strong)
     }
     if server.isBlank { return Mark(glyph: glyphs.left, word: "empty", style: Style(.soft)) }
-    if !server.counts {
-      return Mark(glyph: glyphs.joining, word: "learner", style: Style(.soft))
-    }
+    if !server.counts { return Mark(glyph: glyphs.joining, word: "learner", style: .soft) }
     if server.isDivergent {
-      return Mark(glyph: glyphs.failed, word: "diverged", style: Style(.failed, .bold))
+      return Mark(glyph: glyphs.dead, word: "diverged", style: Style(.failed, .bold))
     }
     return Mark(glyph: glyphs.alive, word: "replica", style: Style(.text))
   }

@@ -6,7 +6,7 @@ import Formatting
 struct DiagramBox {
   struct Machine {
     let id: NodeID
-    public let name: String
+    let name: String
     let color: Style
     /// The share of the machine's workers that are busy. Nil for a machine whose work is not
     /// simulated, such as a load balancer.
@@ -45,7 +45,6 @@ struct DiagramBox {
   /// The height that the box needs to give every machine and note its own row.
   var fullHeight: Int { 2 + max(1, machines.count + notes.count) }
 
-  /// Returns the box's height in rows, which is at most `limit`.
   func height(within limit: Int) -> Int {
     guard machines.count > limit - 2 else { return min(fullHeight, limit) }
     // There is no room for one row per machine, so the machines are drawn side by side as vertical
@@ -86,18 +85,15 @@ struct DiagramBox {
       .selected(isSelected)
   }
 
-  /// Returns the machine shown in the given row of the box, or nil if the box doesn't show one
-  /// machine per row.
-  func machine(atRow row: Int, height: Int) -> NodeID? {
-    machines.count <= height - 2 && machines.indices.contains(row - 1) ? machines[row - 1].id : nil
-  }
+  /// The machines that have a row of their own: all of them, or none.
+  func rows(inHeight height: Int) -> [Machine] { machines.count <= height - 2 ? machines : [] }
 
   // MARK: Drawing
 
   /// - Parameter showsRate: Whether to show the request rate, for layouts that have no arrows.
   func draw(_ canvas: inout Canvas, showsRate: Bool) {
     guard canvas.height >= 3 else { return drawRow(&canvas, showsRate: showsRate) }
-    drawBorder(&canvas)
+    canvas.frame(edgeStyle, isDotted: isDotted)
     let rate = Self.label(showsRate ? rate : nil, width: 8)
     let marked = bottleneck == nil ? [] : titles.map { $0 + ": bottleneck" }
     let room = canvas.width - 4 - (rate.isEmpty ? 0 : rate.columns + 3)
@@ -125,21 +121,6 @@ struct DiagramBox {
     guard !text.isEmpty else { return }
     canvas.phrase(
       text.columns + 2 <= inner.width ? 2 : 1, canvas.height - 1, Phrase(" ") + text + " ")
-  }
-
-  private func drawBorder(_ canvas: inout Canvas) {
-    canvas.frame(edgeStyle)
-    guard isDotted else { return }
-    for y in [0, canvas.height - 1] {
-      canvas.fill(
-        Rect(x: 1, y: y, width: canvas.width - 2, height: 1), canvas.glyphs.dottedHorizontal,
-        edgeStyle)
-    }
-    for x in [0, canvas.width - 1] {
-      canvas.fill(
-        Rect(x: x, y: 1, width: 1, height: canvas.height - 2), canvas.glyphs.dottedVertical,
-        edgeStyle)
-    }
   }
 
   /// Draws the box as one row, with a cell for each machine.
@@ -187,7 +168,7 @@ struct DiagramBox {
       machines.first { $0.id == selectedMachine } ?? machines.first { $0.condition != nil }
       ?? machines.max { $0.utilization ?? 0 < $1.utilization ?? 0 }!
     guard canvas.height > 1 else {
-      let names = machines.reduce(Phrase()) { $0 + ($0.isEmpty ? "" : " ") + name($1) }
+      let names = machines.map(name).joined(" ")
       if names.columns <= canvas.width,
         machines.allSatisfy({ $0.utilization == nil && $0.condition == nil })
       {

@@ -19,17 +19,11 @@ struct DiagramLayout {
     var isLabeled = true
   }
 
-  /// A vertical line that links a box in the top or bottom row of the diagram to a box or arrow in
-  /// the middle row.
-  struct Connector {
-    let frame: Rect
-    let box: DiagramBox
-  }
-
   let isList: Bool
   private(set) var items: [Item] = []
   private(set) var arrows: [Arrow] = []
-  private(set) var connectors: [Connector] = []
+  /// The vertical lines that link the boxes of the top and the bottom row to the middle row.
+  private(set) var connectors: [Item] = []
 
   init(_ boxes: [DiagramBox], _ outline: DiagramOutline, in size: Size) {
     isList = size.width < 77 || size.height < 7
@@ -45,11 +39,9 @@ struct DiagramLayout {
     placeMiddle(bands[1], in: rows[1])
     arrows[0].isLabeled =
       arrows.count == 1 || boxes.contains { $0.id == .tier(.cdn) && !$0.isDotted }
-    let span = Rect(
-      x: items[0].frame.x, y: 0, width: items[items.count - 1].frame.maxX - items[0].frame.x,
-      height: 0)
+    let (left, right) = (items[0].frame.x, items[items.count - 1].frame.maxX)
     for band in [0, 2] {
-      let row = Rect(x: span.x, y: rows[band].y, width: span.width, height: rows[band].height)
+      let row = Rect(x: left, y: rows[band].y, width: right - left, height: rows[band].height)
       hang(bands[band], in: row, isAbove: band == 0)
     }
   }
@@ -120,41 +112,37 @@ struct DiagramLayout {
     }
   }
 
-  /// Returns a box's anchor, which is an area in the diagram's middle row. The box is drawn
+  /// Returns a box's anchor: the area of the middle row that a line connects it to. The box is drawn
   /// directly above or below its anchor.
   private func anchor(of id: BoxID) -> Rect {
     func interior(_ id: BoxID) -> Rect? {
       items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
     }
     let (first, last) = (arrows[0].frame, arrows[arrows.count - 1].frame)
-    let halves = first.inset(x: 1, y: 0).columns([1, 1])
+    let halves = first.inset(x: 1, y: 0).splitLeft(first.width / 2 - 1)
     switch id {
     case .replica, .shard: return interior(.tier(.database))!
     case .users, .dns, .dataCenter: return interior(.users)!
-    case .tier(.cache), .tier(.queue): return arrows.count == 1 ? halves[1] : last.inset(right: 1)
+    case .tier(.cache), .tier(.queue): return arrows.count == 1 ? halves.rest : last.inset(right: 1)
     case .tier(.cdn): return first.inset(right: 1)
-    case .tier(.sessions), .tier(.services): return interior(.tier(.web)) ?? halves[0]
-    default: return interior(.tier(.balancer)) ?? halves[0]
+    case .tier(.sessions), .tier(.services): return interior(.tier(.web)) ?? halves.left
+    default: return interior(.tier(.balancer)) ?? halves.left
     }
   }
 
-  /// Places the diagram's top or bottom row of boxes. Each box has an anchor: the area of the
-  /// middle row that it is connected to by a line. The box goes as close to its anchor as it can
+  /// Places the diagram's top or bottom row of boxes. Each box goes as close to its anchor as it can
   /// without overlapping another box.
   private mutating func hang(_ boxes: [DiagramBox], in row: Rect, isAbove: Bool) {
     let anchors = boxes.map { anchor(of: $0.id) }
     var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
     var starts = Self.starts(widths, anchors, in: row)
-    /// Returns the screen columns where a box overlaps its anchor. The anchor is the part of the
-    /// diagram's middle row that the box connects to. The connecting line can be drawn in any of
-    /// these columns.
+    /// The columns where a box overlaps its anchor, in any of which the connecting line can be drawn.
     func overlap(_ index: Int) -> Range<Int> {
       let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
       return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
     // Narrow the boxes until they fit in the row. Keep narrowing them until each box lines up with
-    // its anchor (the part of the diagram that it attaches to) or all boxes are at their minimum
-    // width.
+    // its anchor or all boxes are at their minimum width.
     while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
       $0.element < $1.element
     }) {
@@ -174,7 +162,7 @@ struct DiagramLayout {
       let (top, bottom) = isAbove ? (frame.maxY, anchor.y) : (anchor.maxY, frame.y)
       let x = min(max(overlap(index).first!, anchor.x + anchor.width / 2), overlap(index).last!)
       let line = Rect(x: x, y: top, width: 1, height: bottom - top)
-      connectors.append(Connector(frame: line, box: box))
+      connectors.append(Item(box: box, frame: line))
     }
   }
 

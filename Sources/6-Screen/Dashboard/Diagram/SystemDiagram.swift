@@ -6,16 +6,11 @@ import Studies
 
 /// Fills the boxes of the system diagram with the cluster's current measurements.
 struct SystemDiagram {
-  private let scene: Scene
-  private let glyphs: Glyphs
+  let scene: Scene
+  let glyphs: Glyphs
   private var simulation: Simulation { scene.simulation }
   private var outline: DiagramOutline { scene.diagramOutline }
   private var bottleneck: Bottleneck? { scene.marksBottleneck ? scene.bottleneck : nil }
-
-  init(_ scene: Scene, glyphs: Glyphs) {
-    self.scene = scene
-    self.glyphs = glyphs
-  }
 
   /// The boxes to draw. A dotted box stands for a tier that the user could add. All dotted boxes
   /// are shown while the diagram has the focus or the list of improvements is open. Otherwise a
@@ -80,8 +75,7 @@ struct SystemDiagram {
         (String(names[location].prefix(4)), short),
       ].map { Phrase($0, Style(.location(location))) + " \($1)" }
     }
-    let target = simulation.rampTarget.map { [Phrase.soft("→ " + NumberFormat.count(Int($0)))] }
-    box.alert = target ?? []
+    box.alert = simulation.rampTarget.map { [.soft("→ " + NumberFormat.count(Int($0)))] } ?? []
     box.notes = [total] + (byLocation.count > 1 ? byLocation : [])
     return box
   }
@@ -138,7 +132,6 @@ struct SystemDiagram {
     return box
   }
 
-  /// Returns the placeholder box for a tier that has no machines.
   private func placeholder(_ tier: SystemTier, isOn: Bool) -> DiagramBox {
     let id = BoxID.tier(tier)
     return switch tier {
@@ -310,7 +303,7 @@ struct SystemDiagram {
       machine.detail = simulation.shortLocationNames[host.location]
     }
     if host.queue > 0 { machine.detail = "queue \(NumberFormat.compact(host.queue))" }
-    if scene.leaders.leads[host.id]?.groups ?? 0 > 0 { machine.badge = .strong("\(glyphs.leader)") }
+    if scene.leaders.leads[host.id]?.groups ?? 0 > 0 { machine.badge = .strong("★") }
     let truth = Words.truth(host, glyphs)
     if host.state != .up || host.gray {
       (machine.condition, machine.detail) = (truth, "")

@@ -35,7 +35,7 @@ enum SystemPanel: Panel {
   private static func body(_ panel: Rect) -> Rect { panel.inset(top: 1) }
 
   private static func layout(_ scene: Scene, _ size: Size, _ glyphs: Glyphs) -> DiagramLayout {
-    DiagramLayout(SystemDiagram(scene, glyphs: glyphs).boxes, scene.diagramOutline, in: size)
+    DiagramLayout(SystemDiagram(scene: scene, glyphs: glyphs).boxes, scene.diagramOutline, in: size)
   }
 
   // MARK: Drawing
@@ -45,20 +45,17 @@ enum SystemPanel: Panel {
     canvas.inside(body(canvas.bounds)) { part in
       let layout = layout(scene, part.bounds.size, part.glyphs)
       for connector in layout.connectors {
-        let glyph = connector.box.isDotted ? part.glyphs.dottedVertical : part.glyphs.vertical
+        let glyph = connector.box.isDotted ? part.glyphs.dottedVertical : "│"
         part.fill(connector.frame, glyph, connector.box.edgeStyle)
       }
       for arrow in layout.arrows { draw(arrow, &part) }
       for item in layout.items {
         part.inside(item.frame) { item.box.draw(&$0, showsRate: layout.isList) }
         part.clickable(item.frame, .box(DiagramSelection(box: item.box.id)))
-        for (y, row) in zip(item.frame.y..., 0..<item.frame.height) {
-          guard let machine = item.box.machine(atRow: row, height: item.frame.height) else {
-            continue
-          }
+        for (y, machine) in zip((item.frame.y + 1)..., item.box.rows(inHeight: item.frame.height)) {
           part.clickable(
             Rect(x: item.frame.x, y: y, width: item.frame.width, height: 1),
-            .box(DiagramSelection(box: item.box.id, machine: machine)))
+            .box(DiagramSelection(box: item.box.id, machine: machine.id)))
         }
       }
     }
@@ -71,7 +68,7 @@ enum SystemPanel: Panel {
       && arrow.target.machines.allSatisfy { $0.condition?.style.role == .failed }
     let style = Style(isDown ? .failed : arrow.target.rate ?? 0 > 0 ? .fresh : .soft)
     canvas.fill(frame, "━", style)
-    canvas.put(frame.maxX - 1, frame.y, isDown ? canvas.glyphs.dead : canvas.glyphs.pointer, style)
+    canvas.put(frame.maxX - 1, frame.y, isDown ? canvas.glyphs.dead : "▶", style)
     guard arrow.isLabeled else { return }
     let label = DiagramBox.label(arrow.target.rate, width: frame.width - 1)
     canvas.text(frame.x + (frame.width - label.columns + 1) / 2, frame.y - 1, label, .text)

@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 
 /// The contents of a dialog box that is shown in front of the dashboard's panels. A new `Dialog`
 /// value is created for each key press and each frame.
@@ -14,7 +13,6 @@ protocol Dialog {
   /// The number of selectable rows in a dialog of this size. For a dialog that only scrolls, it is
   /// the number of scroll positions.
   func count(_ size: Size) -> Int
-  /// The first row that can be selected.
   var firstRow: Int { get }
   /// The number of rows that PgDn moves by.
   func page(_ size: Size) -> Int
@@ -24,13 +22,11 @@ protocol Dialog {
   var keys: [ScreenKey] { get }
   /// Whether the keys are shown in the last row of the screen, and not inside the dialog's frame.
   var hasKeyBar: Bool { get }
-  /// Whether typing filters the rows.
   var isFilterable: Bool { get }
   /// Whether the dialog fills the screen, with `subtitle` next to its title.
   var isPage: Bool { get }
   var subtitle: String { get }
   func draw(_ canvas: inout Canvas)
-  /// The dialog's frame on a screen of this size.
   func area(_ size: Size) -> Rect
   /// Returns the content area within the dialog's frame. Its size is passed to `count(_:)`.
   func inside(_ area: Rect) -> Rect
@@ -75,9 +71,12 @@ extension Dialog {
 
   /// Dims the canvas and draws the dialog on top of it.
   func show(_ canvas: inout Canvas) {
-    if isPage { return showPage(&canvas) }
-    canvas.dimForDialog()
-    let area = area(Size(width: canvas.width, height: canvas.height))
+    if isPage {
+      canvas.fill()
+      return canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
+    }
+    canvas.restyle(canvas.bounds) { $0.with(.veiled) }
+    let area = area(canvas.bounds.size)
     canvas.inside(area) { box in
       box.fill()
       guard box.height >= 5, box.width >= 12 else { return draw(&box) }
@@ -89,15 +88,7 @@ extension Dialog {
       box.inside(inside(box.bounds)) { draw(&$0) }
       if box.height >= 8 { box.hline(1, box.height - 3, box.width - 2) }
     }
-    canvas.restyle(area) { $0.background == .page ? $0.on(.pop) : $0 }
-  }
-}
-
-extension Dialog {
-  /// Draws the dialog over the whole screen, between the status line and the footer.
-  private func showPage(_ canvas: inout Canvas) {
-    canvas.fill()
-    canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
+    canvas.shade(area, .pop)
   }
 }
 
@@ -132,12 +123,22 @@ struct TextDialog: Dialog {
     // Leave a blank row below the title if the text still fits.
     let top = lines.count < canvas.height ? 1 : 0
     let first = Scroll.offset(first, selected: nil, rows: canvas.height, count: lines.count)
-    for (y, line) in lines.dropFirst(first).prefix(max(0, canvas.height)).enumerated() {
+    canvas.scrolling(lines, from: first) { line, y, canvas in
       canvas.text(1, top + y, line.text, line.style, width: max(0, canvas.width - 2))
       for strip in line.strips { strip.draw(&canvas, top + y) }
     }
-    Scroll.drawBar(
-      &canvas, x: canvas.width - 1, y: 0, rows: canvas.height, offset: first, count: lines.count)
     canvas.placeCursor(0, 0)
+  }
+}
+
+extension Overlay {
+  /// A dialog with the text that `write` adds.
+  func text(_ title: String, _ write: @escaping (inout LineWriter) -> Void) -> TextDialog {
+    func lines(width: Int) -> [LineWriter.Line] {
+      var writer = LineWriter(width: width)
+      write(&writer)
+      return writer.lines
+    }
+    return TextDialog(title: title, width: 96, lines: lines, first: row)
   }
 }

@@ -22,7 +22,6 @@ extension AppState {
   /// Whether the list of improvements is open, possibly behind another dialog.
   public var showsImprovements: Bool { shows(.improve) }
 
-  /// The measurements of the open list of improvements.
   var improvements: ImprovementResults? {
     get { self[page: .improve]?[ImprovementResults.self] }
     set { self[page: .improve]?[ImprovementResults.self] = newValue ?? ImprovementResults() }
@@ -172,9 +171,7 @@ struct ImprovementList: Dialog {
         let hasMarker = Self.hasBars(box.width) && end < rows.maxY
         if hasMarker { drawDemand(&box, y: end) }
         drawOthers(advice, &box, y: hasMarker ? end + 1 : end)
-        for (y, line) in details(width: width).enumerated() {
-          box.text(3, box.height - 3 + y, line, .text, width: width)
-        }
+        box.lines(3, box.height - 3, details(width: width).map { Phrase($0) }, end: 3 + width)
       } else {
         let text = results.refusal ?? "Measuring the current system…"
         box.paragraph(3, 2, text, .soft, width: width)
@@ -190,7 +187,7 @@ struct ImprovementList: Dialog {
     let line = Rect(x: 0, y: y, width: canvas.width - 1, height: 1)
     canvas.clickable(line, .row(results.rows.count))
     guard isOnOthers else { return }
-    canvas.put(1, y, canvas.glyphs.pointer, .strong)
+    canvas.put(1, y, "▶", .strong)
     canvas.restyle(line) { $0.on(.chip) }
   }
 
@@ -227,17 +224,14 @@ struct ImprovementList: Dialog {
 
   func draw(_ canvas: inout Canvas) {
     let first = first(canvas.bounds.size)!
-    for (y, change) in results.rows.dropFirst(first).prefix(max(0, canvas.height)).enumerated() {
+    canvas.scrolling(results.rows, from: first) { change, y, canvas in
       let line = Rect(x: 0, y: y, width: canvas.width - 1, height: 1)
       canvas.inside(line) {
         draw(change, Columns(width: line.width + 1), isSelected: first + y == row, &$0)
       }
       canvas.clickable(line, .row(first + y))
-      if first + y == row { canvas.restyle(line) { $0.on(.chip) } }
+      if first + y == row { canvas.shade(line, .chip) }
     }
-    Scroll.drawBar(
-      &canvas, x: canvas.width - 1, y: 0, rows: canvas.height, offset: first,
-      count: results.rows.count)
   }
 
   private func draw(
@@ -246,7 +240,7 @@ struct ImprovementList: Dialog {
     let isUseful = change.change == nil ? change.meetsDemand : change.isUseful
     let style: Style = isSelected ? .strong : isUseful ? .text : .soft
     let isEnough = isUseful && change.meetsDemand
-    if isSelected { canvas.put(1, 0, canvas.glyphs.pointer, .strong) }
+    if isSelected { canvas.put(1, 0, "▶", .strong) }
     canvas.text(3, 0, change.title, style, width: columns.bar.lowerBound - 3)
     let length = Int(
       (Double(change.shownCapacity) / scale * Double(columns.bar.count)).rounded())
@@ -268,7 +262,6 @@ struct ImprovementList: Dialog {
 
   private func drawDemand(_ canvas: inout Canvas, y: Int) {
     let bar = Columns(width: canvas.width).bar
-    guard !bar.isEmpty else { return }
     let length = Int((results.demand / scale * Double(bar.count)).rounded())
     canvas.phrase(
       bar.lowerBound + max(0, length - 1), y,
@@ -334,6 +327,18 @@ struct ImprovementList: Dialog {
   }
 }
 
+extension Overlay {
+  /// The changes that the list of improvements has no row for, each with its measured reason.
+  func otherChanges(_ advice: Advice?) -> TextDialog {
+    text("Why not these?") { writer in
+      for other in advice?.others ?? [] {
+        writer.heading("\(other.title), \(other.priceText) a month")
+        writer.add(advice?.reason(against: other) ?? "")
+      }
+    }
+  }
+}
+
 extension Catch {
   fileprivate var style: Style {
     switch self {
@@ -345,28 +350,5 @@ extension Catch {
       .utilization:
       .text
     }
-  }
-}
-
-extension Overlay.Kind {
-  /// The changes that the list of improvements has no row for, each with its measured reason.
-  static let otherChanges = Self("other changes") { overlay, scene, _ in
-    let advice = scene.state.improvements?.advice
-    return TextDialog(
-      title: "Why not these?", width: 96,
-      lines: { width in
-        var writer = LineWriter(width: width)
-        for other in advice?.others ?? [] {
-          if !writer.lines.isEmpty { writer.add("") }
-          writer.add("\(other.title), \(other.priceText) a month", .strong)
-          writer.add(advice?.reason(against: other) ?? "")
-        }
-        return writer.lines
-      }, first: overlay.row)
-  }
-
-  /// The "What would help most?" dialog, which lists suggested improvements.
-  public static let improve = Self("improvements") { overlay, scene, _ in
-    ImprovementList(overlay, scene)
   }
 }

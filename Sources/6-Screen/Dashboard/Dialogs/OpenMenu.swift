@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 /// A cluster that can be opened by name.
@@ -43,7 +42,6 @@ extension Scenario {
 }
 
 extension Settings.Engine {
-  /// The engine's name as shown in the list of engines.
   public var title: String { record?.title ?? "Leaderless" }
 }
 
@@ -133,7 +131,9 @@ enum OpenMenu {
         engine == scene.settings.storage.engine ? "In use." : "", .openEngine(engine),
         about: engine.record?.about
           ?? "Any node accepts writes, and reads use a quorum, as in Cassandra.",
-        metrics: results[engine].map { cells(columns, of: $0) } ?? [])
+        metrics: results[engine].map { results in
+          columns.map { $0.figure(results) }.map { Phrase($0.text, Style($0.role ?? .soft)) }
+        } ?? [])
     }
     let clusters = ClusterEntry.builtIn
     for (file, name, summary) in featured {
@@ -175,16 +175,4 @@ enum OpenMenu {
     dialog.detail = (rows: 4, text: dialog.chosenIndex.map { descriptions[$0] } ?? "")
     return dialog
   }
-
-  private static func cells(_ columns: [OutcomeRow], of results: ClientResults) -> [Phrase] {
-    columns.map { column in
-      let figure = column.figure(results)
-      return Phrase(figure.text, figure.role.map { Style($0) } ?? .soft)
-    }
-  }
-}
-
-extension Overlay.Kind {
-  /// The menu for opening another cluster, or the current cluster with another engine.
-  public static let open = Self("open") { overlay, scene, _ in OpenMenu.dialog(overlay, scene) }
 }

@@ -15,7 +15,7 @@ struct ViolationDialog: Dialog {
     self.index = index
     simulation = scene.simulation
     let all = simulation.checker.violations
-    violation = all.indices.contains(index) ? all[index] : nil
+    violation = all.dropFirst(index).first
   }
 
   var title: String { "Linearizability violation" }
@@ -36,7 +36,7 @@ struct ViolationDialog: Dialog {
         if let query { reducer.openMessages(query) }
       },
       ScreenKey("↑ ↓", "another key", refusal: count > 1 ? nil : "") { key, reducer in
-        let next = index + (key == .down ? 1 : -1)
+        let next = index + key.step
         if (0..<count).contains(next) { reducer.overlay = .details(.violation(next)) }
       },
       .close("back"),
@@ -48,6 +48,7 @@ struct ViolationDialog: Dialog {
   }
 
   private var query: MessageQuery? { violation.flatMap { MessageQuery($0, in: simulation) } }
+  private var start: Int64? { violation?.operations.compactMap(\.invokeTime).min() }
 
   func draw(_ canvas: inout Canvas) {
     guard let violation else {
@@ -56,7 +57,7 @@ struct ViolationDialog: Dialog {
     }
     let operations = violation.operations
     canvas.phrase(1, 1, .strong(Self.explain(violation)))
-    let names = operations.indices.map(name)
+    let names = operations.indices.map { name($0, in: violation) }
     let head = 3 + (names.map(\.columns).max() ?? 0)
     let times = 2 + (operations.map { time($0).columns }.max() ?? 0)
     let order = operations.flatMap { [$0.begin] + ($0.end.map { [$0] } ?? []) }.sorted()
@@ -74,23 +75,20 @@ struct ViolationDialog: Dialog {
       canvas.hline(from, y, to - from, style)
       canvas.put(from, y, canvas.glyphs.alive, style)
       canvas.put(
-        to, y, operation.end == nil ? canvas.glyphs.arrowRight : canvas.glyphs.alive, style)
+        to, y, operation.end == nil ? "→" : canvas.glyphs.alive, style)
       canvas.textRight(canvas.width - 1, y, time(operation), .soft)
       y += 1
     }
     for partition in partitions {
       canvas.phrase(1, y, .bold(partition.action.label(simulation), .failed))
-      canvas.fill(
-        Rect(x: head, y: y, width: timelineWidth, height: 1), canvas.glyphs.partition,
-        Style(.failed))
+      canvas.hline(head, y, timelineWidth, Style(.failed), canvas.glyphs.partition)
       y += 1
     }
     canvas.text(head, y, "order of events; time is not to scale", .soft)
   }
 
   /// Returns the label for one operation in the timeline, such as `east  writes 7`.
-  private func name(_ row: Int) -> Phrase {
-    guard let violation else { return "" }
+  private func name(_ row: Int, in violation: LiveChecker.Violation) -> Phrase {
     let operation = violation.operations[row]
     let tag = violation.tags.indices.contains(row) ? violation.tags[row] : 0
     let trace = tag > 0 ? simulation.traces.trace(tag) : nil
@@ -110,9 +108,7 @@ struct ViolationDialog: Dialog {
   }
 
   private func time(_ operation: Violation.Operation) -> String {
-    guard let begin = operation.invokeTime,
-      let first = violation?.operations.compactMap(\.invokeTime).min()
-    else { return "" }
+    guard let begin = operation.invokeTime, let first = start else { return "" }
     let took = operation.completeTime.map {
       ", took \(NumberFormat.millisecondDigits(nanoseconds: $0 - begin))ms"
     }
@@ -121,13 +117,10 @@ struct ViolationDialog: Dialog {
 
   /// The last two network partitions that were active while the conflicting requests ran.
   private var partitions: [FaultTimeline] {
-    guard let violation, let first = violation.operations.compactMap(\.invokeTime).min() else {
-      return []
-    }
-    return simulation.faults.filter { fault in
-      guard case .partition = fault.action else { return false }
-      return fault.at.nanoseconds <= violation.at
-        && fault.endedAt?.nanoseconds ?? .max >= first
+    guard let violation, let start else { return [] }
+    return simulation.faults.filter {
+      $0.action.isPartition && $0.at.nanoseconds <= violation.at
+        && $0.endedAt?.nanoseconds ?? .max >= start
     }.suffix(2)
   }
 
@@ -139,7 +132,6 @@ struct ViolationDialog: Dialog {
     }
   }
 
-  /// Explains the violation briefly.
   static func explain(_ violation: LiveChecker.Violation) -> String {
     let operations = violation.operations
     guard violation.isSmallest else {

@@ -1,6 +1,4 @@
 import CellUI
-import ClusterSim
-import Formatting
 
 /// The three parts of an instrument's zoom, below its title: a sentence on what the instrument
 /// shows now, a picture of its mechanism, and a dial.
@@ -32,9 +30,7 @@ enum ZoomFrame {
   private static func draw(_ sentences: [Phrase], _ canvas: inout Canvas) -> Int {
     guard let first = sentences.first else { return 0 }
     guard first.columns <= canvas.width else {
-      let lines = TextWrap.lines(first.text, width: canvas.width)
-      for (y, line) in lines.enumerated() { canvas.text(0, y, line, .strong) }
-      return lines.count
+      return canvas.lines(0, 0, Phrase.wrapped(first.text, .strong, width: canvas.width))
     }
     var x = 0
     for sentence in sentences where x + sentence.columns <= canvas.width {

@@ -11,7 +11,7 @@ enum ClickTarget: Equatable, Sendable {
   case box(DiagramSelection)
   /// Rewinds to a time.
   case time(Instant)
-  case quorum([QuorumChange])
+  case quorum(QuorumField, Int)
   /// Opens the dial with this title.
   case dial(String)
   /// Previews a value of the open dial. A double click also chooses it.
@@ -45,9 +45,7 @@ extension [Region] {
   func targets(at point: Point) -> [ClickTarget] {
     reversed().compactMap { $0.frame.contains(point) ? $0.meaning as? ClickTarget : nil }
   }
-}
 
-extension [Region] {
   /// The texts of which only the beginning is on the screen, without those that a dialog or a
   /// message hides.
   public var truncatedTexts: [String] {

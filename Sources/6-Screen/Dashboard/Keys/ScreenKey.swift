@@ -26,7 +26,6 @@ struct ScreenKey {
   /// Why the keys can't be used now. A binding needs none, because the reducer is asked.
   let refusal: String?
   let effect: Effect
-  /// The keys that `name` stands for.
   private(set) var keys: [Key]
   /// Further keys, which only the help names.
   private(set) var otherKeys: [Key] = []
@@ -138,7 +137,7 @@ extension ScreenKey {
       key, label, priority, help: "Open the related lesson. Esc there returns to this screen.",
       refusal: id == nil ? "No lesson is about this." : nil
     ) { _, reducer in
-      if let id { reducer.commands.append(.lesson(.start(id: id))) }
+      if let id { reducer.startLesson(id) }
     }
   }
 
@@ -184,13 +183,14 @@ extension Key {
 
   var isPaste: Bool { if case .paste = self { true } else { false } }
   var isDigit: Bool { digit != nil }
+  /// The direction in which a key of a pair, such as ← and →, goes through values: -1 or 1.
+  var step: Int { [.left, .up, .backTab, .character("-")].contains(self) ? -1 : 1 }
 
   /// No search begins with a question mark, which asks for help.
   var beginsSearch: Bool {
     if case .character(let scalar) = self { scalar != "?" } else { false }
   }
 
-  /// The value of a digit key.
   var digit: Int? {
     guard case .character(let scalar) = self, ("0"..."9").contains(scalar) else { return nil }
     return Int(scalar.value) - 48

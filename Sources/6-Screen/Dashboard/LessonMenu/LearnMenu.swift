@@ -1,5 +1,4 @@
 import CellUI
-import ClusterSim
 import Lessons
 import ScenarioFiles
 
@@ -38,7 +37,7 @@ struct LearnMenu: PageDialog {
     let index = course.sectionIndex(of: row)
     func topic(_ name: String, _ priority: ScreenKey.Priority) -> ScreenKey {
       ScreenKey(name, "topic", priority, help: "Go to another topic.") { key, reducer in
-        let next = index + (key == .up || key == .backTab ? -1 : 1)
+        let next = index + key.step
         guard listedSections.contains(next) else { return }
         (reducer.overlay.row, reducer.overlay.first) = (first(of: next), nil)
       }
@@ -97,18 +96,16 @@ struct LearnMenu: PageDialog {
   // MARK: Keys
 
   private func enter(_ reducer: inout AppReducer) {
-    func play(_ id: String) { reducer.commands.append(.lesson(.start(id: id))) }
     reducer.state.learn.path = found == nil ? section.topic.path : nil
     switch chosen {
-    case .lesson(let entry)?: play(entry.id)
+    case .lesson(let entry)?: reducer.startLesson(entry.id)
     case .results(let path)?: reducer.state.overlays.append(.results(path))
     case .question(let question)?: reducer.state.overlays.append(.answer(question))
     case .statement(let statement)?:
-      open(
-        statement, among: found?.results.statements ?? section.topic.statements, then: nil, &reducer
-      )
+      let all = found?.results.statements ?? section.topic.statements
+      open(statement, among: all, then: nil, &reducer)
     case .term(let term)?:
-      if let lesson = term.lesson { return play(lesson) }
+      if let lesson = term.lesson { return reducer.startLesson(lesson) }
       if let scenario = term.scenario { reducer.commands.append(.open(scenario)) }
     case .userCluster?: reducer.commands.append(.showMyClusterForm)
     case .figure(let name)?: reducer.commands.append(.open(name))
@@ -194,22 +191,19 @@ struct LearnMenu: PageDialog {
     return .soft("\(path.topic.name): \(path.lessons.progressText)")
   }
 
-  func show(_ canvas: inout Canvas) {
-    Page.draw(&canvas) { page in
-      let size = Size(width: page.width, height: page.height)
-      let frames = frames(size)
-      if found != nil {
-        Page.drawField(overlay.filter, "Search", &page, y: 0)
-        if frames.list.y > 1 { page.hline(0, 1, page.width) }
-      } else if let topics = frames.topics {
-        drawTop(&page, isLarge: isLarge(size), height: topics.y - 2)
-        page.vline(topics.width, topics.y, topics.height)
-        page.inside(topics) { drawTopics(&$0) }
-      }
-      page.inside(frames.list) { part in
-        let lines = lines(width: part.width)
-        draw(lines, from: offset(lines, part.height), &part)
-      }
+  func draw(_ page: inout Canvas) {
+    let frames = frames(page.bounds.size)
+    if found != nil {
+      Page.drawField(overlay.filter, "Search", &page, y: 0)
+      if frames.list.y > 1 { page.hline(0, 1, page.width) }
+    } else if let topics = frames.topics {
+      drawTop(&page, isLarge: isLarge(page.bounds.size), height: topics.y - 2)
+      page.vline(topics.width, topics.y, topics.height)
+      page.inside(topics) { drawTopics(&$0) }
+    }
+    page.inside(frames.list) { part in
+      let lines = lines(width: part.width)
+      draw(lines, from: offset(lines, part.height), &part)
     }
   }
 
@@ -217,9 +211,9 @@ struct LearnMenu: PageDialog {
   private func drawTop(_ page: inout Canvas, isLarge: Bool, height: Int) {
     page.inside(Rect(x: 0, y: 0, width: page.width, height: height)) { part in
       part.fill()
-      RowPreview(chosen, isNext: row == course.nextRow(on: state.path), state).draw(
-        &part, isLarge: isLarge)
-      part.restyle(part.bounds) { $0.background == .page ? $0.on(.bar) : $0 }
+      let isNext = row == course.nextRow(on: state.path)
+      RowPreview(chosen: chosen, isNext: isNext, state: state).draw(&part, isLarge: isLarge)
+      part.shade(part.bounds, .bar)
     }
     Page.drawField(overlay.filter, "Type any term", &page, y: height)
     let examples = ["linearizable", "p99", "split brain", "idempotent", "quorum"]
@@ -236,31 +230,23 @@ struct LearnMenu: PageDialog {
     let offset = Scroll.offset(
       max(0, position - part.height / 2), selected: position, rows: part.height, count: listed.count
     )
-    for (y, index) in listed.dropFirst(offset).prefix(part.height).enumerated() {
+    part.scrolling(Array(listed), from: offset) { index, y, part in
       drawTopic(course.sections[index], isChosen: index == chosen, y: y, &part)
       part.clickable(y: y, .row(first(of: index)))
     }
-    Scroll.drawBar(
-      &part, x: part.width - 1, y: 0, rows: part.height, offset: offset, count: listed.count)
   }
 
   private func drawTopic(_ section: Course.Section, isChosen: Bool, y: Int, _ part: inout Canvas) {
-    if isChosen {
-      part.fill(Rect(x: 1, y: y, width: part.width - 2, height: 1), " ", Style(.text, on: .chip))
-    }
-    if isChosen, overlay.isInLeftPane {
-      part.put(0, y, part.glyphs.pointer, Style(.strong, .bold))
-      part.placeCursor(0, y)
-    }
-    let background: Role = isChosen ? .chip : .page
     let name = section.topic.name
-    part.text(2, y, name, (isChosen ? Style.strong : .text).on(background), width: part.width - 3)
+    part.text(2, y, name, isChosen ? .strong : .text, width: part.width - 3)
     let (done, count) = section.lessons.progress
     // A long name takes the room of the count, which the heading also shows.
-    guard count > 0, name.columns <= 23 else { return }
-    part.phraseRight(
-      part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft),
-      on: background)
+    if count > 0, name.columns <= 23 {
+      part.phraseRight(
+        part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft))
+    }
+    if isChosen { part.shade(Rect(x: 1, y: y, width: part.width - 2, height: 1), .chip) }
+    if isChosen, overlay.isInLeftPane { part.pointer(0, y, "▶") }
   }
 }
 

@@ -4,24 +4,15 @@ import Formatting
 import Lessons
 import ScenarioFiles
 
-extension Overlay.Kind {
-  /// The page that summarizes a finished lesson.
-  public static let lessonEnd = Self("summary") { _, scene, lessons in
-    LessonEnd(scene, lessons())
-  }
-}
-
 /// The last page of a lesson: the picture that decided it, the sentence to remember, the predictions
 /// next to the results, and what comes next. The page also makes sense on its own as a screenshot.
 struct LessonEnd: PageDialog {
   let scene: Scene
-  let lessons: [LessonEntry]
   let entry: LessonEntry?
   let next: Course.Next?
 
   init(_ scene: Scene, _ lessons: [LessonEntry]) {
     self.scene = scene
-    self.lessons = lessons
     // The row for a night on call stands for every incident, and says nothing about this one.
     let entry = lessons.first { $0.id == scene.status.lessonID && !$0.isOnCallShift }
     self.entry = entry
@@ -61,7 +52,7 @@ struct LessonEnd: PageDialog {
       + [
         ScreenKey(.copyScreen, "screenshot"),
         ScreenKey("R", "replay", refusal: entry == nil ? "" : nil) { _, reducer in
-          if let entry { reducer.commands.append(.lesson(.start(id: entry.id))) }
+          if let entry { reducer.startLesson(entry.id) }
         },
         ScreenKey(.lessons, "all lessons"), .close("stay here"),
         ScreenKey(
@@ -89,9 +80,7 @@ struct LessonEnd: PageDialog {
   var subtitle: String { entry?.card?.term ?? "" }
   var note: Phrase { .soft(scene.lesson?.lesson.title ?? "") }
 
-  func show(_ canvas: inout Canvas) { Page.draw(&canvas) { drawContents(&$0) } }
-
-  private func drawContents(_ page: inout Canvas) {
+  func draw(_ page: inout Canvas) {
     guard let lesson = scene.lesson else { return }
     let width = max(8, min(120, page.width - 2))
     if lesson.lesson.isGrowth {
@@ -127,16 +116,13 @@ struct LessonEnd: PageDialog {
 
   /// Draws blocks of text below an empty row.
   private func draw(_ blocks: [[Phrase]], from top: Int, isSpaced: Bool, _ page: inout Canvas) {
-    let lines = blocks.joined(separator: isSpaced ? [""] : [])
-    for (y, line) in lines.enumerated() { page.phrase(1, top + 1 + y, line, end: page.width) }
+    page.lines(1, top + 1, Array(blocks.joined(separator: isSpaced ? [""] : [])))
     page.placeCursor(0, top + 1)
   }
 
   /// Wraps `text` to the right of `label`.
   private func lines(_ label: Phrase, _ text: String, _ style: Style, width: Int) -> [Phrase] {
-    TextWrap.lines(text, width: max(8, width - label.columns)).enumerated().map {
-      ($0 == 0 ? label : Phrase("".leftAligned(label.columns))) + Phrase($1, style)
-    }
+    Phrase.wrapped(text, style, width: max(8, width - label.columns), after: label)
   }
 
   /// The sentence that one would say in an interview.
@@ -187,26 +173,24 @@ struct LessonEnd: PageDialog {
   }
 
   private func nextSteps(isBrief: Bool) -> [Phrase] {
-    var rows: [(key: String, text: Phrase)] = []
-    if let tryNow { rows.append((tryNow.key, .soft("try now: ") + Phrase(tryNow.text))) }
+    var rows: [Phrase] = []
+    func add(_ key: String, _ label: String, _ text: String) {
+      rows.append(.key(key) + "".leftAligned(6 - key.columns) + .soft(label) + text)
+    }
+    if let tryNow { add(tryNow.key, "try now: ", tryNow.text) }
     if let dialedSetting,
       let dial = try? DialSelection(changing: dialedSetting, in: scene.simulation).title
     {
-      rows.append(("z", .soft("turn the dial: ") + Phrase(dial)))
+      add("z", "turn the dial: ", dial)
     }
-    if let title = figure?.story?.title {
-      rows.append(("f", .soft("see the figure: ") + Phrase(title)))
-    }
+    if let title = figure?.story?.title { add("f", "see the figure: ", title) }
     switch next {
     case .lesson(let entry, let why)?:
-      rows.append(("Enter", .soft("next: ") + Phrase(entry.title)))
-      if !isBrief { rows.append(("", .soft(why))) }
-    case .results(let path)?:
-      rows.append(("Enter", .soft("\(path.name): ") + Phrase("your cheat sheet")))
+      add("Enter", "next: ", entry.title)
+      if !isBrief { add("", why, "") }
+    case .results(let path)?: add("Enter", "\(path.name): ", "your cheat sheet")
     case nil: break
     }
-    return rows.map { key, text in
-      (key.isEmpty ? "" : .key(key)) + Phrase("".leftAligned(6 - key.columns)) + text
-    }
+    return rows
   }
 }

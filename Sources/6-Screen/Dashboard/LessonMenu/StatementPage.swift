@@ -11,16 +11,6 @@ extension Overlay {
   }
 }
 
-extension Overlay.Kind {
-  static func statement(_ statement: Statement) -> Self {
-    var kind = Self("pros and cons") { overlay, scene, lessons in
-      StatementPage(statement, overlay, scene.state.learn, lessons())
-    }
-    kind.statement = statement
-    return kind
-  }
-}
-
 /// A page that demonstrates a claim about system design. It shows the metrics and charts of two
 /// simulated clusters side by side.
 struct StatementPage: PageDialog {
@@ -29,22 +19,13 @@ struct StatementPage: PageDialog {
   let state: LearnState
   let lessons: [LessonEntry]
 
-  init(
-    _ statement: Statement, _ overlay: Overlay, _ state: LearnState, _ lessons: [LessonEntry]
-  ) {
-    self.statement = statement
-    self.overlay = overlay
-    self.state = state
-    self.lessons = lessons
-  }
-
   var keys: [ScreenKey] {
     let sides = statement.trial?.sides.count ?? 0
     return [
       .enter(next == nil && state.nextLesson == nil ? "back" : "next", action: enter),
       ScreenKey(
         "← →", "change", help: "Compare with another value.", refusal: sides > 2 ? nil : ""
-      ) { $1.overlay.row = min(sides - 1, max(1, side + ($0 == .left ? -1 : 1))) },
+      ) { $1.overlay.row = min(sides - 1, max(1, side + $0.step)) },
       ScreenKey("o", "open live", refusal: sides == 0 ? "This page has no cluster." : nil) {
         openCluster(atExample: false, &$1)
       },
@@ -61,9 +42,7 @@ struct StatementPage: PageDialog {
   }
 
   private var position: Int? { state.playlist.firstIndex(of: statement) }
-  private var next: Statement? {
-    position.flatMap { $0 + 1 < state.playlist.count ? state.playlist[$0 + 1] : nil }
-  }
+  private var next: Statement? { position.flatMap { state.playlist.dropFirst($0 + 1).first } }
   private var topic: ReviewTopic? {
     (Catalog.review + state.userTopics).first { $0.statements.contains(statement) }
   }
@@ -87,7 +66,7 @@ struct StatementPage: PageDialog {
     if let next {
       reducer.state.overlays.append(.statement(next))
     } else if let lesson = state.nextLesson {
-      reducer.commands.append(.lesson(.start(id: lesson)))
+      reducer.startLesson(lesson)
     }
   }
 
@@ -108,25 +87,20 @@ struct StatementPage: PageDialog {
     position.map { .strong("\($0 + 1)") + .soft(" of \(state.playlist.count)") } ?? ""
   }
 
-  func show(_ canvas: inout Canvas) {
-    Page.draw(&canvas) { drawPage(&$0) }
-  }
-
-  private func drawPage(_ page: inout Canvas) {
+  func draw(_ page: inout Canvas) {
     let isLarge = page.height >= 30
     let x = page.width >= 100 ? 3 : 1
     var y = isLarge ? 1 : 0
     let end = page.text(x, y, statement.sentence, .strong, width: page.width - x - 8)
     page.text(x + end + 3, y, statement.kind.rawValue, .soft)
     y += isLarge ? 2 : 1
+    let why = Phrase.wrapped(statement.why, width: page.width - 2 * x)
     guard let trial = statement.trial else {
-      y = drawText(statement.why, &page, x, y + 1)
-      return drawNext(&page, x, y + 1, isLarge)
+      let end = page.lines(x, y + 1, why)
+      return drawNext(&page, x, end + 1, isLarge)
     }
     let notes = notes(trial, width: page.width - 2 * x)
-    let textRows =
-      TextWrap.lines(statement.why, width: page.width - 2 * x).count + notes.count
-      + (trial.sides.count > 2 ? (isLarge ? 4 : 2) : 0)
+    let textRows = why.count + notes.count + (trial.sides.count > 2 ? (isLarge ? 4 : 2) : 0)
     let rows = max(2, min(9, page.height - textRows - (isLarge ? 19 : 8)))
     let height = 5 + rows + (isLarge ? 1 : 0)
     let half = page.width / 2
@@ -139,16 +113,13 @@ struct StatementPage: PageDialog {
       }
     }
     page.vline(half, y, height)
-    y = drawText(statement.why, &page, x, y + height + (isLarge ? 1 : 0))
+    y = page.lines(x, y + height + (isLarge ? 1 : 0), why)
     if isLarge {
       page.hline(0, y + 1, page.width)
       y += 2
     }
     y = drawSideSelector(trial, &page, x, y + (isLarge ? 1 : 0), isLarge)
-    for note in notes {
-      page.phrase(x, y, note, end: page.width - 1)
-      y += 1
-    }
+    y = page.lines(x, y, notes, end: page.width - 1)
     drawNext(&page, x, y, isLarge)
   }
 
@@ -164,16 +135,8 @@ struct StatementPage: PageDialog {
     }
     let indent = 2 + (notes.map(\.label.count).max() ?? 0)
     return notes.flatMap { label, text in
-      TextWrap.lines(text, width: max(8, width - indent)).enumerated().map {
-        Phrase.soft(($0 == 0 ? label : "").leftAligned(indent)) + Phrase($1)
-      }
+      Phrase.wrapped(text, width: max(8, width - indent), after: .soft(label.leftAligned(indent)))
     }
-  }
-
-  private func drawText(_ text: String, _ page: inout Canvas, _ x: Int, _ y: Int) -> Int {
-    let lines = TextWrap.lines(text, width: page.width - 2 * x)
-    for (index, line) in lines.enumerated() { page.text(x, y + index, line, .text) }
-    return y + lines.count
   }
 
   private func drawNext(_ page: inout Canvas, _ x: Int, _ y: Int, _ isLarge: Bool) {
@@ -241,18 +204,12 @@ extension StatementPage {
     let digits = String(words.prefix { $0.isNumber || $0 == " " || $0 == "," || $0 == "." })
     let number = String(digits.reversed().drop { $0 == " " }.reversed())
     let unit = words.dropFirst(number.count).trimmed
-    var end = 0
-    if !number.isEmpty, BigText.columns(number).map({ $0 + 12 < part.width }) == true {
-      end = BigText.draw(number, Style(role(trial)), &part, 0, y)
-    } else {
-      end = part.text(0, y + 1, number.isEmpty ? words : number, Style(role(trial), .bold)) + 1
-    }
+    var end =
+      !number.isEmpty && BigText.columns(number).map { $0 + 12 < part.width } == true
+      ? BigText.draw(number, Style(role(trial)), &part, 0, y)
+      : part.text(0, y + 1, number.isEmpty ? words : number, Style(role(trial), .bold)) + 1
     end += part.text(end, y + 2, unit, Style(role(trial), .bold)) + 2
-    for (index, line) in TextWrap.lines(trial.label, width: max(6, part.width - end)).suffix(3)
-      .enumerated()
-    {
-      part.text(end, y + 1 + index, line, .text, width: part.width - end)
-    }
+    part.lines(end, y + 1, Phrase.wrapped(trial.label, width: max(6, part.width - end)).suffix(3))
     let area = Rect(x: 0, y: y + 3, width: part.width, height: part.height - y - 4)
     part.inside(area) { drawChart(trial, result, top, &$0) }
     let foot = part.height - 1
@@ -268,20 +225,11 @@ extension StatementPage {
     guard top > 0, !result.series.isEmpty else { return }
     func slice(_ column: Int) -> Int { column * result.series.count / max(1, part.width) }
     guard !isOutcome(trial) else {
-      let columns = (0..<part.width).map { column -> SIMD3<Double> in
-        let outcomes = result.outcomes[slice(column)]
-        return SIMD3(Double(outcomes.fresh), Double(outcomes.stale), Double(outcomes.failed)) / top
-      }
+      let columns = (0..<part.width).map { result.outcomes[slice($0)].finished / top }
       return StackedOutcomes(columns, height: part.height).draw(&part)
     }
     for column in 0..<part.width {
-      let eighths = Int(
-        ((result.series[slice(column)] ?? 0) / top * Double(part.height * 8)).rounded())
-      for row in 0..<part.height {
-        let filled = min(8, eighths - (part.height - 1 - row) * 8)
-        guard filled > 0 else { continue }
-        part.put(column, row, filled == 8 ? "█" : part.glyphs.column(filled), .soft)
-      }
+      part.column(column, share: (result.series[slice(column)] ?? 0) / top, .soft)
     }
   }
 
@@ -298,25 +246,15 @@ extension StatementPage {
     for (index, each) in trial.sides.enumerated() {
       let left = start + index * width
       let isChosen = index == side
-      let background: Role = isChosen ? .chip : .page
-      if isChosen {
-        page.fill(
-          Rect(x: left - 1, y: y, width: width - 1, height: isLarge ? 3 : 2), " ",
-          Style(.text, on: .chip))
-      }
-      page.text(
-        left, y, each.name, (isChosen ? Style.strong : .text).on(background), width: width - 3)
+      page.text(left, y, each.name, isChosen ? .strong : .text, width: width - 3)
       if isLarge, let value = values[index], maxValue > 0 {
         let length = max(1, Int((value / maxValue * Double(width - 4)).rounded()))
-        page.fill(
-          Rect(x: left, y: y + 1, width: length, height: 1), "█", Style(role(trial), on: background)
-        )
+        page.hline(left, y + 1, length, Style(role(trial)), "█")
       }
-      page.text(
-        left, y + (isLarge ? 2 : 1),
-        values[index] == nil ? "…" : trial.metric.unit.words(values[index]),
-        Style.soft.on(background),
-        width: width - 3)
+      let words = values[index].map(trial.metric.unit.words) ?? "…"
+      page.text(left, y + (isLarge ? 2 : 1), words, .soft, width: width - 3)
+      let cell = Rect(x: left - 1, y: y, width: width - 1, height: isLarge ? 3 : 2)
+      if isChosen { page.shade(cell, .chip) }
     }
     return y + (isLarge ? 4 : 2)
   }

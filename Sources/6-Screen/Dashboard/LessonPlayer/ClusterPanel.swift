@@ -10,10 +10,6 @@ enum ClusterPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { NodesPanel.detail(scene) }
 
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
-    NodesPanel.move(move, &state, scene)
-  }
-
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if let board = Whiteboard(scene.lesson) { return board.draw(&canvas) }
     if let draft = DesignPicture(scene) { return draft.draw(scene, &canvas) }
@@ -52,16 +48,13 @@ enum ClusterPanel: Panel {
         scene.simulation.links(from: location + $0, to: location + $1)
       }
       if links.contains(where: { $0.blocked == $0.pairs && $0.pairs > 0 }) {
-        for y in column.clients.y..<column.box.maxY {
-          canvas.put(gap.x + (gap.width - 1) / 2, y, "┊", Style(.failed))
-        }
+        let x = gap.x + (gap.width - 1) / 2
+        canvas.vline(x, column.clients.y, column.box.maxY - column.clients.y, Style(.failed), "┊")
       }
       canvas.inside(gap) { NodesPanel.drawLink(scene, from: location, &$0) }
     }
     let top = min(layout.end + 1, canvas.height - findings.count)
-    for (row, line) in findings.enumerated() {
-      canvas.phrase(layout.columns[0].box.x, top + row, line)
-    }
+    canvas.lines(layout.columns[0].box.x, top, findings)
   }
 
   private static func notes(_ scene: Scene) -> [Phrase] {
@@ -129,7 +122,7 @@ enum ClusterPanel: Panel {
     canvas.text(1, 0, scene.short(node.name, name), style, width: name)
     let truth = Words.truth(node, canvas.glyphs)
     let role = truth.isNormal ? scene.leaders.mark(node.id) ?? fence(of: node, scene) : nil
-    let status = role ?? Phrase("\(truth.glyph) \(truth.word)", truth.style)
+    let status = role ?? truth.phrase
     let isPlain = truth.isNormal && role == nil
     var x = name + 2
     if canvas.width >= 30 || !isPlain {
@@ -161,9 +154,7 @@ enum ClusterPanel: Panel {
     let server = scene.simulation.replicaGroups.joined().first {
       $0.host == node.id && $0.role == .primary && $0.isReady && !$0.isServing
     }
-    return server.map { Words.server($0, .braille, leader: scene.leaders.word) }.map {
-      Phrase("\($0.glyph) \($0.word)", $0.style)
-    }
+    return server.map { Words.server($0, .braille, leader: scene.leaders.word).phrase }
   }
 
   /// What can't be seen in the outcomes of requests. While a question is open, it could be the answer.
@@ -184,13 +175,10 @@ enum ClusterPanel: Panel {
       lines.append(
         .soft("median query latency ") + .strong(NumberFormat.duration(milliseconds: median)))
     }
-    if asked.contains(where: { $0.hasPrefix("lost_writes") || $0 == "overwritten_writes" }),
-      let lost = value("lost_writes", .step), lost > 0
-    {
-      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged write")) lost", .failed))
-    }
-    if asked.contains("lost_items"), let lost = value("lost_items", .step), lost > 0 {
-      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged item")) lost", .failed))
+    let asksLoss = asked.contains { $0.hasPrefix("lost_writes") || $0 == "overwritten_writes" }
+    for (noun, isAsked) in [("write", asksLoss), ("item", asked.contains("lost_items"))] {
+      guard isAsked, let lost = value("lost_\(noun)s", .step), lost > 0 else { continue }
+      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged " + noun)) lost", .failed))
     }
     for (name, title) in [
       ("linearizable", "linearizable"), ("read_your_writes", "read your writes"),

@@ -38,20 +38,14 @@ struct DesignPicture {
     let weight = cluster.locations.reduce(0) { $0 + $1.weight }
     for (location, column) in layout.columns.enumerated() {
       let rate = cluster.settings.workload.rate * cluster.locations[location].weight / weight
+      let link = Phrase("│", Style(.location(location)))
       var lines = [
         LocationColumns.clientsTitle(scene, location, width: column.clients.width),
         Phrase(NumberFormat.rate(rate)),
       ]
-      if webServers > 0 {
-        lines += [
-          Phrase("│", Style(.location(location))), .strong(counted(webServers, "web server")),
-        ]
-      }
+      if webServers > 0 { lines += [link, .strong(counted(webServers, "web server"))] }
       if cache.enabled {
-        lines += [
-          Phrase("│", Style(.location(location))),
-          .strong("cache") + " for \(counted(cache.capacity, "key"))",
-        ]
+        lines += [link, .strong("cache") + " for \(counted(cache.capacity, "key"))"]
       }
       canvas.inside(column.clients) { part in
         for (y, line) in lines.enumerated() {
@@ -66,7 +60,7 @@ struct DesignPicture {
       }
       guard location + 1 < groups.count else { continue }
       let gap = layout.gap(after: location)
-      canvas.fill(Rect(x: gap.x, y: gap.y, width: gap.width, height: 1), "━", .soft)
+      canvas.hline(gap.x, gap.y, gap.width, .soft, "━")
     }
   }
 }

@@ -17,13 +17,10 @@ enum SubjectHosts: Panel {
   /// Moves the selection up or down the list of servers other than storage nodes. Returns false if
   /// none of those servers is currently selected.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) -> Bool {
-    let simulation = scene.simulation
-    let others = simulation.everyServer.dropFirst(simulation.storageNodes.count)
-    guard let chosen = state.selectedHost, let row = others.firstIndex(of: chosen) else {
-      return false
-    }
-    let to = moved(row - others.startIndex, move, count: others.count)
-    state.selectedHost = others[others.startIndex + to]
+    let others = scene.simulation.everyServer.dropFirst(scene.simulation.storageNodes.count).map(
+      \.self)
+    guard let row = state.selectedHost.flatMap(others.firstIndex) else { return false }
+    state.selectedHost = others[moved(row, move, count: others.count)]
     return true
   }
 
@@ -54,7 +51,7 @@ enum SubjectHosts: Panel {
       let meaning = String(metric.meaning.prefix { $0 != "," && $0 != ";" })
       return (
         text: text, isZero: metric.value(scene.simulation) ?? 0 == 0,
-        lines: TextWrap.lines(meaning, width: max(8, canvas.width - x))
+        lines: Phrase.wrapped(meaning, .soft, width: max(8, canvas.width - x))
       )
     }
     // Leave out whole metrics instead of cutting their meanings, first those that are still zero.
@@ -64,10 +61,7 @@ enum SubjectHosts: Panel {
     var y = top
     for (text, _, lines) in metrics {
       canvas.textRight(x - 2, y, text, .strong)
-      for line in lines {
-        canvas.text(x, y, line, .soft, width: canvas.width - x)
-        y += 1
-      }
+      y = canvas.lines(x, y, lines)
     }
   }
 }

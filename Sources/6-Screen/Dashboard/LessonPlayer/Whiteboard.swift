@@ -20,30 +20,19 @@ struct Whiteboard {
     let fitting = blocks.indices.first {
       blocks[$0...].reduce(0) { $0 + $1.count + 1 } < canvas.height
     }
-    var y = 2
-    for block in blocks.dropFirst(fitting ?? max(0, blocks.count - 1)) {
-      for line in block {
-        canvas.phrase(2, y, line)
-        y += 1
-      }
-      y += 1
-    }
+    let shown = blocks.dropFirst(fitting ?? max(0, blocks.count - 1))
+    canvas.lines(2, 2, Array(shown.joined(separator: [""])))
   }
 
   private func blocks(width: Int) -> [[Phrase]] {
-    func wrapped(_ text: String, _ style: Style, mark: Phrase = "  ") -> [Phrase] {
-      TextWrap.lines(text, width: width - 2).enumerated().map {
-        ($0 == 0 ? mark : "  ") + Phrase($1, style)
-      }
-    }
     let isScoping = lesson.step?.estimate == nil
     let requirements = lesson.requirements.filter { isScoping || $0.question.isNeeded }
       .flatMap { question, wasAsked in
         let isMissed = isScoping && !wasAsked
         let isBeside = !question.isNeeded && lesson.stage == .concluding
-        return wrapped(
+        return Phrase.wrapped(
           (isMissed ? "You didn't ask: " : "") + question.answer,
-          isMissed ? Style(.stale) : isBeside ? .soft : .text, mark: .soft("· "))
+          isMissed ? Style(.stale) : isBeside ? .soft : .text, width: width - 2, after: .soft("· "))
       }
     var (earlier, worked) = (lesson.knownEstimates, [Phrase]())
     if lesson.stage == .concluding, let estimate = lesson.step?.estimate {
@@ -60,7 +49,7 @@ struct Whiteboard {
     let empty =
       isScoping
       ? "The interviewer's answers go here." : "The arithmetic appears once you have answered."
-    return blocks.isEmpty ? [TextWrap.lines(empty, width: width).map { .soft($0) }] : blocks
+    return blocks.isEmpty ? [Phrase.wrapped(empty, .soft, width: width)] : blocks
   }
 }
 
@@ -75,7 +64,7 @@ extension LessonLines {
     let reading =
       scene.state.keyInEstimate?.word.map { "Press Enter for \"\($0)\", or keep typing." }
       ?? estimate.parse(typed).map { "= " + estimate.words($0) }
-    return lines("Estimate", Self.emphasis) + [blank] + lines(estimate.ask, .text)
+    return lines("Estimate", .strong) + [blank] + lines(estimate.ask, .text)
       + [blank, Line(text: field)] + lines(reading ?? estimate.request(after: typed), .soft)
       + keys([("Enter", "answer")])
   }
@@ -86,12 +75,12 @@ extension LessonLines {
     let chosen = min(questions.count - 1, scene.state.lessonStep.prediction ?? 0)
     let heading =
       "Ask \(counted(lesson.questionsLeft, asked.isEmpty ? "question" : "more question"))"
-    return lines(heading, Self.emphasis)
+    return lines(heading, .strong)
       + questions.enumerated().flatMap { index, question in
         let isAsked = asked.contains(index)
         return lines(
           "\(index + 1) \(question.text)",
-          isAsked ? .soft : index == chosen ? Self.emphasis : .text,
+          isAsked ? .soft : index == chosen ? .strong : .text,
           mark: index == chosen ? "▸" : isAsked ? "·" : nil)
       } + keys([("↑ ↓", "choose"), ("Enter", "ask")])
   }

@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 import Lessons
 import MessageDiagrams
@@ -48,7 +47,6 @@ extension AppReducer {
     openMessages(MessageQuery(subject, in: simulation))
   }
 
-  /// Opens the view on one request.
   mutating func openMessages(ofOperation number: UInt64) {
     guard let trace = simulation.traces.trace(number) else {
       return say(.note, "This request's details are no longer kept.")
@@ -171,16 +169,11 @@ extension AppReducer {
   }
 
   mutating func writeByHand(_ view: MessageViewState) {
-    if simulation.hasItems(key: keyByHand(view)) {
-      let item = simulation.items.nextName
-      sendByHand({ .append(key: $0, item: item, via: $1) }, view)
-    } else {
-      sendByHand({ .write(key: $0, via: $1) }, view)
+    guard simulation.hasItems(key: keyByHand(view)) else {
+      return sendByHand({ .write(key: $0, via: $1) }, view)
     }
-  }
-
-  mutating func readByHand(_ view: MessageViewState) {
-    sendByHand({ .read(key: $0, via: $1) }, view)
+    let item = simulation.items.nextName
+    sendByHand({ .append(key: $0, item: item, via: $1) }, view)
   }
 
   /// A lesson that asks a question in the message view keeps the learner there.
@@ -219,9 +212,7 @@ extension AppReducer {
     commands.append(.runToMessage(after: content.lines.last { !$0.last.isOngoing }?.last.id))
   }
 
-  mutating func moveSide(by step: Int, among sides: [NodeID], _ view: MessageViewState) {
-    let index = view.side.flatMap(sides.firstIndex) ?? 0
-    let side = sides[(index + step + sides.count) % sides.count]
+  mutating func move(to side: NodeID, in view: MessageViewState) {
     if case .gossip = view.query.subject { return openMessages(about: .gossip(side)) }
     state.messageView?.side = side
     selectSide()
@@ -235,14 +226,15 @@ extension AppReducer {
     state.selectedHost = side
   }
 
-  private mutating func sendByHand(_ request: (String, String?) -> Action, _ view: MessageViewState)
-  {
+  mutating func sendByHand(_ request: (String, String?) -> Action, _ view: MessageViewState) {
     let key = keyByHand(view)
     if view.query.subject != .key(key) || view.query.isFocused {
       openMessages(about: .key(key))
     }
     guard let side = state.messageView?.side else { return }
-    let action = request(key, Self.name(ofSide: side, simulation))
+    let host = simulation.host(side)
+    let action = request(
+      key, host.kind == .clients ? simulation.locationNames[host.location] : host.name)
     sendAndWatch(view.isNetwork ? simulation.holdingMessages(of: action, from: side) : action)
   }
 
@@ -254,11 +246,5 @@ extension AppReducer {
     guard context.lesson?.instrument != .messages else { return key }
     let candidates = [key, "mine"] + (2...9).map { "mine-\($0)" }
     return candidates.first { !simulation.hasTraffic(on: $0) } ?? key
-  }
-
-  /// What follows `via` in a request from this side: a location or a node.
-  static func name(ofSide side: NodeID, _ simulation: Simulation) -> String {
-    let host = simulation.host(side)
-    return host.kind == .clients ? simulation.locationNames[host.location] : host.name
   }
 }

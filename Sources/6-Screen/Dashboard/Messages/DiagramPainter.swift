@@ -22,7 +22,7 @@ struct DiagramPainter {
   func drawLifelines(_ faults: FaultSnapshot, _ y: Int, _ canvas: inout Canvas) {
     for column in columns.columns {
       let isStopped = column.party.map { faults.stopped.contains($0.host) } ?? false
-      canvas.put(column.x, y, isStopped ? canvas.glyphs.dot : canvas.glyphs.vertical, Style(.rule))
+      canvas.put(column.x, y, isStopped ? "·" : "│", Style(.rule))
     }
     for x in columns.walls(faults) { canvas.put(x, y, "╱", Style(.failed)) }
   }
@@ -41,10 +41,7 @@ struct DiagramPainter {
     drawLifelines(line.last.faults, y, &canvas)
     let chips = line.rows.flatMap { row in
       row.states.compactMap { state -> (state: HostLabel, x: Int)? in
-        guard let column = columns.column(of: state.host, in: row), column.party != nil else {
-          return nil
-        }
-        return (state, column.x)
+        columns.column(of: state.host, in: row).flatMap { $0.party == nil ? nil : (state, $0.x) }
       }
     }
     var taken = chips.map { extent(of: $0.state, at: $0.x, isAlone: chips.count == 1) }
@@ -124,19 +121,17 @@ struct DiagramPainter {
           step > 0 ? (chip.lowerBound - 1, "▶", shaft) : (chip.upperBound, "◀", shaft))
       case .held: heads.append((target.x - step, step > 0 ? "›" : "‹", .strong))
       case .unanswered: heads.append((target.x, "?", Style(.stale, .bold)))
-      case .unhandled: heads.append((target.x, canvas.glyphs.failed, cross))
+      case .unhandled: heads.append((target.x, canvas.glyphs.dead, cross))
       case .blocked, .dropped:
         let between = walls.filter { ($0 - source.x) * step > 0 && (target.x - $0) * step > 0 }
         let wall = row.fate == .blocked ? (step > 0 ? between.last : between.first) : nil
-        heads.append((wall ?? target.x - 2 * step, canvas.glyphs.failed, cross))
+        heads.append((wall ?? target.x - 2 * step, canvas.glyphs.dead, cross))
       }
     }
     let low = min(source.x, heads.map(\.x).min() ?? source.x)
     let high = max(source.x, heads.map(\.x).max() ?? source.x)
-    canvas.hline(low, y, high - low, shaft)
-    if line.first.fate == .held {
-      canvas.fill(Rect(x: low, y: y, width: high - low, height: 1), "╌", shaft)
-    }
+    let stroke: Unicode.Scalar = line.first.fate == .held ? "╌" : "─"
+    canvas.hline(low, y, high - low, shaft, stroke)
     // A held message has not passed a partition.
     for wall in walls where line.first.fate == .held && (low...high).contains(wall) {
       heads.append((wall, "╱", Style(.failed)))
@@ -240,7 +235,7 @@ struct DiagramPainter {
     let role: Role = actions[0].endsFault ? .fresh : actions[0].isSetting ? .strong : .failed
     let text = actions.map { ActionRows.label($0, simulation).text }.joined(separator: ", ")
     let width = canvas.width - DiagramColumns.margin - 1
-    canvas.fill(Rect(x: DiagramColumns.margin, y: y, width: width, height: 1), "╌", Style(.rule))
+    canvas.hline(DiagramColumns.margin, y, width, Style(.rule), "╌")
     let x = DiagramColumns.margin + max(0, width - text.columns - 2) / 2
     canvas.text(x, y, " \(text) ", Style(role, .bold), width: max(0, width))
   }

@@ -1,20 +1,15 @@
 import CellUI
-import Formatting
 import Lessons
 
-/// A lesson's text above the message view, in as few rows as possible, or a figure's header.
+/// A lesson's text above the message view, in as few rows as possible.
 struct LessonBanner {
   private var title: Phrase
   private var lines: [LessonLines.Line] = []
 
   var rows: Int { 1 + lines.count }
 
-  init(title: Phrase, lines: [Phrase]) {
-    (self.title, self.lines) = (title, lines.map { LessonLines.Line(text: $0) })
-  }
-
   init(_ scene: Scene, width: Int, maxRows: Int) {
-    title = .strong(LessonPanel.title(scene)) + .soft("  " + LessonPanel.note(scene))
+    title = LessonPanel.heading(scene)
     guard let lesson = scene.lesson, let step = lesson.step else { return }
     let text = LessonLines(scene, lesson, width: min(110, width - 4))
     switch lesson.stage {
@@ -63,11 +58,9 @@ struct LessonBanner {
   func draw(_ canvas: inout Canvas) {
     canvas.phrase(1, 0, title)
     for (row, line) in lines.enumerated() {
-      if let mark = line.mark {
-        canvas.put(1, row + 1, mark, line.text.parts.first?.style ?? .text)
-      }
+      canvas.phrase(1, row + 1, line.markPhrase)
       canvas.phrase(line.mark == nil ? 1 : 3, row + 1, line.text)
     }
-    canvas.restyle(canvas.bounds) { $0.background == .page ? $0.on(.pop) : $0 }
+    canvas.shade(canvas.bounds, .pop)
   }
 }

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import Lessons
 
 /// The keys of the message view. Those that it doesn't list, such as the faults, work as they do on
@@ -53,7 +52,7 @@ struct MessageKeys {
     }
   }
 
-  private var network: NetworkKeys { NetworkKeys(view, scene) }
+  private var network: NetworkKeys { NetworkKeys(view: view, scene: scene) }
 
   private var free: [ScreenKey] {
     let around = [subject, back("back"), ScreenKey.help.with(.normal)]
@@ -67,10 +66,8 @@ struct MessageKeys {
     }
     guard !view.isNetwork else {
       let release = release.with(scene.simulation.heldMessageCount > 0 ? .normal : .helpOnly)
-      return [move.with(.high)] + requests + [
-        network.orders, release, network.toggle,
-      ]
-        + [subject.with(.low)] + around.dropFirst()
+      return [move.with(.high)] + requests
+        + [network.orders, release, network.toggle, subject.with(.low)] + around.dropFirst()
     }
     return [move, next, release] + requests + [network.toggle, network.orders]
       + [ScreenKey(.follow, "key", .low)] + faults + around
@@ -120,16 +117,12 @@ struct MessageKeys {
 
   private var subject: ScreenKey {
     let subjects = AppReducer.subjects(around: view.query.subject, scene.state, scene.simulation)
-    let index = subjects.firstIndex(of: view.query.subject) ?? 0
     return ScreenKey(
       "Tab", "subject", .high, also: [.backTab],
       help: "Show another subject: a key, gossip or an election.",
       refusal: subjects.count > 1 || view.query.isFocused
         ? nil : "This database has neither gossip nor elections."
-    ) { key, reducer in
-      let step = key == .tab ? 1 : subjects.count - 1
-      reducer.openMessages(about: subjects[(index + step) % subjects.count])
-    }
+    ) { $1.openMessages(about: subjects.cycled(from: view.query.subject, by: $0.step)) }
   }
 
   private func back(_ label: String) -> ScreenKey {
@@ -145,7 +138,7 @@ struct MessageKeys {
     return ScreenKey(
       "←→", label, .high, help: "Choose the node, or from where reads and writes are sent.",
       refusal: view.query.isFocused || sides.count < 2 ? "" : nil
-    ) { $1.moveSide(by: $0 == .left ? -1 : 1, among: sides, view) }
+    ) { $1.move(to: sides.cycled(from: view.side, by: $0.step), in: view) }
   }
 
   private var requests: [ScreenKey] {
@@ -182,7 +175,7 @@ struct MessageKeys {
 
   private var read: ScreenKey {
     ScreenKey("r", "read", .high, help: "Read the key, from the chosen side.") {
-      $1.readByHand(view)
+      $1.sendByHand({ .read(key: $0, via: $1) }, view)
     }
   }
 }

@@ -26,7 +26,6 @@ public struct UserClusterForm: Equatable, Sendable {
 
   /// A preview of the user's cluster, which the form computes before any fault is injected.
   struct Preview: Equatable {
-    /// The number of keys on each node.
     var keys: [Int] = []
     var names: [String] = []
     var failures = 0
@@ -104,9 +103,7 @@ public struct UserClusterForm: Equatable, Sendable {
   // MARK: Moving
 
   mutating func nextField(_ step: Int) {
-    let all = fields
-    let now = all.firstIndex(of: field) ?? 0
-    field = all[(now + step + all.count) % all.count]
+    field = fields.cycled(from: field, by: step)
     isTyping = false
   }
 
@@ -137,7 +134,8 @@ public struct UserClusterForm: Equatable, Sendable {
     isTyping = false
     switch field {
     case .product:
-      cluster.product = Self.next(cluster.product, Product.Kind.allCases.flatMap(\.products), step)
+      cluster.product = Product.Kind.allCases.flatMap(\.products).cycled(
+        from: cluster.product, by: step)
     case .location(let index):
       let count = cluster.locations[index].nodes + step
       if cluster.isPasted, cluster.locations.count > 1 {
@@ -147,7 +145,7 @@ public struct UserClusterForm: Equatable, Sendable {
       }
       fitReplicas()
     case .racks: try? cluster.apply(racks: "\((cluster.askedRacks ?? 1) + step)")
-    case .voters: cluster.voters = Self.next(cluster.voters, voterLayouts, step)
+    case .voters: cluster.voters = voterLayouts.cycled(from: cluster.voters, by: step)
     case .minInSync: try? cluster.apply(minInSync: "\((minInSync ?? 1) + step)")
     case .minReplicas:
       try? cluster.apply(minReplicas: "\((cluster.minReplicasToWrite?.value ?? 0) + step)")
@@ -156,21 +154,16 @@ public struct UserClusterForm: Equatable, Sendable {
       let steps = [0.5, 1, 2, 3, 5, 6, 9, 10, 15, 20, 30, 45, 60].map { SimDuration.seconds($0) }
       let next = step > 0 ? steps.first { $0 > now } : steps.last { $0 < now }
       if let next { try? cluster.apply(timeout: next.description) }
-    case .replicas:
-      switch cluster.replicas {
-      case .total(let count): cluster.replicas = .total(max(1, count + step))
-      case .each(let replicas): setReplicasPerLocation((replicas.map(\.value).max() ?? 1) + step)
-      }
+    case .replicas: setReplicas(replicaCount.count + step)
     case .spread:
-      switch cluster.replicas {
-      case .total(let count):
+      let (count, isEach) = replicaCount
+      if isEach {
+        cluster.replicas = .total(count)
+      } else {
         setReplicasPerLocation(min(count, cluster.locations.map(\.nodes).min() ?? 1))
-      case .each(let replicas): cluster.replicas = .total(replicas.map(\.value).max() ?? 3)
       }
-    case .read:
-      cluster.read = Self.next(cluster.read, cluster.product.reads, step)
-    case .write:
-      cluster.write = Self.next(cluster.write, cluster.product.writes, step)
+    case .read: cluster.read = cluster.product.reads.cycled(from: cluster.read, by: step)
+    case .write: cluster.write = cluster.product.writes.cycled(from: cluster.write, by: step)
     case .ping:
       let now = Int(cluster.ping.nanoseconds / 1_000_000)
       let steps = [1, 2, 5, 10, 14, 20, 30, 50, 80, 100, 150, 200, 300]
@@ -189,8 +182,20 @@ public struct UserClusterForm: Equatable, Sendable {
     field = .location(min(index, cluster.locations.count - 1))
   }
 
-  private static func next<Value: Equatable>(_ value: Value, _ all: [Value], _ step: Int) -> Value {
-    all[((all.firstIndex(of: value) ?? 0) + step + all.count) % all.count]
+  /// The number of replicas, and whether it is that of each location.
+  var replicaCount: (count: Int, isEach: Bool) {
+    switch cluster.replicas {
+    case .total(let count): (count, false)
+    case .each(let replicas): (replicas.map(\.value).max() ?? 1, true)
+    }
+  }
+
+  private mutating func setReplicas(_ count: Int) {
+    if replicaCount.isEach {
+      setReplicasPerLocation(count)
+    } else {
+      cluster.replicas = .total(max(1, count))
+    }
   }
 
   private mutating func setReplicasPerLocation(_ count: Int) {
@@ -199,9 +204,7 @@ public struct UserClusterForm: Equatable, Sendable {
 
   /// Updates the per-location replica counts after the locations change.
   private mutating func fitReplicas() {
-    if cluster.isAnswered(.replicas), case .each(let replicas) = cluster.replicas {
-      setReplicasPerLocation(replicas.map(\.value).max() ?? 1)
-    }
+    if cluster.isAnswered(.replicas), replicaCount.isEach { setReplicas(replicaCount.count) }
   }
 
   /// Handles a typed digit. The first digit replaces the field's number, and later digits are
@@ -214,11 +217,7 @@ public struct UserClusterForm: Equatable, Sendable {
       guard count > 0 else { return removeLocation() }
       cluster.locations[index].nodes = count
       fitReplicas()
-    case .replicas:
-      switch cluster.replicas {
-      case .total(let count): cluster.replicas = .total(max(1, joined(count)))
-      case .each: setReplicasPerLocation(digit)
-      }
+    case .replicas: setReplicas(replicaCount.isEach ? digit : joined(replicaCount.count))
     case .ping:
       try? cluster.apply(ping: "\(joined(Int(cluster.ping.nanoseconds / 1_000_000)))ms")
     case .racks: try? cluster.apply(racks: "\(digit)")

@@ -6,10 +6,8 @@ import Products
 /// The "My own cluster" dialog, which asks five questions and shows the cluster that the answers
 /// describe.
 struct UserClusterQuestions: Dialog {
-  private let page: UserClusterForm
+  let page: UserClusterForm
   private var cluster: UserCluster { page.cluster }
-
-  init(_ page: UserClusterForm) { self.page = page }
 
   var title: String { "My own cluster" }
   var note: Phrase { .soft("no data leaves this computer") }
@@ -31,7 +29,7 @@ struct UserClusterQuestions: Dialog {
       page.isLastQuestion
         ? send("Enter", breakLabel, .startMyClusterTrial)
         : ScreenKey("Enter", "next question") { $1.state.own.nextQuestion(1) },
-      ScreenKey("← →", "change") { $1.state.own.change($0 == .left ? -1 : 1) },
+      ScreenKey("← →", "change") { $1.state.own.change($0.step) },
       ScreenKey(
         "- +", "data center", location == nil ? .helpOnly : .normal,
         help: "Remove or add a data center."
@@ -45,12 +43,10 @@ struct UserClusterQuestions: Dialog {
       ScreenKey("r", "rename", refusal: location == nil ? "" : nil) {
         $1.state.own.nameInput = InputLine(location ?? "", limit: 24)
       },
-      ScreenKey("Tab", "next field", also: [.backTab]) {
-        $1.state.own.nextField($0 == .tab ? 1 : -1)
-      },
+      ScreenKey("Tab", "next field", also: [.backTab]) { $1.state.own.nextField($0.step) },
       send("b", "run tests", .startMyClusterTrial), send("s", "save", .saveMyCluster),
       send("o", "dashboard", .openMyCluster), .close("back"),
-      ScreenKey("↑ ↓", "go to another row", .helpOnly) { $1.state.own.nextRow($0 == .up ? -1 : 1) },
+      ScreenKey("↑ ↓", "go to another row", .helpOnly) { $1.state.own.nextRow($0.step) },
       .typing("0-9", "type a number", accepts: \.isDigit) {
         $1.state.own.type($0.digit ?? 0)
       },
@@ -76,28 +72,23 @@ struct UserClusterQuestions: Dialog {
 
   func draw(_ canvas: inout Canvas) {
     let gap = canvas.height >= 34 ? 1 : 0
-    var y = gap
-    y = drawQuestion(1, "Which kind of database?", from: "", y, &canvas)
-    y = drawKinds(&canvas, y) + gap
-    y = drawQuestion(2, "Where are the nodes?", from: nodesSource, y, &canvas)
-    canvas.phrase(6, y, locationsPhrase)
-    y = drawQuestion(
-      3,
+    drawQuestion(1, "Which kind of database?", from: "", gap, &canvas)
+    var y = drawKinds(&canvas, gap + 1) + gap
+    let replication =
       cluster.failoverTimer == nil
-        ? "Replication factor?" : "Replication factor and failover timer?",
-      from: cluster.product.replicasFrom, y + 1 + gap, &canvas)
-    canvas.phrase(6, y, replicasPhrase + timerPhrase, end: canvas.width)
-    y = drawQuestion(
-      4, "How many replicas must respond?",
-      from: cluster.product.kind == .leaderless ? "consistency level in your driver" : "",
-      y + 1 + gap,
-      &canvas)
-    canvas.phrase(6, y, consistencyPhrase)
-    y = drawQuestion(
-      5, "Latency between data centers?", from: "ping", y + 1 + gap, &canvas)
-    canvas.phrase(6, y, pingPhrase)
-    y += 1 + gap
-    drawHeading("Your cluster", &canvas, y)
+      ? "Replication factor?" : "Replication factor and failover timer?"
+    let level = cluster.product.kind == .leaderless ? "consistency level in your driver" : ""
+    let questions = [
+      ("Where are the nodes?", nodesSource, locationsPhrase),
+      (replication, cluster.product.replicasFrom, replicasPhrase + timerPhrase),
+      ("How many replicas must respond?", level, consistencyPhrase),
+      ("Latency between data centers?", "ping", pingPhrase),
+    ]
+    for (number, (question, source, answer)) in zip(2..., questions) {
+      drawQuestion(number, question, from: source, y, &canvas)
+      y = canvas.lines(6, y + 1, [answer]) + gap
+    }
+    Page.rule("Your cluster", "", &canvas, y: y)
     y += 1 + gap
     let freeRows = canvas.height - y - 2 * gap - max(2, observationLines(canvas.width).count)
     if freeRows >= 5 {
@@ -114,21 +105,15 @@ struct UserClusterQuestions: Dialog {
     return isRead ? "or paste: \(command)" : command
   }
 
-  private func drawHeading(_ text: String, _ canvas: inout Canvas, _ y: Int) {
-    canvas.hline(0, y, canvas.width)
-    canvas.phrase(2, y, Phrase(" ") + .strong(text) + " ")
-  }
-
   private func drawQuestion(
     _ number: Int, _ text: String, from source: String, _ y: Int, _ canvas: inout Canvas
-  ) -> Int {
+  ) {
     let hasFocus = page.field.question == number
     canvas.phrase(
       3, y, (hasFocus ? .strong("\(number)") : .soft("\(number)")) + "  " + .strong(text))
     if text.columns + source.columns + 14 < canvas.width {
       canvas.phraseRight(canvas.width - 2, y, .soft(source))
     }
-    return y + 1
   }
 
   /// Formats an editable value, highlighted if its field has the focus.
@@ -192,12 +177,7 @@ struct UserClusterQuestions: Dialog {
     if cluster.product.isFullyReplicated {
       return .strong("\(cluster.nodeCount)") + .soft("  every node stores all keys")
     }
-    let count: Int
-    let isEach: Bool
-    switch cluster.replicas {
-    case .total(let total): (count, isEach) = (total, false)
-    case .each(let replicas): (count, isEach) = (replicas.map(\.value).max() ?? 0, true)
-    }
+    let (count, isEach) = page.replicaCount
     let phrase = value("\(count)", .replicas) + "  "
     guard cluster.locations.count > 1 else { return phrase }
     return phrase + value(isEach ? "per data center" : "in total", .spread)
@@ -294,15 +274,12 @@ struct UserClusterQuestions: Dialog {
       canvas.text(6, y, problem, Style(.failed, .bold), width: canvas.width - 8)
       return
     }
-    let lines = observationLines(canvas.width)
     canvas.text(6, y, page.pasted == nil ? "At a glance" : "Pasted", .soft)
-    for (index, line) in lines.enumerated() where y + index < canvas.height {
-      canvas.text(20, y + index, line, .text)
-    }
+    canvas.lines(20, y, observationLines(canvas.width))
   }
 
-  private func observationLines(_ width: Int) -> [String] {
-    TextWrap.lines(page.pasted ?? observation, width: width - 22)
+  private func observationLines(_ width: Int) -> [Phrase] {
+    Phrase.wrapped(page.pasted ?? observation, width: width - 22)
   }
 
   private var observation: String {
@@ -333,13 +310,6 @@ struct UserClusterQuestions: Dialog {
         + "so one data center can hold most of the replicas."
     }
     return "Each data center has its own replication factor."
-  }
-}
-
-extension Overlay.Kind {
-  /// The form that asks the user five questions about their own cluster.
-  public static let userCluster = Self("my own cluster") { _, scene, _ in
-    UserClusterQuestions(scene.state.own)
   }
 }
 

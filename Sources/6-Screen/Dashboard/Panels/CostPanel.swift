@@ -7,21 +7,18 @@ import Formatting
 enum CostPanel: Panel {
   static let id = PanelID.cost
 
-  static func detail(_ scene: Scene) -> Overlay { .details(.faults, offset: 0) }
+  static func detail(_ scene: Scene) -> Overlay { .details(.faults) }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    let message = scene.state.line == nil ? scene.state.message : nil
+    defer { if let message { drawMessage(message, &canvas, canvas.height - 1) } }
     if NodeGridView.showsGossipSpread(scene), canvas.height >= 5 {
       let legend = NodeGridView.legend(scene, screen: canvas.grid.size)
       drawTitle("How gossip spreads", note: legend, scene, &canvas)
-      NodeGridView.drawGossipSpread(scene, &canvas)
-      if scene.state.line == nil, let message = scene.state.message {
-        drawMessage(message, &canvas, canvas.height - 1)
-      }
-      return
+      return NodeGridView.drawGossipSpread(scene, &canvas)
     }
-    let message = scene.state.line == nil ? scene.state.message : nil
     let rows = ActionRows.rows(scene, limit: max(1, canvas.height))
     let choice = scene.choice
     let planned = PlannedActions(scene)
@@ -55,7 +52,6 @@ enum CostPanel: Panel {
         drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
       }
     }
-    if let message { drawMessage(message, &canvas, canvas.height - 1) }
   }
 
   /// Draws the title with the run's losses, and with those of the other notes that fit beside them.
@@ -120,9 +116,7 @@ enum CostPanel: Panel {
 
   private static func drawWhy(_ lines: [Phrase], _ canvas: inout Canvas, _ y: Int) {
     if !lines.isEmpty { canvas.text(1, y, "Why", .strong) }
-    for (row, line) in lines.enumerated() {
-      canvas.phrase(whyColumn(canvas), y + row, line, end: canvas.width - 1)
-    }
+    canvas.lines(whyColumn(canvas), y, lines, end: canvas.width - 1)
   }
 
   /// Draws as many key hints as fit on one row.
@@ -176,12 +170,7 @@ enum CostPanel: Panel {
   }
 
   static func drawMessage(_ message: Message, _ canvas: inout Canvas, _ y: Int) {
-    let phrase: Phrase =
-      switch message.kind {
-      case .note, .done: Phrase(message.text)
-      case .error: .bold(message.text, .failed)
-      }
     canvas.cover(y: y)
-    canvas.phrase(1, y, phrase, end: canvas.width - 1)
+    canvas.phrase(1, y, message.phrase, end: canvas.width - 1)
   }
 }

@@ -10,7 +10,7 @@ enum NodesPanel: Panel {
   static let id = PanelID.nodes
 
   static func detail(_ scene: Scene) -> Overlay {
-    .details(.node(scene.nodes[scene.selected ?? 0].id), offset: 0)
+    .details(.node(scene.nodes[scene.selected ?? 0].id))
   }
 
   /// Indices into `scene.nodes`, grouped by location. In large clusters, unhealthy nodes come
@@ -42,7 +42,7 @@ enum NodesPanel: Panel {
   /// Indices into `scene.nodes` in the order in which the selection moves.
   static func order(_ scene: Scene) -> [Int] { unhealthyFirst(groups(scene).flatMap { $0 }, scene) }
 
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
+  static func selectNode(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let order = order(scene)
     guard !order.isEmpty else { return }
     let row = scene.selected.flatMap(order.firstIndex).map { moved($0, move, count: order.count) }
@@ -102,8 +102,7 @@ enum NodesPanel: Panel {
       canvas.inside(below) { part in
         if hasLegendRow { part.phrase(0, 0, .longest(legend, within: part.width)) }
         let top = (hasLegendRow ? 1 : 0) + (part.height >= 5 ? 1 : 0)
-        let lines = events(scene, part.bounds.inset(top: top).size)
-        for (row, line) in lines.enumerated() { part.phrase(0, top + row, line) }
+        part.lines(0, top, events(scene, part.bounds.inset(top: top).size))
       }
     }
   }
@@ -170,11 +169,8 @@ enum NodesPanel: Panel {
       }
       guard location + 1 < columns.frames.count else { continue }
       let gap = columns.frames[location + 1].x - frame.maxX
-      canvas.inside(
-        Rect(
-          x: frame.maxX, y: frame.y + 1, width: gap,
-          height: frame.height - (columns.isBoxed ? 2 : 1))
-      ) {
+      let height = frame.height - (columns.isBoxed ? 2 : 1)
+      canvas.inside(Rect(x: frame.maxX, y: frame.y + 1, width: gap, height: height)) {
         drawLink(scene, from: location, &$0)
       }
     }
@@ -230,7 +226,7 @@ enum NodesPanel: Panel {
       return
     }
     guard canvas.width >= 3 else { return }
-    canvas.fill(Rect(x: 0, y: middle, width: canvas.width, height: 1), "━", .soft)
+    canvas.hline(0, middle, canvas.width, .soft, "━")
     let added = Double(max(outbound.added, inbound.added))
     if added == 0, outbound.degraded + inbound.degraded > 0, !scene.hidesCause {
       centered(middle + 1, .strong("lossy"))
@@ -290,12 +286,9 @@ enum NodesPanel: Panel {
     canvas.phrase(x + 1, y, scene.label(scene.nodes[index], width: width), end: x + 1 + width)
   }
 
-  /// Draws a `▸` pointer if the node at `index` is the selected one.
   static func drawPointer(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int)
   {
-    guard index == scene.selected else { return }
-    canvas.put(x, y, "▸", .strong)
-    canvas.placeCursor(x, y)
+    if index == scene.selected { canvas.pointer(x, y) }
   }
 
   /// The status symbol and text for a node, as the failure detector sees it. If it believes

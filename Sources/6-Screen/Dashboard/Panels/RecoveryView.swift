@@ -58,19 +58,14 @@ enum RecoveryView {
 
   private static func drawKeys(_ scene: Scene, _ canvas: inout Canvas, _ y: Int) {
     var keys: [(key: Character, does: String)] = []
-    let wasPartition =
-      if case .partition? = scene.simulation.lastEndedFault?.action { true } else { false }
+    let wasPartition = scene.simulation.lastEndedFault?.action.isPartition == true
     if wasPartition, scene.settings.storage.usesNumericQuorum {
       keys.append(("a", "change R and W, then partition again"))
     }
     keys += [
       ("K", "kill \(scene.selectedName)"), ("x", "what would hurt most?"), ("t", "learn CAP"),
     ]
-    var x = canvas.phrase(1, y, .strong("Try next   "))
-    for (key, does) in keys {
-      let phrase: Phrase = .key("\(key)") + .soft(" " + does)
-      guard x + phrase.columns < canvas.width else { break }
-      x = canvas.phrase(x, y, phrase) + 3
-    }
+    let x = canvas.phrase(1, y, .strong("Try next   "))
+    CostPanel.draw(keys, &canvas, y, from: x)
   }
 }

@@ -1,5 +1,4 @@
 import CellUI
-import ClusterSim
 
 // These methods handle keys while a dialog is open.
 extension AppReducer {
@@ -30,11 +29,5 @@ extension AppReducer {
   /// on the same entry.
   mutating func select(row: Int, in dialog: any Dialog, _ size: Size) {
     overlay.select(row: row, first: dialog.first(size))
-  }
-
-  /// Prefills the prompt with a setting so that the user can edit it.
-  mutating func edit(_ setting: SettingDefinition) {
-    state.line = LineEntry(
-      .command, "set \(setting.path) \(setting.text(in: simulation.settings))")
   }
 }

@@ -82,13 +82,9 @@ struct ReplicaTree {
   private func drawRoot(_ canvas: inout Canvas) {
     canvas.frame(rootStyle)
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 2, bottom: 1)) { part in
-      guard let leader else {
-        let problem = isSplit ? "✗ split brain" : "✗ no \(scene.leaders.word)"
-        let text: Phrase = marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node"
-        part.phrase(1, 0, text)
-        return
-      }
-      drawName(leader, &part, x: 0, y: 0)
+      if let leader { return drawName(leader, &part, x: 0, y: 0) }
+      let problem = isSplit ? "✗ split brain" : "✗ no \(scene.leaders.word)"
+      part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }
   }
 
@@ -96,11 +92,11 @@ struct ReplicaTree {
   private func draw(_ replica: Member, isLast: Bool, _ canvas: inout Canvas) {
     let y = canvas.height > 2 ? 1 : 0
     canvas.vline(0, 0, isLast ? y : canvas.height, .soft)
-    canvas.put(0, y, isLast ? canvas.glyphs.bottomLeft : "├", .soft)
+    canvas.put(0, y, isLast ? "╰" : "├", .soft)
     let source = leader ?? members.first(where: \.leads)
     let isPartitioned = source.map { !scene.simulation.reachable($0.host, replica.host) } ?? false
     canvas.put(
-      1, y, isPartitioned ? "✂" : canvas.glyphs.horizontal,
+      1, y, isPartitioned ? "✂" : "─",
       isPartitioned ? Style(.failed, .bold) : .soft)
     let isLagging = replica.age.map { $0 > .seconds(1) } ?? (replica.entries ?? 0 > 100)
     let lag = Phrase(lagText(replica), isLagging ? Style(.stale, .bold) : .text)
@@ -127,8 +123,8 @@ struct ReplicaTree {
   ) {
     let host = scene.simulation.host(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }
-    let role = Phrase(" \(member.mark.glyph) \(member.mark.word)", member.mark.style)
-    let end = canvas.phrase(x + 1, y, scene.label(host, width: 8) + role)
+    let end = canvas.phrase(
+      x + 1, y, scene.label(host, width: 8) + Phrase(" ", member.mark.style) + member.mark.phrase)
     let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))

@@ -1,3 +1,4 @@
+import CellUI
 import ClusterSim
 
 /// What the user has opened, selected and typed in one cluster, lesson or figure.
@@ -19,13 +20,10 @@ public struct AppState: Equatable, Sendable {
   private(set) var marksKey = false
   /// The index of the location whose clients the details dialog describes.
   public var location = 0
-  /// The selected box of the system diagram.
   var selectedBox = DiagramSelection().box
   public var quorumField = QuorumField.r
-  /// The text of the last search.
   public var searched = ""
 
-  /// Whether virtual time is paused.
   public var isPaused = false
   /// The requested speed in virtual seconds per second, 0.1 to 100.
   public var speed = 1.0
@@ -70,14 +68,6 @@ public enum QuorumField: Int, CaseIterable, Sendable {
   }
 }
 
-/// A new value for N, R or W.
-struct QuorumChange: Equatable, Sendable {
-  let field: QuorumField
-  let value: Int
-
-  init(_ field: QuorumField, _ value: Int) { (self.field, self.value) = (field, value) }
-}
-
 /// A status message for the user. The cost panel shows it until the next key press.
 public struct Message: Equatable, Sendable {
   public enum Kind: Sendable { case note, done, error }
@@ -94,4 +84,6 @@ public struct Message: Equatable, Sendable {
     self.text = text
     self.operation = operation
   }
+
+  var phrase: Phrase { kind == .error ? .bold(text, .failed) : Phrase(text) }
 }

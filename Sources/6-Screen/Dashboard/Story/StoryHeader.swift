@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 /// The header and the keys of a figure, on the screen that shows its point.
@@ -28,11 +27,11 @@ struct StoryHeader {
     guard canvas.height > 0 else { return }
     let settings = story.settings.map { "  " + $0.text(in: scene.simulation) } ?? ""
     let title = Phrase.strong(story.title) + .soft(settings)
-    let source = Phrase.longest(corners, within: canvas.width - title.columns - 4)
-    let gap = String(
-      repeating: " ", count: max(0, canvas.width - 2 - title.columns - source.columns))
     let lines = lines(width: max(1, canvas.width - 2), rows: canvas.height - 1)
-    LessonBanner(title: title + gap + source, lines: lines).draw(&canvas)
+    canvas.lines(1, 0, [title] + lines)
+    canvas.phraseRight(
+      canvas.width - 1, 0, .longest(corners, within: canvas.width - title.columns - 4))
+    canvas.shade(canvas.bounds, .pop)
   }
 
   /// The wordings of the upper right corner: the source and, once the figure has played, its lesson.
@@ -52,11 +51,7 @@ struct StoryHeader {
       } else {
         ("This run differs from the figure, so its conclusion is left out.", .text)
       }
-    let wrapped = TextWrap.lines(text, width: width)
-    var lines = wrapped.prefix(rows - 1).map { Phrase($0, style) }
-    if wrapped.count >= rows {
-      lines.append(Phrase(wrapped[(rows - 1)...].joined(separator: " "), style))
-    }
+    var lines = Phrase.wrapped(text, style, width: width, rows: rows)
     guard !isAsking else { return lines }
     for offer in offers {
       if lines.count < rows {
@@ -72,9 +67,8 @@ struct StoryHeader {
   private var offers: [Phrase] {
     guard !staged.isVariant else { return [.changeMark + .soft(" marks what changed")] }
     let variant = story.variant.map { Phrase.key(ComparedRuns.key) + " again with " + $0.name }
-    return [story.suggestion.map { Phrase($0.text(in: scene.simulation)) }, variant].compactMap {
-      $0
-    }
+    let suggestion = story.suggestion.map { Phrase($0.text(in: scene.simulation)) }
+    return [suggestion, variant].compactMap(\.self)
   }
 
   /// The keys that come before the screen's own.
@@ -82,10 +76,7 @@ struct StoryHeader {
     let hasMore = isAsking || staged.run.cluster.actions.contains { $0.at > scene.now }
     var keys = hasMore && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
     if let id = story.lesson {
-      keys.append(
-        ScreenKey("i", "play the figure's lesson", .helpOnly) {
-          $1.commands.append(.lesson(.start(id: id)))
-        })
+      keys.append(ScreenKey("i", "play the figure's lesson", .helpOnly) { $1.startLesson(id) })
     }
     guard let variant = story.variant else { return keys }
     // Once the header names the variant, the footer needn't.

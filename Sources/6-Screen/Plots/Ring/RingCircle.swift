@@ -4,7 +4,6 @@ import ClusterSim
 /// The dots of the ring: its arcs, and inside them thin bands and a key's walk.
 /// Radii are in braille dots.
 public struct RingCircle {
-  /// The cells that have been drawn.
   public struct Cells {
     fileprivate let inks: [Point: PolarGrid.Ink]
     /// The cells of the arcs that have an owner.
@@ -179,8 +178,7 @@ public struct RingCircle {
     return frames(touching: own, near: turns, width: width).first { frame in
       Rect(dial.size).intersection(frame) == frame
         && (frame.x..<frame.maxX).allSatisfy {
-          cells.inks[Point($0, frame.y)] == nil
-            && dial.polar(Point($0, frame.y)).radius > outer - 1
+          cells.inks[Point($0, frame.y)] == nil && dial.radius(of: Point($0, frame.y)) > outer - 1
         }
         && taken.allSatisfy { $0.inset(x: -1, y: 0).intersection(frame).isEmpty }
     }
