@@ -198,6 +198,9 @@ extension Action {
     case (.fault("skew", _, _), .fault("skew", _, _)): return true
     case (.fault(let one, _, let amounts), .fault(let two, _, let others)):
       return one == two && amounts == others && kind(self) == kind(other)
+    case (.set(let path, let one), .set(let other, let two)) where path == other:
+      let kind = SettingCatalog.find(path)?.kind
+      return (try? kind?.parse(one)) == (try? kind?.parse(two))
     case (.kill, .kill), (.freeze, .freeze), (.wipe, .wipe): return kind(self) == kind(other)
     case (.join, .join), (.split, .split), (.moveShard, .moveShard), (.promote, .promote),
       (.transfer, .transfer), (.splitShard, .splitShard), (.decommission, .decommission):

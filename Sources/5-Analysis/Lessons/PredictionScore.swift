@@ -63,8 +63,11 @@ extension Lesson.Prediction {
     case .choices(let choices):
       guard let number = Int(text), choices.indices.contains(number - 1) else { return nil }
       return .choice(number - 1)
-    case .number(let metric, _, _):
+    case .number(let metric, _, let maximum):
       if let number = Double(text), number >= 0 {
+        // On a slider that ends at 20s, a bare 7 means seconds.
+        let meansSeconds = metric.unit == .milliseconds && maximum >= max(5, number) * 1000
+        if meansSeconds { return .number(number * 1000) }
         return .number(metric.unit == .share ? min(1, number / 100) : number)
       }
       return metric.unit.parse(text).map { .number($0) }

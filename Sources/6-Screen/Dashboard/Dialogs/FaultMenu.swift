@@ -23,6 +23,15 @@ enum FaultMenu {
     return String(key)
   }
 
+  /// The list, opened on the fault that a lesson's step asks for.
+  static func overlay(_ scene: Scene) -> Overlay {
+    var overlay = Overlay(.faultList)
+    guard let step = scene.lesson?.step, step.isGuided, step.puzzle == nil else { return overlay }
+    let verbs = records(scene.state, scene.simulation).map(\.verb)
+    overlay.row = step.act.lazy.compactMap { verbs.firstIndex(of: $0.action.verb) }.first ?? 0
+    return overlay
+  }
+
   static func dialog(_ overlay: Overlay, _ scene: Scene) -> ListDialog {
     let (simulation, state) = (scene.simulation, scene.state)
     let selected = state.target(in: simulation)

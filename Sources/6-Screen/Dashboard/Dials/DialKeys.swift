@@ -16,7 +16,7 @@ enum DialKeys {
     var rows = [
       ScreenKey(
         open.dial.grid == nil ? "←→" : "←→↑↓", "preview",
-        help: "Preview another value of the dial. Enter then gives it to the cluster."
+        help: "Preview another value of the dial. Enter applies it."
       ) { $1.movePreview($0, in: open) }
     ]
     if open.previewed != nil, scene.lesson?.isPaused != true {

@@ -76,6 +76,7 @@ extension LessonLines {
     if let bottleneck = simulation.bottleneck {
       return lines("The bottleneck is now \(bottleneck.title).", .soft)
     }
+    if scene.diagnosis.isDisrupted { return lines("Requests are failing. w says why.", .soft) }
     return lines("No bottleneck now. Press + to speed up time.", .soft)
   }
 

@@ -242,7 +242,7 @@ struct LessonLines {
     case .set(let path, _) where path == control?.path: return nil
     case .set:
       let key = ActionRows.key(action)
-      return (key, key == "a" ? "quorum" : "settings")
+      return (key, key == "a" ? "ONE/QUORUM" : "settings")
     case .restart: return ("K", "restart")
     case .heal, .recover: return ("U", "heal")
     case .read, .write, .append: return (".", "read and write")

@@ -128,7 +128,7 @@ struct MessageKeys {
   private func back(_ label: String) -> ScreenKey {
     guard scene.state.shownIndex == 0 else { return .close(label, help: "Close the message view.") }
     guard scene.lesson == nil else {
-      return .close("leave", help: "Leave the lesson. The menu resumes it.")
+      return .close("back", help: "Leave the lesson. The menu resumes it.")
     }
     return ScreenKey(.back, "back", .essential)
   }
@@ -136,7 +136,8 @@ struct MessageKeys {
   private func side(_ label: String) -> ScreenKey {
     let sides = AppReducer.sides(of: view, scene.simulation, scene.lesson)
     return ScreenKey(
-      "←→", label, .high, help: "Choose the node, or from where reads and writes are sent.",
+      "←→", label, .high,
+      help: "Choose where your reads and writes start or, for gossip, which node to follow.",
       refusal: view.query.isFocused || sides.count < 2 ? "" : nil
     ) { $1.move(to: sides.cycled(from: view.side, by: $0.step), in: view) }
   }

@@ -50,7 +50,8 @@ struct NetworkKeys {
     do { _ = try OrderPlan(simulation) } catch { refusal = error.message.asSentence + offer }
     return ScreenKey(
       "o", "orders", view.isNetwork ? .high : .low,
-      help: "Try every order of the messages of the requests by hand.", refusal: refusal
+      help: "Try every order in which the messages of your reads and writes could arrive.",
+      refusal: refusal
     ) { $1.state.stack.append(.orders) }
   }
 

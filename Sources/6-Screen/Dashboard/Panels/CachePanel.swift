@@ -79,12 +79,17 @@ enum CachePanel: Panel {
   /// Draws each location's hit ratio, and returns the number of rows used.
   private static func drawHitRatios(_ scene: Scene, _ canvas: inout Canvas) -> Int {
     var (x, y) = (0, 0)
+    let quoted =
+      scene.simulation.locationNames.count == 1
+      ? scene.lesson?.quotedValue(of: "hit_ratio", in: scene.simulation) : nil
     for (location, name) in scene.simulation.shortLocationNames.enumerated() {
       let isSelected = selectedServer(scene) != nil && scene.selectedHost?.location == location
-      let ratio = scene.simulation.metrics.recent[location].hitRatio.latest
+      let latest = scene.simulation.metrics.recent[location].hitRatio.latest
+      let ratio =
+        quoted.map { NumberFormat.percent($0) } ?? NumberFormat.percent(latest, decimals: 0)
       let phrase =
         Phrase.strong(isSelected ? "▸" : " ") + .bold(scene.short(name, 8), .location(location))
-        + .strong(" " + NumberFormat.percent(ratio, decimals: 0))
+        + .strong(" " + ratio)
       if x > 0, x + phrase.columns > canvas.width { (x, y) = (0, y + 1) }
       x = canvas.phrase(x, y, phrase) + 1
     }

@@ -150,7 +150,7 @@ public struct AppReducer {
     switch intent {
     // The verdict of the page of failures could give a lesson's answer away.
     case .show(.faults) where scene.isInLesson || !simulation.canFork:
-      state.overlays.append(Overlay(.faultList))
+      state.overlays.append(FaultMenu.overlay(scene))
     case .show(let kind): state.overlays.append(Overlay(kind))
     case .messages where state.messageView != nil: break
     case .messages where state.stack[0].messages != nil: state.goHome()

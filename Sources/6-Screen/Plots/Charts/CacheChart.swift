@@ -83,10 +83,10 @@ public struct CacheChart {
     return power * ([1, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8].first { $0 * power >= value } ?? 10)
   }
 
-  /// The layers that the legend names, from the top down.
+  /// The layers that the legend names, from the top down: hits, misses, and the others that occur.
   public var shownLayers: [(role: Role, shade: UInt8, name: String)] {
-    let shown = columns.contains { $0[1] > 0 } ? [3, 2, 1, 0] : [3, 2, 0]
-    return shown.map { Self.layers[$0] }
+    [3, 2, 1, 0].filter { layer in [0, 3].contains(layer) || columns.contains { $0[layer] > 0 } }
+      .map { Self.layers[$0] }
   }
 
   public func draw(_ canvas: inout Canvas) {
