@@ -24,7 +24,7 @@ import Testing
   @Test(arguments: [
     ("--kind mysql --nodes 3", "You can't lose the primary."),
     ("--kind etcd --nodes 2", "You can't lose even one node."),
-    ("--kind etcd --nodes a=2,b=1", "You can lose any one node, but not a."),
+    ("--kind etcd --nodes a=2,b=1", "You can lose any one node, but not all of a."),
     ("--kind postgresql --nodes 3", "You can lose any one node."),
   ])
   func verdict_saysWhatCanBeLost(_ options: String, _ expected: String) throws {

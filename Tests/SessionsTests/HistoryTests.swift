@@ -117,7 +117,8 @@ import Testing
     var study = RiskStudy(origin, actions: [action])
     while study.advance(events: .max) {}
     let cost = try #require(study.risks[0].cost)
-    let effect = cost.effect
+    let parts = cost.effect.split(separator: "; ").map(String.init)
+    let effect = parts[0]
     // The run goes on until the requests of the observed period have timed out.
     let end = 5 + max(45, configuration.settings.settleLimit.seconds)
     let history = try ExportedHistory(
@@ -134,19 +135,25 @@ import Testing
       )
     else {
       #expect(harm("reads", 5..<end) < 1 && harm("writes", 5..<end) < 1, note)
-      return effect
+      return cost.effect
     }
     let from = 5 + (row.3.flatMap { $0 == "then" ? nil : seconds($0) } ?? 0)
     let until = row.4 == "on" ? end : 5 + seconds(row.4)
     func check(_ shares: Substring, in period: Range<Double>) {
+      let verb = shares.firstMatch(of: /fail or wait|fail|wait|are stale/)?.0 ?? row.2
       for share in shares.matches(of: /([\d.]+)%(?: of (\w+))?/) {
-        let percent = history.percent(row.2, of: share.2 ?? "requests", in: period)
+        let percent = history.percent(verb, of: share.2 ?? "requests", in: period)
         // The times are rounded, which matters the more the shorter the interval is.
         let slack = 4 + 50 / max(2, period.upperBound - period.lowerBound)
         #expect(abs(Double(share.1)! - percent) <= slack, "\(note): \(percent)")
       }
     }
     check(row.1, in: from..<until)
+    for stale in parts.dropFirst() {
+      let times = stale.matches(of: /[\d.]+m?s\b/).map { 5 + seconds($0.0) }
+      let start = stale.contains(" from ") ? times[0] : 5
+      check(stale.split(separator: ",")[0], in: start..<times.last!)
+    }
     if let rest = row.5 {
       check(rest, in: until..<end)
     } else if effect.contains("at least") {
@@ -163,7 +170,12 @@ import Testing
     } else {
       #expect(abs(reads - writes) < 20, "\(note): \(reads), \(writes)")
     }
-    return effect
+    return cost.effect
+  }
+
+  @Test func partitionOfPrimaries_namesItsStaleReadsToo() throws {
+    let cluster = try Self.cluster("couchdb", nodes: "a=3,b=3")
+    #expect(try Self.checkRow(of: "partition data-center b", in: cluster).contains(" fail; "))
   }
 
   /// Consecutive seeds take the products in turn.

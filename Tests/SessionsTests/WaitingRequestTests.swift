@@ -19,7 +19,7 @@ import Testing
     screen.expect(
       "", says: ["n1 is down.", "\(stalled) waiting", "No primary", ">1s", "╱╱╱"],
       not: Self.reassurances)
-    screen.expect("w", says: ["\(stalled) of", "are waiting", "No primary"])
+    screen.expect("w", says: ["\(stalled) requests are waiting", "No primary"])
     screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting", "no measurable cost"])
   }
 
@@ -67,6 +67,13 @@ import Testing
         """)
     screen.expect(
       "+9", says: ["100% of requests have waited over 1s", "  0% fresh"], not: ["Healthy"])
+  }
+
+  /// The requests of the side without a majority wait for 7s, and then fail.
+  @Test func requestsThatWaitForATimeout_areSaidToFail() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=1")
+    screen.expect("+3 P Enter +4", says: ["waited over 1s"], not: ["Earlier ones failed"])
+    screen.expect("+12", says: ["waited over 1s. Earlier ones failed."])
   }
 
   /// A third of the clients wait for a slow link, and another third have lost their only node.

@@ -12,11 +12,12 @@ extension LessonRunner {
   }
 
   /// The metrics whose values are on screen, the most prominent first.
-  private var quotedMetrics: [(metric: Metric, name: String, part: String?, window: MetricWindow)] {
-    guard let step, stage == .acting || stage == .concluding else { return [] }
+  var quotedMetrics: [(metric: Metric, name: String, part: String?, window: MetricWindow)] {
+    guard let step, stage != .watching else { return [] }
     let conclusion = stage == .concluding && !hasFailed ? step.conclude.metrics : []
-    let graded = gradedMetric.map { [$0] } ?? []
-    return (graded + conclusion + step.goals.flatMap(\.text.metrics)).compactMap { metric in
+    let own = (gradedMetric.map { [$0] } ?? []) + conclusion + step.goals.flatMap(\.text.metrics)
+    // The clock stands still from a conclusion until the next prediction, and so must the panels.
+    return (stage == .asking ? attempt.earlierQuotes : own).compactMap { metric in
       guard case .measured(let name, .part(let part, let window)) = metric else { return nil }
       return (metric, name, part, window)
     }

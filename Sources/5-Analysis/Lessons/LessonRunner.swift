@@ -41,6 +41,8 @@ public struct LessonRunner {
     var forks: ShiftForks?
     var twinRuns: TwinRuns?
     var replays: [StepReplay] = []
+    /// The metrics that the previous step's conclusion quoted, if this step has the same cluster.
+    var earlierQuotes: [Metric] = []
   }
 
   /// What restarting a step or going back doesn't undo, because the learner may have seen the result
@@ -197,6 +199,7 @@ public struct LessonRunner {
       return nil
     }
     if isAtDecisiveMoment { decisiveMoment = Moment(self, simulation, hasDiagram: hasDiagram) }
+    let quotes = quotedMetrics.filter { $0.window != .step }.map(\.metric)
     stepIndex += 1
     var fresh: Simulation?
     if var cluster = step?.cluster {
@@ -204,6 +207,7 @@ public struct LessonRunner {
       fresh = try Lesson.begin(cluster)
     }
     begin(fresh ?? simulation)
+    if fresh == nil { attempt.earlierQuotes = quotes }
     guard let design = step?.design, design.runsAtOnce,
       design.parts.contains(where: { figures[$0.what] != nil })
     else { return fresh }

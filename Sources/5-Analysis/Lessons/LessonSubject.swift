@@ -88,8 +88,7 @@ public struct LessonSubject: Sendable {
       "The browsers",
       [
         ("messages/s", "realtime.messages", true),
-        ("updates/s", "realtime.received", true),
-        ("update delay", "realtime.delay", false),
+        ("mean delay since the start", "realtime.delay", false),
       ], main: 0),
     LessonSubject(
       "The sessions",

@@ -67,7 +67,7 @@ public final class Scene {
   /// reads. Beside a lesson's text, the outcomes are those that it quotes.
   public private(set) lazy var diagnosis: Diagnosis = Diagnosis(
     simulation, blame: cache?.blame ?? .init(),
-    table: state.top == nil ? lesson?.quotedRequests(in: simulation) : nil)
+    table: lesson?.quotedRequests(in: simulation))
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)

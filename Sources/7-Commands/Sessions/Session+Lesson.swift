@@ -386,7 +386,14 @@ extension Session {
     let wasWatching = activeLesson?.runner.stage == .watching
     // A goal that asks for an order search must not hold up somebody's keys.
     timeline.simulation.orderSearches.runsInBackground = preloadsLessons
+    let wasRunning = activeLesson?.runner.isRunning == true
     workspace.lesson?.update(&workspace.timeline)
+    // A note would hide the keys of the conclusion.
+    if wasRunning, activeLesson?.runner.stage == .concluding, state.message?.kind == .note,
+      state.message?.operation == nil
+    {
+      state.message = nil
+    }
     if wasWatching, activeLesson?.runner.stage == .acting {
       AppReducer.loadHasRisen(&workspace.state, workspace.timeline.simulation)
     }

@@ -17,7 +17,9 @@ lesson:
       goal:
         a cache returns a stale value: stale_reads.cache > 0
       hint: An invalidation is only a message. And a cache must have a value before it can lie about it.
-      conclude: An invalidation that doesn't arrive leaves the entry until its TTL ends. A short TTL only bounds the lie.
+      conclude: >
+        An invalidation that doesn't arrive leaves the entry until its TTL ends. A short TTL only bounds the
+        lie: after it, a read across a partition fails.
       puzzle:
         allow: [read, write, kill, slow, partition, heal]
         remedy: a TTL of 500ms

@@ -78,6 +78,6 @@ lesson:
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
         The two nodes serve stale values until hinted handoff catches them up. With R+W > N, every read would also
-        ask a fresh replica. Writes counted as lost were overwritten through a node that had missed them.
+        ask a fresh replica. A write through a stale node can also overwrite one that it missed.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

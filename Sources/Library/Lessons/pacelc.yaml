@@ -34,7 +34,7 @@ lesson:
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
         Keep the fast reads, and make them fresh: with W=3, every replica has a write before it is
-        acknowledged. Until then, writes are still being lost.
+        acknowledged. Meanwhile, the count of lost writes still rises.
       control: {write quorum W: storage.w 1 3}
       predict:
         ask: What is the median write latency in the east?
@@ -46,7 +46,7 @@ lesson:
       expect: writes.p50(east, step) > 50ms and reads.p50(step) < 10ms
       hint: + raises W.
       conclude: >
-        Reads take {reads.p50(step)} and are fresh, though not yet linearizable. But writes take
-        {writes.p50(east, step)}, and one dead node would stop them all. You can move the round trip from
-        reads to writes. You can't remove it.
+        Reads take {reads.p50(step)} and are fresh, but not linearizable, and concurrent writes still overwrite each
+        other. Writes take {writes.p50(east, step)}, and one dead node would stop them all. The round trip has
+        only moved from reads to writes.
       act: [{set: storage.w 3}]

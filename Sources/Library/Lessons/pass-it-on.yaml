@@ -16,7 +16,7 @@ lesson:
   show: gossip
   steps:
     - say: |
-        Nodes gossip every heartbeat counter they know. n3 and n4 died during a partition, but look alive until a 300s timeout. Heal the partition.
+        Nodes gossip all known heartbeat counters. n3 and n4 died during a partition, but look alive until a 300s timeout. Heal it.
         n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}
         n2 knows n3={heartbeat(n2, n3)} n4={heartbeat(n2, n4)}
       predict:

@@ -26,7 +26,7 @@ lesson:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
         all six nodes run: nodes.up = 6
       for: 5s
-      hint: "Who leads the shards? E moves the busiest, and :move-shard 2 moves s2."
+      hint: Who leads the shards? E moves one away from the busiest group.
       conclude: >
         Availability is back at {availability(recent)}. All four shards were on one replica group, whose
         leader did all the work. Each shard that moves away takes its load along: rebalancing. Sharding

@@ -157,4 +157,4 @@ lesson:
       conclude: >
         Step 4, wrap up: "For $peak_load req/s and $storage, I run {settings.path.web.servers} web servers, including a
         spare. A cache takes {hit_ratio(recent)} of reads. With {settings.storage.n} replicas, a dead node loses no link: the
-        other {nodes.up} keep the p99 at {p99(recent)}."
+        other {nodes.up} nodes keep the p99 at {p99(recent)}."

@@ -44,7 +44,9 @@ lesson:
       goal:
         a read of key 85 finds no quorum: failures.not-enough-replicas(step) > 0 or failures.timeout(step) > 0
       hint: The arrow keys select a node, K kills it, and 1 reads.
-      conclude: The key is on A, B and C, so losing any two of them is enough.
+      conclude: >
+        The key is on A, B and C, so losing any two of them is enough. R=1 survives that, but its one
+        replica may be stale.
       act: [{kill: A}, {at: 1s, kill: B}, {at: 2s, read: 85 via E}]
       instead:
         one replica: [{kill: A}, {at: 1s, kill: D}, {at: 2s, read: 85 via E}]

@@ -718,7 +718,8 @@ consul:
   kind: raft
   nodes: consul operator raft list-peers
   timeout:
-    {name: the election timeout, default: 5s, scales: raft.heartbeat raft.election_min raft.election_max}
+    {name: the base election timeout, default: 5s,
+     scales: raft.heartbeat raft.election_min raft.election_max}
   sources:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
     - https://github.com/hashicorp/consul/blob/main/agent/config/default.go (pre-vote)

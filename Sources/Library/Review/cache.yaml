@@ -19,7 +19,7 @@ review:
     a-tenth-of-the-goods:
       term: Hit ratio, LRU
       keywords: [hit rate, eviction policy, LFU, FIFO, working set]
-      takeaway: A small cache serves most reads, because most clients want the same keys.
+      takeaway: A small cache serves most reads, if most clients want the same keys.
       advice: Measure the hit ratio before you buy more memory.
       try: C flush the cache. How soon is it useful again?
     old-prices:

@@ -17,7 +17,7 @@ review:
     who-has-the-key:
       term: Preference list
       keywords: [successor, clockwise, key placement]
-      takeaway: A key lives on the next N nodes clockwise, so a join takes over only one range.
+      takeaway: A key lives on the next N nodes clockwise, so a new token changes the owner of one range.
       advice: Put neighbors on the ring into different racks, because they share their keys.
       try: K kill a node. Which positions lose a replica?
     one-server-more:

@@ -57,7 +57,8 @@ def run(line):
 
 
 def found(pattern, line):
-    return re.findall(pattern, run(line).stdout, re.MULTILINE)
+    # A long list of choices goes on in the next line.
+    return re.findall(pattern, re.sub(r"\|\n +", "|", run(line).stdout), re.MULTILINE)
 
 
 def commands():

@@ -160,7 +160,7 @@ public enum FaultCatalog {
       verb: "skew", group: .nodes, name: "clock skew",
       summary: "the node's writes get wrong timestamps", target: .node,
       amounts: [.offset(.milliseconds(500)), .drift(0)],
-      choices: ["-5s", "-500ms", "500ms", "5s"], defaultChoice: 2, undo: "recover",
+      choices: ["-60s", "-5s", "-500ms", "500ms", "5s"], defaultChoice: 3, undo: "recover",
       effect: .host(
         refusal: {
           $0.whyUnavailable

@@ -299,11 +299,11 @@ public enum MetricCatalog {
       source: .cluster { Double($0.heldMessageCount) }),
     ConditionMetric(
       name: "orders.tried", unit: .count,
-      meaning: "orders of the messages of the requests by hand, as `risks --orders` counts them",
+      meaning: "message orders that the search of `risks --orders` has tried",
       source: .cluster { $0.finishedOrderSearch.map { Double($0.tried) } }),
     ConditionMetric(
       name: "orders.violations", unit: .count,
-      meaning: "those that are not linearizable; unknown if an incomplete search finds none",
+      meaning: "tried orders that are not linearizable; unknown if an incomplete search finds none",
       source: .cluster {
         $0.finishedOrderSearch.flatMap {
           $0.isComplete || $0.violations > 0 ? Double($0.violations) : nil

@@ -17,7 +17,7 @@ extension FailureResults {
   /// A sentence that warns against trusting a count of 0 lost writes, or none if it can be trusted.
   public var lossCaveat: [String] {
     if failures.contains(where: { $0.risk.cost?.overwritesAnyway == true }) {
-      return ["Writes are overwritten even without a failure: 0 lost means no clear rise."]
+      return ["Some writes are overwritten anyway. Only a clear rise counts as lost."]
     }
     return failures.contains { $0.risk.cost?.mayMissLoss == true }
       ? ["Some failures can lose writes that one run misses."] : []
@@ -87,7 +87,9 @@ extension FailureVerdict {
     let names = losses.filter { $0.risk.cost!.isLasting }.compactMap { loss -> String? in
       let peers = losses.filter { $0.kind == loss.kind }
       guard peers.count > 1 || loss.kind.subject != .dataCenter else { return nil }
-      guard peers.allSatisfy({ $0.risk.cost!.isLasting }) else { return loss.risk.victim }
+      guard peers.allSatisfy({ $0.risk.cost!.isLasting }) else {
+        return (loss.kind.subject == .dataCenter ? "all of " : "") + loss.risk.victim
+      }
       return loss.kind.name(peers.map(\.risk.victim), of: peers.count, areAlike: false)
         .lowercasedFirst
     }

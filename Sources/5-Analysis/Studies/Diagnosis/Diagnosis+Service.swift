@@ -36,6 +36,12 @@ extension Diagnosis {
       + (isStale ? outcomes.harms(.stale) : [])
   }
 
+  /// Whether the only harm is that requests wait, while about as many older ones end in a failure.
+  public var areWaitsTimingOut: Bool {
+    !harms.isEmpty && harms.allSatisfy { $0.kind == .waited }
+      && 2 * record.finished(in: window).failed > outcomes.waited
+  }
+
   /// The number of requests that are stalled now, including those from before the period.
   public var stalledCount: Int { record.total.stalled }
 

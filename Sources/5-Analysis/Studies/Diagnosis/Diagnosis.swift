@@ -160,6 +160,17 @@ public struct Diagnosis: Sendable {
     return counts.filter { causes.contains($0.cause) }.total
   }
 
+  /// The same count as a share of the diagnosed requests, or of the reads if it is of stale ones.
+  public func share(of finding: Finding) -> Double? {
+    let all = record.outcomes(in: window).of(finding.kind.isStale ? .read : nil)
+    guard all.total > 0 else { return nil }
+    guard finding.kind.isStale, all.stale > 0 else {
+      return Double(count(of: finding)) / Double(all.total)
+    }
+    // Beside a lesson, the table's stale share can be that of a longer time.
+    return staleShare * Double(count(of: finding)) / Double(all.stale)
+  }
+
   // MARK: Why
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the

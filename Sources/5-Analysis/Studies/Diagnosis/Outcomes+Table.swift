@@ -51,6 +51,11 @@ public struct Harm: Equatable, Sendable {
     share = outcomes.of(requests).share(kind.count)
   }
 
+  /// The same share under another name.
+  init(_ kind: Kind, _ harm: Harm) {
+    (self.kind, requests, share) = (kind, harm.requests, harm.share)
+  }
+
   /// Such as `93% of writes`.
   public var subject: String {
     "\(NumberFormat.percent(share)) of \(requests?.plural ?? "requests")"

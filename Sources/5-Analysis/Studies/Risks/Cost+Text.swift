@@ -8,7 +8,7 @@ extension Risk.Cost {
 
   private func service(_ harm: String?, unharmed: String) -> String {
     if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
-    if let harm { return harm }
+    if let harm { return harm + (staleReads.map { "; " + $0.clause } ?? "") }
     if settlement.isCutShort { return "the cluster is overloaded" }
     guard recoveryTime != .zero else { return unharmed }
     // Requests were disrupted, but their retries succeeded in time.

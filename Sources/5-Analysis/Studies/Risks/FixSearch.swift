@@ -16,7 +16,9 @@ public struct Fix: Equatable, Sendable {
   /// What the failure costs with the remedy, and what the remedy costs, in sentences.
   public var effect: String {
     let cost = risk.cost!
-    var outcome = cost.summary(isShort: true)
+    // Whether a failover loses a few writes depends on its moment, which differs between the two runs.
+    let isChance = before.mayMissLoss && !before.isLasting && !remedy.givesUpGuarantee
+    var outcome = isChance ? cost.effect : cost.summary(isShort: true)
     if before.loss.writes > 0, cost.losesNoWrite { outcome += ", no writes lost" }
     if before.worstHarm?.kind == .stale, cost.worstHarm == nil { outcome += ", reads stay fresh" }
     let price = ([remedy.price] + drawbacks).filter { !$0.isEmpty }.joined(separator: "; ")

@@ -57,6 +57,8 @@ public struct Risk: Equatable, Sendable {
     public let record: OutcomeRecord
     /// Nil if clients don't notice the failure.
     public fileprivate(set) var worstHarm: WorstHarm?
+    /// The stale reads, if they are more than the requests that `worstHarm` is about.
+    public fileprivate(set) var staleReads: WorstHarm?
     /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.
     fileprivate(set) var canLoseWrites = false
     /// Whether the baseline overwrites writes too, so that a few more are not counted.
@@ -307,7 +309,8 @@ public struct RiskStudy {
       }
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
       trial.copySlices(until: Diagnosis.slice(at: trial.fork.simulation.now - Outcomes.stallAfter))
-      trial.cost!.worstHarm = worstHarm(in: trial)
+      trial.cost!.worstHarm = worstHarm(in: trial, among: [.failedOrWaited, .stale])
+      trial.cost!.staleReads = staleReads(in: trial)
       trial.cost!.canLoseWrites = Self.canLoseWrites(in: trial.fork)
       risks[trial.index].cost = trial.cost
       return true
@@ -361,12 +364,20 @@ public struct RiskStudy {
     return extra.filter { $0.value > 0 }
   }
 
-  private func worstHarm(in trial: Trial) -> WorstHarm? {
+  private func worstHarm(in trial: Trial, among kinds: [Harm.Kind]) -> WorstHarm? {
     let cost = trial.cost!
     let usual = baselineRecord!.outcomes(in: OutcomeRecord.slices(from: cost.start, to: end))
     return WorstHarm(
       trial.slices, span: cost.span, usual: outage == nil ? usual : Outcomes(),
-      isDisrupted: cost.recoveryTime != .zero)
+      isDisrupted: cost.recoveryTime != .zero, among: kinds)
+  }
+
+  private func staleReads(in trial: Trial) -> WorstHarm? {
+    let all = trial.slices.reduce(Outcomes(), +)
+    guard trial.cost!.worstHarm?.kind != .stale, all.stale > all.failed + all.waited,
+      let harm = worstHarm(in: trial, among: [.stale]), harm.kind == .stale
+    else { return nil }
+    return harm
   }
 
   /// The hazards of a failover count only if there was one, or if the cluster still needs one.

@@ -24,14 +24,7 @@ public struct WorstHarm: Equatable, Sendable {
   var clause: String { "\(harms.map(\.subject).listed) \(predicate)" }
 
   private var predicate: String {
-    let verb =
-      switch kind {
-      case .failed: "fail"
-      case .waited: "wait"
-      case .failedOrWaited: "fail or wait"
-      case .stale: "are stale"
-      case .slow: "take over \(Outcomes.slowAfter)"
-      }
+    let verb = kind.verb
     let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
     let period = "\(verb) \(start.map { "from \($0) to" } ?? "for") "
     guard let until else {
@@ -42,8 +35,28 @@ public struct WorstHarm: Equatable, Sendable {
     }
     let rest = remainder.map {
       ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
+        + ($0.kind == kind ? "" : " " + $0.kind.verb)
     }
     return period + NumberFormat.duration(seconds: until.seconds) + (rest ?? "")
+  }
+}
+
+extension Harm.Kind {
+  fileprivate var verb: String {
+    switch self {
+    case .failed: "fail"
+    case .waited: "wait"
+    case .failedOrWaited: "fail or wait"
+    case .stale: "are stale"
+    case .slow: "take over \(Outcomes.slowAfter)"
+    }
+  }
+
+  /// `failed` or `waited` in place of both, if that describes nearly all of the harmed requests.
+  fileprivate func narrowed(to outcomes: Outcomes) -> Self {
+    [.failed, .waited].first {
+      self == .failedOrWaited && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: count]
+    } ?? self
   }
 }
 
@@ -55,7 +68,11 @@ extension WorstHarm {
   ///   - span: The period after the failure over which a harm must be frequent enough to count.
   ///   - usual: The outcomes without the failure.
   ///   - isDisrupted: Whether the failure is known to have disrupted requests, however few.
-  init?(_ slices: [Outcomes], span: SimDuration, usual: Outcomes, isDisrupted: Bool) {
+  ///   - kinds: The harms to look for, the gravest first. Slowness comes after all of them.
+  init?(
+    _ slices: [Outcomes], span: SimDuration, usual: Outcomes, isDisrupted: Bool,
+    among kinds: [Harm.Kind]
+  ) {
     func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
     func extra(_ kind: Harm.Kind, of requests: RequestKind?, in outcomes: Outcomes) -> Double {
       outcomes.of(requests).share(kind.count) - usual.of(requests).share(kind.count)
@@ -69,7 +86,7 @@ extension WorstHarm {
     }
     let isBrief = isDisrupted && extra(.failedOrWaited, of: nil, in: all) > 0
     guard
-      let kind = [Harm.Kind.failedOrWaited, .stale].first(where: isFrequent)
+      let kind = kinds.first(where: isFrequent)
         ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
     else { return nil }
     func interval(of requests: RequestKind?) -> Range<Int> {
@@ -90,21 +107,19 @@ extension WorstHarm {
     let counts = shares.map { outcomes.of($0.requests)[keyPath: kind.count] }
     harms = counts.last! > counts[0] ? shares : [shares[0]]
     let isLasting = range.upperBound == slices.count
-    // One verb is enough if it describes nearly all of the harmed requests. The latest requests of a
-    // lasting harm are still waiting for the timeout that the earlier ones have met.
-    let judged = isLasting ? sum(range.prefix((range.count + 1) / 2)) : outcomes
-    self.kind =
-      [Harm.Kind.failed, .waited].first {
-        kind == .failedOrWaited
-          && 20 * judged[keyPath: $0.count] >= 19 * judged[keyPath: kind.count]
-      } ?? kind
+    // The latest requests of a lasting harm are still waiting for the timeout that the earlier ones
+    // have met.
+    func firstHalf(_ range: Range<Int>) -> Outcomes { sum(range.prefix((range.count + 1) / 2)) }
+    self.kind = kind.narrowed(to: isLasting ? firstHalf(range) : outcomes)
     observed = OutcomeRecord.slice * slices.count
     from = OutcomeRecord.slice * range.lowerBound
     until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
     let after = range.upperBound..<slices.count
     let (rest, end) = (sum(after).harms(kind)[0], sum(after.suffix(after.count / 2)))
     let remains = extra(kind, of: rest.requests, in: end) >= kind.threshold
-    remainder = remains && end.differs(from: usual, in: kind.count) ? rest : nil
+    remainder =
+      remains && end.differs(from: usual, in: kind.count)
+      ? Harm(kind.narrowed(to: firstHalf(after)), rest) : nil
   }
 }
 

@@ -23,7 +23,7 @@ enum Definitions {
       "stale",
       "the read returned a value that a completed write had overwritten before the read began."
     ),
-    ("fresh", "the share of successful reads that were not stale."),
+    ("fresh", "the share of all reads that got the latest value within 1s."),
     (
       "N, R, W",
       "N is the number of replicas per key. "

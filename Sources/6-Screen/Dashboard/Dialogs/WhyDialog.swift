@@ -41,7 +41,7 @@ struct WhyDialog: Dialog {
     let ranked =
       diagnosis.failures.filter { named.contains($0.kind) }
       + diagnosis.failures.filter { !named.contains($0.kind) }
-    let failures = ranked.prefix(3) + diagnosis.lateRequests.prefix(1)
+    let failures = ranked.prefix(3) + diagnosis.lateRequests.prefix(2)
     let stale = diagnosis.staleReads.prefix(2)
     findings = Array(present.isStale && !present.isDisrupted ? stale + failures : failures + stale)
   }
@@ -166,14 +166,12 @@ struct WhyDialog: Dialog {
       return
     }
     let outcomes = diagnosis.outcomes
-    let failed =
-      "\(NumberFormat.count(outcomes.failed)) of \(counted(outcomes.total, "request")) failed."
+    let failed = "\(counted(outcomes.failed, "request")) failed."
     var summary: Phrase =
       outcomes.failed == 0 ? .strong("No requests failed.") : .bold(failed, .failed)
     if outcomes.stalled > 0 {
-      let all = outcomes.failed == 0 ? " of \(counted(outcomes.total, "request"))" : ""
-      let verb = plural(outcomes.stalled, "is", "are")
-      let waiting = Phrase.strong("\(NumberFormat.count(outcomes.stalled))\(all) \(verb) waiting.")
+      let waiting = Phrase.strong(
+        "\(counted(outcomes.stalled, "request is", "requests are")) waiting.")
       summary = outcomes.failed == 0 ? waiting + "  None failed." : summary + "  " + waiting
     }
     let late = diagnosis.lateRequests.reduce(0) { $0 + $1.count }
@@ -224,8 +222,7 @@ struct WhyDialog: Dialog {
       let count = NumberFormat.count(diagnosis.count(of: finding, in: location))
       canvas.textRight(Self.firstColumn + 8 * (location + 1), y, count, .text)
     }
-    let all = present.outcomes.of(finding.kind.isStale ? .read : nil).total
-    let share = all == 0 ? nil : Double(present.count(of: finding)) / Double(all)
+    let share = present.share(of: finding)
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
     Bar(Double(finding.count) / Double(harmed), look: .solid, style: Style(role, on: .track))

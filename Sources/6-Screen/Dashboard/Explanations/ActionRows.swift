@@ -78,6 +78,10 @@ struct ActionRows {
     var row = Row(
       at: first.at, key: pressed(first, scene), label: label(action, simulation),
       short: short(last.action))
+    if last.action.isSetting, pastActions.count > 1 {
+      let labels = simulation.pastActions[pastActions].map { short($0.action) }
+      row.label = .strong(labels.uniqued.joined(separator: ", "))
+    }
     if case .set(let path, _) = last.action, ["storage.r", "storage.w"].contains(path) {
       let (r, w) = (
         quorum("storage.r", \.r, simulation, pastActions.upperBound),

@@ -155,8 +155,10 @@ struct ChoiceBars {
         return .strong("CP")
           + .soft(isWide ? ", but the \(cached.kind.source) serves stale reads" : "")
       }
-      let verb = diagnosis.outcomes.stalled > diagnosis.outcomes.failed ? "waits" : "fails"
-      return .strong("CP") + .soft(isWide ? ": \(verb) rather than answer stale" : "")
+      let isWaiting = diagnosis.outcomes.stalled > diagnosis.outcomes.failed
+      let meaning =
+        isWaiting ? ": consistent, but not available" : ": fails rather than answer stale"
+      return .strong("CP") + .soft(isWide ? meaning : "")
     case .ap:
       return .strong("AP") + .soft(isWide ? ": answers, even if it is stale" : "")
     case .neither: return .strong("Neither") + .soft(isWide ? " consistent nor available" : "")

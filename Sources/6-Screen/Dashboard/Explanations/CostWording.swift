@@ -31,6 +31,9 @@ enum CostWording {
     return parts
   }
 
+  /// A smaller share that is alike in both runs is mostly of requests that the next action hit.
+  private static let minUnchanged = 0.05
+
   /// The pairs for a harm that is frequent in either run, or that the action clearly changes.
   private static func pairs(_ kind: Harm.Kind, _ word: String, _ cost: ActionCost) -> [(
     phrase: Phrase, isChanged: Bool
@@ -41,7 +44,7 @@ enum CostWording {
         without.share(kind.count), with.differs(from: without, in: kind.count)
       )
       guard min(without.total, with.total) > 0,
-        isChanged || max(before, after.share) >= kind.threshold
+        isChanged || max(before, after.share) >= minUnchanged
       else { return nil }
       let whose = kind == .stale ? "" : after.requests.map { $0.plural + " " } ?? ""
       let style = after.share >= kind.threshold ? kind.style : .strong

@@ -103,6 +103,9 @@ enum FaultText {
       case .fault("gray", let host, _)
       where faults.count(where: { $0.isActive && $0.action.verb == "gray" }) > 1:
         gray.append(host)
+      // A query reads many keys, and the share is only that of the other requests.
+      case .hotKey where simulation.settings.workload.queryShare > 0:
+        clauses.append(Clause("one key", "is hot"))
       default: clauses.append(state(action))
       }
     }

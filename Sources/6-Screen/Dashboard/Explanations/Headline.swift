@@ -44,6 +44,8 @@ struct Headline {
     if scene.situation.isRepaired { return ["Healed"] }
     if diagnosis.outcomes.total == 0 { return [simulation.isQuiet ? "No traffic" : "Starting"] }
     let isHealthy = diagnosis.harms.isEmpty && !diagnosis.hasBacklog && delay == nil
+    let loss = scene.settings.network.loss
+    if loss > 0 { return [NumberFormat.percent(loss) + " packet loss"] }
     let state = isHealthy && !scene.hasLostWork ? "Healthy" : "No faults"
     guard scene.state.focus == .path || !isHealthy, scene.marksBottleneck,
       let bottleneck = scene.bottleneck
@@ -60,7 +62,11 @@ struct Headline {
     if scene.isMeasuring { return ["Measuring."] }
     let harms = diagnosis.harms
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
-    if !harms.isEmpty { return Self.sentences(harms.filter(largest.contains)) }
+    if !harms.isEmpty {
+      let sentences = Self.sentences(harms.filter(largest.contains))
+      let ending = Phrase.bold(" Earlier ones failed.", .failed)
+      return (diagnosis.areWaitsTimingOut ? sentences.map { $0 + ending } : []) + sentences
+    }
     if waiting > 0 {
       return [.strong("\(counted(waiting, "request is", "requests are")) waiting.")]
     }

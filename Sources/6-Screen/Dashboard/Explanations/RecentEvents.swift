@@ -24,7 +24,7 @@ enum RecentEvents {
     var found: [LogEntry] = []
     for age in 0..<log.count where found.count <= limit {
       let entry = log.latest(age)
-      guard isShown(entry, simulation.settings) else { continue }
+      guard isShown(entry, simulation) else { continue }
       if let last = found.last, let later = last.hostEvent, let event = entry.hostEvent,
         event.kind == later.kind, last.at - entry.at < .seconds(1)
       {
@@ -37,10 +37,15 @@ enum RecentEvents {
   }
 
   /// What gossip says is left out for a cluster that doesn't act on it.
-  private static func isShown(_ entry: LogEntry, _ settings: Settings) -> Bool {
-    if case .recovered? = entry.milestone { return true }
+  private static func isShown(_ entry: LogEntry, _ simulation: Simulation) -> Bool {
+    if case .recovered? = entry.milestone {
+      // Recovery is judged among the nodes that are up and reachable, so another fault can fake it.
+      return !simulation.faults.contains {
+        $0.at <= entry.at && $0.endedAt ?? simulation.now > entry.at
+      }
+    }
     return [.ring, .storage].contains(entry.kind)
-      || entry.kind == .membership && settings.actsOnGossip
+      || entry.kind == .membership && simulation.settings.actsOnGossip
   }
 
   /// The entry's text for the screen. The log names a fault in command syntax, whereas the screen

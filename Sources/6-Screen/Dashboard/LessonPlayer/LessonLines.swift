@@ -296,8 +296,7 @@ struct LessonLines {
 
   func held(_ step: Lesson.Step) -> String? {
     guard let share = lesson.holdProgress(at: scene.now), share > 0 else { return nil }
-    let seconds = Int(share * step.holdDuration.seconds)
-    return "\(seconds) of \(Int(step.holdDuration.seconds))s"
+    return "\(Int(((1 - share) * step.holdDuration.seconds).rounded(.up)))s to go"
   }
 
   func predictionText(_ step: Lesson.Step) -> String? {

@@ -61,7 +61,9 @@ enum SubjectPanel: Panel {
       let x = column(trace.samples[index].at)
       columns[x] = [columns[x], trace.value(subject.main, at: index)].compactMap(\.self).max()
     }
-    let highest = columns.compactMap { $0 }.max() ?? 0
+    let main = subject.values[subject.main]
+    let present = main.isRate ? nil : main.metric.value(in: scene.simulation)
+    let highest = (columns + [present]).compactMap { $0 }.max() ?? 0
     let maxValue = max(1, highest)
     let rows = canvas.height - 1
     var value: Double?
@@ -72,7 +74,7 @@ enum SubjectPanel: Panel {
       }
     }
     if highest > 0 {
-      canvas.text(0, 0, "peak: " + words(highest, subject.values[subject.main]), .text)
+      canvas.text(0, 0, "peak: " + words(highest, main), .text)
     }
     var end = width
     for row in ActionRows.rows(scene, limit: 12) where row.at >= start {

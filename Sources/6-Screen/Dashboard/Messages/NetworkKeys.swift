@@ -67,7 +67,8 @@ struct NetworkKeys {
     guard let number = selectedNumber else {
       let advice =
         simulation.heldMessageCount > 0
-        ? "Select a held message first, with ↑ and ↓." : "No message is held. w writes and r reads."
+        ? "Select a held message first, with ↑ and ↓."
+        : "No message was held. w writes and r reads."
       return [.note("Enter Del Backspace", advice)]
     }
     let isLog = simulation.isLogShipment(heldMessage: number)

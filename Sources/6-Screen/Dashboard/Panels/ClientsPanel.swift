@@ -102,8 +102,10 @@ enum ClientsPanel: Panel {
     let bound = simulation.lostWrites.isExact ? "" : "+"
     put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
     for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
-      canvas.text(0, 2 + row, name, .soft)
       let quoted = scene.lesson?.quotedValue(of: name, in: simulation)
+      // A lesson's picture of the cluster has the medians, over a longer time.
+      if name == "p50", quoted == nil, scene.lesson?.instrument == .cluster { continue }
+      canvas.text(0, 2 + row, name, .soft)
       let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
       put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }

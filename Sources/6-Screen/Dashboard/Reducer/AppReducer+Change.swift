@@ -35,10 +35,21 @@ extension AppReducer {
       let names = ActionNames(nodes: nodes, hosts: hosts, locations: simulation.locationNames)
       words += ActionGrammar.completions(for: "\(record.verb) ", names: names).map(\.text)
     case .partition: return state.overlays.append(Overlay(.partition))
+    case .noTarget where record.verb == "move-shard":
+      if let shard = shardToMove { words.append("\(shard.number)") }
     case .location, .noTarget: break
     }
     if let choice { words.append(choice) }
     run(words.joined(separator: " "))
+  }
+
+  /// The busiest shard of the busiest group. The busiest of all may just have been moved to a group of
+  /// its own.
+  private var shardToMove: ShardView? {
+    let shards = simulation.shards
+    var loads: [Int: Double] = [:]
+    for shard in shards { loads[shard.group, default: 0] += shard.rate }
+    return shards.max { (loads[$0.group]!, $0.rate) < (loads[$1.group]!, $1.rate) }
   }
 
   /// Parses and injects an action, or shows why the text is not valid.

@@ -7,7 +7,7 @@ public enum HelpText {
     var text = "Usage: \(command.synopsis) [OPTION]...\n\(command.summary).\n"
     if command.name.isEmpty { return text + overview(of: command, among: all) }
     text += "\nOptions:\n"
-    text += table(command.options.map { ([$0.usage], $0.meaning) })
+    text += table(command.options.map { ([wrappedChoices($0.usage)], $0.meaning) })
     if !command.notes.isEmpty { text += "\n\(command.notes)\n" }
     return wrapped(text)
   }
@@ -26,6 +26,13 @@ public enum HelpText {
       let rest = String(line.dropFirst(head.count)).wrapped(width: width - indent.count)
       return head + rest.joined(separator: "\n" + indent)
     }.joined(separator: "\n")
+  }
+
+  /// Breaks a long list of choices, such as `--hash md5|crc16|…`, after a bar.
+  private static func wrappedChoices(_ usage: String) -> String {
+    guard usage.columns > 78 else { return usage }
+    return usage.replacing("|", with: "| ").wrapped(width: 76).joined(separator: "\n    ")
+      .replacing("| ", with: "|")
   }
 
   /// Returns the command and option lists of `clustertop --help`, which must fit an 80x24 screen.

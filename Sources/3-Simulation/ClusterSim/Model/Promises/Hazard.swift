@@ -28,7 +28,7 @@ public enum Hazard: CaseIterable, Sendable {
       "A write is acknowledged at once, but readable only when the in-sync replicas have it."
     case .skewedClock: "With a skewed clock, last-write-wins can keep the earlier write."
     case .wipedDisk:
-      "A disk was wiped or discarded while the other replicas couldn't make up for it."
+      "A disk was wiped or discarded, and too few other replicas may have had its writes."
     case .failover: "A replica can take over without the latest acknowledged writes."
     case .unacknowledgedVoter:
       "A member that writes don't wait for can help to elect a primary that lacks them."

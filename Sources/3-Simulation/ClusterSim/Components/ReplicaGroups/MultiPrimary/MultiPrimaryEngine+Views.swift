@@ -4,10 +4,10 @@ extension MultiPrimaryEngine {
     about: "Both sides of a partition accept writes, which may conflict afterward.",
     examples: "active-active",
     details: """
-      Every server accepts writes and replicates them, so the database stays
-      available during a partition. If two servers write the same key
-      concurrently, the later timestamp wins and the other write is lost. With
-      storage.versions=vector, both are kept as siblings.
+      Every server accepts writes and replicates them, so a key stays available
+      during a partition to any client that reaches one of its servers. If two
+      servers write the same key concurrently, the later timestamp wins and the
+      other write is lost. With storage.versions=vector, both are kept as siblings.
       """,
     who: "every replica", does: "accepts writes", then: "and replicates later",
     settings: [

@@ -338,7 +338,8 @@ extension PrimaryReplicaEngine {
       let reason =
         lacksCoverage ? "a shard has no primary" : "it can't reach a majority of the voters"
       let name = world.name(servers[server].host)
-      world.note(.storage, isFenced ? "\(name) stops serving: \(reason)" : "\(name) serves again")
+      world.note(
+        .storage, isFenced ? "\(name) stops serving: \(reason)" : "\(name) is no longer fenced")
       primaryChanges += 1
       world.topologyChanged()
     }

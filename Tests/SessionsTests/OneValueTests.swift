@@ -1,0 +1,49 @@
+import Testing
+
+/// One thing has one value on a screen, and keeps it while the clock stands still.
+@Suite struct OneValueTests {
+  @Test(arguments: [
+    ("pacelc", "2 Enter a +15", "w"),
+    ("one-big-server", "0 Enter K +15 Enter 3 Enter + +15", "Enter"),
+    ("grow", "1 Enter +60 > +90", "Enter"),
+  ])
+  func clientsPanel_afterAConclusion_keepsItsNumbers(lesson: String, keys: String, next: String)
+    throws
+  {
+    func numbers(_ text: String) -> [Substring] {
+      text.matches(of: /(?:reads|p99) +(\d[\d.]*(?:%|ms))/).prefix(2).map(\.1)
+    }
+    var screen = try ScriptedScreen(lesson: lesson)
+    let before = numbers(screen.text(after: keys))
+    let now = screen.simulation.now
+    #expect(numbers(screen.text(after: next)) == before && before.count == 2)
+    #expect(screen.simulation.now == now)
+  }
+
+  @Test func peakOfAGrowingQueue_isItsLength() throws {
+    var screen = try ScriptedScreen(lesson: "the-letter-can-wait")
+    let text = screen.text(after: "2 Enter +1.3 + +30")
+    let length = try #require(text.firstMatch(of: /([\d,]+) +queued/)).1
+    #expect(text.contains("peak: \(length)"), "\(text)")
+  }
+
+  @Test func packetLossBySetting_isNamed_andHasOneWindowForMedians() throws {
+    var screen = try ScriptedScreen(lesson: "the-lost-letter")
+    screen.expect("3 Enter + +20", says: ["2% packet loss.", "median"], not: ["No faults", "p50"])
+  }
+
+  @Test func dialThatSetsTwoTimeouts_listsBoth() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+5 3 z Right Enter +2 Esc", says: ["suspect_after 5s, dead_after 5s"])
+  }
+
+  @Test func hotKey_amongQueries_claimsNoShareOfTheTraffic() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    screen.expect("+2 H +3", says: ["One key is hot."], not: ["of the traffic"])
+  }
+
+  @Test func nodeThatReturnsBehindAPartition_hasNotRecovered() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+10 P Enter +8 P Enter +9", says: ["diverged"], not: ["recovered from"])
+  }
+}
