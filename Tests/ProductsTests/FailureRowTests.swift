@@ -25,7 +25,7 @@ import Testing
     ("--kind mysql --nodes 3", "You can't lose the primary."),
     ("--kind etcd --nodes 2", "You can't lose even one node."),
     ("--kind etcd --nodes a=2,b=1", "You can lose any one node, but not all of a."),
-    ("--kind postgresql --nodes 3", "You can lose any one node."),
+    ("--kind postgresql --nodes 3", "It recovers from losing any one node."),
   ])
   func verdict_saysWhatCanBeLost(_ options: String, _ expected: String) throws {
     // At this rate, every failover catches a write that has not been replicated.

@@ -149,7 +149,8 @@ import Testing
       }
     }
     check(row.1, in: from..<until)
-    for stale in parts.dropFirst() {
+    // A history with siblings has no order of versions, by which to call a read stale.
+    for stale in parts.dropFirst() where configuration.settings.storage.versions != .vector {
       let times = stale.matches(of: /[\d.]+m?s\b/).map { 5 + seconds($0.0) }
       let start = stale.contains(" from ") ? times[0] : 5
       check(stale.split(separator: ",")[0], in: start..<times.last!)
@@ -174,8 +175,17 @@ import Testing
   }
 
   @Test func partitionOfPrimaries_namesItsStaleReadsToo() throws {
-    let cluster = try Self.cluster("couchdb", nodes: "a=3,b=3")
-    #expect(try Self.checkRow(of: "partition data-center b", in: cluster).contains(" fail; "))
+    let cluster = try Self.cluster("multi-primary", nodes: "a=3,b=3")
+    #expect(try Self.checkRow(of: "partition data-center b", in: cluster).contains(/fail.*; .* are stale/))
+  }
+
+  /// The failover comes after 31s, and only the writes of the first 20s are counted.
+  @Test func lossThatGoesOn_isALowerBound() throws {
+    var origin = try Simulation(Self.cluster("redis", nodes: "a=2,b=1"))
+    origin.run(until: .second(5))
+    var study = RiskStudy(origin, actions: [.partition(.peers(node: "n1")), .kill(host: "n1")])
+    while study.advance(events: .max) {}
+    #expect(study.risks.map { $0.cost!.lostWritesText.hasSuffix("+") } == [true, false])
   }
 
   /// Consecutive seeds take the products in turn.

@@ -1,3 +1,4 @@
+import Studies
 import Testing
 
 /// One thing has one value on a screen, and keeps it while the clock stands still.
@@ -45,5 +46,31 @@ import Testing
   @Test func nodeThatReturnsBehindAPartition_hasNotRecovered() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect("+10 P Enter +8 P Enter +9", says: ["diverged"], not: ["recovered from"])
+  }
+
+  @Test func lossInAFailover_keepsItsTime_whenTheOldPrimaryReturns() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+12 4 z +1", says: ["another crash loses"], not: ["the failover loses"])
+    for keys in ["Esc +3", "+6"] { screen.expect(keys, says: ["in the failover at 00:13"]) }
+  }
+
+  @Test func why_blamesTheFaultsOfItsOwnRequests() throws {
+    var cache = try ScriptedScreen(builtIn: "write-back-loss")
+    cache.expect("+4 B +4 P Enter +8 w", says: ["had been lost (kill c-east)"])
+    var web = try ScriptedScreen(builtIn: "web-tier")
+    web.expect("+2 B +3 A +5 Down Down K +8 w", says: ["(kill n3, kill web2)"])
+  }
+
+  /// The heal comes just as the old primary's failure detector is about to be asked.
+  @Test(arguments: [5, 15]) func deposedPrimary_staysDeposed_afterAHeal(seconds: Int) throws {
+    var screen = try ScriptedScreen(lesson: "two-captains")
+    _ = screen.text(after: "Enter P Enter +\(seconds) U +5")
+    #expect(screen.simulation.leaderNames == ["n2"])
+  }
+
+  @Test func formerLeader_hasNotBeenWithoutALeaderWhileItLed() throws {
+    var screen = try ScriptedScreen(lesson: "three-of-five")
+    let text = screen.text(after: "Enter K +1 Down K +20 Enter +1 Enter Down K +20")
+    #expect(text.contains("no leader for 343ms"), "\(text)")
   }
 }

@@ -122,8 +122,12 @@ extension ElectionTopic {
     case .leader: row.explanation = "\(name) is the only voter, so it elects itself."
     case .candidate, .preCandidate:
       if let campaign = campaigns[change.host] { row.purpose = .campaign(campaign.number) }
-      let silence = SimDuration(
+      var silence = SimDuration(
         nanoseconds: simulation.world.clock(of: change.host) - max(0, node.lastContact))
+      // A server hears no leader while it leads.
+      if let end = simulation.leaderships.last(where: { $0.host == change.host })?.until {
+        silence = min(silence, simulation.now - end)
+      }
       row.label = "no leader for \(silence.rounded)"
       row.explanation =
         "\(name)'s election timer, which is random, has run out. "

@@ -74,6 +74,7 @@ public final class Scene {
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   /// What the present settings promise from now on.
   private(set) lazy var promises = simulation.promises
+  var needsOneReplica: Bool { promises.r == 1 && promises.w == 1 }
   /// Whom the followed key's writes wait for, and who elects its leader.
   private(set) lazy var rules =
     simulation.group(ofKey: state.followedKey).map(promises.rules(ofGroup:)) ?? promises.rules

@@ -31,4 +31,4 @@ story:
     actions: [{at: 1500ms, cold-cache: }]
     until: 5500ms
     expect: stale_reads = 0
-    conclude: The write put 2 into the cache, which then ignored the older fill of 1. The paper's own cure is a lease.
+    conclude: The write put 2 into the cache, which compares versions, and so ignored the fill of 1. The paper's own cure is a lease.

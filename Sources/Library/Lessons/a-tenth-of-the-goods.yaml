@@ -28,7 +28,7 @@ lesson:
       hint: "- makes the cache smaller."
       conclude: >
         A tenth of the keys serves over half of the reads. A full cache evicts the least recently used key
-        (LRU), so most bestsellers stay, although rare keys take some of their slots.
+        (LRU), so the hottest keys stay, while rare keys pass through the other slots.
       act: [{set: cache.capacity 100}]
     - say: >
         That went well. Double the cache.

@@ -64,7 +64,7 @@ lesson:
         lunch, but it works only because the live replicas have missed nothing yet.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        The dead nodes have missed every write since they died. Select and restart each, and keep R=1.
+        The dead nodes have missed every write since they died. Restart both, and keep R=1. ↑ and ↓ select a node.
       predict:
         ask: Five healthy nodes. Is any read stale?
         choices:
@@ -77,7 +77,7 @@ lesson:
       expect: stale_reads(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        The two nodes serve stale values until hinted handoff catches them up. With R+W > N, every read would also
-        ask a fresh replica. A write through a stale node can also overwrite one that it missed.
+        The two nodes serve stale values until hints or read repair catch them up. With R+W > N, every read would also
+        ask a fresh replica. A write through a stale node can overwrite one that it missed.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

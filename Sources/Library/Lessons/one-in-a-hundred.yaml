@@ -50,7 +50,7 @@ lesson:
       hint: + asks all replicas.
       conclude: >
         It falls to {queries.p50(step)}, because all three are hardly ever slow at once. The price
-        is three times the reads. A hedged request is cheaper: ask a second replica only when the
+        is that each read costs three. A hedged request is cheaper: ask a second replica only when the
         first one is late.
       act: [{set: storage.read_targets all}]
       instead:

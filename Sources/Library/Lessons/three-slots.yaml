@@ -56,7 +56,7 @@ lesson:
       hint: r, then w. Select the invalidation, and deliver it with Enter before the fill. Then r.
       conclude: >
         The invalidation found nothing to remove, and the late fill stored the old price. It stays until its
-        TTL ends: a stale set. Memcache gives each miss a lease, which an invalidation cancels.
+        TTL ends: a stale set. Facebook gives each miss a lease, which an invalidation cancels.
       act:
         - {read: price as alice holding c-here}
         - {at: 1s, write: price as writer holding c-here}

@@ -65,7 +65,7 @@ lesson:
       expect: lost_writes.conflict(step) > 15 and lost_writes.conflict(step) < 80
       hint: + moves the leaders apart.
       conclude: >
-        Of about 1,000 writes, {lost_writes.conflict(step)} were overwritten while their log was under way. So
+        Of about 1,000 writes, {lost_writes.conflict(step)} were overwritten by a write that hadn't seen them. So
         conflicts grow with the distance, and with the writes per key.
       diagram: lost-write
       act: [{set: network.between 40ms}]

@@ -51,6 +51,6 @@ lesson:
       for: 1s
       hint: + turns it on.
       conclude: >
-        n1 has caught up without a read. Replicas compare hashes of whole key ranges (Merkle trees), and
-        send only what differs. This is anti-entropy.
+        n1 has caught up without a read: anti-entropy. The picture has only the repair. To find this key,
+        the replicas first compared hashes of whole key ranges (Merkle trees).
       act: [{set: storage.anti_entropy true}]

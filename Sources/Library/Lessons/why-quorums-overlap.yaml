@@ -21,7 +21,7 @@ lesson:
       hint: w, then Enter delivers the write to n3. → chooses n2, and r reads there.
       conclude: >
         Two replicas acknowledged the write, and the third answered the read. Nothing failed: with
-        R+W = N, the two can have no replica in common.
+        R+W = N, the two need not share a replica.
       act:
         - {write: x as writer via n1 holding replicas}
         - {at: 1s, release: 2}

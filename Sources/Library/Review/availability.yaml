@@ -23,7 +23,7 @@ review:
     pass-it-on:
       term: Indirect probe
       keywords: [heartbeat counter, SWIM, ping-req]
-      takeaway: Each node times the silence itself, and a second path tells a dead link from a dead node.
+      takeaway: Each node times the silence itself, and a second path keeps one bad link from causing a suspicion.
       advice: Ask another node before you act on a missed heartbeat.
       try: K kill n2. Who is suspected now?
       select: n2

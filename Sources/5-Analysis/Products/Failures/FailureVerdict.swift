@@ -77,7 +77,8 @@ extension FailureVerdict {
       tone = .unknown
     } else {
       let which = results.hasDeadNode ? "one more node" : "any one node"
-      conclusion = "You can lose \(which)" + (others.map { ", but not \($0)." } ?? ".")
+      let verb = isBad ? "It recovers from losing" : "You can lose"
+      conclusion = "\(verb) \(which)" + (others.map { ", but not \($0)." } ?? ".")
       tone = isBad ? .bad : .reassuring
     }
   }

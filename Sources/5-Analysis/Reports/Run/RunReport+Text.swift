@@ -77,7 +77,8 @@ extension RunReport {
         let faults = finding.blamedActions(simulation).map(\.text).joined(separator: ", ")
         return NumberFormat.percent(finding.share).rightAligned(8)
           + "  \(finding.title(simulation))"
-          + (faults.isEmpty ? "" : " (\(Sanitized.line(faults)))")
+          + (faults.isEmpty
+            ? "" : " (\(finding.hasOtherFaults ? "mostly " : "")\(Sanitized.line(faults)))")
           + ": \(finding.summary(simulation))"
       }
     }

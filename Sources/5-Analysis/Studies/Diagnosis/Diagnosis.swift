@@ -35,6 +35,12 @@ public struct Diagnosis: Sendable {
       kind == .write ? count(with: .write) : count - count(with: .write)
     }
 
+    /// Whether a tenth of these requests or more ran into other faults than `faults`.
+    public var hasOtherFaults: Bool {
+      let named = faults.map(\.number)
+      return counts.filter { $0.cause.fault.map(named.contains) == false }.total * 10 >= count
+    }
+
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
     /// Whether requests for one key are what overloads the hosts, rather than their having been made

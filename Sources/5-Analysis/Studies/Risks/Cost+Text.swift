@@ -10,7 +10,11 @@ extension Risk.Cost {
     if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
     if let harm { return harm + (staleReads.map { "; " + $0.clause } ?? "") }
     if settlement.isCutShort { return "the cluster is overloaded" }
-    guard recoveryTime != .zero else { return unharmed }
+    guard recoveryTime != .zero else {
+      // A few requests were on their way to the host. They are certain only if none fails anyway.
+      let isCertain = clients.failed > 0 && loss.failed == clients.failed
+      return isCertain ? counted(loss.failed, "request fails", "requests fail") : unharmed
+    }
     // Requests were disrupted, but their retries succeeded in time.
     let time = recoveryTime.map { "for " + NumberFormat.duration(seconds: $0.seconds) }
     return "clients retry \(time ?? "from then on")"
@@ -19,7 +23,7 @@ extension Risk.Cost {
   /// The lost writes for a column: a count, or `all` if older data is gone too.
   public var lostWritesText: String {
     if losesAllData { return "all" }
-    let isLowerBound = laggingSuccessor != nil || !areLostWritesExact
+    let isLowerBound = laggingSuccessor != nil || !areLostWritesExact || keepsLosingWrites
     return NumberFormat.count(max(0, loss.writes)) + (isLowerBound ? "+" : "")
   }
 
@@ -42,7 +46,7 @@ extension Risk.Cost {
     guard !isShort else { return "\(effect), \(bound)\(counted(loss.writes, "write")) lost" }
     let areOverwritten = lostWrites.keys.allSatisfy(\.isOverwrite)
     return "\(effect), \(bound)\(counted(loss.writes, "acknowledged write")) lost"
-      + (recoveryTime == .zero || areOverwritten ? " in \(span)" : "")
+      + (recoveryTime == .zero || areOverwritten || keepsLosingWrites ? " in \(span)" : "")
       + (areOverwritten ? " (overwritten)" : "") + (earlierLoss.map { ", \($0)" } ?? "")
   }
 

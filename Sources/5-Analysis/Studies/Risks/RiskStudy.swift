@@ -40,6 +40,8 @@ public struct Risk: Equatable, Sendable {
     public fileprivate(set) var lostWrites: [LostWrite.Cause: Int] = [:]
     /// False if `loss.writes` is only a lower bound, because a bounded record was full.
     public fileprivate(set) var areLostWritesExact = true
+    /// Whether writes were still being doomed at the end of `span`, after which none are counted.
+    public fileprivate(set) var keepsLosingWrites = false
     /// The number of stale reads (`loss.stale`) whose value had been overwritten more than 100ms
     /// before the read.
     public let staleBeyondGrace: Int
@@ -295,6 +297,9 @@ public struct RiskStudy {
       trial.cost!.lostWrites = lost
       trial.cost!.loss.writes = lost.values.reduce(0, +)
       if !trial.fork.simulation.lostWrites.isExact { trial.cost!.areLostWritesExact = false }
+      trial.cost!.keepsLosingWrites = trial.fork.simulation.lostWrites.newest.contains {
+        lost[$0.cause] != nil && !$0.cause.isOverwrite && end - $0.acknowledged < .seconds(1)
+      }
       let written = trial.fork.start.metrics.total.writeLatency.count
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
       trial.cost!.loss.conflicts = lost[.conflict] ?? 0

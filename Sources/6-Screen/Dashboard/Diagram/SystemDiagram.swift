@@ -208,8 +208,8 @@ struct SystemDiagram {
     let share = "+\(NumberFormat.wholePercent(waiting))%"
     let tiers = [SystemTier.sessions, .services, .cache, .database].map(Bottleneck.tier)
     let awaited = bottleneck.flatMap { tiers.contains($0) ? $0.title : nil } ?? "other tiers"
-    return ["full: \(share) wait for \(awaited)", "full: \(share) waiting", "\(share) waiting"].map
-    { Phrase($0) }
+    return ["full: \(share) blocked on \(awaited)", "full: \(share) blocked", "no free worker"]
+      .map { Phrase($0) }
   }
 
   private var replication: DiagramBox.Line {

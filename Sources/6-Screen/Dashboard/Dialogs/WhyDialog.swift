@@ -25,6 +25,8 @@ struct WhyDialog: Dialog {
     let since = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
+    // An incident that has only just begun has none of the requests that the dashboard describes.
+    if start >= scene.diagnosis.window.upperBound { start = scene.diagnosis.window.lowerBound }
     fault = simulation.faults.first { Diagnosis.slice(at: $0.at) == start }
     // The fault also hit the requests that were in flight when it began.
     if let number = fault?.number {
@@ -94,7 +96,11 @@ struct WhyDialog: Dialog {
       let total = "\(counted(simulation.items.lost, "acknowledged item")) lost since the start."
       return ["", .bold(total, .failed)] + Phrase.wrapped(text, .soft, width: width - 3)
     }
-    guard lost.count > 0 else { return items }
+    guard lost.count > 0 else {
+      // A tier such as the bank keeps its own count.
+      return items.isEmpty
+        ? Losses.wordings(simulation).prefix(1).flatMap { ["", $0 + "."] } : items
+    }
     let total = "\(counted(lost.count, "acknowledged write")) lost since the start"
     var lines: [Phrase] = ["", .bold(total + (lost.breakdown.map { " (\($0))." } ?? "."), .failed)]
     let causes = lost.causes.map { cause in
@@ -244,10 +250,8 @@ struct WhyDialog: Dialog {
     case .clockSkew where hidesCause:
       return ("Stale reads", "The database returned a stale value.")
     default:
-      let faults =
-        namesFaults(finding) ? finding.blamedActions(simulation).map { $0.label(simulation) } : []
-      let cause =
-        finding.summary(simulation) + (faults.isEmpty ? "" : " (\(faults.joined(separator: ", ")))")
+      let faults = namesFaults(finding) ? faults(behind: finding) : ""
+      let cause = finding.summary(simulation) + (faults.isEmpty ? "" : " (\(faults))")
       let isQueued =
         finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
       return (
@@ -255,6 +259,18 @@ struct WhyDialog: Dialog {
         cause.capitalizedFirst + (isQueued ? ", and other requests queued behind those." : ".")
       )
     }
+  }
+
+  /// The faults behind most of a finding's requests, and those behind its present ones.
+  private func faults(behind finding: Diagnosis.Finding) -> String {
+    let main = finding.blamedActions(simulation)
+    let now = present.failures.filter {
+      $0.kind == finding.kind && !finding.isLate && present.count(of: finding) > 0
+    }
+    .flatMap { $0.blamedActions(simulation) }
+    let labels = (main + now).map { $0.label(simulation) }.uniqued
+    let isPartial = finding.hasOtherFaults && labels.count == main.count && !main.isEmpty
+    return (isPartial ? "mostly " : "") + labels.joined(separator: ", ")
   }
 
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among

@@ -120,7 +120,9 @@ struct PrimaryDial {
 
   /// Kills the primary. Later requests can't change what that loses, so the clients stop.
   private var crash: Experiment {
-    let name = simulation.victim(0) == nil ? "the failover" : simulation.aCrash
+    let awaitsOperator =
+      simulation.victim(0) == nil && !simulation.settings.replication.failsOverByItself
+    let name = awaitsOperator ? "the failover" : simulation.aCrash
     let row = Dial.Row("\(name) loses", .incidents(noun: "writes"), at: .belowColumn) { run in
       guard let primary = Self.primary(run.start, run.draw) else { return .noLeader(in: run.start) }
       guard run.takeover(from: primary) != nil else {

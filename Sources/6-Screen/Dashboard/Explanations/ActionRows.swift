@@ -147,6 +147,7 @@ struct ActionRows {
         row.effect = .soft(
           "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
       }
+      guard fault.endedAt != fault.at else { return row }
       row.remark = fault.endedAt.map {
         .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")
       }

@@ -23,6 +23,8 @@ struct ChoiceBars {
   private let isEarly: Bool
   /// Whether requests will be served without a quorum once the nodes have detected the partition.
   private let waivesQuorum: Bool
+  /// Whether a second primary may yet discard what the first one acknowledges. That is not CP.
+  private let risksSplitBrain: Bool
   /// Whether the diagnosed requests began before the latest action, and time has passed since.
   private let isOutdated: Bool
 
@@ -36,6 +38,9 @@ struct ChoiceBars {
     let storage = settings.storage
     waivesQuorum =
       storage.engine == .leaderless && (storage.quorum == .sloppy || storage.partialQuorum)
+    risksSplitBrain =
+      scene.promises.database.freshReads.hazards.contains(.splitBrain)
+      && settings.replication.failsOverByItself
     let action = simulation.pastActions.last { !$0.action.isOperation }
     isOutdated =
       scene.isMeasuring
@@ -107,7 +112,9 @@ struct ChoiceBars {
   /// Just after a partition begins, every configuration rejects requests and so appears to be CP. The
   /// labels are left out until the nodes have had time to react.
   private var isUndecided: Bool {
-    isEarly && now.tradeoff == .cp && (waivesQuorum || key != nil && alternative?.tradeoff == .cp)
+    guard now.tradeoff == .cp else { return false }
+    return risksSplitBrain
+      || isEarly && (waivesQuorum || key != nil && alternative?.tradeoff == .cp)
   }
 
   private static let wideScreen = 110

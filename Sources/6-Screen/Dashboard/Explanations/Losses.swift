@@ -12,7 +12,9 @@ enum Losses {
     let atHeals = lostAtHeals(simulation)
     let writes =
       ([(atHeals, "at the heal")]
-      + lost.causes.map { (lost.count($0) - ($0 == .conflict ? atHeals : 0), reason($0, lost)) })
+      + lost.causes.map {
+        (lost.count($0) - ($0 == .conflict ? atHeals : 0), reason($0, simulation))
+      })
       .filter { $0.0 > 0 }.sorted { $0.0 > $1.0 }
     let items = simulation.items.lost
     // The ledger's own total comes first in `lostWork`.
@@ -38,9 +40,13 @@ enum Losses {
     }
   }
 
-  private static func reason(_ cause: LostWrite.Cause, _ lost: LostWrites) -> String {
-    let latest = lost.newest.last { $0.cause == cause }
-    let when = latest.map { " at \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
+  private static func reason(_ cause: LostWrite.Cause, _ simulation: Simulation) -> String {
+    var time = simulation.lostWrites.newest.last { $0.cause == cause }?.at
+    // The old primary discards its writes only when it returns.
+    if cause == .failover, let end = time {
+      time = simulation.failovers.last { $0.promotedAt <= end }?.promotedAt
+    }
+    let when = time.map { " at \(NumberFormat.clock(wholeSeconds: $0))" } ?? ""
     return switch cause {
     case .conflict: "in conflicts"
     case .clocks: "to clock skew"

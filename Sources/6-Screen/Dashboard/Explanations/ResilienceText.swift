@@ -147,8 +147,8 @@ struct ResilienceText {
       if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
         return ["Sloppy quorum: the next nodes on the ring stand in for missing replicas."]
       }
-      let needsOne = scene.promises.r == 1 && scene.promises.w == 1
-      let enough = "Every key still has " + (needsOne ? "a reachable replica" : "a quorum")
+      let enough =
+        "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")
       return ["\(enough): \(CauseText.quorumRule(scene)).", enough + "."]
     }
   }

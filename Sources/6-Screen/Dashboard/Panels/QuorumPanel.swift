@@ -204,15 +204,11 @@ enum QuorumPanel: Panel {
     }
   }
 
-  private static func needsOneReplica(_ scene: Scene) -> Bool {
-    scene.promises.r == 1 && scene.promises.w == 1
-  }
-
   /// What clients lack who can neither read nor write the key from this location.
   private static func missing(reached: Int, from location: Int, _ scene: Scene) -> String {
     let engine = scene.settings.storage.engine
     guard engine != .leaderless else {
-      return !needsOneReplica(scene) ? "quorum" : reached == 0 ? "replica" : "local one"
+      return !scene.needsOneReplica ? "quorum" : reached == 0 ? "replica" : "local one"
     }
     guard reached >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
       return engine == .raft ? "quorum" : "replica"
@@ -241,7 +237,7 @@ enum QuorumPanel: Panel {
         isShort && storage.quorum == .sloppy
         ? "sloppy"
         : isShort && storage.partialQuorum
-          ? "partial" : isQuorum && !needsOneReplica(scene) ? "quorum" : "enough"
+          ? "partial" : isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
       var share: Double {
         scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation) ?? 0
       }

@@ -148,7 +148,7 @@ struct RingCaption {
     let need =
       switch storage.engine {
       case .leaderless where storage.quorum == .sloppy: "sloppy quorum"
-      case .leaderless where storage.partialQuorum: "replica"
+      case .leaderless where storage.partialQuorum || scene.needsOneReplica: "replica"
       case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
       case .leaderless, .raft: "quorum"
       default: "primary"

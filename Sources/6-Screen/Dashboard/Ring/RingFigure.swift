@@ -65,7 +65,7 @@ struct RingFigure {
 
   static func bandColors(_ scene: Scene) -> Phrase {
     let kinds: [(KeyAccess, String)] = [
-      (.fresh, "fresh"), (.stale, "stale"), (.unavailable, "fail"),
+      (.fresh, "fresh"), (.stale, "can be stale"), (.unavailable, "fail"),
     ]
     return kinds.filter { kind in scene.keyAccess.contains { $0.contains(kind.0) } }
       .reduce(Phrase()) { $0 + " " + Phrase("■", $1.0.style) + .soft(" " + $1.1) }

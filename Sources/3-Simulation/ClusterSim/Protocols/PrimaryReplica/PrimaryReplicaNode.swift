@@ -283,7 +283,9 @@ package struct PrimaryReplicaNode {
       return
     }
     guard isVoter, heldOffUntil <= now, !options.hasVoters else { return }
-    let isOrphan = options.automatic && dead.contains(Int(disk.primary))
+    // After a heal, the primary's log can arrive before the gossip that says it is alive.
+    let isSilent = now - lastContact >= 3 * options.heartbeat
+    let isOrphan = options.automatic && dead.contains(Int(disk.primary)) && isSilent
     let resumes = resumesAt.map { $0 <= now } ?? false
     guard isOrphan || resumes else { return }
     if resumes { resumesAt = now + 5 * options.heartbeat }

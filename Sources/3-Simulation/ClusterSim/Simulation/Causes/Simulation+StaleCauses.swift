@@ -55,8 +55,12 @@ extension Simulation.State {
     let last = operation.route.hosts.last ?? NodeID(operation.server)
     let isFromTier = world.hosts[last.index].kind == .tier
     if !isFromTier, isLost(operation, read) {
+      // A cache loses its writes only by dying, whatever else separates it from the reader.
+      let isCached = world.hosts[read.writer.index].kind == .cache
       let fault =
-        faults.oldest { $0.hides(read.writer, from: last) } ?? faults.oldest(where: \.isDetectable)
+        faults.oldest {
+          isCached ? $0.down?.contains(read.writer) == true : $0.hides(read.writer, from: last)
+        } ?? faults.oldest(where: \.isDetectable)
       return Cause(.lostWrite, host: read.writer, fault: fault?.timeline.number)
     }
     guard read.isFromCache || isFromTier else { return replicaCause(of: operation, read, faults) }
