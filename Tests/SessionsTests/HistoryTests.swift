@@ -174,9 +174,18 @@ import Testing
     return cost.effect
   }
 
-  @Test func partitionOfPrimaries_namesItsStaleReadsToo() throws {
-    let cluster = try Self.cluster("multi-primary", nodes: "a=3,b=3")
-    #expect(try Self.checkRow(of: "partition data-center b", in: cluster).contains(/fail.*; .* are stale/))
+  @Test func briefWaits_doNotHideLastingStaleReads() throws {
+    let cluster = try Self.cluster("riak", nodes: "a=3,b=3")
+    #expect(
+      try Self.checkRow(of: "partition data-center b", in: cluster).contains(/wait.*; .* are stale/)
+    )
+  }
+
+  /// Stale reads begin once the partition is detected, and their share then rises for a minute.
+  @Test func risingStaleShare_isDatedFromItsStart() throws {
+    let cluster = try Self.cluster("multi-primary", nodes: "a=2,b=2,c=1")
+    let effect = try Self.checkRow(of: "partition data-center b", in: cluster)
+    #expect(effect.contains(/are stale (for|from \d\.\ds to) at least/), "\(effect)")
   }
 
   /// The failover comes after 31s, and only the writes of the first 20s are counted.

@@ -54,9 +54,9 @@ import Testing
     var screen = try ScriptedScreen(
       product: "postgresql", nodes: "a=3", "replication.rejoin_diverged=true")
     screen.expect("+2 :partition_peers_n1 +5", says: [" 0 lost"])
-    screen.expect("+35", says: ["lost in the failover at", "only on n1", "when it rejoins"])
+    screen.expect("+35", says: ["lost in the failover at", "stranded on n1", "when it rejoins"])
     let lost = screen.simulation.lostWrites.count
-    screen.expect("U +5", says: [" \(NumberFormat.count(lost)) lost"], not: ["only on n1"])
+    screen.expect("U +5", says: [" \(NumberFormat.count(lost)) lost"], not: ["stranded on n1"])
   }
 
   @Test func rareConflicts_areShown_butTheClusterIsHealthy() throws {

@@ -1,3 +1,4 @@
+import ScenarioFiles
 import Studies
 import Testing
 
@@ -72,5 +73,28 @@ import Testing
     var screen = try ScriptedScreen(lesson: "three-of-five")
     let text = screen.text(after: "Enter K +1 Down K +20 Enter +1 Enter Down K +20")
     #expect(text.contains("no leader for 343ms"), "\(text)")
+  }
+
+  @Test func replacedLeader_isNotSaidToBeMissing() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("shard-split", folder: nil))
+    screen.expect("+5 D +9 K +3", says: ["the old one"], not: ["No leader: n2 is down"])
+    screen.expect("w", says: ["since 00:"])
+  }
+
+  @Test func writeThatTwoNodesHave_isNotOnlyOnOne() throws {
+    var screen = try ScriptedScreen(lesson: "mongodb-2013")
+    screen.expect("2 Enter P Enter +10 U +15", says: ["stranded on n1"], not: ["only on"])
+  }
+
+  @Test func webTierThatKeepsUp_isNotCalledFull() throws {
+    var screen = try ScriptedScreen(lesson: "grow")
+    screen.expect(
+      "2 Enter +25 A +25 Enter 2 Enter +25 A A A +30", says: ["web4"],
+      not: ["no free worker", "full:"])
+  }
+
+  @Test func interview_keepsItsQuestionsOnTheScreen() throws {
+    var screen = try ScriptedScreen(lesson: "url-shortener")
+    screen.expect(".", says: ["1 of 8"], not: ["─ Messages"])
   }
 }

@@ -82,7 +82,7 @@ import Testing
     screen.expect(
       "+4 :delay_n1_600ms +4 :kill_n2 +8", says: ["Slow responses", "No healthy server"],
       not: [" 0% served"])
-    screen.expect("w", says: ["Late (over 1s)", "n1 delayed by 600ms", " late."])
+    screen.expect("w", says: ["Late: Slow responses", "n1 delayed by 600ms", " late."])
   }
 
   /// The requests that the old leader holds will time out, although the new one answers others late.

@@ -64,7 +64,7 @@ extension KeyTopic {
       }
     let holder = write.strandedOn.map(simulation.speaker)
     var row = MessageRow(
-      "acknowledged write \(value) " + (holder.map { "is only on \($0)" } ?? "is lost"),
+      "acknowledged write \(value) " + (holder.map { "is stranded on \($0)" } ?? "is lost"),
       .failed,
       because: "The client was told that \(value) was written. \(reason)"
         + (holder.map { " \($0) will discard it when it rejoins." } ?? ""))

@@ -55,6 +55,6 @@ lesson:
       hint: + allows reads from replicas.
       conclude: >
         Now {stale_share(step)} are stale, but each write arrives 200ms later: eventual consistency. That
-        suits other people's comments, so only an author's own reads need the primary.
+        suits other people's comments, if each reader stays on one replica. An author's own reads need the primary.
       diagram: stale-read
       act: [{set: replication.reads any}]

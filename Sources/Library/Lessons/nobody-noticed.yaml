@@ -42,8 +42,8 @@ lesson:
       expect: availability(recent) < 95% and lost_writes = 0
       hint: n2 is selected. K kills it.
       conclude: >
-        Availability drops to {availability(recent)}. No data is lost, because every key still has a
-        live replica. But some have only one, and one is not a quorum.
+        Availability drops to {availability(recent)}. Nothing is lost, because the dead nodes keep their
+        disks. But some keys have only one live replica, and one is not a quorum.
       diagram: failure
       act: [{kill: n2}]
     - say: >

@@ -43,6 +43,6 @@ lesson:
       for: 3s
       hint: + turns the breaker on.
       conclude: >
-        Hardly any call reaches any of the services now. Clients get their error at once, and service3 has
+        The callers now reject nearly every call themselves. Clients get their error at once, and service3 has
         room to recover. Now and then, one call probes it. This is a circuit breaker.
       act: [{set: path.services.breaker true}]

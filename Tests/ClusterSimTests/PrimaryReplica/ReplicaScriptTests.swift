@@ -147,7 +147,14 @@ struct ReplicaScriptTests {
   @Test func falseSuspicion_cancelsTheElection() {
     var group = ReplicaGroup(3) { $0.fencing = false }
     group.run(milliseconds: 150)
+    _ = group.drainEvents()
+    // A replica that hears the primary itself doesn't believe the failure detector.
     group.act(1) { $0.fire(now: $1, dead: [0], &$2) }
+    #expect(group.drainEvents() == [] && group.nodes[1].election == nil)
+    group.act(1) {
+      $0.lastContact = $1 - 1_000_000_000
+      $0.fire(now: $1, dead: [0], &$2)
+    }
     group.run(milliseconds: 5)
     #expect(group.drainEvents().last == "1 cancels the election: the primary is heard")
     #expect(group.nodes[0].role == .primary)

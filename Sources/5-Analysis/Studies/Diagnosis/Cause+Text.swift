@@ -21,9 +21,10 @@ extension Cause.Kind {
   /// A general explanation of the cause, which holds for every cluster at any time.
   public var summary: String {
     switch self {
-    case .noQuorum: "too few of the key's replicas were up and reachable"
-    case .noReplica: "none of the key's replicas was up and reachable"
-    case .noLeader: "the node responsible for the key was down, unreachable or not yet chosen"
+    case .noQuorum: "too few of the key's replicas could respond"
+    case .noReplica: "none of the key's replicas could respond"
+    case .noLeader:
+      "the node responsible for the key did not respond, or was not yet chosen or known"
     case .syncReplica: "the primary waited for a replica that was down or unreachable"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"

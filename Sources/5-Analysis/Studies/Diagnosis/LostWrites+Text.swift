@@ -57,12 +57,12 @@ extension Simulation {
     let place =
       holders.count > 2
       ? "\(holders.count) nodes" : holders.map { host($0).name }.joined(separator: " and ")
-    let exist = "\(plural(stranded.count, "exists", "exist")) only on \(place)"
+    let areStranded = "\(plural(stranded.count, "is", "are")) stranded on \(place)"
     let rejoin = "when " + plural(holders.count, "it rejoins", "they rejoin")
     return [
-      "\(counted(stranded.count, "acknowledged write")) \(exist), and will be discarded \(rejoin)",
-      "\(counted(stranded.count, "write")) \(exist), to be discarded \(rejoin)",
-      "\(counted(stranded.count, "write")) \(exist)",
+      "\(counted(stranded.count, "acknowledged write")) \(areStranded), and will be discarded \(rejoin)",
+      "\(counted(stranded.count, "write")) \(areStranded), to be discarded \(rejoin)",
+      "\(counted(stranded.count, "write")) \(areStranded)",
     ]
   }
 }

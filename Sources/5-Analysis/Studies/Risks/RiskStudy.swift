@@ -297,8 +297,9 @@ public struct RiskStudy {
       trial.cost!.lostWrites = lost
       trial.cost!.loss.writes = lost.values.reduce(0, +)
       if !trial.fork.simulation.lostWrites.isExact { trial.cost!.areLostWritesExact = false }
+      let span = trial.cost!.span
       trial.cost!.keepsLosingWrites = trial.fork.simulation.lostWrites.newest.contains {
-        lost[$0.cause] != nil && !$0.cause.isOverwrite && end - $0.acknowledged < .seconds(1)
+        lost[$0.cause] != nil && !$0.cause.isOverwrite && (end - $0.acknowledged) * 10 < span
       }
       let written = trial.fork.start.metrics.total.writeLatency.count
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written

@@ -138,6 +138,8 @@ private struct HarmSeries {
     let range = interval(above: usual)
     guard range.upperBound == slices.count else { return range }
     let (whole, end) = (sum(range), sum(range.suffix(range.count / 4)))
+    // Stale reads grow slowly for as long as replicas stay apart, which is one harm from its start.
+    if count == \.stale, end.share(count) > whole.share(count) { return range }
     let (low, high) = (
       min(whole.share(count), end.share(count)), max(whole.share(count), end.share(count))
     )

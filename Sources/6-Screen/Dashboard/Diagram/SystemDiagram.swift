@@ -208,7 +208,7 @@ struct SystemDiagram {
     let share = "+\(NumberFormat.wholePercent(waiting))%"
     let tiers = [SystemTier.sessions, .services, .cache, .database].map(Bottleneck.tier)
     let awaited = bottleneck.flatMap { tiers.contains($0) ? $0.title : nil } ?? "other tiers"
-    return ["full: \(share) blocked on \(awaited)", "full: \(share) blocked", "no free worker"]
+    return ["\(share) blocked on \(awaited)", "\(share) blocked"]
       .map { Phrase($0) }
   }
 

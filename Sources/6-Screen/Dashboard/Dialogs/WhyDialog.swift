@@ -58,9 +58,7 @@ struct WhyDialog: Dialog {
       let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
       return .soft(diagnosis.window.lowerBound == 0 ? "since the start" : "last \(Int(seconds))s")
     }
-    if hidesCause { return .soft("since the incident began") }
-    return .soft("since ") + ActionRows.label(fault.action, simulation)
-      + .soft(" at \(NumberFormat.clock(fault.at))")
+    return .soft("since " + (hidesCause ? "the incident began" : NumberFormat.clock(fault.at)))
   }
   var width: Int { 108 }
   func count(_ size: Size) -> Int { max(1, findings.count) }
@@ -252,10 +250,11 @@ struct WhyDialog: Dialog {
     default:
       let faults = namesFaults(finding) ? faults(behind: finding) : ""
       let cause = finding.summary(simulation) + (faults.isEmpty ? "" : " (\(faults))")
+      let title = finding.title(simulation)
       let isQueued =
         finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
       return (
-        finding.isLate ? "Late (over \(Outcomes.stallAfter))" : finding.title(simulation),
+        !finding.isLate ? title : title.columns <= 19 ? "Late: " + title : "Late",
         cause.capitalizedFirst + (isQueued ? ", and other requests queued behind those." : ".")
       )
     }

@@ -113,6 +113,7 @@ extension CauseText {
       } else {
         unreplaced.compactMap(simulation.failoverObstacle).first?.text
       }
-    return (failover.map { ["\(state), and \($0)", $0] } ?? []) + [state]
+    let brief = unreplaced.isEmpty ? "requests went to the old one" : state
+    return (failover.map { ["\(state), and \($0)", $0] } ?? []) + [brief]
   }
 }

@@ -85,8 +85,8 @@ struct Headline {
     if slow[0].share >= Harm.Kind.slow.threshold { return Self.sentences(slow) }
     if let missed = scene.missedObjective {
       return [
-        .strong("The objective \(missed.text) is missed: \(missed.measured)."),
-        .strong("Misses \(missed.text)."),
+        .strong("The run so far misses \(missed.text): \(missed.measured)."),
+        .strong("The run misses \(missed.text)."),
       ]
     }
     guard let backlog = simulation.backlog, !scene.hidesCause else { return nil }

@@ -61,9 +61,11 @@ struct FailurePage: Dialog {
 
   var keys: [ScreenKey] {
     let count = results?.scenario.currentAssumptions.count ?? 0
+    let isTried = chosen.map { results?.fix(for: $0) != nil } ?? true
     let tryFix = ScreenKey(
       "1", "try fix", .high, help: "Test every failure again, on the cluster with the fix.",
-      refusal: fix == nil ? "This row has no fix." : nil
+      refusal: fix != nil
+        ? nil : isTried ? "This row has no fix." : "The fixes had not been tried yet."
     ) { _, reducer in
       if let fix, let scenario = results?.scenario {
         reducer.commands.append(.tryFix(fix, on: scenario))

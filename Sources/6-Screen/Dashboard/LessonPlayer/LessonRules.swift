@@ -52,6 +52,7 @@ extension LessonRunner {
     case .reset: return .wouldReset
     case .lessonPrevious: return stepIndex == 0 ? .isFirstStep : nil
     case .switchFork, .compareForks: return .revealsAnswer
+    case .messages where stage == .asking && step?.isOnWhiteboard == true: return .awaitsPrediction
     case .messages: return isUnguided ? .revealsFault : nil
     case .show(.improve) where isUnguided: return .revealsRemedy
     case .show(.improve):

@@ -67,7 +67,7 @@ public struct OrdersPanel {
 
   static func progress(of search: OrderSearch?) -> Phrase {
     RingPanel.progressBar(search?.progress ?? 0, width: 20)
-      + .soft("  \(counted(search?.states ?? 0, "state"))")
+      + .soft(" searched")
       + (search?.hasFoundViolation == true ? .bold("  some fail", .stale) : "")
   }
 

@@ -194,7 +194,7 @@ enum NodesPanel: Panel {
     let percent = Phrase(" \(NumberFormat.percent(availability))", style)
     let word = kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
     let full = name + percent + Phrase(word, style)
-    var options = [full, name + percent + Phrase(" ok", style), name + percent, name]
+    var options = [full, name + percent + Phrase(" served", style), name + percent, name]
     let stale = outcomes.staleShare ?? 0
     if let style = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", style)
