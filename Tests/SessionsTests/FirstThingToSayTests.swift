@@ -130,7 +130,7 @@ import Testing
     let lines =
       "cluster: {nodes: {us: 3, eu: 3}}\nworkload: {rate: 100}\nnetwork: {between: 40ms}\nstorage: {n: 6, r: 4, w: 4}"
     var missing = try Self.cluster(lines, "objectives: [p99 <= 50ms]")
-    missing.expect("+3", says: ["objective p99 <= 50"], not: ["Healthy"])
+    missing.expect("+3", says: ["misses p99 <= 50"], not: ["Healthy"])
     var meeting = try Self.cluster(lines, "objectives: [p99 <= 500ms, p99 > 1s]")
     meeting.expect("+3", says: ["Healthy"])
   }

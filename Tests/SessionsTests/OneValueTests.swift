@@ -97,4 +97,17 @@ import Testing
     var screen = try ScriptedScreen(lesson: "url-shortener")
     screen.expect(".", says: ["1 of 8"], not: ["─ Messages"])
   }
+
+  @Test func suspicionOfADeadNode_isNotCreditedToAPartition() throws {
+    var screen = try ScriptedScreen(product: "scylladb", nodes: "a=3,b=2")
+    let rows = screen.text(after: "+22 Down K +12 P Enter +13").split(separator: "\n")
+    let row = try #require(rows.first { $0.contains("P partition a") && $0.contains("first") })
+    #expect(!row.contains("suspected"))
+  }
+
+  @Test func why_givesEarlierFailuresNoLaterReason() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect(
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["The node responsible"], not: ["No replica can get"])
+  }
 }

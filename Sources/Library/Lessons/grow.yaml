@@ -296,7 +296,7 @@ lesson:
       for: 4s
       hint: >
         Select the dead machine's box. Press A for a new one, and D on the dead one.
-      conclude: The cheapest machine can be a single point of failure. Requests failed until you had replaced it.
+      conclude: The cheapest machine can be a single point of failure. Here you replaced it by hand. A real system keeps a standby.
       act: [{add: session-store in east}, {remove: sessions1}]
       instead:
         more web servers: [{add: web x2}]

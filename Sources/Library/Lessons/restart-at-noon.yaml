@@ -49,7 +49,7 @@ lesson:
       expect: unknown(step) = 0 and failed(step) = 0
       hint: "+ allows a retry. Then select n2: K, wait, K. R restarts the step."
       conclude: >
-        No write failed: {retries(step)} were retried, each after waiting 400ms. But a retried write may be applied
+        No write failed: {retries(step)} were retried on another node. But a retried write may be applied
         twice, unless it carries an idempotency key.
       act: [{set: client.retries 1}, {at: 1s, kill: n2}, {at: 4s, restart: n2}]
       instead:

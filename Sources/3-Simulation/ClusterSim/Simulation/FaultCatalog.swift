@@ -235,7 +235,7 @@ public enum FaultCatalog {
       isApplicable: { $0.storage.engine != .leaderless }, prerequisite: "shards"),
     FaultDefinition(
       verb: "move-shard", key: "E", group: .cluster, name: "move a shard",
-      summary: "move the busiest shard to another replica group",
+      summary: "move a busy shard to another replica group",
       extraSyntax: "[SHARD] [group NUMBER]",
       isApplicable: { $0.storage.engine.type.map { $0.maxShardMoves > 0 } ?? false },
       prerequisite: "movable shards"),

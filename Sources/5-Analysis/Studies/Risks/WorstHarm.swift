@@ -100,9 +100,14 @@ extension WorstHarm {
     var range = interval(of: kind == .slow ? nil : worse)
     if sum(range).harms(kind)[0].requests == nil { range = interval(of: nil) }
     guard !range.isEmpty else { return nil }
+    // The text leaves out a start in the first second, which matters for the share of a brief harm.
+    let isShort = range.upperBound <= Diagnosis.slice(at: .second(2))
+    if isShort, range.lowerBound < Diagnosis.slice(at: .second(1)) { range = 0..<range.upperBound }
     // The harm begins and ends somewhere inside the outermost slices, which would dilute its share.
+    // A brief harm has so few requests that the choice would exaggerate any but a total outage.
     let (whole, inner) = (sum(range), sum(range.dropFirst().dropLast()))
-    let outcomes = inner.share(kind.count) > whole.share(kind.count) ? inner : whole
+    let isDiluted = inner.share(kind.count) > max(whole.share(kind.count), isShort ? 0.95 : 0)
+    let outcomes = isDiluted ? inner : whole
     let shares = outcomes.harms(kind)
     let counts = shares.map { outcomes.of($0.requests)[keyPath: kind.count] }
     harms = counts.last! > counts[0] ? shares : [shares[0]]

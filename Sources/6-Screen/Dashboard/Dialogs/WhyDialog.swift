@@ -130,7 +130,7 @@ struct WhyDialog: Dialog {
 
   private static let firstRow = 3
   /// The width of the table's label area, in screen columns. The per-location counts follow it.
-  private static let firstColumn = 34
+  private static let firstColumn = 38
 
   private var locations: Int { min(3, simulation.locationNames.count) }
   /// Where the column ends that has each cause's share of the present requests.
@@ -249,12 +249,16 @@ struct WhyDialog: Dialog {
       return ("Stale reads", "The database returned a stale value.")
     default:
       let faults = namesFaults(finding) ? faults(behind: finding) : ""
-      let cause = finding.summary(simulation) + (faults.isEmpty ? "" : " (\(faults))")
-      let title = finding.title(simulation)
+      // What keeps a group without a primary now says nothing about an earlier fault's requests.
+      let isMixed =
+        finding.kind == .noLeader && (finding.faults.count > 1 || finding.hasOtherFaults)
+      let cause =
+        (isMixed ? finding.summary : finding.summary(simulation))
+        + (faults.isEmpty ? "" : " (\(faults))")
       let isQueued =
         finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
       return (
-        !finding.isLate ? title : title.columns <= 19 ? "Late: " + title : "Late",
+        (finding.isLate ? "Late: " : "") + finding.title(simulation),
         cause.capitalizedFirst + (isQueued ? ", and other requests queued behind those." : ".")
       )
     }

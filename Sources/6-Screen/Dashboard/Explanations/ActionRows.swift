@@ -204,13 +204,13 @@ struct ActionRows {
       return isUp ? "heartbeats continue" : nil
     default: break
     }
-    // If an earlier partition is still active, the nodes may already be marked down, so this fault
-    // may never be detected separately.
-    let isMasked = simulation.activeFaultTimelines.contains {
-      $0.action.isPartition && $0.number < fault.number
+    // After an earlier partition, the nodes may already be marked down. And after any earlier fault,
+    // a suspicion during a partition may be of that fault's node.
+    let earlier = simulation.activeFaultTimelines.filter { $0.number < fault.number }
+    guard fault.firstSuspicion != nil else {
+      return earlier.contains(where: \.action.isPartition) ? nil : "not detected yet"
     }
-    if isMasked, fault.firstSuspicion == nil { return nil }
-    return fault.firstSuspicion == nil ? "not detected yet" : "suspected"
+    return fault.action.isPartition && !earlier.isEmpty ? nil : "suspected"
   }
 
   /// How far the hit ratio fell after the caches were emptied.

@@ -170,7 +170,9 @@ struct OverlapPicture: ReplicationPicture {
     let found: Phrase = count == 0 ? .bold("none", .stale) : .strong(NumberFormat.count(count))
     let isBySizes = count > 0 && count == write.count + read.count - replicas.count
     let sum = Phrase.soft(isBySizes ? "R+W-N = " : "")
-    return [.soft("worst case: ") + sum + found, found].map { $0 + .soft(" in common") }
+    // Fewer reachable replicas leave the quorums less room to differ.
+    let label = isBySizes || count == 0 ? "worst case: " : "with this fault: "
+    return [.soft(label) + sum + found, found].map { $0 + .soft(" in common") }
   }
 
   /// The locations to list. A small screen has only those that are partitioned from a running replica
