@@ -51,7 +51,7 @@ lesson:
   steps:
     - say: >
         Your shop runs on one web server and one database. Today it opens, and traffic rises from 30
-        to 100 req/s.
+        to 100 req/s. A web worker is blocked while it waits for the database.
       stage:
         name: Launch day
         load: [{ramp: 100 3s}]
@@ -92,7 +92,7 @@ lesson:
       for: 4s
       hint: >
         Select the web servers and press A until there are enough.
-      conclude: Scaling up has a limit. Scaling out goes on.
+      conclude: Scaling up (bigger machines) hits a limit sooner than scaling out (more).
       act: [{add: web x3}]
       instead:
         a replica: [{add: replica}]
@@ -272,7 +272,7 @@ lesson:
         "west: median 60ms, now {p50(west, recent)}": p50(west, recent) <= 60ms
       for: 4s
       hint: >
-        No machine is faster than light. Select the second data center and press A.
+        No machine is faster than light. Select the dotted box at the bottom left, and press A for a second data center.
       conclude: Capacity does not shorten a round trip.
       act: [{add: data-center}]
       instead:
@@ -281,7 +281,8 @@ lesson:
         the biggest machines: [{resize: web xlarge}, {resize: database xlarge}]
 
     - say: >
-        Machines die. In a few seconds you lose the one that your customers depend on most, for good.
+        Machines die. In a few seconds you lose the one that your customers depend on most, for good. Does every
+        machine have a spare in its own data center?
       stage: {name: Weakest link, load: [], kill_weakest: 5s, watch: 10s, budget: 3900, par: 3250}
       predict:
         ask: How many requests will fail?
@@ -296,7 +297,9 @@ lesson:
       for: 4s
       hint: >
         Select the dead machine's box. Press A for a new one, and D on the dead one.
-      conclude: The cheapest machine can be a single point of failure. Here you replaced it by hand. A real system keeps a standby.
+      conclude: >
+        A machine without a spare is a single point of failure, however cheap it is. Requests failed until you
+        had replaced it.
       act: [{add: session-store in east}, {remove: sessions1}]
       instead:
         more web servers: [{add: web x2}]

@@ -17,8 +17,8 @@ lesson:
   review: [System Design Framework, Data Centers, CAP Theorem]
   steps:
     - say: >
-        Design a shop in three regions, 20ms apart, with three replicas per key (N=3). A node serves 250 req/s.
-        The load will double. Then Oslo goes down.
+        Design a shop in three regions, 20ms apart. Each request goes to all 3 replicas of its key. A node serves
+        250 req/s. The load will double. Then Oslo goes down.
       design:
         budget: 60
         for: 60s
@@ -39,8 +39,9 @@ lesson:
         "median within 30ms, so far {p50}": p50 <= 30ms
         # The share is shown with one decimal, so a rounded value never equals this limit.
         "at most 0.25% stale, so far {stale_share}": stale_share <= 0.25%
-        no write is lost: lost_writes = 0
+        "no write is lost, so far {lost_writes}": lost_writes = 0
       hint: What must each region have?
       conclude: >
         Availability was {availability}. With a replica in each region, every key keeps two when one region
-        fails. With R=1, the median was {p50}. R=2 would rule out stale reads, but cost a round trip each.
+        fails. With R=1, the median was {p50}. R=2 would rule out stale reads, but every read would wait
+        for another region.

@@ -40,5 +40,5 @@ lesson:
         "no sale is lost, so far {lost_writes}": lost_writes = 0
       hint: A cache is cheap, but the nodes must still cope when one dies.
       conclude: >
-        Availability was {availability}, with a p99 of {p99}. Money alone doesn't win this. It takes
-        a cache for the popular keys, and enough nodes for the misses after one has died.
+        Availability was {availability}, with a p99 of {p99}. The cache now answers {hit_ratio(recent)} of the reads,
+        so the {nodes.up} nodes that are left can serve the misses and the writes.

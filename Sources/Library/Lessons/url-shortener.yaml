@@ -88,8 +88,8 @@ lesson:
         The p99 is {p99(recent)}. A few links get most clicks, so the cache takes {hit_ratio(recent)} of the reads,
         and few database nodes are enough.
     - say: >
-        Step 3: deep dive. "How do you make the short keys?" Try a counter: aaaaaa1, aaaaaa2. Each of four nodes
-        holds one shard, a range of keys. Start creating links.
+        Step 3: deep dive. "How do you make the short keys?" Try a counter: aaaaaa1, aaaaaa2. Nodes n1 to n4
+        each hold one shard, a range of keys: 0-F, G-U, V-k, l-z. Start the writes.
       setup:
         cluster: {nodes: {dc1: 4}}
         storage: {engine: raft, n: 1, shards: 4, sharding: range}
@@ -105,12 +105,12 @@ lesson:
       goal:
         links are being created: settings.workload.rate >= 200
       for: 4s
-      expect: shards.hottest > 90% and availability(recent) < 90%
+      expect: shards.hottest > 90% and nodes.writes(n3, step) > 300 and availability(recent) < 90%
       hint: + starts the writes.
       conclude: >
-        A counter never collides, but its keys are neighbors: one range, on one node, gets {shards.hottest} of the
-        writes. They queue until they time out, so only {availability(recent)} succeed. Anybody can also guess the
-        next link.
+        A counter never collides, but its keys are neighbors: all are in n3's range, so n3 gets {shards.hottest}
+        of the writes. They queue until they time out, and only {availability(recent)} succeed. Anybody can also
+        guess the next link.
       act: [{set: workload.rate 200}]
     - say: >
         Choose another way to make the keys, so that all four shards take writes.

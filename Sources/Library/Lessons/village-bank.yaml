@@ -7,19 +7,16 @@ cache: {enabled: false}
 workload: {rate: 200, read_share: 50%, keys: 100}
 actions:
   - {at: 8s, skew: n3 1s}
-  - {at: 16s, kill: n1}
-  - {at: 26s, kill: n2}
-  - {at: 40s, restart: n1}
-  - {at: 40s, restart: n2}
-  - {at: 44s, recover: n3}
+  - {at: 20s, kill: n1}
+  - {at: 40s, kill: n2}
 lesson:
   title: "Design: lose no payment"
   topic: Design framework
   review: [System Design Framework, Consistency, ACID]
   steps:
     - say: >
-        Design a bank. A clock will drift, and then two nodes die, one after the other. No
-        acknowledged payment may be lost.
+        Design a bank. One node's clock will be a second off. Then two nodes die, one after the other, and
+        stay dead. No acknowledged payment may be lost.
       design:
         budget: 50
         for: 60s
@@ -32,13 +29,13 @@ lesson:
           a majority of three: 3 raft
           a majority of four: 4 raft
           the latest clock wins: 5 leaderless
+          one primary: 5 primary-replica
           the latest clock wins and nearly twice the money: 9 leaderless
       goal:
-        no payment is lost: lost_writes = 0
-        no read is stale: stale_reads = 0
+        "no payment is lost, so far {lost_writes}": lost_writes = 0
+        "no read is stale, so far {stale_reads}": stale_reads = 0
         "98% available, so far {availability}": availability >= 98%
       hint: Two will die. How many nodes leave a majority?
       conclude: >
-        Availability was {availability}, and nothing was lost. Five Raft nodes survive losing two,
-        and no clock orders the writes. Even nine nodes with last write wins would have lost
-        payments.
+        Availability was {availability}, and nothing was lost. Two nodes are dead, but three of five are
+        still a majority. Raft's leader orders the writes in its log, so the wrong clock did no harm.
