@@ -27,8 +27,8 @@ lesson:
       expect: hit_ratio(recent) > 50% and hit_ratio(recent) < 62%
       hint: "- makes the cache smaller."
       conclude: >
-        A tenth of the keys serves over half of the reads. A full cache evicts the least recently used key
-        (LRU), so the hottest keys stay, while rare keys pass through the other slots.
+        A tenth of the memory still answers {hit_ratio(recent)} of the reads. That is less than two thirds, because
+        every miss is cached, and evicts the least recently used key (LRU): sometimes a bestseller.
       act: [{set: cache.capacity 100}]
     - say: >
         That went well. Double the cache.
@@ -38,13 +38,13 @@ lesson:
         choices:
           it stays the same: hit_ratio(recent) <= 62%
           it rises to about 70%: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
-          it nearly doubles: hit_ratio(recent) >= 80%
+          it rises to about 90%: hit_ratio(recent) >= 80%
       goal:
         the cache holds 200 keys: settings.cache.capacity = 200
       for: 10s
       expect: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
       hint: + makes the cache larger.
       conclude: >
-        The second hundred entries cost as much as the first and help far less, because their keys are read
-        less often. Size a cache for the working set, not for the data set.
+        Now {hit_ratio(recent)}. The second hundred entries cost as much as the first and help far less, because their
+        keys are read less often. Size a cache for the hot keys (the working set), not for all data.
       act: [{set: cache.capacity 200}]

@@ -42,12 +42,13 @@ lesson:
       expect: availability(recent) < 95% and lost_writes = 0
       hint: n2 is selected. K kills it.
       conclude: >
-        Availability drops to {availability(recent)}. Nothing is lost, because the dead nodes keep their
-        disks. But some keys have only one live replica, and one is not a quorum.
+        Availability drops to {availability(recent)}. Roughly three keys in ten were on both dead nodes, and one
+        live replica is not a quorum. Nothing is lost, because the dead nodes keep their disks.
       diagram: failure
       act: [{kill: n2}]
     - say: >
-        Leave both dead. Let one replica be enough (R=1 W=1), so that every request succeeds.
+        Leave both dead. Wait for only one replica (R=1 W=1), so that every request succeeds. A write is still
+        sent to all of its replicas.
       predict:
         ask: How many reads will be stale?
         choices:
@@ -65,6 +66,7 @@ lesson:
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
         The dead nodes have missed every write since they died. Restart both, and keep R=1. ↑ and ↓ select a node.
+      show: cluster
       predict:
         ask: Five healthy nodes. Is any read stale?
         choices:
@@ -74,10 +76,10 @@ lesson:
         all five nodes run: nodes.up = 5
         R=1: settings.storage.r = 1
       for: 3s
-      expect: stale_reads(step) > 0
+      expect: stale_reads(step) > 0 and lost_writes.conflict(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        The two nodes serve stale values until hints or read repair catch them up. With R+W > N, every read would also
-        ask a fresh replica. A write through a stale node can overwrite one that it missed.
+        With R=1, a restarted node answers alone, before hints (the writes that others kept for it) catch it up.
+        Writes were lost too: one made through a stale node can overwrite one that the node missed.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

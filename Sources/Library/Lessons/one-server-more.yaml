@@ -17,8 +17,8 @@ lesson:
   show: ring
   steps:
     - say: >
-        Eight nodes hold 1,000 keys. A key's node is its hash modulo the number of nodes. Add a
-        ninth node.
+        Eight nodes hold 1,000 keys. A key's node is its hash modulo the number of nodes. Each digit
+        in the grid is one key's node. Add a ninth node.
       predict:
         ask: How many keys must move?
         number: {metric: keys_moved(step), tolerance: 150, max: 1000}
@@ -35,8 +35,8 @@ lesson:
       instead:
         a node dies and returns: [{kill: n1}, {at: 6s, restart: n1}]
     - say: >
-        Now nodes and keys are hashed onto a ring, and each key belongs to the next node clockwise.
-        Add a ninth node.
+        Now keys are hashed onto a ring, and each node to three positions on it (tokens). A key belongs to
+        the next token clockwise. Add a ninth node.
       setup: {ring: {scheme: ring}}
       predict:
         ask: How many keys must move now?

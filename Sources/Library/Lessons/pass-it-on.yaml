@@ -16,7 +16,7 @@ lesson:
   show: gossip
   steps:
     - say: |
-        Nodes gossip all known heartbeat counters. n3 and n4 died during a partition, but look alive until a 300s timeout. Heal it.
+        Nodes count their heartbeats, and gossip all known counters. n3 and n4 died during a partition, but look alive. Heal the partition.
         n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}
         n2 knows n3={heartbeat(n2, n3)} n4={heartbeat(n2, n4)}
       predict:
@@ -53,7 +53,7 @@ lesson:
       expect: time(step) >= 3s and time(step) < 7s
       hint: n3 is selected. K kills it.
       conclude: >
-        After {time(step)}. The 5s count from the last heartbeat that arrived, not from the crash, and are
+        It took {time(step)}. The timeout runs from the last heartbeat that arrived, not from the crash, and is
         checked once a second. Nobody announces a death: each node times the silence by itself.
       diagram: gossip
       act: [{kill: n3}]

@@ -30,8 +30,7 @@ lesson:
       expect: false_suspicions(step) >= 100
       hint: "- shortens the timeout."
       conclude: >
-        There were {false_suspicions(step)} false suspicions. A missing heartbeat may mean a dead node
-        or a lost message, and nobody can tell which. The faster a failure detector, the more often it
-        is wrong.
+        There were {false_suspicions(step)} false suspicions, each dropped when a newer heartbeat arrived. Silence may
+        mean a dead node or a lost message. The shorter the timeout, the more often the failure detector is wrong.
       diagram: gossip
       act: [{set: membership.suspect_after 500ms}]

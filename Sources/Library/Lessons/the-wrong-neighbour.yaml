@@ -1,7 +1,7 @@
 name: the-wrong-neighbour
 about: Eight equal nodes, and one dies. Is an eighth gone?
-cluster:
-  nodes: {dc1: 8}
+# n7 comes first, so that it is selected and the ring describes it.
+nodes: [{name: n7}, {name: n1}, {name: n2}, {name: n3}, {name: n4}, {name: n5}, {name: n6}, {name: n8}]
 ring: {vnodes: 1}
 storage: {n: 1, r: 1, w: 1}
 cache: {enabled: false}
@@ -14,19 +14,19 @@ lesson:
   show: ring
   steps:
     - say: >
-        Eight equal nodes each have one random token on the hash ring, and own the arc before it.
-        The names label arcs, not tokens. Keys have one replica. Kill n7.
+        Eight equal nodes each have one random token on the ring, and own the arc before it. Each name
+        stands beside its arc. A key has only one replica. Kill n7.
       predict:
         ask: What share of requests still succeeds?
         number: {metric: availability(recent), tolerance: 10%, start: 100%}
       goal:
         n7 is dead: nodes.up(n7) = 0 and nodes.up = 7
-      for: 5s
+      for: 8s
       expect: availability(recent) < 70%
       hint: n7 is selected. K kills it.
       conclude: >
         Only {availability(recent)}, not seven eighths. Random tokens make uneven arcs, and n7
-        happened to own nearly half of the ring.
+        happened to own nearly half of the ring. No other node has those keys.
       act: [{kill: n7}]
       instead:
         another node: [{kill: n8}]
@@ -39,7 +39,7 @@ lesson:
         number: {metric: availability(recent), tolerance: 7%}
       goal:
         n7 is dead: nodes.up(n7) = 0 and nodes.up = 7
-      for: 5s
+      for: 8s
       expect: availability(recent) > 80%
       hint: n7 is selected. K kills it.
       conclude: >

@@ -21,6 +21,7 @@ lesson:
   topic: Cache
   review: [Cache, Consistency]
   show: cache
+  ending: 2
   steps:
     - say: >
         This cache has three slots, and evicts the least recently used key (LRU). It holds tea, milk and
@@ -33,10 +34,10 @@ lesson:
           eggs: not cached(eggs)
       offer: {read tea: read tea, read jam: read jam}
       goal:
-        tea is a hit: cache.hits(step) > 0 and cached(tea)
+        tea is a hit before jam is read: cache.hits(step) > 0 and cached(tea) and cache.evictions <= 1
         jam is cached: cached(jam)
       expect: not cached(milk)
-      hint: Press 1, then 2.
+      hint: Press 1, then 2. If jam came first, R starts again.
       conclude: >
         tea came first, but its second read made it recent again. That leaves milk. A FIFO cache ignores
         hits, and would have evicted tea.
@@ -53,10 +54,10 @@ lesson:
         both have arrived, and price is cached: messages.held = 0 and messages.lost = 0 and cached(price)
         a hit is stale: stale_reads.cache > 0
       for: 200ms
-      hint: r, then w. Select the invalidation, and deliver it with Enter before the fill. Then r.
+      hint: r, then w. ↑ and ↓ select a held message. Enter delivers the invalidation first, then the fill. Then r.
       conclude: >
-        The invalidation found nothing to remove, and the late fill stored the old price. It stays until its
-        TTL ends: a stale set. Facebook gives each miss a lease, which an invalidation cancels.
+        The invalidation found nothing to remove, and the late fill stored the old price. This stale set lasts
+        until the next write or the TTL. Facebook's fix: a fill needs a lease, which an invalidation cancels.
       act:
         - {read: price as alice holding c-here}
         - {at: 1s, write: price as writer holding c-here}

@@ -46,11 +46,14 @@ lesson:
         - {at: 3s, restart: n1}
       control: {anti-entropy: storage.anti_entropy false true}
       goal:
+        # The two writes are those of `actions`.
+        no client uses the key: nodes.reads = 0 and nodes.writes(n2) <= 2
         anti-entropy is on: settings.storage.anti_entropy = true
         the replicas agree: divergent_keys = 0
       for: 1s
+      expect: anti_entropy_keys(step) > 0
       hint: + turns it on.
       conclude: >
-        n1 has caught up without a read: anti-entropy. The picture has only the repair. To find this key,
-        the replicas first compared hashes of whole key ranges (Merkle trees).
+        n1 has caught up without a read: anti-entropy. The replicas compared hashes of whole key ranges (Merkle
+        trees), and sent only the key that differed. The diagram shows that last message.
       act: [{set: storage.anti_entropy true}]

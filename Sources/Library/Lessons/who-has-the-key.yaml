@@ -38,7 +38,7 @@ lesson:
       act: [{write: 85}]
     - say: >
         A read needs two of a key's three replicas (R=2). Make key 85 unreadable, with as few kills
-        as you can. Then try to read it.
+        as you can. Then try to read it through E.
       offer: {read key 85 through E: read 85 via E}
       puzzle: {allow: [kill, read], remedy: R=1, setup: {storage: {r: 1}}}
       goal:

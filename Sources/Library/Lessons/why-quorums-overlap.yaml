@@ -18,7 +18,7 @@ lesson:
       goal:
         the write is acknowledged: writes.p50(step) > 0ms
         a later read misses it: stale_reads(step) > 0
-      hint: w, then Enter delivers the write to n3. → chooses n2, and r reads there.
+      hint: w, then Enter delivers the write to n3. → chooses n2, and r reads there. If all three have it, write again.
       conclude: >
         Two replicas acknowledged the write, and the third answered the read. Nothing failed: with
         R+W = N, the two need not share a replica.

@@ -6,10 +6,10 @@ review:
   path: instruments
   tour:
     who-has-the-key: That join moved one range. How many keys would move without a ring?
-    one-server-more: Those ranges were even. What if the positions are random?
+    one-server-more: A ring moves few keys. Does it also spread them evenly?
     the-wrong-neighbour: A node has died. How do the others find out?
-    pass-it-on: A shorter timeout would find it sooner. What does that cost?
-    rumours: So a request can't wait for every replica. How many are enough?
+    pass-it-on: A shorter timeout would find a crash sooner. What does that cost?
+    rumours: Any replica may be silent. How many should a request wait for?
     why-quorums-overlap: Two of three are enough. How many nodes may die, then?
     nobody-noticed: Hints brought those nodes up to date. What if there are none?
     what-nobody-reads: A cache spares the quorum most reads. Which keys does it keep?
