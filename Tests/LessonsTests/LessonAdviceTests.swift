@@ -40,7 +40,8 @@ import Testing
         + "read price via west, +2", advice: "cache.ttl=2s", outcome: "stale_reads = 0"),
     Experiment(
       lesson: "future-write",
-      script: "skew n1 -60s, +1, write stock via n1, +1, read stock via n2, +1",
+      script: "skew n1 5s, +1, write stock via n1, +1, write stock via n2, +1, "
+        + "read stock via n2, +1",
       advice: "storage.versions=vector", outcome: "lost_writes = 0 and stale_reads = 0"),
     Experiment(
       lesson: "forgetful-quorum",

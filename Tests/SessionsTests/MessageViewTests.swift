@@ -135,7 +135,7 @@ import Testing
 
   @Test func aPuzzle_listsOnlyTheFaultsThatItAllows() throws {
     var live = try Self.lesson("future-write")
-    #expect(live.text.contains("Fewest actions known: 3"))
+    #expect(live.text.contains("Fewest actions known: 4"))
     live.play("x")
     live.settle()
     #expect(live.text.contains("clock skew") && !live.text.contains("wipe the disk"))

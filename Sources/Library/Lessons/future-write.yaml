@@ -1,3 +1,4 @@
+# The key starts empty, so that both of the writes that compete are drawn with their timestamps.
 name: future-write
 about: No node fails, and no message is lost. Read a stale value.
 cluster:
@@ -5,7 +6,6 @@ cluster:
 storage: {n: 3, r: 2, w: 2}
 cache: {enabled: false}
 workload: {rate: 0}
-actions: [{at: 1s, write: stock}]
 lesson:
   title: Stale, although R+W > N
   topic: Break it yourself
@@ -18,12 +18,16 @@ lesson:
       goal:
         a read is stale: stale_reads > 0
       hint: What if a later write gets an earlier stamp? Press x and set a clock 5s ahead. With ← and →, write through that node, and then through another.
-      conclude: Last write wins trusts the clocks, so it discarded a newer write and acknowledged it anyway.
+      conclude: >
+        The later write got the earlier timestamp, so last write wins discarded it, and acknowledged it
+        anyway.
       puzzle:
         allow: [read, write, freeze, slow, skew, delay, heal]
+        within: 3s
         remedy: version vectors
         setup: {storage: {versions: vector}}
       act:
-        - {skew: n1 -60s}
+        - {skew: n1 5s}
         - {at: 1s, write: stock via n1}
-        - {at: 2s, read: stock via n2}
+        - {at: 2s, write: stock via n2}
+        - {at: 3s, read: stock via n2}
