@@ -7,7 +7,7 @@ storage: {engine: primary-replica, n: 5, shards: 1, timeout: 2s}
 replication: {decider: members, mode: async, lease: 4s, step_down: 3500ms, rewind: true, ship_delay: 20ms}
 cache: {enabled: false}
 client: {timeout: 2s, routing: direct}
-workload: {rate: 100, read_share: 50%, keys: 20}
+workload: {rate: 100, read_share: 50%, keys: 100, distribution: uniform}
 lesson:
   title: "MongoDB 2013: 37% rolled back"
   topic: Famous results
@@ -41,20 +41,21 @@ lesson:
         too short for an election: [{partition: data-center east}, {at: 1s, heal: }]
     - say: >
         Now a write waits for three of the five nodes (w=majority), the usual default since MongoDB 5.0.
-        Partition the regions, and heal them after the election.
+        Partition the regions again.
       setup: {replication: {mode: majority}}
       predict:
         ask: How many acknowledged writes are lost now?
         choices: {none: lost_writes(step) = 0, fewer: lost_writes(step) > 0}
       goal:
+        partitioned: reachable(n1, n2) and not reachable(n1, n3) and reachable(n3, n5)
         the east elected a primary: promotions(step) >= 1
-        healed: reachable(n1, n3)
-      for: 4s
-      expect: lost_writes(step) = 0 and failed(step) > 0
-      hint: P, then Enter. When the first goal is met, U.
+      for: 5s
+      expect: lost_writes(step) = 0 and availability(west, recent) < 10%
+      hint: P, then Enter.
       conclude: >
-        None, because the old primary couldn't acknowledge any. Instead, {failed(step)} requests failed.
-        In 2013, a bug still lost 2 of 5,700 majority writes. Today's MongoDB has a newer protocol.
-      act: [{partition: data-center east}, {at: 10s, heal: }]
+        The west has only two nodes, so n1 acknowledged nothing more, and has no acknowledged write to roll back.
+        The west's requests fail instead. In 2013, a bug still lost 2 of 5,700 majority writes. Today's
+        protocol is newer.
+      act: [{partition: data-center east}]
       instead:
         too short for an election: [{partition: data-center east}, {at: 1s, heal: }]

@@ -8,7 +8,7 @@ storage: {engine: primary-replica, n: 5, shards: 1, timeout: 2s}
 replication: {decider: sentinels, fencing: false, mode: async, lease: 3s, redirect: 1s}
 cache: {enabled: false}
 client: {timeout: 2s, routing: direct}
-workload: {rate: 100, read_share: 50%, keys: 20}
+workload: {rate: 100, read_share: 50%, keys: 100, distribution: uniform}
 lesson:
   title: "Redis 2013: 56% lost"
   topic: Famous results
@@ -16,8 +16,9 @@ lesson:
   source: ["Jepsen: Redis (Kingsbury, 2013), aphyr.com/posts/283"]
   steps:
     - say: >
-        2013: Jepsen tests Redis 2.6 with Sentinel, which replaces a master (the primary) that it can't
-        reach. The master and one replica are in the west. Partition the regions.
+        2013: Jepsen tests Redis 2.6. Every node has a Sentinel. If most Sentinels can't reach the master
+        (the primary), they promote a replica. A master serves until it is told otherwise. Partition the
+        regions.
       predict:
         ask: How many masters accept writes ten seconds later?
         choices: {one: split_groups = 0, two: split_groups > 0}
@@ -27,12 +28,12 @@ lesson:
       expect: split_groups > 0
       hint: P, then Enter.
       conclude: >
-        Two. The east's Sentinels are a majority, and promoted a replica. Nothing tells the old master to
-        stop, so it keeps acknowledging the west's writes.
+        The east's Sentinels are a majority, and promoted a replica. Nothing tells the old master to stop,
+        so it keeps acknowledging the west's writes. Writes that can't survive a heal already count as lost.
       act: [{partition: data-center east}]
     - say: >
-        Both masters have acknowledged writes that the other never saw. Some already count as lost, since
-        they won't survive the heal. Heal the network.
+        Both masters have acknowledged writes that the other never saw. Heal the network. The Sentinels will
+        then make the master with the lower term a replica of the other.
       predict:
         ask: Whose writes are discarded?
         choices:
@@ -45,9 +46,8 @@ lesson:
       expect: lost_writes > 0
       hint: U heals everything.
       conclude: >
-        Nothing is merged. The old master becomes a replica, and discards everything since the partition
-        began. Jepsen lost
-        1,126 of 1,998 acknowledged writes (56%). The longer the partition, the larger the loss.
+        Nothing is merged: the old master discards every write that it acknowledged during the partition.
+        The longer the partition, the larger the loss. Jepsen lost 1,126 of 1,998 acknowledged writes (56%).
       diagram: lost-write
       published:
         by: Jepsen
@@ -56,20 +56,20 @@ lesson:
         share: lost_writes
       act: [{heal: }]
     - say: >
-        Redis 2.8 added min-replicas-to-write. Here a master refuses writes unless two replicas have answered
-        in the last 3s. Partition the regions, and heal them after 15 seconds.
+        Redis 2.8 added min-replicas-to-write. Here a master refuses writes unless two replicas have
+        answered in the last 3s. Partition the regions again.
       setup: {replication: {min_replicas: 2, in_sync_timeout: 3s}}
       predict:
         ask: Which acknowledged writes are lost now?
         choices: {none: lost_writes(step) = 0, the first seconds' worth: lost_writes(step) > 0}
       goal:
+        partitioned: reachable(n1, n2) and not reachable(n1, n3) and reachable(n3, n5)
         a second master was promoted: promotions(step) >= 1
-        the west was refused: failed(step) > 20
-        healed: reachable(n1, n3)
-      for: 4s
-      expect: lost_writes(step) > 0
-      hint: P, then Enter. When the first two goals are met, U.
+      for: 6s
+      expect: lost_writes(step) > 0 and write_availability(west, recent) < 10%
+      hint: P, then Enter.
       conclude: >
-        It lost {lost_writes(step)}: those before the master noticed. Then it refused. Today's Redis can
-        limit the loss like this, but it still replicates asynchronously.
-      act: [{partition: data-center east}, {at: 15s, heal: }]
+        The old master took {lost_writes(step)} writes in its first 3s, and those are lost. Since then, it
+        refuses the west's writes. Today's Redis can limit the loss like this, but it still replicates
+        asynchronously.
+      act: [{partition: data-center east}]

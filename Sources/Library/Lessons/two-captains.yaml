@@ -18,8 +18,9 @@ lesson:
   show: cluster
   steps:
     - say: >
-        One node, the primary n1 in the west, takes all writes. If its replicas lose contact, they promote
-        a new one. Partition the regions, and heal them after the promotion.
+        The primary, n1 in the west, acknowledges writes without waiting for its replicas. If they lose
+        contact, they promote a new one, and can't tell n1. Partition the regions, and heal them after the
+        promotion.
       predict:
         ask: How many acknowledged writes will be lost?
         choices:
@@ -42,7 +43,7 @@ lesson:
         too short for a failover: [{partition: data-center east}, {at: 1s, heal: }]
     - say: >
         Now the primary needs a lease: a permit that lasts one second, and that only a majority can renew.
-        Partition the regions, and heal them after the promotion.
+        Partition the regions again.
       setup: {replication: {fencing: true}}
       predict:
         ask: What happens to the west's writes?
@@ -51,15 +52,15 @@ lesson:
           few lost, none refused: lost_writes(step) < 150 and availability(west, step) > 90%
           few lost, many refused: lost_writes(step) < 150 and availability(west, step) <= 90%
       goal:
+        partitioned: not reachable(n1, n3)
         a new primary was promoted: promotions(step) >= 1
-        the network is healed: reachable(n1, n3)
-      for: 4s
+      for: 5s
       expect: lost_writes(step) > 0 and lost_writes(step) < 110 and availability(west, step) <= 90%
-      hint: P, then Enter. When the first goal is met, U.
+      hint: P, then Enter.
       conclude: >
-        The old primary stopped when its lease expired, losing only that second's {lost_writes(step)}
-        writes. That is fencing, if its clock runs right and it isn't paused. Storage that rejects an
-        earlier primary's number (a fencing token) needs neither.
-      act: [{partition: data-center east}, {at: 10s, heal: }]
+        n1 is fenced: it has refused requests since its lease expired, and lost only that second's
+        {lost_writes(step)} writes. A lease can fail if n1 pauses or its clock is slow. Fencing tokens
+        don't: storage rejects an earlier primary's number.
+      act: [{partition: data-center east}]
       instead:
         too short for a failover: [{partition: data-center east}, {at: 1s, heal: }]

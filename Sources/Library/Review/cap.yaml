@@ -68,7 +68,7 @@ review:
       keywords: [fencing, lease, two primaries, network partition]
       takeaway: An unreachable primary may still take writes. Fence it before you replace it.
       advice: Let only a majority choose the primary, and make the old one stop.
-      try: P partition again. Who takes writes now?
+      try: U heal the network. Which node stays the primary?
       next: Partitions are rare. What does consistency cost on a normal day?
     pacelc:
       term: PACELC

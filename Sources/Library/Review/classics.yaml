@@ -20,13 +20,13 @@ review:
       keywords: [Redis, Sentinel, min-replicas-to-write]
       takeaway: A primary that nobody stops acknowledges writes that its successor will discard.
       advice: Set min-replicas-to-write, and keep what you can't lose somewhere else.
-      try: P partition again. How soon does the west refuse?
+      try: U heal the network. What becomes of the old master?
     mongodb-2013:
       term: Rollback
       keywords: [MongoDB, write concern]
       takeaway: A write that only the primary has is one election away from a rollback.
       advice: Use majority writes for whatever a user was told is saved.
-      try: P partition again. Who waits now?
+      try: U heal the network. Is any acknowledged write rolled back?
     kafka-2013:
       term: In-sync replicas
       keywords: [Kafka, ISR, unclean election, min.insync.replicas]
