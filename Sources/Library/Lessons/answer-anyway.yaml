@@ -29,7 +29,7 @@ lesson:
       expect: stale_share(west, recent) > 10%
       hint: a switches between a quorum and one replica.
       conclude: >
-        Everybody is served, {stale_share(west, recent)} stale in the west: AP. The CAP theorem says that during
-        a partition, no system is both linearizable (C: it acts like one copy) and available (A: every live
-        node answers every request without an error).
+        Everybody is served: AP. But about half the keys were last written across the partition:
+        {stale_share(west, recent)} stale in the west. During a partition, no system is both linearizable
+        (C) and available (A: every live node answers without an error).
       act: [{set: storage.r 1}, {set: storage.w 1}]

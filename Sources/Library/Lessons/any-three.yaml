@@ -2,7 +2,8 @@ name: any-three
 about: Any node may stand in for a replica. Does R+W > N hold?
 cluster:
   nodes: {east: 3, west: 3}
-network: {between: 30ms}
+# Half the quorums cross the link, so over a long one the median latency would jump between two values.
+network: {between: 1ms}
 storage: {n: 3, r: 2, w: 2, quorum: strict}
 cache: {enabled: false}
 workload: {rate: 300, read_share: 50%, keys: 100, distribution: uniform}
@@ -13,11 +14,11 @@ lesson:
     - "DDIA 5: Sloppy Quorums and Hinted Handoff"
   topic: CAP theorem
   review: [CAP Theorem, Availability, Consistency, Replication]
-  show: cluster
+  show: quorum
   steps:
     - say: >
-        Six nodes, three per region. Each key has its three replicas on any of them, and R=2 W=2.
-        Partition the regions.
+        Six nodes, three per data center. Each key has its three replicas on any of them, and R=2 W=2.
+        Partition east from west.
       predict:
         ask: What share of all requests succeeds?
         number: {metric: availability(recent), tolerance: 10%, start: 0%}
@@ -27,7 +28,7 @@ lesson:
       expect: availability(recent) > 35% and availability(recent) < 65% and stale_reads(step) = 0
       hint: P, then Enter.
       conclude: >
-        About half: {availability(recent)}, with {stale_reads(step)} stale reads. Neither region is "the
+        About half: {availability(recent)}, with {stale_reads(step)} stale reads. Neither side is "the
         minority". Each key has its quorum on exactly one side, so CAP applies key by key.
       act: [{partition: halves}]
     - say: >

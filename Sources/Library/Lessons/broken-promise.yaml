@@ -18,6 +18,8 @@ lesson:
         promote a replica.
       goal:
         an acknowledged write is gone for good: lost_writes > 0 and split_groups = 0 and reachable(n1, n2)
+      # The old primary needs a moment to discard the write.
+      for: 3s
       hint: When two primaries meet, the older one discards whatever the newer one never saw.
       conclude: Only one history survives a failover, and it is the promoted replica's.
       puzzle:

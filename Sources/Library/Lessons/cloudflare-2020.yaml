@@ -41,8 +41,8 @@ lesson:
       diagram: election
       act: [{partition: bridge n2}]
     - say: >
-        Yet Cloudflare's etcd kept holding elections. Assume that the link came and went: it flapped. A
-        leader steps down when a reply carries a higher term. Heal the link.
+        Yet Cloudflare's etcd kept holding elections. Assume that the link came and went: it flapped. n1's
+        term is ahead, and a leader steps down when it sees a higher term. Heal the link.
       predict:
         ask: The network is whole again. What do clients see?
         choices:
@@ -57,6 +57,7 @@ lesson:
         n1's higher term deposes the leader, and {failed(step)} requests fail. Each flap can do that again.
         Cloudflare's switch recovered after six minutes. But etcd's outage had triggered a database
         failover, and rebuilding the replicas took six hours (not simulated).
+      diagram: election
       published:
         by: Cloudflare
         figure: "a faulty switch for six minutes, and six hours to recover"
@@ -79,7 +80,8 @@ lesson:
       expect: elections(step) = 0 and availability(step) > 99%
       hint: With n2 selected, press P, choose "bridge", Enter. Five seconds later, U.
       conclude: >
-        The leader stays, and {availability(step)} of requests succeed. Cloudflare's report, "A Byzantine
-        failure in the real world", corrects its own title in a postscript: no node lied. Messages were only
-        lost, which is an omission fault.
+        n1 can't win, so its term doesn't rise: the leader stays, and {availability(step)} of requests
+        succeed. Cloudflare's report calls the failure Byzantine, but a postscript corrects that: no node
+        lied. Messages were only lost, an omission fault.
+      diagram: election
       act: [{partition: bridge n2}, {at: 5s, heal: }]

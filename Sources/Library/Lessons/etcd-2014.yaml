@@ -17,8 +17,8 @@ lesson:
     - "DDIA 9: Implementing Linearizable Systems"
   steps:
     - say: >
-        2014: Jepsen tests etcd 0.4.1. Every write goes through Raft, and the leader answers reads from its
-        own state. The leader, n1, is in the west with one follower. Partition the regions.
+        2014: Jepsen tests etcd 0.4.1. Writes go through Raft. The leader, n1 in the west, answers reads
+        from its own state, and leads until it hears of a successor. Partition the regions.
       predict:
         ask: What do the west's reads get?
         choices:
@@ -39,8 +39,9 @@ lesson:
         yours: "{stale_reads(west, step)} stale reads in the west"
       act: [{partition: data-center east}]
     - say: >
-        Since version 3.1 (2017), etcd's leader confirms with a majority that it still leads before it answers
-        a read: ReadIndex. Partition the regions again.
+        Since version 3.1 (2017), etcd's leader confirms with a majority that it still leads before it
+        answers a read: ReadIndex. A leader that hears no majority also steps down. Partition the regions
+        again.
       setup: {raft: {reads: index}}
       predict:
         ask: What do the west's reads get now?

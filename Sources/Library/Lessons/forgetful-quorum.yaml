@@ -20,7 +20,9 @@ lesson:
         a read is stale: stale_reads > 0
         no write is lost: lost_writes = 0
       hint: A read takes the first two replies. Which two are those, and what if both know nothing?
-      conclude: R+W > N assumes that replicas remember. So rebuild a wiped node before it serves reads, or read from all replicas.
+      conclude: >
+        R+W > N assumes that replicas remember. So rebuild a wiped node before it serves reads. R=3 works
+        too, but then one dead node fails every read.
       puzzle:
         allow: [read, write, kill, restart, slow, wipe, partition, heal]
         remedy: R=3

@@ -9,7 +9,7 @@ network: {between: 30ms}
 storage: {engine: primary-replica, n: 5, shards: 1}
 replication: {mode: async, fencing: true}
 cache: {enabled: false}
-workload: {rate: 300, read_share: 50%, keys: 200}
+workload: {rate: 300, read_share: 50%, keys: 60, distribution: uniform}
 lesson:
   title: "GitHub 2018: 43s, then 24h"
   source: ["GitHub: October 21 post-incident analysis (github.blog, 2018)"]

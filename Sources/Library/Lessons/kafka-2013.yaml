@@ -47,8 +47,9 @@ lesson:
       expect: promotions(step) >= 1 and lost_writes >= 50
       hint: K kills n1. Then select each follower with the arrow keys, and K restarts it.
       conclude: >
-        The new leader lacks whatever only n1 had: an unclean election. Your count of lost writes depends on
-        how long n1 was alone. Jepsen's run lost 53% of its acknowledged writes.
+        The new leader lacks whatever only n1 had, and n1 will discard it when it returns: an unclean
+        election. The longer n1 was alone, the larger the loss. Jepsen's run lost 53% of its acknowledged
+        writes.
       diagram: lost-write
       published:
         by: Jepsen

@@ -13,13 +13,14 @@ lesson:
   show: messages
   steps:
     - say: >
-        Each region has a cache, and every write invalidates both. The database uses quorums, R=2 W=2.
+        Each region has a cache, whose entries live for 10 minutes (the TTL). Every write invalidates both
+        caches. The database uses quorums, R=2 W=2.
       goal:
         a cache returns a stale value: stale_reads.cache > 0
       hint: An invalidation is only a message. And a cache must have a value before it can lie about it.
       conclude: >
-        An invalidation that doesn't arrive leaves the entry until its TTL ends. A short TTL only bounds the
-        lie: after it, a read across a partition fails.
+        An invalidation that doesn't arrive leaves the stale entry until its TTL ends. A short TTL limits
+        how long a cache lies, but doesn't prevent it.
       puzzle:
         allow: [read, write, kill, slow, partition, heal]
         remedy: a TTL of 500ms

@@ -33,32 +33,38 @@ lesson:
         CAP says that you can't have both, not that you get one. Many useful systems have neither.
       act: [{partition: halves}]
     - say: >
-        So what can an available system promise? Here each region has one replica, and its clients read
-        and write only there. Of two concurrent writes, one is lost. Slow the link down until it is a partition.
+        So what can an available system promise? Two partitioned regions each have a replica, which answers
+        alone. alice wrote x = 1 in the west, and then bob wrote x = 2 in the east. Be alice, and read x.
       setup:
         cluster: {nodes: {east: 1, west: 1}}
         storage: {engine: leaderless, n: 2, r: 1, w: 1}
-      control: {one-way delay: network.between 30ms 10s}
+        workload: {rate: 0}
+      actions:
+        - {at: 1s, partition: halves}
+        - {at: 2s, write: x as alice via n2}
+        - {at: 3s, write: x as bob via n1}
+        - {at: 4s, read: x as bob via n1}
+      show: messages
       predict:
-        ask: Everybody is served. What still holds?
+        ask: What does she get?
         choices:
-          no guarantee: not linearizable and not read_your_writes
-          read your writes: not linearizable and read_your_writes
-          linearizability: linearizable
+          an error: failed(step) > 0
+          her own write: succeeded(step) > 0 and stale_reads(step) > 0
+          bob's newer write: succeeded(step) > 0 and stale_reads(step) = 0
+      offer:
+        read as alice: read x as alice via n2
       goal:
-        the link takes ten seconds: settings.network.between >= 10s
-      for: 6s
-      expect: availability(recent) > 99% and not linearizable and read_your_writes and monotonic_reads
-      hint: + slows the link down.
+        alice has read x: succeeded(step) >= 1 and stale_reads(step) > 0
+      expect: not linearizable and read_your_writes and monotonic_reads
+      hint: Press 1.
       conclude: >
-        Although {stale_share(recent)} of reads are stale, clients see their own writes, or newer
-        (read your writes), and never go back in time (monotonic reads). These session guarantees survive a
-        partition, if each client reads and writes at one replica.
-      diagram: own-write
-      act: [{set: network.between 10s}]
+        alice misses bob's write, which isn't linearizable. But she sees her own (read your writes), and will
+        never see an older one (monotonic reads). These session guarantees survive a partition, if each
+        client stays with one replica.
+      act: [{read: x as alice via n2}]
     - say: >
-        Two keys, on different shards. alice wrote a question. bob read it, and wrote an answer. One replica
-        lags. Be carol: read the answer, then the question.
+        Two keys, on two shards. alice wrote a question to n1, whose replica n2 lags. bob read it, and wrote
+        an answer. Be carol, who reads from replicas: first the answer, then the question.
       setup:
         cluster: {nodes: 4, shards: [[n3, n4], [n1, n2]]}
         storage: {n: 2, shards: 2}
@@ -82,9 +88,9 @@ lesson:
       expect: monotonic_reads and read_your_writes and not causal
       hint: Press r twice.
       conclude: >
-        Read your writes and monotonic reads both held. Causal consistency asks for more: whoever sees a write
-        also sees those that it depended on. A replica can just withhold the answer, so this too survives a
-        partition.
+        carol saw the answer without its question, although read your writes and monotonic reads held.
+        Causal consistency forbids that: a write stays hidden until those that it depends on are visible.
+        That, too, is possible during a partition.
       act: [{read: answer as carol from n4}, {at: 1s, read: question as carol from n2}]
       instead:
         the question first: [{read: question as carol from n2}, {at: 1s, read: answer as carol from n4}]

@@ -3,7 +3,8 @@ about: Nothing is broken. What does consistency cost today?
 cluster:
   nodes: {east: 2, west: 1}
 network: {between: 30ms}
-storage: {n: 3, r: 2, w: 2}
+# Concurrent writes are kept as siblings, so that stale reads are the only price on the screen.
+storage: {n: 3, r: 2, w: 2, versions: vector}
 cache: {enabled: false}
 workload: {rate: 300, read_share: 50%, keys: 40}
 lesson:
@@ -28,13 +29,13 @@ lesson:
       expect: stale_share(step) > 1% and p50(west, recent) < 10ms
       hint: a switches between a quorum and one replica.
       conclude: >
-        The west now answers in {p50(west, recent)}, but {stale_share(recent)} of reads are stale, and {lost_writes}
-        writes are lost to others that hadn't seen them. This is PACELC: in a Partition, choose Availability or
-        Consistency; Else, Latency or Consistency.
+        The west now answers in {p50(west, recent)}, but {stale_share(recent)} of reads are stale: they
+        arrive before a write has crossed the country. This is PACELC: in a Partition, choose Availability
+        or Consistency; Else, Latency or Consistency.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
         Keep the fast reads, and make them fresh: with W=3, every replica has a write before it is
-        acknowledged. Meanwhile, the count of lost writes still rises.
+        acknowledged. The regions are about 30ms apart, each way.
       control: {write quorum W: storage.w 1 3}
       predict:
         ask: What is the median write latency in the east?
@@ -46,7 +47,7 @@ lesson:
       expect: writes.p50(east, step) > 50ms and reads.p50(step) < 10ms
       hint: + raises W.
       conclude: >
-        Reads take {reads.p50(step)} and are fresh, but not linearizable, and concurrent writes still overwrite each
-        other. Writes take {writes.p50(east, step)}, and one dead node would stop them all. The round trip has
-        only moved from reads to writes.
+        Reads take {reads.p50(step)}, and miss no acknowledged write, which is still less than
+        linearizability. But every write now pays the round trip, {writes.p50(east, step)} even in the east,
+        and one dead node would stop them all.
       act: [{set: storage.w 3}]

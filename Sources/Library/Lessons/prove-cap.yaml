@@ -50,7 +50,7 @@ lesson:
       goal:
         still partitioned: not reachable(n1, n3)
         R=2 W=2: settings.storage.r = 2 and settings.storage.w = 2
-        the west has its answer: failed(west, step) > 0 or unknown(west, step) > 0
+        the west's request has ended: failed(west, step) > 0 or unknown(west, step) > 0
       expect: failed(west, step) > 0 or unknown(west, step) > 0
       hint: a raises the quorum. Then r in the west, or w if that is where you wrote.
       conclude: >

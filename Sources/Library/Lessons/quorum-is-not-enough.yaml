@@ -43,7 +43,7 @@ lesson:
           - {at: 3s, read: x as bob via n2 holding replicas}
           - {at: 4s, release: 5}
     - say: >
-        The cure is blocking read repair: a read whose replicas disagree repairs a quorum before it returns.
+        Now try blocking read repair: a read whose replicas disagree repairs a quorum before it returns.
         Your order will be replayed with it.
       predict:
         ask: Does the value still go back?

@@ -12,6 +12,7 @@ lesson:
   topic: Famous results
   review: [Consistency, CAP Theorem]
   show: cluster
+  ending: 1
   source:
     - "Jepsen: Riak (Kingsbury, 2013), aphyr.com/posts/285"
     - "DDIA 5: Detecting Concurrent Writes"
@@ -24,7 +25,7 @@ lesson:
         choices:
           none: lost_items(step) = 0
           a handful: lost_items(step) > 0 and lost_items(step) < 25
-          at least one side's: lost_items(step) >= 25
+          one side's, on each key: lost_items(step) >= 25
       goal:
         both sides have written: stale_reads(step) >= 60
         healed: reachable(n1, n3)
@@ -32,9 +33,9 @@ lesson:
       expect: lost_items(step) >= 25
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
-        On each key, the side that wrote last replaced the other's whole set, and no client was told.
-        Jepsen lost 1,815 of 1,985 (91%), with all clients on one key.
-      diagram: lost-write
+        On each key, the side that wrote last won, and no client was told. Each of the {lost_writes(step)}
+        lost writes is a whole set, with many new items. Jepsen lost 1,815 of 1,985 items (91%), all on one
+        key.
       published:
         by: Jepsen
         figure: "91%: 1,815 of 1,985 acknowledged items lost, all on one key"

@@ -16,8 +16,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        C is linearizability, and A means that every live node answers. First, a model of etcd with its
-        default reads: two members east, one west. Partition the regions.
+        C is linearizability, and A means that every live node answers. First, etcd: it runs Raft, and by
+        default its leader checks with a majority before it answers a read. Partition the regions.
       predict:
         ask: etcd, in this partition?
         choices:
@@ -30,20 +30,20 @@ lesson:
       expect: linearizable and availability(west, recent) < 10%
       hint: P, then Enter.
       conclude: >
-        Reads and writes both need a majority, so the west gets {availability(west, recent)}. Ask etcd for
-        what it calls serializable reads, and any member answers from its own copy, which may be stale:
-        then it is neither.
+        The history stays linearizable, and {availability(west, recent)} of the west's requests succeed. Ask
+        etcd for what it calls serializable reads, and any member answers from its own replica, which may be
+        stale: then it is neither.
       act: [{partition: halves}]
     - say: >
         Cassandra, three replicas per region. LOCAL_QUORUM waits for two in the client's region, so both
-        sides of this partition answer. Now kill two of the west's nodes.
+        sides of this partition answer. Now kill n4 and n5.
       setup:
         cluster: {nodes: {east: 3, west: 3}}
         storage:
           {engine: leaderless, n: {east: 3, west: 3}, read_level: local_quorum, write_level: local_quorum}
       actions: [{at: 1s, partition: halves}]
       predict:
-        ask: Cassandra, LOCAL_QUORUM?
+        ask: Which is LOCAL_QUORUM, then?
         choices:
           AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
@@ -55,9 +55,9 @@ lesson:
       expect: stale_reads > 0 and not linearizable and availability(west, recent) < 10%
       hint: n4 is selected, and K kills it. The arrow keys select n5.
       conclude: >
-        It looked like AP: each region had its own quorum, with stale reads and overwritten writes. But n6
-        is alive and refuses: the west gets {availability(west, recent)}. At ONE or LOCAL_ONE it would
-        answer alone. You choose per request.
+        Not C: each region has its own quorum, so reads were stale. Not A: n6 is alive, yet
+        {availability(west, recent)} of the west's requests succeed. At ONE or LOCAL_ONE, n6 would answer
+        alone. You choose per request.
       act: [{kill: n4}, {kill: n5}]
     - say: >
         PostgreSQL with a primary in the east and two replicas (standbys). All reads go to the primary,
@@ -77,8 +77,8 @@ lesson:
       expect: linearizable and availability(west, recent) < 10%
       hint: P, then Enter.
       conclude: >
-        Only one copy answers, so it acts like one, and the west gets {availability(west, recent)}. That
-        lasts only until somebody promotes a standby that has missed writes.
+        Only one node answers, so the history is linearizable, and {availability(west, recent)} of the
+        west's requests succeed. It stays CP only until somebody promotes a standby that has missed writes.
       act: [{partition: halves}]
     - say: >
         The same PostgreSQL, and the same partition. The west's standby is idle, so let clients read from
