@@ -15,7 +15,7 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A shop runs on one big web server, web1. Note its p99 latency, and then kill it.
+        A shop runs on one big web server, web1, with eight workers. Note its p99 latency, and then kill it.
       predict:
         ask: What share of requests succeeds then?
         number: {metric: availability(recent), tolerance: 5%}
@@ -30,7 +30,7 @@ lesson:
         standby can take over its address.
       act: [{kill: web1}]
     - say: >
-        Eight small servers give the same capacity for less, but a much higher p99. The load balancer picks
+        Eight small servers have one worker and one queue each, and a much higher p99. The load balancer picks
         one at random, even a busy one. Let it pick the one with the fewest open requests.
       setup: {path: {web: {servers: 8, workers: 1}}}
       control: {balancing policy: path.balancer.policy random least-connections}
@@ -46,11 +46,11 @@ lesson:
       expect: p99(recent) < 100ms
       hint: + changes the policy.
       conclude: >
-        The p99 falls to {p99(recent)}, much closer to the big server's. Picking at random had let requests
-        queue at one server while another was idle.
+        The p99 falls to {p99(recent)}, and the long queues are gone. Picking at random had let requests wait at
+        one server while another was idle.
       act: [{set: path.balancer.policy least-connections}]
     - say: >
-        Kill one of the eight.
+        Each server is about 70% busy, and the load balancer ejects a dead one within seconds. Kill web2.
       predict:
         ask: What share of requests succeeds ten seconds later?
         number: {metric: availability(recent), tolerance: 5%, start: 0%}

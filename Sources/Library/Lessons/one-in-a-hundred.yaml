@@ -16,8 +16,8 @@ lesson:
   ending: 0
   steps:
     - say: >
-        Reads are fast, but one in 100 takes 50ms, so the p99 jumps around. A page sends 100 reads at once, and
-        needs all. Make 10% of requests pages.
+        One read in 100, at random, takes 50ms, so the p99 jumps around. A page is a query that sends 100 reads
+        at once, and needs all. Make 10% of requests pages.
       control: {share of pages: workload.query_share 0% 10%}
       predict:
         ask: What is the median latency of a page?
@@ -36,8 +36,8 @@ lesson:
         yours: "the median page takes {queries.p50(step)}, and the median read {p50(recent)}"
       act: [{set: workload.query_share 10%}]
     - say: >
-        Each key has three replicas, but a read asks only one. Ask all three, and take the first
-        response.
+        Each key has three replicas, but a read asks only its quorum, which is one (R=1). Ask all three, and
+        take the first response.
       control: {replicas asked: storage.read_targets quorum all}
       predict:
         ask: What is the median page latency then?

@@ -29,12 +29,12 @@ lesson:
       expect: p99(step) > 120ms and p50(step) < 50ms
       hint: S makes web2 slower.
       conclude: >
-        The slow server passes its health checks, and still gets a quarter of the requests, which queue
-        there. The other three quarters are as fast as before, so the median, {p50(recent)}, hides the problem.
+        The p99 is {p99(recent)}. web2 passes its health checks, and still gets a quarter of the requests. They
+        nearly saturate it, while the others are mostly idle. Round robin evens out requests, not utilization.
       act: [{slow: web2 x10}]
     - say: >
-        It stays slow. Let the load balancer pick the server with the fewest open requests.
-      control: {balancing policy: path.balancer.policy round-robin random least-connections}
+        web2 stays slow. Let the load balancer pick the server with the fewest open requests.
+      control: {balancing policy: path.balancer.policy round-robin least-connections}
       predict:
         ask: What happens to the p99 now?
         choices:
@@ -46,10 +46,10 @@ lesson:
         the policy is least connections: settings.path.balancer.policy = least-connections
       for: 10s
       expect: p99(recent) < 150ms
-      hint: + changes the policy. Press it twice.
+      hint: + changes the policy.
       conclude: >
-        Requests join the shortest queue, so the slow server gets only what it can handle, and its queue is
-        gone. nginx calls this least_conn, and HAProxy leastconn.
+        The p99 falls to {p99(recent)}. web2 gets a request only when no server has fewer open, so it is far
+        less busy. Those that it gets are still slow. nginx calls this least_conn, and HAProxy leastconn.
       act: [{set: path.balancer.policy least-connections}]
       instead:
         at random: [{set: path.balancer.policy random}]

@@ -16,18 +16,18 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A server needs 1ms per request, and is 19% busy. With random arrivals, latency grows like
-        1/(1-utilization). Raise the load to 930 req/s: 93% busy.
-      control: {req/s: workload.rate 186 558 930}
+        A server needs 1ms per request on average, and is 19% busy. With random arrivals and service times,
+        latency grows like 1/(1-utilization). Raise the load to 930 req/s: 93% busy.
+      control: {req/s: workload.rate 186 930}
       predict:
         ask: It still keeps up. What is the median latency?
         number: {metric: p50(step), tolerance: 5ms, max: 40ms}
       goal:
-        "930 req/s, median so far {p50(step)}": settings.workload.rate >= 930
+        the load is 930 req/s: settings.workload.rate >= 930
       for: 20s
       expect: p50(step) > 4ms
       hint: + raises the load.
       conclude: >
-        The median is {p50(step)}, nearly all of it queueing. With one worker and random service times, the
-        mean latency is 2.5 times the service time at 60%, and 14 times at 93%. So leave headroom.
+        The median is {p50(step)}, nearly all of it queueing. The load rose fivefold, but the idle time shrank
+        from 81% to 7%, so the formula expects about 12 times the latency. Leave headroom.
       act: [{set: workload.rate 930}]

@@ -20,19 +20,19 @@ lesson:
         ask: How many requests go to the dead server?
         number: {metric: web.unanswered(step), tolerance: 200, max: 2000}
       goal:
-        "three servers are in use, now {web.used}": web.used = 3
-      for: 3s
+        "web2 is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
+      for: 1s
       expect: web.unanswered(step) > 300
       hint: K kills web2.
       conclude: >
-        It got {web.unanswered(step)} requests. Three health checks, two seconds apart, take about
-        five seconds to fail, and until then a quarter of the traffic goes there.
+        It got {web.unanswered(step)} requests, and has only just been ejected. Three health checks, two seconds
+        apart, take about five seconds to fail. Until then, a quarter of the requests go there, and time out.
       act: [{kill: web2}]
       instead:
         dead for a second: [{kill: web2}, {at: 1s, restart: web2}]
     - say: >
         The same health checks, but the load balancer now picks the server with the fewest open requests. A
-        dead server never responds. Kill web2.
+        request to a dead machine stays open until it times out. Kill web2.
       setup: {path: {balancer: {policy: least-connections}}}
       predict:
         ask: How many requests go to it, compared with round robin?
@@ -41,12 +41,11 @@ lesson:
           about as many: web.unanswered(step) >= 200 and web.unanswered(step) < 800
           far more: web.unanswered(step) >= 800
       goal:
-        "three servers are in use, now {web.used}": web.used = 3
-      for: 3s
+        "web2 is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
+      for: 1s
       expect: web.unanswered(step) < 200
       hint: K kills web2.
       conclude: >
-        Only {web.unanswered(step)}. Requests to a silent server stay open, so the others look less
-        busy. But a server that fails instantly looks idle and attracts everything. You still need
-        health checks.
+        Only {web.unanswered(step)}, not hundreds: its open requests made web2 look busiest. But a server that
+        returns errors instantly looks idle, and attracts most requests. You still need health checks.
       act: [{kill: web2}]

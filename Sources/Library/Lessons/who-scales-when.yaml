@@ -20,26 +20,25 @@ lesson:
         one second. An autoscaler adds pods, which take ten seconds to start. Raise the load to 500 req/s.
       control: {req/s: workload.rate 100 500}
       predict:
-        ask: Until new pods run, which requests succeed?
+        ask: Just before they run, which requests succeed?
         choices:
-          all: availability(step) >= 90%
-          300 of 500: availability(step) >= 55% and availability(step) < 90%
-          almost none: availability(step) < 55%
+          all: availability(recent) >= 90%
+          300 of 500: availability(recent) >= 30% and availability(recent) < 90%
+          almost none: availability(recent) < 30%
       goal:
         the load is 500 req/s: settings.workload.rate >= 500
         # Only new pods raise the price. A `services` metric would replace the clients' panel.
         new pods are running: price(step) > 0
-        "requests succeed, now {availability(recent)}": availability(recent) > 90%
-      for: 1s
-      expect: availability(step) < 55%
+      expect: availability(recent) < 30%
       hint: + raises the load. Then wait for the autoscaler, which checks every 15 seconds.
       conclude: >
-        Until the new pods ran, requests queued past their timeout, and the three pods worked for clients
-        that had left. An autoscaler must first notice the load, and then start pods. It follows trends,
-        not bursts.
+        The new pods have only just started, and availability is {availability(recent)}. Three pods need over
+        two seconds for 800 queued requests, so they worked for clients that had left. An autoscaler follows
+        trends, not bursts.
       act: [{set: workload.rate 500}]
     - say: >
-        The same burst on three pods, but now the queue is short, and the excess is rejected at once.
+        The same 500 req/s, on three pods that can serve 300. But now only 16 requests may queue, and the excess
+        is rejected at once.
       setup: {path: {web: {queue: 8}}}
       control: {req/s: workload.rate 100 500}
       predict:
@@ -55,7 +54,7 @@ lesson:
         Rejecting some requests so that the others succeed is called load shedding.
       act: [{set: workload.rate 500}]
     - say: >
-        The same burst once more, but you expected it: ten pods are ready.
+        The same 500 req/s once more, but you expected it: ten pods are ready, and each can serve 100 req/s.
       setup: {path: {services: {pods: 10}}}
       control: {req/s: workload.rate 100 500}
       predict:
