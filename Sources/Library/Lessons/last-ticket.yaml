@@ -5,7 +5,7 @@ cluster:
   nodes: {dc1: 3}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 50}
+workload: {rate: 10}
 path:
   tickets: {rate: 10, think: 5ms}
 lesson:
@@ -16,8 +16,8 @@ lesson:
   steps:
     - say: >
         Ten people a second buy a ticket. Each purchase reads the number sold, takes the payment, and writes
-        that number plus one. Payment takes 5ms. Make it 200ms.
-      control: {payment latency: path.tickets.think 5ms 50ms 200ms}
+        that number plus one. Today the payment provider is slow: make it 200ms instead of 5ms.
+      control: {payment latency: path.tickets.think 5ms 200ms}
       predict:
         ask: How many of the next 100 tickets go uncounted?
         choices:
@@ -48,7 +48,7 @@ lesson:
       expect: tickets.retries(step) >= 5
       hint: + changes the level.
       conclude: >
-        Once the earlier purchases have finished, no more are lost: the database aborted
-        {tickets.retries(step)} transactions instead. MySQL's repeatable read would still lose updates. In
-        both, you can increment atomically, or lock the row first (SELECT FOR UPDATE).
+        Once the earlier purchases have finished, no more are lost. Instead, {tickets.retries(step)} attempts
+        were aborted, and sales slowed. MySQL's repeatable read would still lose updates. In both databases, an
+        atomic increment after the payment is the cheaper cure.
       act: [{set: path.tickets.isolation repeatable_read}]

@@ -5,7 +5,7 @@ cluster:
   nodes: {dc1: 3}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 50}
+workload: {rate: 100}
 path:
   bank: {rate: 100}
 lesson:
@@ -34,8 +34,8 @@ lesson:
         {bank.vanished(step)}.
       act: [{at: 1s, kill: bank}, {at: 3s, restart: bank}]
     - say: >
-        Every commit waits a millisecond for fsync. Let the database sync only now and then, and cut
-        the power again.
+        Every commit waits a millisecond for the fsync of its log. In mode "normal", commits don't wait, and the
+        log is synced now and then. Switch, wait five seconds, cut the power, and restart.
       control: {sync mode: path.bank.synchronous full normal}
       predict:
         ask: What is lost this time?
@@ -45,7 +45,7 @@ lesson:
           halves of transfers: bank.money != 5000
       goal:
         commits don't wait for fsync: settings.path.bank.synchronous != full
-        a crash hit unsynced transfers, and it runs again: bank.vanished(step) > 0 and faults.active = 0
+        it has restarted after a power failure between two syncs: bank.vanished(step) > 0 and faults.active = 0
       for: 2s
       expect: bank.money = 5000
       hint: Press +, and wait. K cuts the power, and K restarts. If it had just synced, do it again.

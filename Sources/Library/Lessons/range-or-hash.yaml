@@ -2,9 +2,9 @@ name: range-or-hash
 about: Orders arrive in order. How should you shard them?
 cluster:
   nodes: {shop: 4}
-storage: {engine: raft, n: 3, shards: 4, sharding: range}
-# Long election timeouts keep one leader on each node, even when the nodes are overloaded.
-raft: {start_with_leader: true, election_min: 2s, election_max: 4s}
+# Without followers, a node's rate is that of its own shard.
+storage: {engine: raft, n: 1, shards: 4, sharding: range}
+raft: {start_with_leader: true}
 cache: {enabled: false}
 observe: {verdict: false}
 host: {workers: 1, queue: 50, read_service: exponential 3ms, write_service: exponential 1ms}
@@ -17,9 +17,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Four shards each hold a range of order numbers, the shard key. Each has its own leader, which can
-        serve 350 req/s. Clients want the newest orders, with the highest numbers. Raise the load to 600
-        req/s.
+        Four shards each hold a range of order numbers, the shard key. Each has one node, which can serve about
+        350 req/s. Clients want the newest orders, with the highest numbers. Raise the load to 600 req/s.
       control: {req/s: workload.rate 100 600}
       predict:
         ask: What share of requests succeeds?
@@ -34,7 +33,8 @@ lesson:
         {shards.hottest} of the requests: a hot spot. Any key that rises, such as a timestamp, does this.
       act: [{set: workload.rate 600}]
     - say: >
-        Start over, and let a hash of the order number choose the shard. Raise the load again.
+        Now a hash of the order number chooses the shard. A node still serves about 350 req/s. Raise the load to
+        600 req/s again.
       setup: {storage: {sharding: hash}}
       control: {req/s: workload.rate 100 600}
       predict:
@@ -46,8 +46,8 @@ lesson:
       expect: shards.hottest < 45% and availability(recent) > 99%
       hint: + raises the load.
       conclude: >
-        Now {availability(recent)} succeed. A hash scatters neighboring keys, so the busiest shard gets
-        only {shards.hottest}. Is hashing simply better?
+        Now {availability(recent)} succeed. A hash scatters neighboring keys, so the busiest shard gets only
+        {shards.hottest}: over a quarter, since a few orders are very popular. Is hashing simply better?
       act: [{set: workload.rate 600}]
     - say: >
         Still hashed, at 600 req/s. Now clients browse all orders, and most want a list of 40 consecutive ones:
@@ -85,6 +85,6 @@ lesson:
       expect: queries.groups(step) < 2 and queries.availability(step) > 99% and availability(recent) > 99%
       hint: + adds range queries.
       conclude: >
-        Neighbors share a shard, so {queries.availability(step)} of lists load. You can combine both (not
-        simulated): hash the customer to choose the shard, and sort by time within it.
+        Neighbors share a shard, so a list rarely asks two, and {queries.availability(step)} of lists load. You
+        can combine both (not simulated): hash the customer to choose the shard, and sort by time within it.
       act: [{set: workload.query_share 70%}]

@@ -48,6 +48,7 @@ lesson:
       expect: feed.page_time < 3ms and feed.post_time > 3ms and feed.post_time < 20ms
       hint: + selects "with post".
       conclude: >
-        A post now takes {feed.post_time}: fan-out on write moves the work from reads to writes. That cost grows
-        with the followers, so real sites do it in the background, and merge a celebrity's posts at read time.
+        Pages no longer go stale, but a post takes {feed.post_time}: fan-out on write moves work from reads to
+        writes. That cost grows with the followers, so real sites do it in the background, and merge
+        celebrities' posts at read time.
       act: [{set: path.feed.copy with_post}]

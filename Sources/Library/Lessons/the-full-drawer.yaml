@@ -19,8 +19,8 @@ lesson:
   show: ring
   steps:
     - say: >
-        You are paged: this cluster has four shards and six healthy nodes, but many requests fail.
-        Find the cause, and fix it with the same nodes.
+        You are paged: this cluster has four shards and six healthy nodes, but many requests fail. Find the
+        cause, and fix it. K kills or restarts a node, and E moves a shard.
       unguided: true
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%

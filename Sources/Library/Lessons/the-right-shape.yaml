@@ -4,7 +4,7 @@ cluster:
   nodes: {dc1: 3}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 50}
+workload: {rate: 20}
 path:
   posts: {rate: 20, shape: documents}
 lesson:
@@ -31,7 +31,8 @@ lesson:
         them all, {posts.kilobytes} kB, for one number per post.
       act: [{set: path.posts.question average}]
     - say: >
-        Keep the same posts in a data model that makes this report fast.
+        The report needs one field of every post. Find the data model that makes it fast: documents, key-value,
+        tables, graph or columns.
       control: {data model: path.posts.shape documents key_value tables graph columns}
       goal:
         the query is the average: settings.path.posts.question = average
@@ -43,7 +44,8 @@ lesson:
         else: {posts.kilobytes} kB. That is why analytics databases use one.
       act: [{set: path.posts.shape columns}]
     - say: >
-        So columns are better? A profile needs every field of one user. Load profiles again.
+        So columns are better? A profile needs every field of one user's posts. As one document, it took under
+        1ms. This column store has no index. Load profiles again.
       control: {query: path.posts.question page average}
       predict:
         ask: How fast is a profile, compared with documents?

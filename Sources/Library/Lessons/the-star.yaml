@@ -15,9 +15,9 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Eight nodes hold 400 profiles, with three replicas each. The load is 2,000 req/s, and a node can
-        serve 500. One user becomes a celebrity. Send 90% of all requests to her key.
-      control: {share of the hot key: workload.hot_share 1% 50% 90%}
+        Eight nodes hold 400 profiles. A read asks one of three replicas. The load is 2,000 req/s, and a node
+        can serve 500. One user becomes a celebrity. Send 90% of all requests to her key.
+      control: {share of the hot key: workload.hot_share 1% 90%}
       predict:
         ask: What share of all requests succeeds?
         number: {metric: availability(recent), tolerance: 10%}
