@@ -15,22 +15,23 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A node stamps a write with its own clock, and the latest stamp wins. n1's clock is an hour fast. Write
-        through n1, then through n2, and then read.
+        A node stamps a write with its own clock, and the latest stamp wins. n1's clock is an hour fast. Move ▸
+        to n1 with →, and write. Then write through n2, and then read.
       predict:
         ask: What does the read return?
         choices:
           the second write: stale_reads(step) = 0
           the first write: stale_reads(step) > 0
       goal:
-        a write: writes.p50(step) > 0ms
-        one through n2, after one through n1: writes_lost_to_clocks(step) > 0
-        a later read: stale_reads(step) > 0
+        a first write: writes.p50(step) > 0ms
+        n2 writes after n1: writes_lost_to_clocks(step) > 0
+        then a read: stale_reads(step) > 0
       expect: stale_reads(step) > 0
       hint: → chooses n1, and w writes. Then → and w again, and r reads.
       conclude: >
-        The second write got the earlier stamp, so it was acknowledged and discarded: last write wins
-        (LWW). In the replay below, version vectors keep it, because they ignore clocks.
+        The second write got the earlier stamp, so it was acknowledged and discarded: last write wins (LWW). s
+        shows the stamps. In the replay below, version vectors keep it: they record what a write has seen, not
+        when.
       replay:
         version vectors: {storage: {versions: vector}}
       act: [{write: x via n1}, {at: 1s, write: x via n2}, {at: 2s, read: x via n2}]

@@ -54,7 +54,8 @@ lesson:
       expect: stale_share(step) > 3% and stale_share(step) < 12%
       hint: + allows reads from replicas.
       conclude: >
-        Now {stale_share(step)} are stale, but each write arrives 200ms later: eventual consistency. That
-        suits other people's comments, if each reader stays on one replica. An author's own reads need the primary.
+        Now {stale_share(step)} of reads are stale, like this one. The replicas catch up: eventual consistency.
+        That suits other people's comments, if each reader stays on one replica. An author's own reads need the
+        primary.
       diagram: stale-read
       act: [{set: replication.reads any}]

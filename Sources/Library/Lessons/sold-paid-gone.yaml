@@ -15,22 +15,22 @@ lesson:
   show: cluster
   steps:
     - say: >
-        The primary, n1, sells 270 tickets a second, and ships its log to two replicas 100ms later. If it
-        dies, one is promoted. Kill it, and restart it ten seconds later.
+        The primary, n1, sells 270 tickets a second. It acknowledges each sale at once, and ships its log to two
+        replicas 100ms later. If it dies, one is promoted. Kill it.
       predict:
         ask: How many acknowledged sales are lost?
         number: {metric: lost_writes.failover(step), tolerance: 20, max: 100, start: 100}
       goal:
+        n1 is dead: nodes.up(n1) = 0
         a replica was promoted: promotions(step) >= 1
-        all three nodes run again: nodes.up = 3
       for: 4s
       expect: lost_writes.failover(step) > 0
-      hint: K kills n1. After ten seconds, K restarts it. R restarts the step.
+      hint: K kills n1. Then wait for the failover.
       conclude: >
-        The failover lost {lost_writes.failover(step)} sales from the last 100ms, which no replica had
-        received. When n1 rejoined, it discarded them. That is the price of asynchronous replication.
-        Requests also failed until the promotion.
-      act: [{kill: n1}, {at: 10s, restart: n1}]
+        The failover lost {lost_writes.failover(step)} sales from the last 100ms, which no replica had received.
+        Only n1's disk has them, and n1 will discard them when it rejoins. That is the price of asynchronous
+        replication.
+      act: [{kill: n1}]
     - say: >
         Change the rule: the primary ships each write at once, and acknowledges it only when a replica has it,
         too. All three are in one data center.
@@ -52,19 +52,20 @@ lesson:
         region, every write would pay that round trip.
       act: [{set: replication.mode semi-sync}]
     - say: >
-        Does the new rule help? Kill n1 again, and restart it ten seconds later.
+        Now a sale is acknowledged only when a replica has it, too. The replica with the longest log is
+        promoted. Kill n1 again.
       setup: {replication: {mode: semi-sync}}
       predict:
         ask: How many sales are lost this time?
         number: {metric: lost_writes.failover(step), tolerance: 2, max: 100}
       goal:
+        n1 is dead: nodes.up(n1) = 0
         a replica was promoted: promotions(step) >= 1
-        all three nodes run again: nodes.up = 3
       for: 4s
       expect: lost_writes.failover(step) = 0
-      hint: K kills n1. After ten seconds, K restarts it.
+      hint: K kills n1. Then wait for the failover.
       conclude: >
         This failover lost {lost_writes.failover(step)}. Every acknowledged write was on two nodes:
         semi-synchronous replication. Writes are still lost if both fail, if a lagging replica is promoted,
         or if the primary turns asynchronous, as MySQL does after waiting 10s.
-      act: [{kill: n1}, {at: 10s, restart: n1}]
+      act: [{kill: n1}]

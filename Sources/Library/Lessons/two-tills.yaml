@@ -16,20 +16,21 @@ lesson:
   ending: 1
   steps:
     - say: >
-        Each region has a leader, which acknowledges a write alone and then sends its log to the other. You are
-        the network. Write in the west and in the east, then select and deliver both logs.
+        Each region's leader acknowledges writes alone, then sends its log. Of two values, the later timestamp
+        wins. Write through west-1, then through east-1. Then deliver both logs: G selects one, and Enter
+        delivers it.
       predict:
-        ask: Both write the same key. What is left?
+        ask: What becomes of the first write?
         choices:
-          both writes: lost_writes.conflict(step) = 0
-          only one of them: lost_writes.conflict(step) > 0
+          it is rejected with an error: lost_writes.conflict(step) = 0
+          it is acknowledged, then lost: lost_writes.conflict(step) > 0
       goal:
-        one in the west: writes.p50(west, step) > 0ms
+        a write in the west: writes.p50(west, step) > 0ms
         one in the east: writes.p50(east, step) > 0ms
-        the logs have crossed: messages.held = 0 and lost_writes.conflict(step) > 0
+        both logs are delivered: messages.held = 0 and lost_writes.conflict(step) > 0
       for: 200ms
       expect: lost_writes.conflict(step) > 0
-      hint: w writes in the west. ← goes to the east, and w writes there. G selects the last held log, and Enter delivers it.
+      hint: → moves ▸ to a leader, and w writes there. G selects the last held log, and Enter delivers it.
       conclude: >
         Neither leader knew of the other's write: a write conflict, which the later timestamp won. In the replay below,
         the key has one leader, which puts the writes in order. The other region pays a round trip.
@@ -46,8 +47,8 @@ lesson:
           - {at: 2s, write: title as writer via east holding replicas}
           - {at: 3s, release: true}
     - say: >
-        Now under load: each leader writes each key about once a second. They stand side by side. Move them 40ms
-        apart.
+        Now under load: each leader writes each of 50 keys about once a second. Both are in one data center.
+        Move one to another region, 40ms away.
       setup:
         network: {between: 0ms, between_jitter: constant 100us}
         workload: {rate: 200, read_share: 50%, keys: 50, distribution: uniform}
@@ -65,7 +66,7 @@ lesson:
       expect: lost_writes.conflict(step) > 15 and lost_writes.conflict(step) < 80
       hint: + moves the leaders apart.
       conclude: >
-        Of about 1,000 writes, {lost_writes.conflict(step)} were overwritten by a write that hadn't seen them. So
-        conflicts grow with the distance, and with the writes per key.
-      diagram: lost-write
+        Of about 1,000 writes, {lost_writes.conflict(step)} are lost, without any error: the other leader wrote
+        the same key before the log arrived. Reads in that gap are stale. Conflicts grow with the distance, and
+        with the writes per key.
       act: [{set: network.between 40ms}]
