@@ -15,8 +15,8 @@ lesson:
   show: cache
   steps:
     - say: >
-        A database that can serve 120 req/s sits behind a warm cache. Peak hour begins: raise the
-        load to 500 req/s.
+        A database that can serve 120 req/s sits behind a cache, which has room for every key and is still
+        filling up. Peak hour begins: raise the load to 500 req/s.
       control: {req/s: workload.rate 100 500}
       predict:
         ask: What share of requests succeeds?
@@ -27,12 +27,13 @@ lesson:
       expect: availability(recent) > 90% and hit_ratio(recent) > 75%
       hint: + raises the load.
       conclude: >
-        Availability is {availability(recent)}. With a hit ratio of {hit_ratio(recent)}, the
-        database hardly notices. It is four times too small for this load, and nobody knows.
+        Availability is {availability(recent)}. The cache is warm now, and with a hit ratio of
+        {hit_ratio(recent)}, the database hardly notices. It could serve only a quarter of this load, and
+        nobody knows.
       act: [{set: workload.rate 500}]
     - say: >
-        Someone cleans up: flush the cache, at peak. Every miss goes to the database, and its response
-        refills the cache, unless it comes after the timeout.
+        Someone flushes the cache at peak. Misses go to the database, which serves 120 req/s and queues up
+        to 2.5s of work. A response refills the cache only if it comes within 400ms. Flush it.
       predict:
         ask: What do clients see 15 seconds later?
         choices:
@@ -45,25 +46,28 @@ lesson:
       expect: availability(recent) < 70%
       hint: C flushes the cache. Then watch.
       conclude: >
-        Availability stays at {availability(recent)}. The misses overload the database, and its responses come too
-        late to refill the cache. The outage sustains itself: a metastable failure (Bronson et al., 2021).
+        Availability stays at {availability(recent)}. The misses still exceed the database's 120 req/s, so
+        its responses come too late to refill the cache. The outage sustains itself: a metastable failure
+        (Bronson et al., 2021).
       published:
         by: The paper
         figure: "the database gets ten times its usual load, and the cache stays empty"
         yours: "{availability(recent)} succeed, and the hit ratio stays at {hit_ratio(recent)}"
       act: [{cold-cache: }]
     - say: >
-        Serve all 500 req/s again, with the same three nodes.
-      control: {req/s: workload.rate 100 300 500}
+        Serve all 500 req/s again, with the same three nodes. You can turn clients away for a while, by
+        admitting fewer requests: load shedding.
+      control: {admitted req/s: workload.rate 100 300 500}
       # The load is no goal of its own, since shedding it would then count as a setback.
       goal:
         over 99% succeed at 500 req/s: availability(recent) > 99% and settings.workload.rate >= 500
         the same three nodes: nodes.up = 3 and settings.host.workers = 1
       for: 5s
-      hint: A cache warms up under light load. Who could wait ten seconds?
+      hint: Admit no more than the database can serve, until the hit ratio is over 80%. Then admit all.
       conclude: >
-        Availability is {availability(recent)} again, because the cache is warm. Never flush a cache
-        at peak. If it happens, shed load, and let the traffic back in gradually.
+        Availability is {availability(recent)} again: under a light load, the database responded in time,
+        and the cache warmed up. Avoid flushing a cache at peak. If it happens, shed load, and let the
+        traffic back in gradually.
       act: [{set: workload.rate 100}, {at: 12s, set: workload.rate 500}]
       instead:
         flushed again: [{cold-cache: }]

@@ -12,8 +12,8 @@ lesson:
   ending: 1
   steps:
     - say: >
-        An auction has 60 items, and gets 30 new bids a second. The cache keeps a
-        price for 100ms. Raise that time to live (TTL) to a minute.
+        An auction has 60 items, and gets 30 new bids a second. The cache keeps a price for 100ms, even if
+        it changes. Raise that time to live (TTL) to a minute.
       control: {TTL: cache.ttl 100ms 10s 60s}
       predict:
         ask: Once it settles, what share of reads is stale?

@@ -14,8 +14,9 @@ lesson:
   show: cache
   steps:
     - say: >
-        600 req/s read one key, which expires every two seconds. One request fetches it, in 300ms, while the
-        others wait. The database can do 20 such fetches a second. Turn that coalescing off.
+        600 req/s read one key, which expires every 2s. One request fetches it, in 300ms, while the others
+        wait: request coalescing. Turn that off. The database manages 20 fetches a second, and a fetch times
+        out after 900ms.
       control: {request coalescing: cache.coalesce true false}
       predict:
         ask: What do clients see then?
@@ -29,11 +30,13 @@ lesson:
       expect: availability(recent) < 50%
       hint: + turns coalescing off.
       conclude: >
-        At each expiry, some 180 misses reach the database: nine seconds of work. Soon every fetch times out
-        in its queue, and the cache stays empty. This is a cache stampede, or thundering herd.
+        At the next expiry, 300ms of requests all missed: some 180 fetches, or nine seconds of work. Later
+        fetches time out in the queue, so the cache stays empty. This is a cache stampede, or thundering
+        herd.
       act: [{set: cache.coalesce false}]
     - say: >
-        Restore availability, with the same three nodes.
+        Restore availability, with the same three nodes. The database needs up to ten seconds to work off
+        its queues, so give your fix that long.
       control: {request coalescing: cache.coalesce true false}
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%

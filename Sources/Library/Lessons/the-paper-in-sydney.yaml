@@ -17,23 +17,27 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A newspaper's origin is in Oslo, 150ms from Sydney each way. Everybody reads the same hundred pages. Let an
-        edge server in each city cache them for a minute.
-      control: {CDN TTL: path.cdn.ttl 1ms 60s}
+        A newspaper's origin is in Oslo, 150ms from Sydney each way. Everybody reads the same hundred pages,
+        through an edge server in their own city. Let the edges cache pages for ten minutes (the TTL).
+      control: {CDN TTL: path.cdn.ttl 1ms 600s}
       predict:
-        ask: What is the median latency in Sydney then?
-        number: {metric: "p50(sydney, recent)", tolerance: 20ms, max: 400ms}
+        ask: How long does a read take in Sydney then?
+        choices:
+          still about 300ms: p50(sydney, recent) >= 225ms
+          about 150ms: p50(sydney, recent) >= 30ms and p50(sydney, recent) < 225ms
+          a few ms at most: p50(sydney, recent) < 30ms
       goal:
-        the edge caches for a minute: settings.path.cdn.ttl >= 60s
+        the edge caches for ten minutes: settings.path.cdn.ttl >= 600s
       for: 8s
       expect: p50(sydney, recent) < 30ms
       hint: + raises the TTL.
       conclude: >
-        It falls to {p50(sydney, recent)}. No server got faster; the pages are just closer. Edge
-        servers that cache near the readers form a content delivery network (CDN).
-      act: [{set: path.cdn.ttl 60s}]
+        Sydney now reads as fast as Oslo, and the origin's nodes are idle. No server got faster; the pages
+        are just closer. Edge servers that cache near the readers form a content delivery network (CDN).
+      act: [{set: path.cdn.ttl 600s}]
     - say: >
-        Take Oslo down, with the whole origin and Oslo's own edge server.
+        The edge servers keep each page for ten minutes. Take Oslo down, with the whole origin and Oslo's
+        own edge server.
       predict:
         ask: What share of Sydney's requests succeeds a few seconds later?
         number: {metric: "availability(sydney, recent)", tolerance: 10%}

@@ -16,17 +16,17 @@ lesson:
   review: [CDN, Cache]
   steps:
     - say: >
-        You are paged: all prices changed this morning, and every database node has the new ones.
+        You are paged: prices changed this morning, and every database node has the new ones.
         But most reads are stale. Find the cause, and fix it.
       unguided: true
       goal:
         "under 1% stale, now {stale_share(recent)}": stale_share(recent) < 1%
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
       for: 5s
-      hint: The database is fresh. Who answers before a request reaches it? x lists what you can do.
+      hint: The database is fresh. Who answers before a request reaches it? Press x, and type its name.
       conclude: >
-        Stale reads are at {stale_share(recent)}. The CDN would have served the previous prices for
-        another hour. When you change something that is cached, purge it, or publish it under a new
+        Stale reads are at {stale_share(recent)}. The CDN still had the previous prices, and its time to
+        live (TTL) is an hour. When you change something that is cached, purge it, or publish it under a new
         URL.
       act: [{do: purge-cdn}]
       instead:
