@@ -16,30 +16,31 @@ lesson:
   steps:
     - say: >
         A hundred browsers follow a score that changes about 15 times a minute. They poll every five
-        seconds, so updates arrive late. Poll every second.
+        seconds, so updates arrive late. Each poll is a request and a response. Poll every second.
       control: {polling interval: path.realtime.interval 5s 1s}
       predict:
-        ask: What share of polls will bring an update?
+        ask: How many messages a second are sent then?
         choices:
-          nearly all: realtime.received(step) >= 1700
-          most: realtime.received(step) >= 1100 and realtime.received(step) < 1700
-          a minority: realtime.received(step) < 1100
+          about 40, as now: realtime.messages(step) < 1400
+          about 100: realtime.messages(step) >= 1400 and realtime.messages(step) < 2800
+          about 200: realtime.messages(step) >= 2800
       goal:
         browsers poll every second: settings.path.realtime.interval <= 1s
       for: 20s
       expect: realtime.messages(step) > 3000 and realtime.received(step) < 1100
       hint: + shortens the interval.
       conclude: >
-        The others come back empty: a request and a response for nothing. Updates arrive sooner, but for
-        five times the messages. Polling trades server load against delay.
+        Five times the messages, although the score changes no more often: most polls bring nothing new. In
+        return, the mean delay is sinking toward half the interval. Polling trades server load against
+        delay.
       act: [{set: path.realtime.interval 1s}]
     - say: >
-        Now each browser keeps a WebSocket open, and the server pushes updates. Raise the rate to
-        ten updates a second.
-      setup: {path: {realtime: {mode: websocket, rate: 2}}}
-      control: {updates per second: path.realtime.rate 2 10}
+        Now each browser keeps a WebSocket open, and the server pushes updates. They come at random, about
+        one a second. Raise that to ten.
+      setup: {path: {realtime: {mode: websocket, rate: 1}}}
+      control: {updates per second: path.realtime.rate 1 10}
       predict:
-        ask: How many messages a second do the 100 browsers cause then?
+        ask: With 100 browsers, how many messages a second are sent then?
         choices:
           about 200, as with polling: realtime.messages(step) < 4000
           about 1,000: realtime.messages(step) >= 4000 and realtime.messages(step) < 12000
@@ -50,6 +51,7 @@ lesson:
       expect: realtime.delay < 20ms and realtime.messages(step) >= 4000 and realtime.messages(step) < 12000
       hint: + raises the rate.
       conclude: >
-        One message per update and browser, and none is empty. Nobody has to ask, so an update is late only
-        by the network's latency. The price is state: the server holds a hundred open connections.
+        One message per update and browser: the load follows the updates, and no message is wasted. An
+        update is late only by the network's latency. The price is state: the server holds a hundred open
+        connections.
       act: [{set: path.realtime.rate 10}]

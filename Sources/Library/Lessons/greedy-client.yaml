@@ -15,7 +15,7 @@ lesson:
   ending: 1
   steps:
     - say: >
-        Your API serves about 230 req/s, and can queue 800 requests. Its clients send 100 req/s, and wait
+        Your API can serve about 230 req/s, and can queue 800 requests. Its clients send 100 req/s, and wait
         one second at most. Then one client's script starts looping. Add its 500 req/s.
       control: {greedy client's req/s: workload.greedy_rate 0 500}
       predict:
@@ -32,26 +32,30 @@ lesson:
         everybody down.
       act: [{set: workload.greedy_rate 500}]
     - say: >
-        Start over with a rate limit: the proxy gives each client a token bucket of 30 req/s, and rejects the
-        excess at once. The other clients each send less. Start the script again.
+        Now the proxy limits each client to 30 req/s with a token bucket, and rejects the excess. The
+        regular clients stay below that, and together send 100 req/s. Add the script's 500 req/s again.
       setup: {path: {proxy: {limit: 30}}}
       control: {greedy client's req/s: workload.greedy_rate 0 500}
       predict:
-        ask: What share of the other clients' requests succeeds?
-        number: {metric: availability.others(step), tolerance: 10%}
+        ask: How many req/s reach the web servers?
+        choices:
+          about 30: web.requests(step) < 500
+          about 130: web.requests(step) >= 500 and web.requests(step) < 2500
+          all 600: web.requests(step) >= 2500
       goal:
         the greedy client is on: settings.workload.greedy_rate >= 500
+        "regular clients succeed, now {availability.others(step)}": availability.others(step) > 90%
       for: 8s
       expect: availability.others(step) > 90% and availability.greedy(step) < 20%
       hint: + starts the greedy client.
       conclude: >
-        The others get {availability.others(step)}, and the greedy client {availability.greedy(step)}: the
-        failures are its own. Rejecting a request is far cheaper than serving it. A rate limit makes overload
-        the problem of whoever causes it.
+        The regular 100 get through, plus the script's 30. The failures are the rest of the script's
+        requests, which the proxy rejects cheaply. The web servers have room again. A rate limit makes
+        overload the problem of whoever causes it.
       act: [{set: workload.greedy_rate 500}]
     - say: >
-        A flash crowd: 600 req/s, from clients that are nearly all within their limit. Serve as many as you
-        can, without adding servers.
+        A flash crowd sends 600 req/s, nearly all within their rate limits. The servers manage about 230,
+        and clients wait one second. Serve as many as you can. A full queue takes a few seconds to drain.
       setup: {workload: {rate: 600}, path: {proxy: {limit: 30}}}
       control: {queue per web server: path.web.queue 10 400}
       goal:
@@ -60,7 +64,7 @@ lesson:
       for: 5s
       hint: A request that waits longer than its timeout is wasted work. How long can the queue be?
       conclude: >
-        With a short queue, the servers work only for clients that are still waiting, and the rest fail
-        fast. That is load shedding. A rate limit protects clients from each other; load shedding protects
-        the server from all of them.
+        With a short queue, the servers work only for clients that are still waiting: {availability(recent)}
+        succeed, and the rest fail fast. That is load shedding. A rate limit protects clients from each
+        other; load shedding protects the server.
       act: [{set: path.web.queue 10}]

@@ -6,13 +6,14 @@ cluster:
 storage: {n: 1, r: 1, w: 1}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 50}
+workload: {rate: 40}
 path:
   queue: {consumers: 4, rate: 40, service: constant 60ms, visibility: 500ms}
 lesson:
   title: Is each card charged once?
   topic: Message queue
   review: [Message Queue]
+  ending: 1
   steps:
     - say: >
         Four consumers take payments from a queue, 60ms each. A message that isn't acknowledged within 500ms
@@ -29,23 +30,27 @@ lesson:
       expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100
       hint: S makes worker1 slower.
       conclude: >
-        It charged {queue.done_twice(step)} cards twice, because the slow consumer finished, too. A
-        queue can't tell late from lost, so it delivers at least once. SQS redelivers after a
-        visibility timeout, RabbitMQ when a connection breaks.
+        {queue.done_twice(step)} cards were charged twice: the queue redelivered the payment, but worker1
+        finished it, too. A queue can't tell late from lost, so it delivers at least once. SQS redelivers
+        after a visibility timeout, RabbitMQ when a connection breaks.
       act: [{slow: worker1 x10}]
     - say: >
-        It stays slow. Give each payment an ID, and let consumers skip IDs that are already done.
-      control: {deduplicate by ID: path.queue.idempotent false true}
+        Now each payment has an ID, and a consumer charges the card only if that ID isn't marked as done.
+        Make worker1 ten times slower again.
+      setup: {path: {queue: {idempotent: true}}}
       predict:
-        ask: From then on, how many are charged twice in 20 seconds?
-        number: {metric: queue.done_twice(step), tolerance: 5, max: 200}
+        ask: What happens to worker1's payments?
+        choices:
+          delivered once, charged once: queue.redelivered(step) = 0 and queue.done_twice(step) = 0
+          delivered twice, charged once: queue.redelivered(step) > 0 and queue.done_twice(step) = 0
+          delivered twice, charged twice: queue.done_twice(step) > 0
       goal:
-        consumers deduplicate: settings.path.queue.idempotent = true
-        one is still slow: faults.active = 1
+        one consumer is slow: faults(step) >= 1 and faults.active = 1
       for: 20s
-      expect: queue.redelivered(step) > 5 and queue.done_twice(step) <= 2
-      hint: + turns deduplication on.
+      expect: queue.redelivered(step) > 5 and queue.done_twice(step) = 0
+      hint: S makes worker1 slower.
       conclude: >
-        The queue still redelivers, but the count of double charges has stopped growing. The consumer is
-        idempotent. The check and the charge must be one atomic step, or a crash between them charges again.
-      act: [{set: path.queue.idempotent true}]
+        The queue still redelivered {queue.redelivered(step)} payments, but no card was charged twice. The
+        consumer is idempotent. The check and the charge must be one atomic step, or a crash between them
+        charges again.
+      act: [{slow: worker1 x10}]

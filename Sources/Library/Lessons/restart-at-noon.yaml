@@ -21,7 +21,7 @@ lesson:
           writes sent to n1 time out: unknown(step) > 0 and availability(step) > 70%
           everything fails for three seconds: unknown(step) > 0 and availability(step) <= 70%
       goal:
-        "a node was killed, {unknown(step)} timeouts": faults(step) >= 1
+        "a node was killed; {unknown(step)} writes timed out": faults(step) >= 1
         all four run again: nodes.up = 4 and faults.active = 0
       for: 4s
       expect: unknown(step) >= 5
@@ -32,25 +32,22 @@ lesson:
       diagram: failure
       act: [{kill: n1}, {at: 3s, restart: n1}]
     - say: >
-        You can't drain these nodes. Let clients retry on another node after 400ms, within their timeout of
-        1s. Then kill n2, and restart it.
-      control: {retries: client.retries 0 1}
+        A crash leaves no time to drain. So now clients retry once, on another node, if they get no response
+        in 400ms. Their overall timeout is 1s. Kill n2.
+      setup: {client: {retries: 1}}
       predict:
         ask: What do clients notice now?
         choices:
           writes still time out: unknown(step) >= 5
-          a delay at most: unknown(step) < 5
+          some writes are slower: unknown(step) < 5 and p99(step) >= 100ms
+          nothing at all: unknown(step) < 5 and p99(step) < 100ms
       goal:
-        clients retry once: settings.client.retries >= 1
-        a node was killed: faults(step) >= 1
-        all four run again: nodes.up = 4 and faults.active = 0
-        "under 5 writes time out, now {unknown(step)}": unknown(step) < 5
-      for: 4s
-      expect: unknown(step) = 0 and failed(step) = 0
-      hint: "+ allows a retry. Then select n2: K, wait, K. R restarts the step."
+        "a node is dead; {retries(step)} writes were retried": faults(step) >= 1 and nodes.up = 3
+      # The step ends while the retried writes still count in the p99 on the screen.
+      for: 2s
+      expect: unknown(step) = 0 and failed(step) = 0 and p99(step) > 400ms
+      hint: K kills n2.
       conclude: >
-        No write failed: {retries(step)} were retried on another node. But a retried write may be applied
-        twice, unless it carries an idempotency key.
-      act: [{set: client.retries 1}, {at: 1s, kill: n2}, {at: 4s, restart: n2}]
-      instead:
-        too late: [{kill: n2}, {at: 3s, restart: n2}, {at: 5s, set: client.retries 1}]
+        No write failed, but the p99 is over 400ms: the writes sent to n2 waited that long, and then succeeded
+        on another node. A retried write may be applied twice, unless it carries an idempotency key.
+      act: [{kill: n2}]

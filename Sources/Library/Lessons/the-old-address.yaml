@@ -15,34 +15,36 @@ lesson:
   review: [DNS]
   steps:
     - say: >
-        DNS sends clients to the nearest live load balancer: lb1 in the east, or lb2 in the west. Resolvers
-        may cache its answer for five minutes, the time to live (TTL). Kill lb1.
+        DNS sends the east's clients to load balancer lb1, and the west's to lb2. It drops a dead one within
+        seconds. Resolvers cache its answers for five minutes, the time to live (TTL). Kill lb1.
       predict:
-        ask: What share of the east's requests succeeds ten seconds later?
-        number: {metric: "availability(east, recent)", tolerance: 10%}
+        ask: Which requests fail ten seconds later?
+        choices:
+          none: availability(recent) >= 90%
+          the east's half: availability(recent) >= 10% and availability(recent) < 90%
+          all: availability(recent) < 10%
       goal:
         lb1 is dead: faults(step) >= 1 and faults.active = 1
       for: 12s
       expect: availability(east, recent) < 10%
       hint: K kills lb1.
       conclude: >
-        The east gets {availability(east, recent)}, so half of all requests fail. The west is up, but the
-        east's resolvers keep the dead address. DNS failover takes the time to detect the failure, plus up to
-        one TTL.
+        Half of all requests fail, and lb2 gets only the west's. The east's resolvers still hand out lb1's
+        address. DNS failover takes the time to detect the failure, plus up to one TTL.
       act: [{kill: lb1}]
     - say: >
         Now the TTL is two seconds. DNS checks each load balancer once a second, and drops it after three
         failed checks. Kill lb1 again.
       setup: {path: {dns: {ttl: 2s}}}
       predict:
-        ask: Ten seconds later, what share succeeds in the east now?
-        number: {metric: "availability(east, recent)", tolerance: 10%}
+        ask: What share of all requests succeeds ten seconds later?
+        number: {metric: availability(recent), tolerance: 10%}
       goal:
         lb1 is dead: faults(step) >= 1 and faults.active = 1
       for: 12s
       expect: availability(east, recent) > 90%
       hint: K kills lb1.
       conclude: >
-        The east gets {availability(east, recent)}: DNS dropped lb1, and within two more seconds the
-        resolvers asked again and found the west. Lower the TTL before you move a service. Some clients ignore it anyway.
+        Now lb2 gets every request. DNS dropped lb1 after three seconds, and within two more the east's
+        resolvers asked again. Lower the TTL before you move a service. Some clients ignore it anyway.
       act: [{kill: lb1}]

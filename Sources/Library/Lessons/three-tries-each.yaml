@@ -7,9 +7,9 @@ cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 10}
 path:
-  web: {servers: 2, workers: 2, queue: 400, service: exponential 1ms}
+  web: {servers: 2, workers: 8, queue: 400, service: exponential 1ms}
   services:
-    {count: 3, calls: chain, pods: 4, service: exponential 1ms, timeout: 1s, retries: 2, retry_budget: 2, breaker: false}
+    {count: 3, calls: chain, pods: 4, service: exponential 5ms, timeout: 1s, retries: 2, retry_budget: 2, breaker: false}
 lesson:
   title: Why a circuit breaker?
   topic: Application layer
@@ -20,7 +20,7 @@ lesson:
         three attempts. Let service3 fail.
       control: {errors of service3: path.services.errors 0% 100%}
       predict:
-        ask: Ten requests a second make 30 calls. How many will they make?
+        ask: 10 req/s now cause 30 calls a second. How many will they cause?
         choices:
           about 50: services.calls(step) < 700
           about 90: services.calls(step) >= 700 and services.calls(step) < 2000
@@ -31,8 +31,8 @@ lesson:
       expect: services.calls(step) > 2000
       hint: + makes it fail.
       conclude: >
-        Each request causes 3 + 9 + 27 = 39 calls, and 27 of them hit the service that is already failing.
-        Retries multiply along a chain, so retry in one layer only.
+        Each request causes 3 + 9 + 27 = 39 calls. So each service is about three times as busy as the one
+        before, and the failing one is the busiest. Retries multiply along a chain: retry in one layer only.
       act: [{set: path.services.errors 100%}]
     - say: >
         service3 still fails. Let callers stop calling a service that keeps failing.
@@ -43,6 +43,7 @@ lesson:
       for: 3s
       hint: + turns the breaker on.
       conclude: >
-        The callers now reject nearly every call themselves. Clients get their error at once, and service3 has
-        room to recover. Now and then, one call probes it. This is a circuit breaker.
+        The circuit breakers have opened: callers skip nearly every call, so requests are rejected before
+        they reach a service. Clients get their error at once, and service3 has room to recover. Now and
+        then, one call probes it.
       act: [{set: path.services.breaker true}]
