@@ -21,9 +21,9 @@ lesson:
       for: 6s
       hint: One node sends heartbeats but does no work. What if it were really dead?
       conclude: >
-        Availability is back at {availability(recent)}. One node sent heartbeats and served nothing:
-        a gray failure. A dead node is detected and avoided, but this one wasn't. A good health
-        check does real work.
+        Availability is back at {availability(recent)}. n6 sent heartbeats but served nothing: a gray
+        failure. As long as it looked alive, it kept getting requests. A dead node is detected and avoided.
+        A good health check does real work.
       act: [{kill: n6}]
       instead:
         the wrong node: [{kill: n5}]

@@ -30,8 +30,8 @@ lesson:
       expect: elections(step) >= 2 and availability(east, step) < 95%
       hint: P, choose "one way", Enter.
       conclude: >
-        The west hears no leader, and its calls keep deposing a healthy one: {elections(step)} new leaders, during
-        which the east's requests fail. A clean partition would have spared the east. So would Raft's
+        The west hears no leader, so it keeps calling elections. Each call carries a higher term, which
+        deposes the east's healthy leader. A clean partition would have spared the east. So would Raft's
         pre-vote extension.
       diagram: election
       act: [{partition: one-way}]

@@ -29,9 +29,9 @@ lesson:
       expect: availability(recent) < 50%
       hint: B sends the burst. Then watch.
       conclude: >
-        Availability is {availability(recent)}, with healthy nodes and the usual clients. Every
-        timeout causes retries, and the retries keep the queues full. This retry storm is a
-        metastable failure: it outlives its trigger.
+        Availability is {availability(recent)}. The load is back at 200 req/s, yet every node is saturated:
+        timeouts cause retries, and retries cause more timeouts. This retry storm is a metastable failure:
+        it outlives its trigger.
       act: [{burst: x5 10s}]
       instead:
         twice the load: [{burst: x2 10s}]
@@ -50,16 +50,17 @@ lesson:
       expect: availability(recent) < 50% and load_factor(step) >= 2
       hint: "- lowers the load."
       conclude: >
-        Still {availability(recent)}. Each request is sent {load_factor(step)} times, so the nodes stay
-        busy with requests whose clients have given up. The cluster recovers only when the load, with all
-        its retries, falls below 330 req/s.
+        Still {availability(recent)}. With five retries each, 100 req/s become up to 600, so the nodes stay
+        saturated with requests that have already timed out. The cluster recovers only when the load, with
+        all its retries, falls below 330 req/s.
       published:
         by: The paper
         figure: "a database for 300 req/s stays down at 280, and recovers below 150"
         yours: "{availability(recent)} succeed, with each request sent {load_factor(step)} times"
       act: [{set: workload.rate 100}]
     - say: >
-        Restore availability, with the same three nodes.
+        Restore availability, with the same three nodes. A retry budget limits how many retries clients send
+        per request, on average.
       control: {retry budget per request: client.retry_budget 0.1 5}
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%

@@ -15,7 +15,7 @@ lesson:
   steps:
     - say: >
         Nine nodes run in three data centers, with N=3 R=2 W=2. The ring puts a key's replicas on any three
-        nodes. Take Rome down: n7, n8 and n9.
+        nodes. Take Rome down: n7, n8 and n9. Its clients will switch to another data center.
       predict:
         ask: Which requests succeed?
         choices:
@@ -29,14 +29,14 @@ lesson:
       expect: availability(recent) < 95%
       hint: 1 takes Rome down.
       conclude: >
-        Every key had three replicas, but nothing said where. A key can lose one, but about a quarter of
-        them had two or more in Rome, and lost their quorum.
+        Every key had three replicas, but nothing said where. Most keys lost a replica, and losing one does
+        no harm. But about a quarter had two or more in Rome. They have no quorum, so their requests fail.
       act: [{outage: rome}]
       instead:
         Oslo fails: [{outage: oslo}]
     - say: >
-        The same nodes and the same N. But now each data center has one replica of every key. Take
-        Rome down again.
+        The same nodes and the same N. But now each data center has one replica of every key. Take Rome down
+        again. Its clients will switch, as before.
       setup: {ring: {spread: location}}
       predict:
         ask: What share succeeds this time?
@@ -48,7 +48,7 @@ lesson:
       expect: availability(recent) > 99%
       hint: 1 takes Rome down.
       conclude: >
-        Availability is {availability(recent)}, for the same price. Each replica now has its own
-        failure domain: at a cloud provider, an availability zone or a region. The p99 rises because Rome's
+        Every key lost exactly one replica, so availability is {availability(recent)}, for the same price.
+        Give each replica its own failure domain, such as an availability zone. The p99 rises because Rome's
         clients now travel to another data center.
       act: [{outage: rome}]

@@ -10,6 +10,7 @@ lesson:
   title: "Incident: all up, no responses"
   topic: Availability
   review: [Consistency, Availability]
+  show: cluster
   steps:
     - say: >
         You are paged: all five Raft nodes are alive, but requests fail. Find the cause, and fix it.
@@ -18,11 +19,11 @@ lesson:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
         the median latency is under 5ms: p50(recent) < 5ms
       for: 5s
-      hint: Every request goes through the leader. Which node is that?
+      hint: Every request goes through the leader, which is saturated. How do you get another one?
       conclude: >
-        Availability is {availability(recent)}, with a median of {p50(recent)}. The leader was slow
-        but still sent heartbeats, so nobody replaced it. Consensus protects you from a dead leader,
-        not from a fail-slow one.
+        Availability is {availability(recent)} under the new leader. n4 was saturated by the same load
+        because it had become slow. It still sent heartbeats, so nobody replaced it. Raft's elections
+        replace a dead leader, but not a fail-slow one.
       act: [{kill: n4}]
       instead:
         a follower: [{kill: n2}]

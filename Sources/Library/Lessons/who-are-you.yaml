@@ -23,13 +23,13 @@ lesson:
           about a quarter: sessions.logged_out(step) > 0 and sessions.logged_out(step) < 400
           all of them: sessions.logged_out(step) >= 400
       goal:
-        "three servers are in use, now {web.used}": web.used = 3
+        the dead server is ejected: web.used = 3
       for: 8s
       expect: sessions.logged_out(step) > 0
       hint: K kills web2.
       conclude: >
-        The crash logged out {sessions.logged_out(step)} users. The site is up, but the dead server's state
-        is gone: who was logged in, and what was in their cart.
+        The crash logged out {sessions.logged_out(step)} users, a quarter of those who were logged in then.
+        The site is up, but the dead server's state is gone: who they were, and what was in their carts.
       act: [{kill: web2}]
     - say: >
         Now sessions live in a shared store, and the web servers keep nothing. Kill one again.
@@ -38,7 +38,7 @@ lesson:
         ask: How many must log in again this time?
         number: {metric: sessions.logged_out(step), tolerance: 10, max: 800}
       goal:
-        "three servers are in use, now {web.used}": web.used = 3
+        the dead server is ejected: web.used = 3
       for: 8s
       expect: sessions.logged_out(step) = 0
       hint: K kills web2.
