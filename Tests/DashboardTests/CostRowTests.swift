@@ -74,7 +74,7 @@ import Testing
     bench.run(until: 15)
     let count = bench.simulation.differingKeys
     #expect(count > 0)
-    #expect(Self.rows(bench)[0].effect?.text.hasSuffix("→ \(count)") == true)
+    #expect(Self.rows(bench)[0].effect?.text.hasSuffix("now \(count)") == true)
   }
 
   @Test func plannedAction_doesNotLookLikeAKey() throws {

@@ -109,7 +109,7 @@ import Testing
 
   @Test func deadPrimary_isNamedUntilItIsReplaced() throws {
     let scene = try Self.scene("failover-async", [], [(2, .kill(host: "n1"))], until: 4)
-    #expect(Self.why(scene).hasPrefix("No primary"))
+    #expect(Self.why(scene).hasPrefix("Primary unavailable"))
     #expect(Self.why(scene).contains("n1 is down"))
   }
 

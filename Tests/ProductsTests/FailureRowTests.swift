@@ -54,6 +54,32 @@ import Testing
       results.rows[0].worst.cost?.lostWritesText == "0" && results.lossCaveat.count == caveats)
   }
 
+  /// Whether a failover catches an unreplicated write is chance, so it is no price of the fix.
+  @Test func fixOfAFailoverThatLostNothing_isNotSaidToLoseWrites() throws {
+    var compared = 0
+    for seed in 1...6 {
+      var scenario = try ProductFailure.scenario("--kind redis --nodes 3")
+      scenario.configuration.seed = UInt64(seed)
+      var study = try ProductFailure.study(scenario, of: "kill n1")
+      let row = study.results.rows[0]
+      while study.findFix(for: row, events: .max) {}
+      guard case .found(let fix)? = study.results.fix(for: row), row.worst.cost!.losesNoWrite else {
+        continue
+      }
+      compared += 1
+      #expect(!fix.effect.contains("lost"), "\(fix.effect)")
+    }
+    #expect(compared > 0)
+  }
+
+  @Test func requestsInFlightToADeadNode_areCounted() throws {
+    let scenario = try ProductFailure.scenario(
+      "--kind cassandra --nodes a=3,b=3 --between 80ms --write quorum --read quorum",
+      overrides: ["workload.rate=600"])
+    let cost = try #require(ProductFailure.study(scenario, of: "kill n2").results.risks[0].cost)
+    #expect(cost.effect == "\(cost.clients.failed) requests fail")
+  }
+
   @Test func genericOutcome_neverReassures() throws {
     let results = try Self.results("--kind multi-primary --nodes 3")
     let verdict = try #require(results.verdict)

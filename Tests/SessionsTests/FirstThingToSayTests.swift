@@ -73,7 +73,7 @@ import Testing
 
   @Test(arguments: [
     ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "no replica can get a majority"),
-    ("redis", "a=3", ":kill_n1", "No primary: n1 is down."),
+    ("redis", "a=3", ":kill_n1", "Master unavailable: n1 is down."),
     ("postgresql", "a=3", ":kill_v1 :kill_v2 :kill_n1", "no replica can get a majority"),
   ])
   func failover_isAwaited_onlyIfItCanHappen(
@@ -316,7 +316,7 @@ import Testing
   @Test func primaryThatStays_isNotSaidToBeReplaced() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=3,b=2")
     screen.expect(
-      ":set_replication.reads_any +2 P Enter +6", says: ["side of the partition can write"],
+      ":set_replication.reads_any +2 P Enter +6", says: ["across the partition"],
       not: ["took over"])
   }
 

@@ -77,7 +77,7 @@ import Testing
 
   @Test func replacedLeader_isNotSaidToBeMissing() throws {
     var screen = try ScriptedScreen(small: Catalog.find("shard-split", folder: nil))
-    screen.expect("+5 D +9 K +3", says: ["the old one"], not: ["No leader: n2 is down"])
+    screen.expect("+5 D +9 K +3", says: ["the old one"], not: ["unavailable: n2 is down"])
     screen.expect("w", says: ["since 00:"])
   }
 
@@ -109,5 +109,184 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
       "+3 P Enter +4 K +2 Down K +3 w", says: ["The node responsible"], not: ["No replica can get"])
+  }
+
+  @Test func lostWrite_keepsItsNumber_belowAConclusion() throws {
+    var screen = try ScriptedScreen(lesson: "mongodb-2013")
+    let text = screen.text(after: "2 Enter P Enter +10 U +15")
+    let number = try #require(text.firstMatch(of: /write (\d+) is lost/).flatMap { UInt64($0.1) })
+    #expect(screen.simulation.lostWrites.latest.contains { $0.value == number }, "\(text)")
+  }
+
+  @Test func enter_rightAfterAWrite_deliversItsMessage() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("sandbox", folder: nil))
+    screen.expect("+1 w Enter +1", says: ["ok"], not: ["No message was held"])
+    #expect(screen.simulation.heldMessageCount == 1)
+  }
+
+  @Test func clientsThatReachThePrimary_areNotSaidToLackIt() throws {
+    var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=1,b=1,c=1")
+    screen.expect(
+      "+2 :partition_peers_n3 +4", says: ["c reaches 3/3 100% served", "has a reachable primary"],
+      not: ["can't be both"])
+  }
+
+  @Test func slowPrimaryOfMany_isBlamedForItsOwnRequests() throws {
+    var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=2,b=1", "workload.rate=600")
+    screen.expect(
+      "+1 :slow_n3_x100 +4 P Enter +8 w", says: ["Database overloaded"],
+      not: ["No fault or full queue", "requests still go to"])
+  }
+
+  @Test func causeOfADeadAndAnUnreachablePrimary_hasOneTitle() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "a=3,b=2")
+    for keys in ["+2 P Enter +8 :kill_n1 +4", "w"] {
+      screen.expect(keys, says: ["Master unavailable"], not: ["Primar"])
+    }
+  }
+
+  @Test func restartedPrimary_withoutFailover_holdsNoElection() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
+    screen.expect(
+      "+2 K +2 K +4", says: ["n1 resumes its role"], not: ["starts an election", "is promoted"])
+  }
+
+  @Test func frozenNodes_withoutADetector_areNotAlive() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
+    screen.expect(
+      "+1 :freeze_n3 :freeze_n2 +3", says: ["n2 and n3 are frozen", "✗ frozen"], not: ["● alive"])
+  }
+
+  @Test func delayOfOneNode_isNotThatOfItsDataCenter() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+1 :delay_n3_500ms +3", says: ["≈ delay", "9.0ms"], not: ["509ms"])
+  }
+
+  @Test func nodeThatLeftTheRing_isNoLongerDrawn_onceAFaultFollows() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=3")
+    screen.expect("+2 D +3 :kill_n2 +3", says: ["n2 is dead"], not: ["n1→", "● leaving"])
+  }
+
+  @Test func recovery_isNotWordedLikeAComparisonOfRuns() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+1 P Enter +6 U +3", says: ["divergent keys, now"], not: ["keys →"])
+  }
+
+  @Test func why_rowsAddUpToItsSummary() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    let text = screen.text(after: "+8 :kill_n3 +9 :kill_n2 +4 w")
+    func number(_ digits: Substring) -> Int { Int(digits.filter(\.isNumber))! }
+    let rows = text.matches(of: /│ *▶? +([\d,]+)  [A-Z]/).map { number($0.1) }
+    let failed = try #require(text.firstMatch(of: /([\d,]+) requests failed/)).1
+    #expect(rows.reduce(0, +) == number(failed) && text.contains("Other causes"), "\(text)")
+  }
+
+  @Test func ringOfAPartition_callsNoKeyStaleForCertain() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=3,b=3")
+    screen.expect("+1 P Enter +4", says: ["can be stale"])
+  }
+
+  @Test func consul_namesItsTwoTimeoutsApart() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "a=3")
+    screen.expect("+8", says: ["base election timeout 5s", "┊ election timeout, 6s to"])
+  }
+
+  @Test func fixThatIsStillSought_isNotSaidToBeMissing() throws {
+    var live = try LiveDashboard("default", [], width: 120, height: 40)
+    live.play("+2 x 1")
+    #expect(live.text.contains("had not been tried yet"), "\(live.text)")
+  }
+
+  @Test func headlineOfThreeHarms_leavesNoneOut() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=3,b=3")
+    screen.expect(
+      "+2 P Enter +3 :gray_n4 +7", says: ["requests fail or wait", "of reads are stale"])
+  }
+
+  @Test func runningNode_thatTooFewSentinelsSee_isNotSuspected() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
+    screen.expect("+1 :freeze_n3 :kill_n1 +6", says: ["✗ no majority"])
+  }
+
+  @Test func lateRead_isNotFresh_asItsDefinitionSays() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=1")
+    screen.expect("+1 :delay_n1_600ms +6", says: ["reads     0% fresh", "late"])
+    screen.expect("d f r e s h", says: ["within 1s"])
+  }
+
+  @Test func fencedPrimary_isNoPrimaryOnAnyPanel() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "a=3")
+    screen.expect(
+      "+1 :partition_peers_n2 :partition_peers_n1 +16",
+      says: ["✗ no primary", "▲ fenced", "no primary for"])
+  }
+
+  @Test func repeatedPartition_countsOnce() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect(
+      "+1 :partition_halves +1 :partition_halves +2", says: ["partitioned for"],
+      not: ["2 partitions"])
+  }
+
+  @Test func silentReplica_countsDownNoFailover() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3")
+    screen.expect("+1 :freeze_n3 +18", says: ["? silent"], not: ["s of 25s"])
+  }
+
+  @Test func staleReads_besideTheLabelCP_sayThatTheyAreTheCaches() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
+    screen.expect("+3 P Enter +8", says: ["CP", "% (cache)"])
+  }
+
+  @Test func oneReplica_isNotSaidToDisagreeWithOthers() throws {
+    var screen = try ScriptedScreen(builtIn: "chord-figure2")
+    screen.expect("+1 Enter +1", says: ["Linearizability"], not: ["only some replicas"])
+  }
+
+  @Test func sandbox_takesKeysThatAreTypedAhead() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("sandbox", folder: nil))
+    screen.expect("+1 w r Enter Right r Enter +1", says: ["linearizable: no"])
+  }
+
+  @Test func partitionThatCostsNothing_isExpectedToCostNothing() throws {
+    var screen = try ScriptedScreen(lesson: "prove-cap")
+    screen.expect("+1 P", says: ["100% in east, 100% in west"])
+  }
+
+  @Test func keysShareOfRequests_isNotThatOfADeadWebServer() throws {
+    var screen = try ScriptedScreen(builtIn: "web-tier")
+    screen.expect("+18", says: ["3/3 ✓ quorum"], not: ["% served"])
+  }
+
+  @Test func sloppyQuorums_areNotSaidToBeTooSmall() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=3,b=3")
+    screen.expect("+2 P Enter +12", says: ["might not overlap"], not: ["without a quorum"])
+  }
+
+  @Test func grayNodeThatIsKilled_failsRequestsByBeingDead() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
+    screen.expect("+1 Y +3 K +6 w", says: ["(kill n1)"])
+  }
+
+  @Test func changeThatLosesWrites_isNotSaidToCostNothing() throws {
+    var screen = try ScriptedScreen(builtIn: "kill-one")
+    screen.expect("+10 a +4", says: ["lost in conflicts"], not: ["no measurable cost"])
+  }
+
+  @Test func sharesFromBeforeAFault_sayThatTheyAre() throws {
+    var screen = try ScriptedScreen(builtIn: "write-back-loss")
+    screen.expect("+14", says: ["Measuring", "before the change"], not: ["% available"])
+  }
+
+  @Test func deadPrimary_withoutASuccessor_doesNotLag() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
+    let text = screen.text(after: "+2 K +5")
+    #expect(text.contains("✗ no primary") && !text.contains(/lag \d/), "\(text)")
+  }
+
+  /// Of five equal ranges, two have both of two neighbors among their three replicas.
+  @Test func ring_countsKeysWithoutAQuorum_byItsOwnRanges() throws {
+    var screen = try ScriptedScreen(lesson: "who-has-the-key")
+    screen.expect("Enter 1 +5 Enter K Down K +1", says: ["40% no quorum"])
   }
 }

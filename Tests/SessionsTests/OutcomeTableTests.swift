@@ -39,6 +39,7 @@ import Testing
       let words: [String] =
         switch label {
         case "failing", "fail": ["failed"]
+        case "fail or wait": ["failed", "waiting", "late"]
         case "waited", "wait": ["waiting", "late"]
         case "available", "readable", "writable": ["fresh", "ok", "stale", "late"]
         default: [String(label)]
@@ -55,8 +56,9 @@ import Testing
     let lines = text.split(separator: "\n")
     var found: [(Substring, label: Substring, noun: Substring)] = []
     for match in lines[1...2].joined(separator: "\n").matches(
-      of: /([\d.]+%) of (\w+)(?: and ([\d.]+%) of (\w+))? (?:are |have )?(fail|wait|stale)/)
-    {
+      of:
+        /([\d.]+%) of (\w+)(?: and ([\d.]+%) of (\w+))? (?:are |have )?(fail or wait|fail|wait|stale)/
+    ) {
       found.append((match.1, match.5, match.2))
       if let share = match.3 { found.append((share, match.5, match.4!)) }
     }

@@ -69,7 +69,7 @@ import Testing
       try expectOwnRequests(live, with: puzzle.remedy.name)
       let isBeaten = try separateRunReachesGoals(step, live.simulation)
       verdicts.insert(isBeaten)
-      let verdict = isBeaten ? "You have beaten the remedy" : "these actions miss the goal"
+      let verdict = isBeaten ? "You have beaten the remedy" : "these actions no longer work"
       #expect(words(live).contains(verdict), "\(gap)\n\(live.text)")
       #expect(isBeaten || live.text.contains("≠"), "\(live.text)")
       live.play("s")

@@ -17,14 +17,14 @@ import Testing
     // Every write waits for it too, as a member of the in-sync set.
     #expect(text.contains(/100% of writes and \d+% of reads have waited over 1s/), "\(text)")
     screen.expect(
-      "", says: ["n1 is down.", "\(stalled) waiting", "No primary", ">1s", "╱╱╱"],
+      "", says: ["n1 is down.", "\(stalled) waiting", "Leader unavailable", ">1s", "╱╱╱"],
       not: Self.reassurances)
-    screen.expect("w", says: ["\(stalled) requests are waiting", "No primary"])
+    screen.expect("w", says: ["\(stalled) requests are waiting", "Leader unavailable"])
     screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting", "no measurable cost"])
   }
 
   @Test(arguments: [
-    ("mongodb", "K", "No primary"), ("mongodb", "L", "Packet loss"),
+    ("mongodb", "K", "Primary unavailable"), ("mongodb", "L", "Packet loss"),
     ("mongodb", "P Enter", "CP"), ("cockroachdb", "P Enter", "CP"),
     ("postgresql", "Y", "sends heartbeats but no responses"),
   ])
@@ -82,7 +82,7 @@ import Testing
     screen.expect(
       "+4 :delay_n1_600ms +4 :kill_n2 +8", says: ["Slow responses", "No healthy server"],
       not: [" 0% served"])
-    screen.expect("w", says: ["Late: Slow responses", "n1 delayed by 600ms", " late."])
+    screen.expect("w", says: ["Late: Slow responses", "n1 delayed by 600ms", " late (over 1s)."])
   }
 
   /// The requests that the old leader holds will time out, although the new one answers others late.

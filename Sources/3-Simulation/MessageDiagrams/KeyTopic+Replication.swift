@@ -125,6 +125,7 @@ extension KeyTopic {
         isRead && simulation.settings.storage.readRepair
         && message.entry.version != coordination.entry.version
       row.purpose = isNews ? .step : .idle
+      if isNews, coordination.replied { row.label += ", too late" }
       row.explanation = "\(what) \(receiver) has responded already, without this reply."
       return MessageDraft(row)
     }

@@ -82,8 +82,6 @@ final class KeyTopic: MessageTopic {
   private var failuresSeen = 0
   /// The nodes that have had a value, including stand-ins and former replicas.
   private var holders: Set<NodeID> = []
-  /// The numbers that stand for the values, if the diagram counts them anew.
-  private var valueNumbers: [UInt64: Int]?
 
   /// Beyond this many operations, the older half is forgotten.
   private static let maxRequests = 4000
@@ -102,7 +100,6 @@ final class KeyTopic: MessageTopic {
       strandedSeen = simulation.lostWrites.stranded.count
       lostItemsSeen = simulation.items.recorded
       stranded = Set(simulation.lostWrites.stranded.map(\.value))
-      if query.countsValuesAnew, simulation.hasTraffic(on: name) { countValues(in: simulation) }
     }
     locate(simulation)
     guard simulation.settings.cache.enabled else { return simulation.replicas(ofKey: name) }
@@ -110,21 +107,6 @@ final class KeyTopic: MessageTopic {
       simulation.settings.cache.servers == 1 || cached(at: $0, simulation) != nil
     }
     return simulation.replicas(ofKey: name) + caches
-  }
-
-  /// Gives the first numbers to the values that the replicas have, the oldest first.
-  private func countValues(in simulation: Simulation) {
-    locate(simulation)
-    valueNumbers = [:]
-    let values = simulation.replicas(ofKey: name).compactMap { held(by: $0, simulation)?.value }
-    for value in values.sorted() { _ = number(of: value) }
-  }
-
-  private func number(of value: UInt64) -> String {
-    guard value > 0, let count = valueNumbers?.count else { return "\(value)" }
-    let number = valueNumbers?[value] ?? count + 1
-    valueNumbers?[value] = number
-    return "\(number)"
   }
 
   private func locate(_ simulation: Simulation) {
@@ -199,7 +181,7 @@ final class KeyTopic: MessageTopic {
 
   /// What one write stores, as the diagram writes it: its items, or else its number.
   func text(_ value: UInt64, _ simulation: Simulation) -> String {
-    simulation.world.itemsText(ofWrite: value, key: key) ?? number(of: value)
+    simulation.world.itemsText(ofWrite: value, key: key) ?? "\(value)"
   }
 
   /// A request to read the key, or to write `value`. That of an append names only its new item.
@@ -219,10 +201,10 @@ final class KeyTopic: MessageTopic {
     if let items = simulation.world.itemsText(entry, key: key) { return items }
     guard simulation.settings.storage.versions == .vector, entry.set != 0,
       simulation.world.vector.table.size(entry.set) > 1
-    else { return number(of: entry.value) }
+    else { return "\(entry.value)" }
     let values = Set(simulation.world.vector.table.members(entry.set).map(\.write.value)).sorted()
     return values.count > 3
-      ? "\(values.count) siblings" : values.map(number).joined(separator: "+")
+      ? "\(values.count) siblings" : values.map(String.init).joined(separator: "+")
   }
 
   // MARK: Threads
@@ -377,9 +359,11 @@ final class KeyTopic: MessageTopic {
     } else if event.action != nil {
       row = MessageRow("on its disk", because: "This is what is left on \(host)'s disk.")
     } else if event.kind == .replay || event.kind == .jobDone {
+      let servesReads = simulation.settings.replication.reads == .any
       row = MessageRow(
         "applied", purpose: .aside,
-        because: "\(host) has applied the write from its log. Only now do its reads return it.")
+        because: "\(host) has applied the write from its log. "
+          + (servesReads ? "Only now do its reads return it." : "Only the primary serves reads."))
     } else {
       row = MessageRow("", because: "\(host) now has \(change.text).")
     }

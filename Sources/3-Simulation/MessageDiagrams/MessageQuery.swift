@@ -28,8 +28,6 @@ public struct MessageQuery: Equatable, Sendable {
   /// The lost write on which a diagram of a whole key opens, until something happens after `openedAt`.
   private(set) var highlightedLoss: LostWrite?
   private(set) var openedAt = Instant.zero
-  /// Whether the values of a busy key are counted from 1 in the diagram, and not over the whole run.
-  public var countsValuesAnew = false
 
   /// The values whose writes are to be drawn.
   var values: [UInt64] { [lostWrite?.value, lostWrite?.winner].compactMap { $0 } }

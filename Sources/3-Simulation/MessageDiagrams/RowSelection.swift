@@ -9,8 +9,6 @@ struct RowSelection: Sendable {
   private(set) var hidden = 0
   /// The changes that no row shows, each with the ID that its row had.
   private(set) var unshown: [(id: Int, state: HostLabel)] = []
-  /// Whether anything but an action has been drawn.
-  private var hasBegun = false
 
   /// How many rows a diagram that grows with the run keeps.
   private static let maxRows = 500
@@ -37,7 +35,7 @@ struct RowSelection: Sendable {
       // Most rows end here, before they are copied.
       if prominences[index] == .counted, recorded[index].states.isEmpty { continue }
       let row = recorded[index]
-      if !hasBegun {
+      if rows.isEmpty {
         for state in row.states { initial[state.host] = state }
       } else if case .folded(let fold) = prominences[index] {
         folds[fold, default: []].append(row)
@@ -88,7 +86,6 @@ struct RowSelection: Sendable {
   /// Adds a row, unless it only repeats a message, or is an aside that can share the row of the
   /// message that led to it.
   private mutating func append(_ row: MessageRow) {
-    if row.action == nil { hasBegun = true }
     if let index = original(of: row) {
       rows[index].count += 1
       return

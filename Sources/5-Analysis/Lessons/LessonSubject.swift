@@ -79,6 +79,13 @@ public struct LessonSubject: Sendable {
         ("pages/s", "feed.pages_shown", true),
       ], main: 0),
     LessonSubject(
+      "The posts",
+      [
+        ("page latency", "feed.page_time", false),
+        ("post latency", "feed.post_time", false),
+        ("stale pages", "feed.old_pages", false),
+      ], main: 1),
+    LessonSubject(
       "The queries",
       [
         ("query latency", "posts.answer_time", false),

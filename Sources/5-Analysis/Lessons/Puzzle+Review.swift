@@ -17,7 +17,7 @@ extension Puzzle {
       }
     return beatsRemedy
       ? "\(comparison). You have beaten the remedy: with \(remedy.name), these actions still work."
-      : "\(comparison). Replayed with \(remedy.name), these actions miss the goal."
+      : "\(comparison). Replayed with \(remedy.name), these actions no longer work."
   }
 }
 

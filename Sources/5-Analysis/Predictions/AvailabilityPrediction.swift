@@ -122,7 +122,10 @@ enum AvailabilityPrediction {
   private static func isFullyConnected(_ simulation: Simulation, _ members: [HostView]) -> Bool {
     let running = members.filter { $0.state == .up && !$0.gray }
     return simulation.locationNames.indices.allSatisfy { location in
-      running.allSatisfy { simulation.side(ofLocation: location).contains($0.id) }
+      running.allSatisfy {
+        simulation.side(ofLocation: location).contains($0.id)
+          && simulation.reachable(running[0].id, $0.id)
+      }
     }
   }
 

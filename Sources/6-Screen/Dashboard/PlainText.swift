@@ -208,7 +208,7 @@ public enum PlainText {
   }
 
   public static func losers(_ losers: [DesignNeighbors.Loser]) -> [String] {
-    (losers.isEmpty ? [] : ["The nearest designs that lose:"])
+    (losers.isEmpty ? [] : ["Similar designs that fail:"])
       + losers.map { "With \($0.change), it misses \($0.goal). Measured: \($0.measured)." }
   }
 

@@ -95,6 +95,8 @@ enum StatusLine {
 
   /// The wordings of the right end, the longest first.
   private static func extras(_ scene: Scene, _ width: Int) -> [Phrase] {
+    // Such a lesson is about a tier with traffic of its own, which the clients' rate leaves out.
+    if SubjectHosts.isShown(scene.lesson, scene.simulation) { return [""] }
     let rate = Phrase.soft(NumberFormat.rate(scene.diagnosis.rate))
     let hasPrice = scene.state.focus == .path || scene.simulation.hasWebTier && scene.lesson == nil
     let load =
@@ -140,7 +142,8 @@ enum StatusLine {
       }
     guard let first = dead.first else { return nodes }
     let kind = dead.allSatisfy { $0.kind == .cache } ? "caches" : "other servers"
-    let others = dead.count > 1 ? "\(dead.count) \(kind)" : first.name
+    let one = (first.kind == .voter ? "voter " : "") + first.name
+    let others = dead.count > 1 ? "\(dead.count) \(kind)" : one
     return nodes + "   " + .bold("\(others) dead", .failed)
   }
 
@@ -148,12 +151,15 @@ enum StatusLine {
   private static func faults(_ scene: Scene, isBrief: Bool = false) -> Phrase {
     switch scene.situation.status {
     case .partitioned(let shape, let since):
-      let count = scene.simulation.activeFaultTimelines.count(where: \.action.isPartition)
+      let count = scene.simulation.activeFaultTimelines.count {
+        $0.action.isPartition && scene.simulation.fault(repeatedBy: $0)?.isActive != true
+      }
       guard count == 1 else { return .bold("✂ ", .failed) + .strong("\(count) partitions") }
       let seconds = scene.wholeSeconds(since: since)
-      // The label of a one-way partition already ends in its adverb.
-      return .bold("✂ ", .failed) + ActionRows.partitionLabel(shape, scene.simulation)
-        + "\(shape == .oneWay ? "," : isBrief ? "" : " partitioned") for \(seconds)s"
+      let label = ActionRows.partitionLabel(shape, scene.simulation)
+      // A label such as `half ╱ half, except n3` ends in a remark, which no verb can follow.
+      let verb = label.text.contains(",") ? "," : isBrief ? "" : " partitioned"
+      return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"
     case .healing, .healed:
       let names = scene.simulation.shortLocationNames
       guard names.count == 2, case .partition? = scene.simulation.lastEndedFault?.action else {

@@ -46,7 +46,8 @@ lesson:
         Storage follows the average load, not the peak. Say the replicas aloud: they are the factor that is
         most often forgotten.
     - say: >
-        One server handles 425 req/s when it is always busy. Keep each at most 75% busy, even after one has died.
+        One server handles a little over 425 req/s when it is always busy. Plan with 425. Keep each at most 75%
+        busy, even after one has died.
       estimate:
         name: servers
         ask: How many servers?

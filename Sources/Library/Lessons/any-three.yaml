@@ -48,8 +48,8 @@ lesson:
       expect: availability(recent) > 95% and stale_share(recent) >= 1%
       hint: + makes the quorum sloppy.
       conclude: >
-        Now {availability(recent)} succeed, and {stale_share(step)} of reads are stale. Each side finds
-        two nodes, but not the same two. Strictly, this isn't AP: a lone node would still refuse. The
-        stand-ins deliver their writes later (hinted handoff).
+        Now {availability(recent)} succeed, and {stale_share(recent)} of reads are stale. Each side finds two
+        nodes, but not the same two. Strictly, this isn't AP: a lone node would still refuse. The stand-ins
+        deliver their writes later (hinted handoff).
       diagram: stale-read
       act: [{set: storage.quorum sloppy}]

@@ -19,7 +19,7 @@ lesson:
         seconds, so updates arrive late. Each poll is a request and a response. Poll every second.
       control: {polling interval: path.realtime.interval 5s 1s}
       predict:
-        ask: How many messages a second are sent then?
+        ask: How many messages a second does that take?
         choices:
           about 40, as now: realtime.messages(step) < 1400
           about 100: realtime.messages(step) >= 1400 and realtime.messages(step) < 2800
@@ -30,9 +30,8 @@ lesson:
       expect: realtime.messages(step) > 3000 and realtime.received(step) < 1100
       hint: + shortens the interval.
       conclude: >
-        Five times the messages, although the score changes no more often: most polls bring nothing new. In
-        return, the mean delay is sinking toward half the interval. Polling trades server load against
-        delay.
+        Five times the messages, and most polls bring nothing new. In return, an update now waits half a second
+        on average. The mean since the start is still sinking. Polling trades server load against delay.
       act: [{set: path.realtime.interval 1s}]
     - say: >
         Now each browser keeps a WebSocket open, and the server pushes updates. They come at random, about

@@ -28,7 +28,7 @@ lesson:
       expect: feed.page_time > 500ms
       hint: + turns the index off.
       conclude: >
-        Without the index, a request reads {feed.rows_scanned} rows on average, to return twenty: a full table
-        scan. That is more work than the database has to spare, so the latency keeps rising. EXPLAIN shows such
-        plans before they hurt.
+        Without the index, a request scans the table until it has twenty posts: {feed.rows_scanned} rows on
+        average. That is more work than the database has to spare, so the latency keeps rising. EXPLAIN shows
+        such plans before they hurt.
       act: [{set: path.feed.index false}]

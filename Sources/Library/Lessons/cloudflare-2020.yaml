@@ -66,7 +66,8 @@ lesson:
     - say: >
         Now with pre-vote: before a node raises its term, it asks whether it could win. Flap the link: make
         n2 the bridge, and heal five seconds later.
-      setup: {raft: {pre_vote: true}}
+      # With TCP, n1's old requests would arrive after the heal, as if it still campaigned.
+      setup: {raft: {pre_vote: true}, network: {transport: udp}}
       actions: [{at: 1s, transfer: n3}]
       predict:
         ask: What does the flap cost now?

@@ -52,11 +52,11 @@ lesson:
       published:
         by: The paper
         figure: "the database gets ten times its usual load, and the cache stays empty"
-        yours: "{availability(recent)} succeed, and the hit ratio stays at {hit_ratio(recent)}"
+        yours: "{availability(recent)} succeed after 15 seconds"
       act: [{cold-cache: }]
     - say: >
         Serve all 500 req/s again, with the same three nodes. You can turn clients away for a while, by
-        admitting fewer requests: load shedding.
+        admitting fewer requests: load shedding. The charts count only those that you admit.
       control: {admitted req/s: workload.rate 100 300 500}
       # The load is no goal of its own, since shedding it would then count as a setback.
       goal:
@@ -66,8 +66,8 @@ lesson:
       hint: Admit no more than the database can serve, until the hit ratio is over 80%. Then admit all.
       conclude: >
         Availability is {availability(recent)} again: under a light load, the database responded in time,
-        and the cache warmed up. Avoid flushing a cache at peak. If it happens, shed load, and let the
-        traffic back in gradually.
+        and the cache warmed up. The price: for those whom you turned away, the shop was down. Admit them
+        once the cache is warm.
       act: [{set: workload.rate 100}, {at: 12s, set: workload.rate 500}]
       instead:
         flushed again: [{cold-cache: }]

@@ -2,7 +2,8 @@ name: forgetful-quorum
 about: The write is safe on a disk. Make a quorum miss it.
 cluster:
   nodes: {east: 2, west: 1}
-network: {between: 30ms}
+# With TCP, a write that was sent before the wipe would still be retransmitted after it.
+network: {between: 30ms, transport: udp}
 storage: {n: 3, r: 2, w: 2}
 cache: {enabled: false}
 workload: {rate: 0}

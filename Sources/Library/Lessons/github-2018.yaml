@@ -33,9 +33,9 @@ lesson:
       expect: promotions(step) >= 1 and lost_writes(step) > 0
       hint: P, then Enter.
       conclude: >
-        A western replica is promoted, as at GitHub, and {lost_writes(step)} acknowledged writes exist only
-        in the east. Here a lease stops the old primary, and its extra writes are discarded. GitHub kept
-        them for reconciliation.
+        A western replica is promoted, as at GitHub. The old primary accepted writes until it noticed, so
+        {lost_writes(step)} exist only in the east. Here they are discarded. GitHub kept them for
+        reconciliation.
       published:
         by: GitHub
         figure: "954 writes in one busy cluster existed only in the east"

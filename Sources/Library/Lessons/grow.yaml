@@ -273,7 +273,7 @@ lesson:
       for: 4s
       hint: >
         No machine is faster than light. Select the dotted box at the bottom left, and press A for a second data center.
-      conclude: Capacity does not shorten a round trip.
+      conclude: Capacity does not shorten a round trip. Nearby replicas do, but can be stale.
       act: [{add: data-center}]
       instead:
         more web servers: [{add: web x4}]
@@ -298,8 +298,8 @@ lesson:
       hint: >
         Select the dead machine's box. Press A for a new one, and D on the dead one.
       conclude: >
-        A machine without a spare is a single point of failure, however cheap it is. Requests failed until you
-        had replaced it.
+        A machine without a spare is a single point of failure. You replaced this one, but it can fail again.
+        The real fix is a standby with automatic failover, which isn't simulated here.
       act: [{add: session-store in east}, {remove: sessions1}]
       instead:
         more web servers: [{add: web x2}]

@@ -30,9 +30,9 @@ lesson:
       hint: → chooses n1, and w writes. Then → and w again, and r reads.
       conclude: >
         The second write got the earlier stamp, so it was acknowledged and discarded: last write wins (LWW). s
-        shows the stamps. In the replay below, version vectors keep it: they record what a write has seen, not
-        when.
+        replays this with version vectors, which keep it: they record what a write has seen, not when.
       replay:
+        last write wins (your run): {}
         version vectors: {storage: {versions: vector}}
       act: [{write: x via n1}, {at: 1s, write: x via n2}, {at: 2s, read: x via n2}]
       instead:
@@ -57,6 +57,6 @@ lesson:
       hint: 1 skews the clock.
       conclude: >
         Of about 1,000 writes, {lost_writes(step)} are gone for good: each followed one through n1 by less than
-        500ms. Cassandra uses LWW, usually with each client's clock, so run NTP and alert on skew.
+        500ms. Cassandra uses LWW with each client's clock. NTP narrows this window, but can't close it.
       diagram: lost-write
       act: [{skew: n1 500ms}]

@@ -49,6 +49,6 @@ lesson:
       hint: + changes the level.
       conclude: >
         Once the earlier purchases have finished, no more are lost. Instead, {tickets.retries(step)} attempts
-        were aborted, and sales slowed. MySQL's repeatable read would still lose updates. In both databases, an
-        atomic increment after the payment is the cheaper cure.
+        were aborted and retried. MySQL's repeatable read would still lose updates. In both databases, an atomic
+        increment after the payment is the cheaper cure.
       act: [{set: path.tickets.isolation repeatable_read}]

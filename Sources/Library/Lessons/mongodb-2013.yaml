@@ -34,8 +34,7 @@ lesson:
       published:
         by: Jepsen
         figure: "37%: 2,208 of 5,900 acknowledged writes lost"
-        yours: "acknowledged writes lost"
-        share: lost_writes(step)
+        yours: "{lost_writes(step)} acknowledged writes lost, all before n1 stepped down"
       act: [{partition: data-center east}, {at: 10s, heal: }]
       instead:
         too short for an election: [{partition: data-center east}, {at: 1s, heal: }]

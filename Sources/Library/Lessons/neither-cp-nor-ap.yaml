@@ -88,9 +88,9 @@ lesson:
       expect: monotonic_reads and read_your_writes and not causal
       hint: Press r twice.
       conclude: >
-        carol saw the answer without its question, although read your writes and monotonic reads held.
-        Causal consistency forbids that: a write stays hidden until those that it depends on are visible.
-        That, too, is possible during a partition.
+        carol saw the answer without its question: no consistent prefix, although read your writes and monotonic
+        reads held. Causal consistency hides a write until those that it depends on are visible. A system can
+        promise that even during a partition.
       act: [{read: answer as carol from n4}, {at: 1s, read: question as carol from n2}]
       instead:
         the question first: [{read: question as carol from n2}, {at: 1s, read: answer as carol from n4}]

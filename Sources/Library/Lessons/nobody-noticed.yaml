@@ -80,6 +80,6 @@ lesson:
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
         With R=1, a restarted node answers alone, before hints (the writes that others kept for it) catch it up.
-        Writes were lost too: one made through a stale node can overwrite one that the node missed.
+        Meanwhile, a new write can overwrite one that the node missed. Esc and then w explain when that matters.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

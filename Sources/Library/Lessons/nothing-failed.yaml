@@ -17,8 +17,8 @@ lesson:
   show: messages
   steps:
     - say: >
-        Three replicas, a second apart, hold a cart. Every read and write waits for two of them, so every
-        read sees every acknowledged write. No host or link may fail.
+        Three replicas, a second apart, hold a cart. Every read and write waits for two of them, so
+        a read and a write always share a replica. No host or link may fail.
       goal:
         an acknowledged item is lost: lost_items > 0
       hint: An append is a read, and then a write. What can happen between them?

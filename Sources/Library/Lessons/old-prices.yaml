@@ -9,7 +9,6 @@ lesson:
   topic: Cache
   review: [Cache, Consistency]
   show: cache
-  ending: 1
   steps:
     - say: >
         An auction has 60 items, and gets 30 new bids a second. The cache keeps a price for 100ms, even if

@@ -15,7 +15,7 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A shop runs on one big web server, web1, with eight workers. Note its p99 latency, and then kill it.
+        A shop runs on one big web server, web1, with eight workers. Kill it.
       predict:
         ask: What share of requests succeeds then?
         number: {metric: availability(recent), tolerance: 5%}
@@ -30,8 +30,8 @@ lesson:
         standby can take over its address.
       act: [{kill: web1}]
     - say: >
-        Eight small servers have one worker and one queue each, and a much higher p99. The load balancer picks
-        one at random, even a busy one. Let it pick the one with the fewest open requests.
+        Eight small servers have one worker and one queue each, and a high p99. The load balancer picks one at
+        random, even a busy one. Let it pick the one with the fewest open requests.
       setup: {path: {web: {servers: 8, workers: 1}}}
       control: {balancing policy: path.balancer.policy random least-connections}
       predict:

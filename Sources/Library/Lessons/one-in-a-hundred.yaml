@@ -33,7 +33,7 @@ lesson:
       published:
         by: The paper
         figure: "63% of pages wait for a slow read, so the median page does"
-        yours: "the median page takes {queries.p50(step)}, and the median read {p50(recent)}"
+        yours: "the median page takes {queries.p50(step)}"
       act: [{set: workload.query_share 10%}]
     - say: >
         Each key has three replicas, but a read asks only its quorum, which is one (R=1). Ask all three, and
@@ -49,9 +49,9 @@ lesson:
       expect: queries.p50(step) < 15ms
       hint: + asks all replicas.
       conclude: >
-        It falls to {queries.p50(step)}, because all three are hardly ever slow at once. The price
-        is that each read costs three. A hedged request is cheaper: ask a second replica only when the
-        first one is late.
+        It falls to {queries.p50(step)}, because all three are hardly ever slow at once. The price is that each
+        read goes to three nodes. A hedged request is cheaper: ask a second replica only when the first one is
+        late.
       act: [{set: storage.read_targets all}]
       instead:
         more nodes: [{join: n21 in shop}, {join: n22 in shop}, {join: n23 in shop}]

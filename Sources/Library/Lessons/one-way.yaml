@@ -12,7 +12,7 @@ lesson:
   source: ["DDIA 8: Network Faults in Practice"]
   topic: Availability
   review: [Availability, Networking HTTP Web Sockets]
-  show: cluster
+  show: gossip
   steps:
     - say: >
         In basic Raft, a node that hears no leader calls an election, and its call deposes any leader. The
@@ -30,10 +30,9 @@ lesson:
       expect: elections(step) >= 2 and availability(east, step) < 95%
       hint: P, choose "one way", Enter.
       conclude: >
-        The west hears no leader, so it keeps calling elections. Each call carries a higher term, which
-        deposes the east's healthy leader. A clean partition would have spared the east. So would Raft's
-        pre-vote extension.
-      diagram: election
+        The west hears no leader, so it keeps calling elections. Each call carries a higher term, which deposes
+        the east's healthy leader. A clean partition would have spared the east. So would Raft's pre-vote
+        extension.
       act: [{partition: one-way}]
       instead:
         a clean partition: [{partition: halves}]

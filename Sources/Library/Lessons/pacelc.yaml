@@ -21,8 +21,7 @@ lesson:
         ask: On a healthy network, how many reads are then stale?
         choices:
           none: stale_share(step) = 0%
-          some: stale_share(step) > 0% and stale_share(step) < 50%
-          most: stale_share(step) >= 50%
+          some: stale_share(step) > 0%
       goal:
         R=1 W=1: settings.storage.r = 1 and settings.storage.w = 1
       for: 8s

@@ -35,8 +35,8 @@ lesson:
         after a visibility timeout, RabbitMQ when a connection breaks.
       act: [{slow: worker1 x10}]
     - say: >
-        Now each payment has an ID, and a consumer charges the card only if that ID isn't marked as done.
-        Make worker1 ten times slower again.
+        Now each payment has an ID. In one atomic step, a consumer marks it as done and charges the card, unless
+        it is already marked. Make worker1 ten times slower again.
       setup: {path: {queue: {idempotent: true}}}
       predict:
         ask: What happens to worker1's payments?
@@ -51,6 +51,6 @@ lesson:
       hint: S makes worker1 slower.
       conclude: >
         The queue still redelivered {queue.redelivered(step)} payments, but no card was charged twice. The
-        consumer is idempotent. The check and the charge must be one atomic step, or a crash between them
-        charges again.
+        consumer is idempotent. In two steps, both consumers could pass the check. With real cards, send the ID
+        to the provider as an idempotency key.
       act: [{slow: worker1 x10}]

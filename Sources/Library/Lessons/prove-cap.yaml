@@ -39,7 +39,7 @@ lesson:
         Both runs look the same from this side, so any protocol gives one answer in both. A value breaks C in
         one run. Waiting breaks A: the partition may never heal. That is Gilbert and Lynch's proof of CAP.
     - say: >
-        Now choose to wait: make every request need two of the three replicas, a quorum (R=2 W=2). Then
+        Now give up A instead: make every request need two of the three replicas, a quorum (R=2 W=2). Then
         repeat the request that you sent from the west.
       predict:
         ask: The west has one replica. What happens to that request?
@@ -55,7 +55,7 @@ lesson:
       hint: a raises the quorum. Then r in the west, or w if that is where you wrote.
       conclude: >
         The west can't reach a quorum, so it gives up A rather than risk a stale answer. The east has two
-        replicas, and could still serve its clients.
+        replicas, and could still serve its clients. C takes more than a quorum, as a later lesson shows.
       act: [{set: storage.r 2}, {set: storage.w 2}, {at: 1s, read: cart via west}]
       instead:
         a read in the east: [{set: storage.r 2}, {set: storage.w 2}, {at: 1s, read: cart via east}]

@@ -50,7 +50,7 @@ lesson:
       expect: bank.money = 5000
       hint: Press +, and wait. K cuts the power, and K restarts. If it had just synced, do it again.
       conclude: >
-        It lost {bank.vanished(step)} acknowledged transfers, although none is half done. Keeping
-        what you acknowledged is durability, the D of ACID. In PostgreSQL, synchronous_commit
+        Commits no longer waited, but {bank.vanished(step)} acknowledged transfers are lost, although none is
+        half done. Keeping what you acknowledged is durability, the D of ACID. In PostgreSQL, synchronous_commit
         controls it.
       act: [{set: path.bank.synchronous normal}, {at: 8s, kill: bank}, {at: 10s, restart: bank}]

@@ -56,5 +56,5 @@ lesson:
       orders: true
       hint: Which replicas have the new value when the first read returns?
       conclude: >
-        A read now returns only what a quorum has, so every later read finds it. The price is a second round
-        trip when replicas disagree. Compare-and-set still needs consensus, such as Raft.
+        A read now returns only what a quorum has, at the price of a second round trip. With several writers,
+        each must also read a quorum first, not trust its clock. Compare-and-set still needs consensus.

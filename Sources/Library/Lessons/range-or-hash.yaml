@@ -17,8 +17,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Four shards each hold a range of order numbers, the shard key. Each has one node, which can serve about
-        350 req/s. Clients want the newest orders, with the highest numbers. Raise the load to 600 req/s.
+        Four shards each hold a range of order numbers, the shard key. Each has one node, which serves 350 req/s
+        and rejects the rest. Clients want the newest, highest numbers. Raise the load to 600 req/s.
       control: {req/s: workload.rate 100 600}
       predict:
         ask: What share of requests succeeds?
@@ -66,8 +66,9 @@ lesson:
       expect: queries.groups(step) > 3 and queries.availability(step) < 70% and availability(recent) < 90%
       hint: + adds range queries.
       conclude: >
-        All four, because the hash has destroyed the order: scatter-gather. Every list costs four requests
-        and needs them all, so the shards are overloaded, and only {queries.availability(step)} of lists load.
+        All four, because the hash has destroyed the order: scatter-gather. Every list costs four requests and
+        needs them all, so the shards are overloaded, and only {queries.availability(step)} of lists load. The
+        panel counts each of the four.
       act: [{set: workload.query_share 70%}]
     - say: >
         Back to ranges: each shard holds 250 consecutive orders. Turn the same lists of 40 on.

@@ -56,7 +56,7 @@ lesson:
         share: lost_writes
       act: [{heal: }]
     - say: >
-        Redis 2.8 added min-replicas-to-write. Here a master refuses writes unless two replicas have
+        Redis 2.8 added what is now min-replicas-to-write. Here a master refuses writes unless two replicas have
         answered in the last 3s. Partition the regions again.
       setup: {replication: {min_replicas: 2, in_sync_timeout: 3s}}
       predict:

@@ -56,7 +56,7 @@ lesson:
       published:
         by: The paper
         figure: "a database for 300 req/s stays down at 280, and recovers below 150"
-        yours: "{availability(recent)} succeed, with each request sent {load_factor(step)} times"
+        yours: "{availability(recent)} succeed, with up to five retries per request"
       act: [{set: workload.rate 100}]
     - say: >
         Restore availability, with the same three nodes. A retry budget limits how many retries clients send

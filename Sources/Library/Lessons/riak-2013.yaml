@@ -33,9 +33,8 @@ lesson:
       expect: lost_items(step) >= 25
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
-        On each key, the side that wrote last won, and no client was told. Each of the {lost_writes(step)}
-        lost writes is a whole set, with many new items. Jepsen lost 1,815 of 1,985 items (91%), all on one
-        key.
+        On each key, the side that wrote last won, and no client was told. Each of the {lost_writes(step)} lost
+        writes is a whole set, with many new items. Even without a partition, a few items are lost in races.
       published:
         by: Jepsen
         figure: "91%: 1,815 of 1,985 acknowledged items lost, all on one key"

@@ -48,7 +48,7 @@ lesson:
       expect: availability(recent) > 99%
       hint: 1 takes Rome down.
       conclude: >
-        Every key lost exactly one replica, so availability is {availability(recent)}, for the same price.
-        Give each replica its own failure domain, such as an availability zone. The p99 rises because Rome's
-        clients now travel to another data center.
+        Every key lost exactly one replica. Once Rome's clients have switched to another data center, which
+        raises the p99, availability is {availability(recent)}, for the same price. Give each replica its own
+        failure domain, such as an availability zone.
       act: [{outage: rome}]

@@ -28,9 +28,9 @@ lesson:
       expect: feed.page_time < 3ms and feed.post_time < 3ms and feed.old_pages(step) > 0
       hint: + selects "later".
       conclude: >
-        The spike was that first build. Now a page is one lookup, and posts no longer queue behind joins. This is
-        denormalization. Its price so far: {feed.old_pages(step)} pages were stale, because a post had not reached
-        them yet.
+        The spike was that first build. Now a page is one lookup: denormalization. Posts are faster only because
+        they no longer queue behind joins; their fan-out runs later. The price so far: {feed.old_pages(step)}
+        pages were stale.
       act: [{set: path.feed.copy later}]
     - say: >
         A post takes {feed.post_time}. To end the stale pages, write it to each follower's feed before you
@@ -48,7 +48,6 @@ lesson:
       expect: feed.page_time < 3ms and feed.post_time > 3ms and feed.post_time < 20ms
       hint: + selects "with post".
       conclude: >
-        Pages no longer go stale, but a post takes {feed.post_time}: fan-out on write moves work from reads to
-        writes. That cost grows with the followers, so real sites do it in the background, and merge
-        celebrities' posts at read time.
+        Pages no longer go stale, but a post takes {feed.post_time}: fan-out on write. With more followers it
+        would cost more, so real sites do it in the background, and merge celebrities' posts at read time.
       act: [{set: path.feed.copy with_post}]

@@ -16,7 +16,7 @@ lesson:
   title: "Incident: one busy node"
   topic: Sharding
   review: [Sharding, Partitioning]
-  show: ring
+  show: cluster
   steps:
     - say: >
         You are paged: this cluster has four shards and six healthy nodes, but many requests fail. Find the
@@ -26,11 +26,11 @@ lesson:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
         all six nodes run: nodes.up = 6
       for: 5s
-      hint: Who leads the shards? E moves one away from the busiest group.
+      hint: Which node does all the work? E moves a shard away from its group.
       conclude: >
-        Availability is back at {availability(recent)}. All four shards were on one replica group, whose
-        leader did all the work. Each shard that moves away takes its load along: rebalancing. Sharding
-        helps only as far as the shards are spread out.
+        Availability is back at {availability(recent)}. All four shards were on n1's replica group, so n1 did
+        all the work. Each shard that moves away takes its load along: rebalancing. Sharding helps only as far
+        as the shards are spread out.
       act: [{move-shard: }, {at: 1500ms, move-shard: }]
       instead:
         a restart: [{kill: n1}, {at: 500ms, restart: n1}]

@@ -29,5 +29,5 @@ lesson:
       hint: + raises the load.
       conclude: >
         The median is {p50(step)}, nearly all of it queueing. The load rose fivefold, but the idle time shrank
-        from 81% to 7%, so the formula expects about 12 times the latency. Leave headroom.
+        from 81% to 7%, so the formula expects about 12 times the median. Leave headroom.
       act: [{set: workload.rate 930}]

@@ -48,6 +48,6 @@ lesson:
       expect: availability(recent) > 80% and availability(recent) < 100% and p50(recent) < 10ms
       hint: + changes the transport.
       conclude: >
-        The latency is back to normal, but a lost request or response now fails. A voice call wants each
-        packet now or never. A shop wants every order, even late.
+        The latency is back to normal, but a request takes several packets, and fails if one is lost. A voice
+        call wants each packet now or never. A shop wants every order, even late.
       act: [{set: network.transport udp}]

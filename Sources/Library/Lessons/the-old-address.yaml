@@ -46,5 +46,5 @@ lesson:
       hint: K kills lb1.
       conclude: >
         Now lb2 gets every request. DNS dropped lb1 after three seconds, and within two more the east's
-        resolvers asked again. Lower the TTL before you move a service. Some clients ignore it anyway.
+        resolvers asked again. A crash gives no warning, so keep the TTL short. Some clients ignore it anyway.
       act: [{kill: lb1}]

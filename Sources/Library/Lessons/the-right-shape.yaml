@@ -59,6 +59,7 @@ lesson:
       expect: posts.answer_time > 2ms
       hint: "- changes the query back."
       conclude: >
-        It takes {posts.answer_time}, several times as long as with documents: the store reads {posts.kilobytes} kB
-        of columns for one page. No model wins every query, so start from your access patterns.
+        It takes {posts.answer_time}, several times as long as with documents: the store scans a whole column to
+        find this user's posts, {posts.kilobytes} kB in all. No model wins every query, so start from your
+        access patterns.
       act: [{set: path.posts.question page}]

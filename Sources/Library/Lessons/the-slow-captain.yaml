@@ -21,9 +21,9 @@ lesson:
       for: 5s
       hint: Every request goes through the leader, which is saturated. How do you get another one?
       conclude: >
-        Availability is {availability(recent)} under the new leader. n4 was saturated by the same load
-        because it had become slow. It still sent heartbeats, so nobody replaced it. Raft's elections
-        replace a dead leader, but not a fail-slow one.
+        Availability is {availability(recent)} under the new leader. n4 had become slow, and so saturated, but
+        it still sent heartbeats. Raft replaces a dead leader, not a fail-slow one. In production, transfer
+        leadership, then stop it.
       act: [{kill: n4}]
       instead:
         a follower: [{kill: n2}]

@@ -16,7 +16,7 @@ lesson:
   steps:
     - say: >
         Eight nodes hold 400 profiles. A read asks one of three replicas. The load is 2,000 req/s, and a node
-        can serve 500. One user becomes a celebrity. Send 90% of all requests to her key.
+        serves 500 and rejects the rest. Send 90% of all requests to one celebrity's key.
       control: {share of the hot key: workload.hot_share 1% 90%}
       predict:
         ask: What share of all requests succeeds?
@@ -56,9 +56,8 @@ lesson:
       for: 5s
       hint: Which of the two lets more nodes answer for her?
       conclude: >
-        Availability is back at {availability(recent)}: each read picks one of eight keys, on different
-        nodes. A cache would also absorb the reads. A key that everybody writes, such as a counter,
-        must be split into parts.
+        Availability is back at {availability(recent)}: each read picks one of eight keys, on different nodes.
+        The price: each update must write all eight. A cache would also absorb the reads.
       act: [{split: user:1 8}]
       instead:
         two more nodes: [{join: n13 in dc1}, {join: n14 in dc1}]

@@ -17,7 +17,7 @@ lesson:
   review: [System Design Framework, Data Centers, CAP Theorem]
   steps:
     - say: >
-        Design a shop in three regions, 20ms apart. Each request goes to all 3 replicas of its key. A node serves
+        Design a shop in three regions, 20ms apart each way. Each request goes to all 3 replicas of its key. A node serves
         250 req/s. The load will double. Then Oslo goes down.
       design:
         budget: 60
@@ -42,6 +42,5 @@ lesson:
         "no write is lost, so far {lost_writes}": lost_writes = 0
       hint: What must each region have?
       conclude: >
-        Availability was {availability}. With a replica in each region, every key keeps two when one region
-        fails. With R=1, the median was {p50}. R=2 would rule out stale reads, but every read would wait
-        for another region.
+        With a replica in each region, every key keeps two when one region fails, and the other nodes had room
+        for its load. R=1 reads locally, which is fast but can be stale. R=2 would wait for another region.

@@ -25,8 +25,9 @@ lesson:
       expect: web.unanswered(step) > 300
       hint: K kills web2.
       conclude: >
-        It got {web.unanswered(step)} requests, and has only just been ejected. Three health checks, two seconds
-        apart, take about five seconds to fail. Until then, a quarter of the requests go there, and time out.
+        {web.unanswered(step)} requests have timed out there, and it has only just been ejected. Three health
+        checks, two seconds apart, take up to six seconds to fail. Until then, it gets a quarter of the
+        requests.
       act: [{kill: web2}]
       instead:
         dead for a second: [{kill: web2}, {at: 1s, restart: web2}]

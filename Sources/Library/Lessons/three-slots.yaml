@@ -24,8 +24,8 @@ lesson:
   ending: 2
   steps:
     - say: >
-        This cache has three slots, and evicts the least recently used key (LRU). It holds tea, milk and
-        eggs. Read tea again, and then jam.
+        This cache has three slots, and evicts the least recently used key (LRU). It holds tea, milk and eggs.
+        Read tea again, and only then jam.
       predict:
         ask: Which key is evicted?
         choices:

@@ -58,9 +58,8 @@ lesson:
       expect: lost_writes(step) > 0 and lost_writes(step) < 110 and availability(west, step) <= 90%
       hint: P, then Enter.
       conclude: >
-        n1 is fenced: it has refused requests since its lease expired, and lost only that second's
-        {lost_writes(step)} writes. A lease can fail if n1 pauses or its clock is slow. Fencing tokens
-        don't: storage rejects an earlier primary's number.
+        n1 is fenced: it stopped when its lease expired, and lost only {lost_writes(step)} writes. A lease can
+        fail if n1 pauses or its clock is slow. To lose no write, wait for a majority before acknowledging it.
       act: [{partition: data-center east}]
       instead:
         too short for a failover: [{partition: data-center east}, {at: 1s, heal: }]

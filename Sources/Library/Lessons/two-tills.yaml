@@ -17,8 +17,7 @@ lesson:
   steps:
     - say: >
         Each region's leader acknowledges writes alone, then sends its log. Of two values, the later timestamp
-        wins. Write through west-1, then through east-1. Then deliver both logs: G selects one, and Enter
-        delivers it.
+        wins. Move ▸ to west-1, and write. Then write through east-1. Deliver each log with G and Enter.
       predict:
         ask: What becomes of the first write?
         choices:
@@ -32,9 +31,10 @@ lesson:
       expect: lost_writes.conflict(step) > 0
       hint: → moves ▸ to a leader, and w writes there. G selects the last held log, and Enter delivers it.
       conclude: >
-        Neither leader knew of the other's write: a write conflict, which the later timestamp won. In the replay below,
-        the key has one leader, which puts the writes in order. The other region pays a round trip.
+        Neither leader knew of the other's write: a write conflict, which the later timestamp won. s replays
+        this with one leader for the key, which puts the writes in order. The other region pays a round trip.
       replay:
+        two leaders (your run): {}
         one leader for the key: {storage: {engine: primary-replica}}
       act:
         - {write: title as writer via west holding replicas}

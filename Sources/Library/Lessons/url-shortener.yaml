@@ -44,7 +44,7 @@ lesson:
         is: $links links a day * 10 requests each / 86,400 seconds a day * $peak at peak
         set: workload.rate
       hint: A day has about 100,000 seconds. Find the average first.
-      conclude: Nine in ten of these are reads, and a link never changes. That suggests a cache.
+      conclude: Nine in ten of these are reads. That suggests a cache.
     - say: >
         Now the data. Leave replicas aside for the moment.
       estimate:
@@ -65,8 +65,8 @@ lesson:
       hint: Divide the peak load by what one server should carry.
       conclude: Your design starts with your own estimate. The cache and the database are still to be sized.
     - say: >
-        Step 2: design it, for $peak_load req/s. This cluster is scaled down: 2,000 links, and 250 reads a second per
-        node. Real nodes serve thousands.
+        Step 2: design it, for $peak_load req/s. This cluster is scaled down: 2,000 links, some far more popular
+        than others, and 250 reads a second per node. Real nodes serve thousands.
       design:
         budget: $budget
         for: 15s
@@ -85,11 +85,11 @@ lesson:
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: Which is cheaper, a read from the cache or a read from another node?
       conclude: >
-        The p99 is {p99(recent)}. A few links get most clicks, so the cache takes {hit_ratio(recent)} of the reads,
-        and few database nodes are enough.
+        The p99 is {p99(recent)}. The cache takes {hit_ratio(recent)} of the reads, so few database nodes are
+        enough.
     - say: >
-        Step 3: deep dive. "How do you make the short keys?" Try a counter: aaaaaa1, aaaaaa2. Nodes n1 to n4
-        each hold one shard, a range of keys: 0-F, G-U, V-k, l-z. Start the writes.
+        Step 3: deep dive. "How do you make the short keys?" Try a counter: aaaaaa1, aaaaaa2. n1 to n4 each hold
+        one range of keys: 0-F, G-U, V-k, l-z. Start 200 writes a second.
       setup:
         cluster: {nodes: {dc1: 4}}
         storage: {engine: raft, n: 1, shards: 4, sharding: range}
@@ -124,8 +124,8 @@ lesson:
       for: 2s
       hint: Which keys don't rise with time?
       conclude: >
-        Hashed and random keys scatter. They can collide, so insert only if the key is free, or draw another. Seven
-        base-62 characters make 3.5 trillion keys, so that is rare.
+        Hashed and random keys scatter. They can collide, so insert only if the key is free, and otherwise draw
+        another. With seven base-62 characters, that is rare. A counter works too, if you shard by its hash.
       act: [{set: workload.distribution uniform}]
       instead:
         a timestamp: [{set: workload.distribution latest}]

@@ -33,7 +33,7 @@ lesson:
       hint: K restarts n1, and r reads. If the others still think that n1 is dead, read again.
       conclude: >
         Any two replies include the new value, so the read was fresh. It also sent that value to n1: read
-        repair. But n1 was behind until somebody read this key.
+        repair. But n1 was behind until this read. Late replies that change nothing aren't drawn.
       act: [{restart: n1}, {at: 2s, read: address}]
     - say: >
         Again n1 has missed a write and is back, but nobody reads this key. So the new value has only two

@@ -45,7 +45,7 @@ lesson:
       hint: U heals everything.
       conclude: >
         The cart with the later timestamp replaced the other. A stale read is soon over, but this loss stays:
-        choosing AP means planning the merge.
+        choosing AP means planning the merge. Even with a quorum, two adds that overlap can lose one.
       replay:
         last write wins (your run): {}
         siblings, merged: {storage: {versions: vector}}

@@ -31,8 +31,8 @@ lesson:
       hint: P, then Enter.
       conclude: >
         The history stays linearizable, and {availability(west, recent)} of the west's requests succeed. Ask
-        etcd for what it calls serializable reads, and any member answers from its own replica, which may be
-        stale: then it is neither.
+        etcd for what it calls serializable reads, and any member answers them, maybe stale. Writes still need a
+        majority, so then it is neither.
       act: [{partition: halves}]
     - say: >
         Cassandra, three replicas per region. LOCAL_QUORUM waits for two in the client's region, so both

@@ -16,11 +16,11 @@ lesson:
   review: [Application Layer, Vertical vs Horizontal Scaling]
   steps:
     - say: >
-        Three pods (the workers of service1) can serve 300 req/s. Up to 800 requests queue, and clients wait
-        one second. An autoscaler adds pods, which take ten seconds to start. Raise the load to 500 req/s.
+        Three pods (the workers of service1) can serve 300 req/s. Up to 800 requests queue, and clients wait one
+        second. An autoscaler needs about 20 seconds to add pods. Raise the load to 500 req/s.
       control: {req/s: workload.rate 100 500}
       predict:
-        ask: Just before they run, which requests succeed?
+        ask: Just before those run, which requests succeed?
         choices:
           all: availability(recent) >= 90%
           300 of 500: availability(recent) >= 30% and availability(recent) < 90%
@@ -50,8 +50,8 @@ lesson:
       expect: availability(recent) > 45% and availability(recent) < 75%
       hint: + raises the load.
       conclude: >
-        Availability is {availability(recent)}. Three pods can serve 300 of 500, and now they do.
-        Rejecting some requests so that the others succeed is called load shedding.
+        Three pods can serve about 300 of 500, and now they do. Rejecting some requests so that the others
+        succeed is called load shedding.
       act: [{set: workload.rate 500}]
     - say: >
         The same 500 req/s once more, but you expected it: ten pods are ready, and each can serve 100 req/s.

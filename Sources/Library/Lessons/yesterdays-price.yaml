@@ -1,5 +1,5 @@
 name: yesterdays-price
-about: Prices changed this morning, and clients see the old ones.
+about: Prices have changed, and clients see the old ones.
 cluster:
   nodes: {shop: 3}
 storage: {n: 3, r: 2, w: 2}
@@ -16,8 +16,8 @@ lesson:
   review: [CDN, Cache]
   steps:
     - say: >
-        You are paged: prices changed this morning, and every database node has the new ones.
-        But most reads are stale. Find the cause, and fix it.
+        You are paged: prices have just changed, and every database node has the new ones. But most reads are
+        stale. Find the cause, and fix it.
       unguided: true
       goal:
         "under 1% stale, now {stale_share(recent)}": stale_share(recent) < 1%

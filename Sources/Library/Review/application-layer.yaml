@@ -16,13 +16,13 @@ review:
     reload:
       term: Retry storm
       keywords: [metastable failure, backoff, jitter, overload, retry budget, retry]
-      takeaway: Retries can keep a healthy cluster down.
+      takeaway: Retries can keep a healthy cluster down, unless they have a budget.
       advice: Cap retries with a budget. Backoff and jitter alone don't end a storm.
       try: B send the burst again. How soon does it recover now?
     three-tries-each:
       term: Circuit breaker
       keywords: [microservices, cascading failure, bulkhead, fail fast]
-      takeaway: Three attempts in each of three layers make 27 calls.
+      takeaway: Three attempts in each of three layers make 27 calls to the last one.
       advice: Retry in one layer only, and stop calling what keeps failing.
       try: B send a burst. How many calls does the breaker stop?
   statements:

@@ -19,7 +19,7 @@ review:
       keywords: [replica, redundancy, write quorum, Cassandra]
       takeaway: With N=3 and a quorum of two, one node may die.
       advice: Keep three replicas, and wait for two.
-      try: K kill one again. How many may die before requests fail?
+      try: K kill one again. With R=1 W=1, does any request fail?
     pass-it-on:
       term: Indirect probe
       keywords: [heartbeat counter, SWIM, ping-req]

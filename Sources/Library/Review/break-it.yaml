@@ -30,7 +30,7 @@ review:
     vanishing-value:
       term: Partial write
       takeaway: A failed write may still take effect, for some readers and not for others.
-      advice: Treat a timeout as unknown, and retry until the write is acknowledged.
+      advice: Treat a timeout as unknown. Blocking read repair keeps reads from going back.
       try: r read on both sides again. Do they ever agree?
       next: So far, every replica remembered. What if one forgets?
     forgetful-quorum:
@@ -41,6 +41,6 @@ review:
       next: Every puzzle so far needed a fault. Does it take one?
     nothing-failed:
       term: Overlapping appends
-      takeaway: Quorums order reads and writes, but don't make a read and a write one step.
+      takeaway: Quorums overlap, but don't make a read and a write one step.
       advice: Use compare-and-set, a transaction, or values that can be merged.
       try: r read the cart. Was any write lost?

@@ -89,7 +89,7 @@ review:
       keywords: [hinted handoff, hint, Dynamo]
       takeaway: R+W > N means nothing if the R and the W are different nodes.
       advice: Find out whether your database counts stand-ins toward its quorum.
-      try: U heal the network, and watch the hints drain.
+      try: U heal the network. How many writes are overwritten?
       next: You have seen CP and AP. Which is an ordinary primary with replicas?
     neither-cp-nor-ap:
       term: Session guarantees

@@ -37,7 +37,7 @@ review:
       term: Lost items
       keywords: [Riak, siblings, last write wins, read-modify-write]
       takeaway: Last write wins keeps one side of a partition, however many replicas agreed.
-      advice: Use last write wins only for values that are never built from a read.
+      advice: For a value that is built from a read, keep siblings and merge them.
       try: P partition again. Who is refused?
     etcd-2014:
       term: Deposed leader

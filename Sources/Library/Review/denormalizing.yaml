@@ -15,7 +15,7 @@ review:
     the-finished-page:
       term: Fan-out on write
       keywords: [denormalization, materialized view, news feed]
-      takeaway: Reads get cheap because writes get expensive.
+      takeaway: Reads get cheap because each write does more work, now or later.
       advice: Precompute what is read far more often than it changes.
       try: Q see what a feed reads, joined and precomputed.
   statements:

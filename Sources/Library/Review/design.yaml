@@ -26,13 +26,13 @@ review:
     ticket-sale:
       term: Peak load
       keywords: [load test, traffic spike, flash sale, Black Friday]
-      takeaway: A cache and a spare node beat twice the money spent on nodes alone.
+      takeaway: A cache takes most reads, but the nodes that survive a crash must serve the rest.
       advice: Load test beyond the peak that you expect.
       try: B send even more. Where does it break?
     three-cities:
       term: Multi-region
       keywords: [disaster recovery, geo-replication]
-      takeaway: With a replica in each of three regions and W=2, you can lose any one region.
+      takeaway: To lose any one of three regions, keep a replica in each, W=2, and spare capacity.
       advice: Take a region down on purpose, at least once a year.
       try: x take another region down. What does the last one serve?
     village-bank:
@@ -40,7 +40,7 @@ review:
       keywords: [2f + 1, payments]
       takeaway: With Raft, five nodes survive two failures.
       advice: To survive f failures with a majority, run 2f + 1 nodes.
-      try: K kill two of them. Who can still pay?
+      try: K restart a dead node. Does it catch up?
     url-shortener:
       term: Design interview
       keywords: [URL shortener, TinyURL, mock interview, requirements]

@@ -18,7 +18,7 @@ review:
       term: DNS failover
       keywords: [DNS caching, TTL, GeoDNS]
       takeaway: An address that is cached everywhere can't be changed at once.
-      advice: Lower the TTL before you move, at least one old TTL ahead.
+      advice: For failover, keep the TTL short, or move the address itself.
       try: K restart lb1. How soon do its clients return?
       select: killed
   statements:

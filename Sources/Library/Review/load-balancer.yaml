@@ -16,15 +16,15 @@ review:
     three-knocks:
       term: Health check
       keywords: [probe, ejection]
-      takeaway: Until its health checks fail, a dead server still gets its share.
-      advice: Detection takes about the interval times the threshold. Know both.
+      takeaway: With round robin, a dead server gets its share until its health checks fail.
+      advice: Detection takes up to the interval times the threshold. Know both.
       try: K restart the server. How soon does it get requests again?
       select: killed
     one-slow-counter:
       term: Least connections
       keywords: [round robin, shortest queue, balancing policy]
       takeaway: Send requests to the shortest queue, not to the next server in turn.
-      advice: Balance by open requests, and put the p99 on your dashboard.
+      advice: Balance by open requests, and eject a server that stays slow.
       try: K kill the slow server. What happens to the p99?
       select: slow
   statements:

@@ -19,7 +19,7 @@ review:
       keywords: [buffer, asynchronous, backpressure, consumer lag]
       takeaway: A queue absorbs a burst, not a lasting overload.
       advice: Alert on the age of the oldest message, not only on the backlog.
-      try: x flood the queue. How long until it is empty?
+      try: x flood the queue (Tab lists it). How long until it is empty?
     paid-twice:
       term: Idempotency
       keywords: [idempotent, at least once, exactly once, visibility timeout, redelivery, duplicate]

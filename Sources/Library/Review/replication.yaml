@@ -25,7 +25,7 @@ review:
     my-comment-is-gone:
       term: Replication lag
       keywords: [replica lag, asynchronous replication, read replica, master slave, eventual consistency]
-      takeaway: An asynchronous replica is always a little behind.
+      takeaway: An asynchronous replica can lag without limit, and miss your own write.
       advice: Read a user's own data from the primary, and alert on each replica's lag.
       try: K kill the primary, n1. Which replica takes over?
       select: n1
@@ -34,8 +34,8 @@ review:
       keywords: [promotion, master failure, lost writes, semi-synchronous]
       takeaway: The new primary knows only what it was sent.
       advice: For what you must not lose, wait for a replica, and promote the most advanced one.
-      try: K kill n1 again, now a replica. Who notices?
-      select: n1
+      try: K restart n1. Does it get its role back?
+      select: killed
     github-2018:
       term: Cross-region failover
       keywords: [GitHub, MySQL, Orchestrator, postmortem]

@@ -19,7 +19,7 @@ review:
       keywords: [SPOF, redundancy, scale up, scale out]
       takeaway: If everything stops when one part does, you need a second one.
       advice: For each box in your diagram, ask what happens when it dies.
-      try: K restart it. How soon does it get its share again?
+      try: K restart web2. How soon does it get its share again?
       select: killed
     who-scales-when:
       term: Autoscaling

@@ -17,20 +17,20 @@ review:
     range-or-hash:
       term: Shard key
       keywords: [range sharding, hash sharding, partition key, range query]
-      takeaway: Ranges keep neighbors together, for queries and for hot spots alike.
+      takeaway: Ranges keep neighbors together, for queries and hot spots alike. A hash scatters them.
       advice: Choose the shard key by your most frequent query. Hash a key that rises with time.
       try: K kill a node. How many queries fail?
     the-star:
       term: Hot key
       keywords: [hotspot, celebrity problem, hot partition]
       takeaway: A thousand nodes don't help if everybody wants the same key.
-      advice: Find the hottest key before you add nodes.
+      advice: Find the hottest key before you add nodes. Cache it, or copy it to several keys.
       try: K kill a node. Who serves her key now?
     the-full-drawer:
       term: Rebalancing
       keywords: [hot shard, shard placement]
       takeaway: Shards help only if they are spread over the nodes.
-      advice: Watch the load of each shard, not only the total.
+      advice: Watch the load of each node, not only the total.
       try: E move another shard. Does it help?
   statements:
     - pro: Shards let several nodes share one large table.

@@ -15,7 +15,7 @@ review:
     by-author:
       term: Index
       keywords: [B-tree, full table scan, EXPLAIN, query plan]
-      takeaway: Without an index, the database reads everything to return twenty rows.
+      takeaway: Without an index, the database scans thousands of rows to return twenty.
       advice: Before you buy a faster server, read the query plan.
       try: Q see what each query reads, with the index and without.
   statements:

@@ -22,9 +22,9 @@ review:
     restart-at-noon:
       term: Rolling restart
       keywords: [rolling update, deployment, zero downtime, canary, graceful shutdown]
-      takeaway: Restart one node at a time, and drain it or retry, so that nobody notices.
-      advice: Drain each node before you restart it.
-      try: K kill a node once more. How many clients notice?
+      takeaway: Restart one node at a time, and drain it first, so that nobody notices.
+      advice: A crash can't be drained. Retries turn its errors into slower writes.
+      try: K restart the node. Do any clients notice?
   statements:
     - pro: "Stateless: a web server dies, and nobody has to log in again."
       id: stateless-web-server

@@ -18,7 +18,7 @@ extension Simulation.State {
     // A healthy cluster may lose a few writes all the time, which must not flood the log.
     let lost = world.ledger.lost.overwritten - before
     if lost >= 10 || lost > 0 && before == 0 {
-      world.note(.storage, "\(counted(lost, "acknowledged write")) overwritten by other writes")
+      world.note(.client, "\(counted(lost, "acknowledged write")) overwritten by other writes")
     }
   }
 

@@ -210,10 +210,9 @@ extension Simulation.State {
     unsyncedWritesLost += writes.count
     world.hintsLost += hints.count
     if !writes.isEmpty || !hints.isEmpty {
-      world.note(
-        .storage,
-        "\(world.name(node)) loses \(counted(writes.count, "write")) and \(counted(hints.count, "hint")) that were not synced"
-      )
+      let lost = [(writes.count, "unsynced write"), (hints.count, "unsynced hint")]
+        .filter { $0.0 > 0 }.map { counted($0, $1) }
+      world.note(.storage, "\(world.name(node)) loses \(lost.listed)")
     }
     world.noteReplicasLost(writes + hints, .unsynced)
     groups.engine?.loseUnsynced(on: node, &groups.servers, &world)

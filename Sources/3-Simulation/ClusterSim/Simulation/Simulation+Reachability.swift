@@ -39,6 +39,10 @@ extension Simulation.State {
         entries.append(first.map { Int(world.hosts[$0.index].location) } ?? location)
         return reachable.isEmpty ? NodeSet() : NodeSet(running)
       }
+      if world.routesDirectly, let first = near.first ?? reachable.first {
+        entries.append(Int(world.hosts[first.index].location))
+        return NodeSet(running.filter { reaches(host, $0) })
+      }
       var best = NodeSet()
       var entry = location
       for coordinator in near.isEmpty ? reachable : near {
@@ -62,8 +66,7 @@ extension Simulation.State {
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World
   ) -> Bool {
     world.hasGroups
-      ? groups.canServe(
-        kind, world.shardGroup(of: key), side: world.reach[location], world.settings.replication)
+      ? groups.canServe(kind, world.shardGroup(of: key), location: location, &world)
       : world.isAvailableOnRing(kind, key: key, location: location)
   }
 

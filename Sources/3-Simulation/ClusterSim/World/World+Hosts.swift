@@ -13,6 +13,9 @@ extension World {
     a == b || (!network.isBlocked(a, b) && !network.isBlocked(b, a))
   }
 
+  /// Whether clients send each request to a server of its group themselves, without a coordinator.
+  var routesDirectly: Bool { hasGroups && settings.client.routing == .direct }
+
   /// Whether a partition currently blocks messages from `a` to `b`.
   func isBlocked(from a: NodeID, to b: NodeID) -> Bool { a != b && network.isBlocked(a, b) }
 

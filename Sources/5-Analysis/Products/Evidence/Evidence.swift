@@ -115,7 +115,7 @@ extension Evidence {
       (basis, sentence) = (.documented, "Documented, but not measured: \(event.noun) (\(address)).")
     case nil:
       let owner = product.sources.isEmpty ? "any product" : product.name
-      (basis, sentence) = (.generic, "Generic model, not \(owner)'s own: \(event.noun).")
+      (basis, sentence) = (.generic, "Generic model, not \(owner)'s, for \(event.noun).")
     }
     label = basis == .generic && product.engine == .raft ? "generic Raft" : basis.rawValue
   }

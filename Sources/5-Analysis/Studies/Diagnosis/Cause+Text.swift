@@ -105,18 +105,11 @@ extension Diagnosis.Finding {
 
   /// Returns a heading for the cause, using the terminology of this cluster's storage engine.
   public func title(_ simulation: Simulation) -> String {
-    let storage = simulation.settings.storage
-    let isPartition = faults.first?.action.isPartition == true
+    let leader = simulation.settings.leaderWord.capitalizedFirst
     switch kind {
     case .noQuorum: return "No quorum"
     case .noReplica: return "No replica"
-    case .noLeader where isMostly(.replaying): return "Primary not ready"
-    case .noLeader:
-      let isRaft = storage.engine == .raft
-      if isPartition, faults.allSatisfy(\.action.isPartition), !hosts.isEmpty {
-        return isRaft ? "Leader unreachable" : "Primary unreachable"
-      }
-      return isRaft ? "No leader" : "No primary"
+    case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
     case .syncReplica: return "No synchronous replica"
     case .tooFewInSync: return "Too few in sync"
     case .falseSuspicion: return "False suspicion"
@@ -142,6 +135,13 @@ extension Diagnosis.Finding {
     case .clockSkew: return "Clock skew"
     case .lostWrite: return "Lost writes"
     }
+  }
+}
+
+extension Settings {
+  /// What this database calls the node that takes a key's writes.
+  public var leaderWord: String {
+    storage.engine == .raft ? "leader" : replication.decider.leaderWord
   }
 }
 

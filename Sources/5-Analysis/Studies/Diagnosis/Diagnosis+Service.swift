@@ -71,8 +71,9 @@ extension Diagnosis {
   public func servedShare(ofKey key: String, in location: Int, _ simulation: Simulation) -> Double?
   {
     let all = byLocation[location]
+    let isUniform = all.unserved == 0 || all.succeeded == 0
     let outcomes =
-      all.unserved == 0 ? all : simulation.service(ofKey: key, location: location, in: start..<end)
+      isUniform ? all : simulation.service(ofKey: key, location: location, in: start..<end)
     return outcomes.flatMap { $0.total == 0 ? nil : $0.share(\.succeeded) }
   }
 }

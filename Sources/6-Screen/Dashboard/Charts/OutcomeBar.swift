@@ -46,7 +46,8 @@ enum OutcomeBar {
         canvas.fill(cells, " ", Style(.strong, on: area, backgroundShade: shade))
       }
       let share = NumberFormat.percent(outcomes.share(in: column))
-      let labels = [" \(share) \(column.word(for: kind)) ", " \(share) "]
+      let named = "\(share) \(column.word(for: kind))"
+      let labels = [" \(named) ", named.leftAligned(cells.width), " \(share) "]
       if let label = labels.first(where: { $0.columns <= cells.width }) {
         // The style must be bold. Otherwise, a terminal without color would draw the bar's fill
         // pattern in the spaces of the label.

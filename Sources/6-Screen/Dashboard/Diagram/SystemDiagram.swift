@@ -170,7 +170,7 @@ struct SystemDiagram {
     case .database:
       let reads = share(\.writes).map { percent(1 - $0) }
       return [
-        reads.map { [Phrase("\($0) of requests are reads"), Phrase("\($0) reads")] } ?? [],
+        reads.map { [Phrase("\($0) of its load is reads"), Phrase("\($0) reads")] } ?? [],
         replication,
       ]
     case .balancer, .sessions, .services: return []

@@ -93,7 +93,7 @@ enum ShardText {
     writer.heading("Moves")
     if moves.isEmpty {
       writer.add(
-        "none yet; press E to move the busiest shard, or type :split-shard to split it", .soft)
+        "none yet; press E to move a busy shard, or type :split-shard to split the busiest", .soft)
     }
     for move in moves.reversed() {
       let style = move.isOver ? Style(move.state == .moved ? .fresh : .stale) : .strong

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Formatting
 
 /// Offers the ways to partition the network, each with a picture of which nodes stay connected.
 struct PartitionDialog: Dialog {
@@ -185,7 +186,7 @@ struct PartitionDialog: Dialog {
     let names = fork.shortLocationNames
     let parts = names.indices.prefix(3).map { location in
       let share = fork.availableShare(location: location)
-      return "\(Int(min(share.reads, share.writes) * 100))%"
+      return "\(NumberFormat.wholePercent(min(share.reads, share.writes)))%"
         + (names.count > 1 ? " in \(names[location])" : "")
     }
     return "Expected availability: " + parts.joined(separator: ", ") + "."

@@ -17,11 +17,13 @@ struct WhyDialog: Dialog {
   /// fault or if it began too long ago.
   private let fault: FaultTimeline?
   private let hidesCause: Bool
+  private let isMeasuring: Bool
 
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
     simulation = scene.simulation
     hidesCause = scene.hidesCause
+    isMeasuring = scene.isMeasuring
     let since = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
@@ -38,14 +40,20 @@ struct WhyDialog: Dialog {
     }
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame)
     present = scene.diagnosis
-    // The causes that Why names come first, although an earlier one may have cost more.
+    // The causes that Why names come first, then the other present ones, whatever each has cost.
     let named = scene.diagnosis.mainFailures.map(\.kind)
-    let ranked =
-      diagnosis.failures.filter { named.contains($0.kind) }
-      + diagnosis.failures.filter { !named.contains($0.kind) }
-    let failures = ranked.prefix(3) + diagnosis.lateRequests.prefix(2)
-    let stale = diagnosis.staleReads.prefix(2)
-    findings = Array(present.isStale && !present.isDisrupted ? stale + failures : failures + stale)
+    let current = scene.diagnosis.failures.filter { $0.share >= 0.05 }.map(\.kind)
+    let ranked = diagnosis.failures.sorted {
+      (named.contains($0.kind) ? 1 : 0, current.contains($0.kind) ? 1 : 0, $0.count)
+        > (named.contains($1.kind) ? 1 : 0, current.contains($1.kind) ? 1 : 0, $1.count)
+    }
+    let largest =
+      Array(ranked.prefix(current.count > 3 ? 4 : 3)) + diagnosis.lateRequests.prefix(2)
+    let failures = largest.filter {
+      $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
+    }
+    let stale = Array(diagnosis.staleReads.prefix(2))
+    findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
   }
 
   var title: String {
@@ -68,7 +76,7 @@ struct WhyDialog: Dialog {
     return [
       ScreenKey(
         "Enter", "an example's messages", .high, help: "Show the messages of one such request.",
-        refusal: hasExample ? nil : missing
+        refusal: hidesCause ? "The messages would give away the fault." : hasExample ? nil : missing
       ) {
         showExample(&$1)
       },
@@ -133,8 +141,11 @@ struct WhyDialog: Dialog {
   private static let firstColumn = 38
 
   private var locations: Int { min(3, simulation.locationNames.count) }
+  private var columnWidth: Int {
+    min(10, max(8, 1 + (simulation.shortLocationNames.prefix(3).map(\.columns).max() ?? 0)))
+  }
   /// Where the column ends that has each cause's share of the present requests.
-  private var presentColumn: Int { Self.firstColumn + 8 * locations + 7 }
+  private var presentColumn: Int { Self.firstColumn + columnWidth * locations + 7 }
 
   private var chosen: Int { min(overlay.row, findings.count - 1) }
 
@@ -179,7 +190,9 @@ struct WhyDialog: Dialog {
       summary = outcomes.failed == 0 ? waiting + "  None failed." : summary + "  " + waiting
     }
     let late = diagnosis.lateRequests.reduce(0) { $0 + $1.count }
-    if late > 0 { summary += .strong("  \(NumberFormat.count(late)) late.") }
+    if late > 0 {
+      summary += .strong("  \(NumberFormat.count(late)) late (over \(Outcomes.stallAfter)).")
+    }
     if outcomes.stale > 0 {
       summary += .bold("  \(counted(outcomes.stale, "stale read")).", .stale)
     }
@@ -193,7 +206,8 @@ struct WhyDialog: Dialog {
     canvas.phrase(1, 1, summary)
     for (index, name) in simulation.shortLocationNames.prefix(3).enumerated() {
       canvas.textRight(
-        Self.firstColumn + 8 * (index + 1), Self.firstRow - 1, String(name.prefix(7)),
+        Self.firstColumn + columnWidth * (index + 1), Self.firstRow - 1,
+        String(name.prefix(columnWidth - 1)),
         Style(.location(index), .bold))
     }
     canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
@@ -224,9 +238,9 @@ struct WhyDialog: Dialog {
     }
     for location in 0..<locations {
       let count = NumberFormat.count(diagnosis.count(of: finding, in: location))
-      canvas.textRight(Self.firstColumn + 8 * (location + 1), y, count, .text)
+      canvas.textRight(Self.firstColumn + columnWidth * (location + 1), y, count, .text)
     }
-    let share = present.share(of: finding)
+    let share = isMeasuring ? nil : present.share(of: finding)
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
     Bar(Double(finding.count) / Double(harmed), look: .solid, style: Style(role, on: .track))
@@ -242,6 +256,7 @@ struct WhyDialog: Dialog {
     switch finding.kind {
     case .packetLoss where hidesCause, .slow where hidesCause, .unreachable where hidesCause,
       .unresponsive where hidesCause:
+      if finding.isLate { return ("Late", "The responses took over \(Outcomes.stallAfter).") }
       return finding.isMostly(.stalled)
         ? ("No response", "The requests are still waiting.")
         : ("Timeouts", "The requests timed out.")
@@ -257,16 +272,24 @@ struct WhyDialog: Dialog {
         + (faults.isEmpty ? "" : " (\(faults))")
       let isQueued =
         finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
+      let isStorm =
+        finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
+      let ending =
+        isQueued
+        ? ", and other requests queued behind those." : isStorm ? ", most of them retries." : "."
       return (
         (finding.isLate ? "Late: " : "") + finding.title(simulation),
-        cause.capitalizedFirst + (isQueued ? ", and other requests queued behind those." : ".")
+        cause.capitalizedFirst + ending
       )
     }
   }
 
   /// The faults behind most of a finding's requests, and those behind its present ones.
   private func faults(behind finding: Diagnosis.Finding) -> String {
-    let main = finding.blamedActions(simulation)
+    // Load makes stale reads more frequent, but it is not why they are possible.
+    let main = finding.blamedActions(simulation).filter {
+      !finding.kind.isStale || $0.record?.group != .load
+    }
     let now = present.failures.filter {
       $0.kind == finding.kind && !finding.isLate && present.count(of: finding) > 0
     }

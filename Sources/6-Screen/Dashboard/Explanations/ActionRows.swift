@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import ScenarioFiles
 
 /// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its
 /// cost to clients.
@@ -92,7 +93,7 @@ struct ActionRows {
     }
     if !first.isPlanned, case .set(let path, let value) = last.action,
       let control = scene.lesson?.lesson.steps.compactMap(\.control).first(where: {
-        $0.path == path
+        $0.path == path && $0.values.contains(value)
       })
     {
       let was =
@@ -101,7 +102,7 @@ struct ActionRows {
         ?? control.index(in: simulation.configuration.settings)
       row.key = was ?? 0 > control.values.firstIndex(of: value) ?? 0 ? "-" : "+"
       if let name = control.name {
-        row.label = .strong("\(name): \(["true": "on", "false": "off"][value] ?? value)")
+        row.label = .strong("\(name): \(Lesson.Control.words(for: value))")
       }
     }
     if first.isPlanned { row.label += .soft(" (planned)") }
@@ -109,11 +110,11 @@ struct ActionRows {
       guard pastActions.upperBound == simulation.pastActions.count else { return row }
       if let now = scene.divergentKeys, first.differingKeys > now {
         row.effect = .bold(
-          "divergent keys \(NumberFormat.count(first.differingKeys)) → \(NumberFormat.count(now))",
+          "\(counted(first.differingKeys, "divergent key")), now \(NumberFormat.count(now))",
           now == 0 ? .fresh : .stale)
         if first.pendingHints > simulation.hintsWaiting {
           let waiting = NumberFormat.count(simulation.hintsWaiting)
-          row.remark = Phrase("hints \(NumberFormat.count(first.pendingHints)) → \(waiting)")
+          row.remark = Phrase("\(counted(first.pendingHints, "hint")), now \(waiting)")
         }
       }
       return row
@@ -122,7 +123,9 @@ struct ActionRows {
       $0.at == first.at && $0.actions.contains(first.action)
     }
     if let cost {
-      row.costs = CostWording.parts(cost) + cost.sideEffects.map { Phrase("sets " + $0) }
+      row.costs =
+        CostWording.parts(cost, in: simulation)
+        + cost.sideEffects.map { Phrase("sets " + $0) }
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)
@@ -225,7 +228,7 @@ struct ActionRows {
       return nil
     }
     return Phrase(
-      "hit ratio \(NumberFormat.percent(was)) → \(NumberFormat.percent(now))")
+      "hit ratio fell from \(NumberFormat.percent(was)) to \(NumberFormat.percent(now))")
   }
 
   // MARK: Labels
@@ -301,7 +304,8 @@ struct ActionRows {
     case .outage(let location): return .strong("lose \(simulation.shorteningLocations(location))")
     case .moveShard: return .strong("move a shard")
     case .splitShard: return .strong("split a shard")
-    case .split(let key, let replicas): return .strong("\(replicas) replicas of \(key)")
+    case .split(let key, let replicas):
+      return .strong("split \(key) into \(counted(replicas, "key"))")
     case .transfer(let node, _): return .strong("\(node) becomes leader")
     case .promote(let node, _): return .strong("\(node) becomes the primary")
     default: return .strong(action.text)

@@ -33,7 +33,7 @@ extension CauseText {
 
   var noLeader: [String]? {
     let isRaft = settings.storage.engine == .raft
-    let role = isRaft ? "leader" : "primary"
+    let role = settings.leaderWord
     if !isActive, let obstacle = finding.obstacle(simulation) {
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     }
@@ -42,7 +42,7 @@ extension CauseText {
       return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
     }
     guard let host, let fault else {
-      let change = "requests arrived during " + (isRaft ? "elections" : "a change of primary")
+      let change = "requests arrived during " + (isRaft ? "elections" : "a change of \(role)")
       let planned = simulation.pastActions.last {
         $0.action.handsOverLeadership && scene.now - $0.at < .seconds(10)
       }
@@ -60,12 +60,6 @@ extension CauseText {
       return ["\(state), and \(rule)", rule, state]
     }
     let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
-    if isPartition, !isRaft, scene.leaders.isSplit {
-      return [
-        "requests went to a primary across the partition until nodes discovered a reachable one",
-        "requests went to the primary across the partition", "it was across the partition",
-      ]
-    }
     let isReplaced = simulation.leaderships.contains { $0.from > fault.at && $0.host != host.id }
     if isPartition, isReplaced, scene.usable.allSatisfy({ $0 == 1 }) {
       return [
@@ -73,21 +67,19 @@ extension CauseText {
         "these requests began before the new \(role) took over",
       ]
     }
-    if isPartition,
-      host.state != .up || host.gray
-        || scene.usable.allSatisfy({ $0 == 0 }) && scene.leaders.groups == 1
-    {
-      return ["the \(role) is on the other side of the partition", "it is across the partition"]
+    let unreplaced = unreplacedLeaderships(of: host)
+    if !unreplaced.isEmpty, unreplaced.allSatisfy({ $0.fencedAt != nil && $0.until == nil }) {
+      let fenced = "\(host.name) is fenced"
+      return ["\(state), and \(fenced), because it can't reach a majority", fenced]
     }
-    if isPartition {
-      let what = !isRaft && settings.replication.reads == .any ? "write it" : "use it"
+    if isPartition, unreplaced.isEmpty || unreplaced.contains(where: { $0.until == nil }) {
       return [
-        "a key has one \(role), so only one side of the partition can \(what)",
-        "only the \(role)'s side of the partition can \(what)",
+        "a key has one \(role), and these requests can't reach it across the partition",
         "it is across the partition",
       ]
     }
-    let unreplaced = unreplacedLeaderships(of: host)
+    // What keeps one group without a leader says nothing about the others.
+    if scene.leaders.groups > 1, faults.count > 1 { return [state] }
     if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
       return [
         "\(host.name) \(grayFailure(of: host, isPlural: false)), so it remains the \(role)",
@@ -105,7 +97,7 @@ extension CauseText {
       } else if scene.settings.storage.n == 1 {
         "there is no replica to take over"
       } else if isRaft {
-        "no new leader has been elected yet"
+        "no new leader has been elected"
       } else if let promoted {
         "the promoted \(scene.name(promoted.host)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

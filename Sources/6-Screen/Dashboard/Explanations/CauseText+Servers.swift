@@ -88,7 +88,8 @@ extension CauseText {
 
   var overloaded: [String] {
     let outcomes = scene.diagnosis.outcomes
-    let excess = "more requests arrive than \(hosts) can handle"
+    let some = finding.hosts.count > 3 ? "\(finding.hosts.count) of the servers" : hosts
+    let excess = "more requests arrive than \(some) can handle"
     if finding.isHotKey, let key = simulation.overloadingKey {
       let share = NumberFormat.percent(Double(finding.count(with: .hotKey)) / Double(finding.count))
       // Every replica of a leaderless database serves the key, whether or not it is overloaded.
@@ -97,8 +98,8 @@ extension CauseText {
       let names = FaultText.list(servers.map(scene.name), of: "server")
       let holders = "which only \(names) \(plural(servers.count, "serves", "serve"))"
       return [
-        "\(share) of these are for \(key), \(holders); adding servers helps little",
-        "\(share) of these are for \(key), \(holders)", "\(key) overloads \(hosts)",
+        "\(share) of failures are for \(key), \(holders); adding servers helps little",
+        "\(share) of failures are for \(key), \(holders)", "\(key) overloads \(hosts)",
       ]
     }
     if let fault, fault.isDownsize, !fault.isActive, case .resize(_, let size) = fault.action {

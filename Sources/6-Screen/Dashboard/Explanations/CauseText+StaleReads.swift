@@ -51,7 +51,11 @@ extension CauseText {
         "replicas are still catching up",
       ]
     }
-    let hazards = scene.promises.database.freshReads.hazards
+    var hazards = scene.promises.database.freshReads.hazards
+    // Where other nodes can stand in, a request has its quorum and needn't settle for less.
+    if hazards.contains(.sloppyQuorum), scene.present > scene.replicationFactor {
+      hazards.removeAll { $0 == .partialQuorum }
+    }
     guard let (rule, short) = hazards.lazy.compactMap(mechanism).first else {
       let isEarlier = simulation.promisesOfRun.database.freshReads.hazards.contains(.changedSetting)
       return isEarlier ? ["reads miss writes made under earlier settings"] : nil

@@ -7,7 +7,7 @@ import Studies
 /// cover: `first 7.0s: failed 0% → 49%`.
 enum CostWording {
   /// The parts of the cost, with those that the action changed first. Empty if it is too early to tell.
-  static func parts(_ cost: ActionCost) -> [Phrase] {
+  static func parts(_ cost: ActionCost, in simulation: Simulation) -> [Phrase] {
     guard cost.isCompared else { return [.soft(ActionRows.tooLarge)] }
     // A request that fails or still waits has no latency, so the others would look faster.
     let areServed = [cost.baseline, cost.actual].allSatisfy {
@@ -17,7 +17,14 @@ enum CostWording {
       (.failed, "failed"), (.waited, "waited"), (.stale, "stale"),
     ]
     if areServed { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
-    let pairs = kinds.flatMap { Self.pairs($0, $1, cost) }
+    // Beside the label CP, stale reads must say that they are not the database's.
+    let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
+    let isCached = !causes.isEmpty && causes.allSatisfy { $0.cause.kind == .cache }
+    let pairs = kinds.flatMap { kind, word in
+      Self.pairs(kind, word, cost).map { phrase, isChanged in
+        (phrase: phrase + .soft(kind == .stale && isCached ? " (cache)" : ""), isChanged: isChanged)
+      }
+    }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
@@ -25,7 +32,9 @@ enum CostWording {
     if parts.isEmpty {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
       guard length >= .seconds(2) else { return [] }
-      parts = [.soft("no measurable cost")]
+      // Lost writes are a cost too, but the two runs aren't compared in those.
+      let hasLost = simulation.lostWrites.newest.contains { $0.acknowledged >= cost.at }
+      parts = [.soft(hasLost ? "no extra errors" : "no measurable cost")]
     }
     parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
     return parts

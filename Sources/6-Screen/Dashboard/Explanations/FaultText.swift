@@ -74,6 +74,7 @@ enum FaultText {
   {
     var (clauses, past) = ([Clause](), [Clause]())
     var (down, gray, locations, slow) = ([String](), [String](), [String](), [Action]())
+    var frozen: [String] = []
     let active = faults.filter(\.isActive)
     let stopped = active.filter { ["kill", "wipe", "freeze"].contains($0.action.verb) }.map(\.host)
     func isInOutage(_ name: String) -> Bool {
@@ -91,6 +92,7 @@ enum FaultText {
         if !isRepeated { past.append(pastState(fault, simulation)) }
       case _ where fault.host.map(isInOutage) == true: break
       case .kill(let host), .wipe(let host): down.append(host)
+      case .freeze(let host): frozen.append(host)
       // If a host with a fault has since been killed, report it as down rather than as slow or in
       // gray failure.
       case .fault(_, let host, _)
@@ -122,6 +124,7 @@ enum FaultText {
     if !gray.isEmpty {
       clauses.append(Clause(hosts: inOrder(gray), "has a gray failure", "have gray failures"))
     }
+    if !frozen.isEmpty { clauses.append(Clause(hosts: inOrder(frozen), "is frozen", "are frozen")) }
     if !down.isEmpty || !locations.isEmpty {
       clauses.append(
         Clause(hosts: inOrder(down), locations: locations.uniqued, "is down", "are down"))
@@ -141,7 +144,6 @@ enum FaultText {
   private static func state(_ action: Action) -> Clause {
     switch action {
     case .partition: return Clause("the network", "is partitioned")
-    case .freeze(let host): return Clause(host: host, "is frozen")
     case .resize(let host, _): return Clause(host: host, "is restarting")
     case .coldCache: return Clause("the caches", "are cold")
     case .burst(let factor, _):

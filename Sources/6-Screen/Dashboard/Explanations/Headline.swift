@@ -60,7 +60,11 @@ struct Headline {
       return [Phrase("The key ") + .key(".") + " lets you send requests by hand.", "No requests."]
     }
     if scene.isMeasuring { return ["Measuring."] }
-    let harms = diagnosis.harms
+    var harms = diagnosis.harms
+    // There is room for two shares, and a third must not go unsaid.
+    if Set(harms.map(\.kind)).count == 3 {
+      harms = [outcomes.harms(.failedOrWaited)[0]] + harms.filter { $0.kind == .stale }
+    }
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
       let sentences = Self.sentences(harms.filter(largest.contains))

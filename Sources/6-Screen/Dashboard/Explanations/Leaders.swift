@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// Tracks which nodes are leaders or primaries, and provides the symbols that mark them on screen.
 struct Leaders {
@@ -40,7 +41,7 @@ struct Leaders {
       return
     }
     let all = simulation.replicaGroups
-    (word, groups) = (simulation.settings.replication.decider.leaderWord, all.count)
+    (word, groups) = (simulation.settings.leaderWord, all.count)
     let isSingleGroup = simulation.replicationMetrics != nil
     for servers in all {
       let serving = servers.filter { $0.role == .primary && $0.isServing }

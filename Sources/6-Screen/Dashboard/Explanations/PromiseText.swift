@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Formatting
 
 /// Puts a cluster's `Promises` into words. It decides nothing by itself.
 enum PromiseText {
@@ -36,7 +37,7 @@ enum PromiseText {
     let hazards = promises.database.freshReads.hazards
     if hazards.contains(.skewedClock), !hidesFaults { return (.stale, labels(.skewedClock)) }
     // A cluster with fewer than N nodes has fewer than N replicas of each key.
-    let replicas = promises.n == settings.storage.n ? "N" : "\(promises.n)"
+    let replicas = promises.n == settings.storage.n ? "N" : counted(promises.n, "node")
     guard promises.isQuorumPossible else {
       let excess = "\(promises.r ?? 0 > promises.n ? "R" : "W") > \(replicas)"
       return (.failed, ["\(excess): no quorum is possible", "\(excess): impossible"])

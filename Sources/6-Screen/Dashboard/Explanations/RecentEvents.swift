@@ -28,7 +28,9 @@ enum RecentEvents {
       if let last = found.last, let later = last.hostEvent, let event = entry.hostEvent,
         event.kind == later.kind, last.at - entry.at < .seconds(1)
       {
-        found[found.count - 1].hostEvent?.hosts = (event.hosts + later.hosts).uniqued
+        found[found.count - 1].hostEvent?.hosts = (event.hosts + later.hosts).uniqued.sorted {
+          ($0.count, $0) < ($1.count, $1)
+        }
       } else {
         found.append(entry)
       }

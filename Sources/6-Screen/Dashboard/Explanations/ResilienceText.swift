@@ -16,6 +16,9 @@ struct ResilienceText {
     if case .healing(let keys) = scene.situation.status, keys > 0 { return catchingUp }
     let faults = scene.disruptions
     guard let latest = faults.last, diagnosis.outcomes.total > 0 else { return [] }
+    if scene.bottleneck == .distance {
+      return ["Distance is the bottleneck: requests travel to another data center."]
+    }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     return wordings(for: faults.last { $0.action.verb == "lossy" && isSlow } ?? latest)
   }
@@ -64,9 +67,6 @@ struct ResilienceText {
   }
 
   private var load: [String] {
-    if scene.bottleneck == .distance {
-      return ["Distance is the bottleneck: requests travel to another data center."]
-    }
     guard let busiest = simulation.busiestMachine else { return [] }
     let utilization = simulation.sustainedUtilization(of: busiest.id)
     let busy = "\(busiest.name), is \(NumberFormat.percent(utilization)) busy."
@@ -142,7 +142,7 @@ struct ResilienceText {
         ]
       }
       let failover = successor(since: fault).map { "\($0) took over. " } ?? ""
-      return [failover + "Every key has a reachable primary."]
+      return [failover + "Every key has a reachable \(scene.leaders.word)."]
     default:
       if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
         return ["Sloppy quorum: the next nodes on the ring stand in for missing replicas."]

@@ -61,7 +61,7 @@ struct FailurePage: Dialog {
 
   var keys: [ScreenKey] {
     let count = results?.scenario.currentAssumptions.count ?? 0
-    let isTried = chosen.map { results?.fix(for: $0) != nil } ?? true
+    let isTried = chosen.map { results?.fix(for: $0) != nil } ?? (chosenSequence != nil)
     let tryFix = ScreenKey(
       "1", "try fix", .high, help: "Test every failure again, on the cluster with the fix.",
       refusal: fix != nil

@@ -79,7 +79,9 @@ struct DetectorText {
     guard !all.isEmpty else { return [] }
     guard scene.settings.storage.engine != .raft else {
       let range = "\(all[0].value) to \(all[1].value)"
-      return [.soft("━ silence  ┊ election timeout, " + range), .soft("┊ timeout " + range)]
+      let timeout = "  ┊ election timeout, " + range
+      return ["━ its leader's silence" + timeout, "━ silence" + timeout, "┊ timeout " + range]
+        .map(Phrase.soft)
     }
     let marks = all.map { "\($0.name) at \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")

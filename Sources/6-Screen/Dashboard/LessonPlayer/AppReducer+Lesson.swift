@@ -38,6 +38,8 @@ extension AppReducer {
       commands.append(.lesson(.predict(PredictionInput.answer(state, predict))))
       state.lessonStep.choose(nil)
       selectTarget(of: lesson.step)
+    case .acting where lesson.step?.growth != nil && !state.isPaused:
+      say(.note, "The step ends when its goal is met. A adds a machine to the selected box.")
     case .watching, .acting: state.isPaused = false
     case .concluding, .done:
       state.speed = 1

@@ -127,8 +127,8 @@ enum ClusterPanel: Panel {
     var x = name + 2
     if canvas.width >= 30 || !isPlain {
       let symbol = Phrase(String(status.text.prefix(1)), status.parts[0].style)
-      canvas.phrase(x, 0, .longest([status, symbol], within: canvas.width - x))
-      x += scene.leaders.groups > 0 || !isPlain ? 10 : 6
+      let end = canvas.phrase(x, 0, .longest([status, symbol], within: canvas.width - x))
+      x = max(end + 1, x + (scene.leaders.groups > 0 || !isPlain ? 10 : 6))
     }
     guard node.state == .up, canvas.width - x >= 5 else { return }
     let isSaturated = node.utilization >= 0.95
@@ -175,9 +175,13 @@ enum ClusterPanel: Panel {
       lines.append(
         .soft("median query latency ") + .strong(NumberFormat.duration(milliseconds: median)))
     }
+    if let served = value("cdn.succeeded", .step), served > 0 {
+      lines.append(.strong(counted(Int(served), "read")) + .soft(" served by edge servers"))
+    }
     let asksLoss = asked.contains { $0.hasPrefix("lost_writes") || $0 == "overwritten_writes" }
     for (noun, isAsked) in [("write", asksLoss), ("item", asked.contains("lost_items"))] {
-      guard isAsked, let lost = value("lost_\(noun)s", .step), lost > 0 else { continue }
+      guard isAsked, let lost = value("lost_\(noun)s", noun == "item" ? .run : .step), lost > 0
+      else { continue }
       lines.append(.bold("✗ \(counted(Int(lost), "acknowledged " + noun)) lost", .failed))
     }
     for (name, title) in [

@@ -276,17 +276,15 @@ struct LessonLines {
     if lesson.trace.subject != nil {
       return keys([("Q", "show query costs")]) + keys([(",", "all settings")]).dropFirst()
     }
-    let servers = scene.simulation.hasWebTier ? "9 z" : "3 z"
-    return keys([("w", "show failures")]) + keys([(servers, "compare servers")]).dropFirst()
+    let servers = scene.simulation.hasWebTier ? keys([("9 z", "compare servers")]) : []
+    return keys([("w", "show failures")]) + servers.dropFirst()
   }
 
   /// Returns the lines that show this lesson step's adjustable setting. The possible values are
   /// laid out horizontally, with the current one marked.
   func controlLines(_ control: Lesson.Control) -> [Line] {
     let now = control.index(in: scene.settings)
-    let words = control.values.map {
-      $0 == "true" ? "on" : $0 == "false" ? "off" : $0.split(separator: "_").joined(separator: " ")
-    }
+    let words = control.values.map(Lesson.Control.words)
     var values = words.enumerated().map { $0 == now ? "[\($1)]" : " \($1) " }.joined()
     // If the values don't all fit, show only the current one.
     if values.columns > width - 4 { values = "[\(now.map { words[$0] } ?? "other")]" }
@@ -375,5 +373,12 @@ extension LessonRunner {
         "'\($0.cause.action.label(simulation))' has undone the goal \"\(goals[$0.goal].text)\"."
       }
     }
+  }
+}
+
+extension Lesson.Control {
+  /// A setting's value as a learner reads it, such as `on` or `key value`.
+  static func words(for value: String) -> String {
+    ["true": "on", "false": "off"][value] ?? value.split(separator: "_").joined(separator: " ")
   }
 }

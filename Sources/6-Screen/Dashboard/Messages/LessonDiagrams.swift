@@ -51,9 +51,7 @@ extension LessonRunner {
   /// What the message view shows at this point of the lesson, if anything.
   public func messageQuery(in simulation: Simulation) -> MessageQuery? {
     if stage == .concluding, let ending = step?.diagram {
-      var query = ending.query(in: simulation, since: start.now)
-      query?.countsValuesAnew = true
-      return query
+      return ending.query(in: simulation, since: start.now)
     }
     guard
       instrument == .messages || step?.asksAboutReplay == true && start.isQuiet
@@ -131,12 +129,7 @@ extension DiagramEnding {
       return violations.min { $0.operations.count < $1.operations.count }
         .flatMap { MessageQuery($0, in: simulation) }
     case .lostWrite:
-      // The busiest key is the likeliest to have a write on the other side, too.
-      let lost = simulation.lostWrites.latest
-      return lost.max { one, other in
-        lost.count { $0.key == one.key } < lost.count { $0.key == other.key }
-      }
-      .map { MessageQuery($0, in: simulation) }
+      return Self.tellingLoss(in: simulation).map { MessageQuery($0, in: simulation) }
     case .gossip:
       let faulty = simulation.activeFaultTimelines.compactMap {
         $0.action.host.flatMap(simulation.hostID)
@@ -164,5 +157,25 @@ extension DiagramEnding {
         MessageQuery(.election(group: $0), in: simulation)
       }
     }
+  }
+
+  /// A lost write that makes a clear picture. In a split brain, that is one which no later write
+  /// followed, so that nobody takes the loss for last write wins. Otherwise it is one of the busiest
+  /// key, which is the likeliest to have a write on the other side, too.
+  private static func tellingLoss(in simulation: Simulation) -> LostWrite? {
+    let (lost, traces) = (simulation.lostWrites.latest, simulation.traces)
+    let writes = (traces.count - min(traces.count, 2000)..<traces.count)
+      .compactMap { traces.trace($0 + 1) }.filter { !$0.isRead }
+    let byKey = Dictionary(grouping: writes) { simulation.keyName($0.key) }
+    let last = lost.filter { write in
+      write.cause == .splitBrain
+        && byKey[write.key, default: []].allSatisfy {
+          $0.value <= write.value || $0.invoked > write.at.nanoseconds
+        }
+    }
+    return last.max { $0.acknowledged < $1.acknowledged }
+      ?? lost.max { one, other in
+        lost.count { $0.key == one.key } < lost.count { $0.key == other.key }
+      }
   }
 }

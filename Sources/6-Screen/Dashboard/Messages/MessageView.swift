@@ -301,6 +301,9 @@ struct MessageView {
       (text, style) = (message.text, message.kind == .error ? Style(.failed, .bold) : .strong)
     } else if let selection = view.selection, let line = view.content?.lines[selection] {
       text = line.last.sentence
+      if TextWrap.lines(text, width: canvas.width).count > canvas.height {
+        text = TextWrap.sentences(text, width: (canvas.width - 8) * canvas.height)
+      }
     }
     canvas.lines(0, 0, Phrase.wrapped(text, style, width: canvas.width, rows: canvas.height))
   }

@@ -8,11 +8,15 @@ extension ActionRows.Row {
     canvas.clickable(y: y, .time(at))
     let details = costs + [effect, remark].compactMap { $0 }
     let start = .soft(NumberFormat.clock(wholeSeconds: at) + "  ") + mark + " "
-    let fits = start.columns + label.columns + (details.first?.columns ?? 0) + 4 <= canvas.width
+    // The label gives way to the first detail, and to a second share if that then fits.
+    let room = canvas.width - start.columns - 4
+    let both = Array(costs.prefix(2)).joined("   ").columns
+    let needed = max(details.first?.columns ?? 0, short.columns + both <= room ? both : 0)
+    let fits = label.columns + needed <= room
     let end = canvas.phrase(1, y, start + (fits ? label : .strong(short)), end: canvas.width - 1)
     // Start the details in the same column in every row, if there is room.
     let aligned = min(
-      canvas.width >= 100 ? 34 : 21, canvas.width - 1 - (details.first?.columns ?? 0))
+      canvas.width >= 100 ? 34 : 21, canvas.width - 2 - needed)
     var x = max(end + 2, aligned)
     for (index, detail) in details.enumerated() {
       guard index == 0 || x + detail.columns < canvas.width else { break }

@@ -50,9 +50,9 @@ enum CachePanel: Panel {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }
     if LeadershipView.isShown(scene.simulation), !scene.state.isZoomed {
-      drawTitle(
-        scene.settings.storage.engine == .raft ? "Leaders" : "Primaries", note: .soft("last 30s"),
-        scene, &canvas)
+      let word = scene.leaders.word
+      let title = word == "primary" ? "Primaries" : word.capitalizedFirst + "s"
+      drawTitle(title, note: .soft("last 30s"), scene, &canvas)
       return LeadershipView.draw(scene, &canvas)
     }
     if let table = CacheTable(scene) { return table.draw(&canvas) }

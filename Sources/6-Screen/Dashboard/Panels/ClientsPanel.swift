@@ -109,6 +109,9 @@ enum ClientsPanel: Panel {
       let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
       put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }
+    let isBacklog = diagnosis.stalledCount > 0 && diagnosis.outcomes.stalled == 0
+    let remark = scene.isMeasuring ? "before the change" : isBacklog ? "from earlier" : ""
+    canvas.textRight(numbersWidth, 3, remark, .soft)
     guard diagnosis.stalledCount > 0 else { return }
     put(NumberFormat.count(diagnosis.stalledCount), "waiting", .strong, end: 22, y: 2)
   }

@@ -39,7 +39,7 @@ enum CostPanel: Panel {
         ? "Diagnosis"
         : choice != nil && scene.situation.isPartitioned ? "CAP trade-off" : "What it cost"
       let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
-      let undo: Phrase = scene.isUndoable ? .key("u") + .soft(" undo") : ""
+      let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
       let hasPair = rows.contains { $0.costs.first?.text.contains("→") == true }
       let isTight = !lead.isEmpty && canvas.width < 100
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")

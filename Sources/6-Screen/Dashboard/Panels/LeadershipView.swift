@@ -54,43 +54,46 @@ enum LeadershipView {
       }
       let own = leaderships.filter { (isSingleGroup ? Int($0.host.rawValue) : $0.group) == row }
       for leadership in own {
-        let (from, to) = (column(leadership.from), column(leadership.until ?? scene.now))
+        let (from, to) = (column(leadership.from), column(leadership.servedUntil ?? scene.now))
         let color = scene.colors[scene.simulation.host(leadership.host)]
         for x in from..<max(from + 1, to) where x < width { canvas.put(left + x, y, "━", color) }
       }
-      if !isSingleGroup, let last = own.last, last.until == nil {
+      if !isSingleGroup, let last = own.last, last.servedUntil == nil {
         canvas.phrase(left + width + 1, y, scene.label(last.host))
       }
     }
-    let now = currentGap(scene)
-    guard let gap = now ?? longestGap(leaderships, scene) else { return }
-    let length = NumberFormat.duration(seconds: gap.seconds)
-    canvas.text(
-      2, canvas.height - 1,
-      now == nil ? "longest gap: \(length)" : "no \(scene.leaders.word) for \(length)", .soft
-    )
+    let wordings = currentGap(scene) ?? longestGap(leaderships, scene) ?? []
+    canvas.phrase(
+      2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
   }
 
-  /// How long a group that lost its leader during the active faults has been without one.
-  private static func currentGap(_ scene: Scene) -> SimDuration? {
+  /// Says how long a group that lost its leader during the active faults has been without one.
+  private static func currentGap(_ scene: Scene) -> [String]? {
     guard scene.diagnosis.isDisrupted, let fault = scene.disruptions.first else { return nil }
-    let groups = Dictionary(grouping: scene.simulation.leaderships, by: \.group).values
-    let ends = groups.filter { $0.allSatisfy { $0.until != nil } }
-      .compactMap { $0.compactMap(\.until).max() }
-    return ends.filter { $0 >= fault.at }.min().map { scene.now - $0 }
+    let groups = Dictionary(grouping: scene.simulation.leaderships, by: \.group)
+    let ends = groups.filter { $0.value.allSatisfy { $0.servedUntil != nil } }
+      .map { (at: $0.value.compactMap(\.servedUntil).max()!, group: $0.key) }
+    guard let end = ends.filter({ (fault.at..<scene.now).contains($0.at) }).min(by: <) else {
+      return nil
+    }
+    let length = NumberFormat.duration(seconds: (scene.now - end.at).seconds)
+    let text = "no \(scene.leaders.word) for \(length)"
+    return scene.leaders.groups == 1 ? [text] : ["group \(end.group): " + text, text]
   }
 
-  /// Returns the longest time that passed between two leaders of a group after a fault.
-  private static func longestGap(_ leaderships: [Leadership], _ scene: Scene) -> SimDuration? {
+  /// Names the longest time that passed between two leaders of a group after a fault.
+  private static func longestGap(_ leaderships: [Leadership], _ scene: Scene) -> [String]? {
     var longest = SimDuration.zero
     for leadership in leaderships {
       guard let fault = scene.simulation.faults.last(where: { $0.at <= leadership.from }),
         let previous = leaderships.last(where: {
           $0.group == leadership.group && $0.from < leadership.from
-        }), previous.from < fault.at, let end = previous.until
+        }), previous.from < fault.at, let end = previous.servedUntil
       else { continue }
       longest = max(longest, leadership.from - end)
     }
-    return longest > .zero ? longest : nil
+    guard longest > .zero else { return nil }
+    let length = NumberFormat.duration(seconds: longest.seconds)
+    return ["longest gap: \(length) without a \(scene.leaders.word)", "longest gap: \(length)"]
   }
 }

@@ -188,7 +188,7 @@ enum NodesPanel: Panel {
     // One location may have too few writes to show that they fare worse.
     let kind = outcomes.worseKind ?? scene.diagnosis.worseKind
     let requests = kind.map { outcomes[$0] } ?? outcomes
-    guard requests.total > 0 else { return name }
+    guard requests.total > 0, !scene.isMeasuring else { return name }
     let availability = requests.share(\.succeeded)
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let percent = Phrase(" \(NumberFormat.percent(availability))", style)
@@ -227,8 +227,10 @@ enum NodesPanel: Panel {
     }
     guard canvas.width >= 3 else { return }
     canvas.hline(0, middle, canvas.width, .soft, "━")
-    let added = Double(max(outbound.added, inbound.added))
-    if added == 0, outbound.degraded + inbound.degraded > 0, !scene.hidesCause {
+    // A fault on only some of the links is marked at its node.
+    let isDegraded = max(outbound.degraded, inbound.degraded) == outbound.pairs
+    let added = isDegraded ? Double(max(outbound.added, inbound.added)) : 0
+    if added == 0, isDegraded, !scene.hidesCause {
       centered(middle + 1, .strong("lossy"))
     } else if let latency = outbound.latency {
       let text = NumberFormat.duration(seconds: (latency + added) / 1e9)
@@ -265,6 +267,12 @@ enum NodesPanel: Panel {
     let rates =
       node.state == .up ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
     var status = hasWords ? mark(scene, index) : symbol(scene, index)
+    // Gossip tells by itself who is across a partition, and a leader's heartbeats don't.
+    if hasWords, status.columns <= 11, !scene.settings.actsOnGossip,
+      !scene.simulation.reachable(scene.simulation.clientHosts[node.location], node.id)
+    {
+      status += .bold(" ✂", .failed)
+    }
     // The load of a running node is never left out. It gets shorter first, and then the status does.
     if load, node.state == .up, x + status.columns + rates[1].columns >= loadEnd {
       status = symbol(scene, index)
@@ -295,41 +303,60 @@ enum NodesPanel: Panel {
   /// that the node is alive, any actual fault on the node is shown too.
   static func mark(_ scene: Scene, _ index: Int) -> Phrase {
     let node = scene.nodes[index]
-    if node.state == .up, Situation.hostFault(node) == nil, let lead = scene.leaders.mark(node.id) {
+    let fault = Situation.hostFault(node)?.fault.verb ?? linkFault(of: node, scene)
+    let isOneOfMany = scene.settings.storage.engine == .multiPrimary
+    if node.state == .up, fault == nil, !isOneOfMany, let lead = scene.leaders.mark(node.id) {
       return lead
     }
+    var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
     switch scene.belief(index) {
     case .alive?:
-      if node.state == .up, let hostFault = Situation.hostFault(node) {
-        return .strong("≈ " + hostFault.fault.verb)
-      }
+      if node.state == .up, let fault { return .strong("≈ " + fault) }
+      if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
+      let isDraining = scene.simulation.movement == nil
       let word =
-        node.ringRole == .joining ? "joining" : node.ringRole == .leaving ? "leaving" : "alive"
+        switch node.ringRole {
+        case .joining: "joining"
+        case .leaving: isDraining ? "draining" : "leaving"
+        default: "alive"
+        }
       return Phrase("●", scene.colors[node]) + " \(word)"
+    case .suspect? where lacksMajority, .dead? where lacksMajority:
+      return .bold("✗ no majority", .failed)
     case .suspect?:
       guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
         return .bold("? suspected", .stale)
       }
-      // Raft's timers are random, and no follower's silence runs one of them down.
-      guard scene.settings.storage.engine != .raft else {
+      // Raft's timers are random, and only a primary's silence leads to a failover.
+      let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
+      guard scene.settings.storage.engine != .raft, wasPrimary else {
         return .bold("? silent \(Int(contact.silence.seconds))s", .stale)
       }
       // Show how much of the timeout has passed.
       return .bold(
         "? \(Int(contact.silence.seconds))s of \(Int(contact.timeout.seconds.rounded(.up)))s",
         .stale)
-    case .dead? where node.state == .up && scene.votersLackMajority:
-      return .bold("✗ no majority", .failed)
     case .dead? where node.state == .up && hasLostLease(scene, node):
       return .bold("✗ no lease", .failed)
     case .dead?:
-      let isPartitioned = !scene.settings.actsOnGossip || isUnreachable(scene, index)
-      return .bold(node.state == .up && isPartitioned ? "✗ unreachable" : "✗ dead", .failed)
+      guard node.state == .up else { return .bold("✗ dead", .failed) }
+      guard scene.settings.actsOnGossip else {
+        return .bold(scene.situation.isPartitioned ? "✗ unreachable" : "✗ silent", .failed)
+      }
+      return .bold(isUnreachable(scene, index) ? "✗ unreachable" : "✗ dead", .failed)
     case .left?: return .soft("○ left")
     case nil:
       guard case .heartbeats = scene.detection else { return .soft("· unknown") }
       return .soft(scene.contacts[node.id.index] == nil ? "· no replica" : "· no leader")
     }
+  }
+
+  /// The verb of an active fault on this node's own links, such as `lossy`.
+  private static func linkFault(of node: HostView, _ scene: Scene) -> String? {
+    guard !scene.hidesCause else { return nil }
+    return scene.simulation.activeFaultTimelines.last {
+      $0.action.host == node.name && $0.action.record?.group == .network && !$0.action.isPartition
+    }?.action.verb
   }
 
   /// The symbol for a node's status, which is the first character of its status text.

@@ -174,7 +174,8 @@ enum QuorumPanel: Panel {
   /// case, the write uses the first W replicas and the read uses the last R.
   private static func overlap(_ scene: Scene) -> [Phrase] {
     let n = scene.replicationFactor
-    guard let (reads, writes) = quorumSizes(scene), max(reads, writes) <= n, n <= 7
+    guard let (reads, writes) = quorumSizes(scene), max(reads, writes) <= n, n <= 7,
+      scene.settings.storage.quorum == .strict, !scene.settings.storage.partialQuorum
     else { return [] }
     let common = max(0, reads + writes - n)
     return [
@@ -187,6 +188,7 @@ enum QuorumPanel: Panel {
   private static func tolerance(_ scene: Scene) -> [Phrase] {
     let (storage, rules) = (scene.settings.storage, scene.rules)
     guard storage.engine == .leaderless, storage.quorum == .strict, !storage.partialQuorum,
+      !scene.hidesFigures,
       let reads = rules.readTolerance, let writes = rules.writeTolerance
     else { return [] }
     return [("reads", reads), ("writes", writes)].map { name, count in
@@ -197,6 +199,12 @@ enum QuorumPanel: Panel {
   /// The share of a location's requests that the followed key's replicas serve, such as `50%
   /// served`. It is red if many are not. Nil if there are no such requests.
   static func served(in location: Int, _ scene: Scene) -> (phrase: Phrase, isLow: Bool)? {
+    // A request that a dead server in front of the database drops says nothing about the replicas.
+    let simulation = scene.simulation
+    let front = simulation.otherServers.map(simulation.host).filter { $0.kind != .voter }
+    guard front.allSatisfy({ $0.state == .left || Situation.hostFault($0) == nil }) else {
+      return nil
+    }
     let key = scene.state.followedKey
     return scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation).map { share in
       let style = ClientsPanel.style(availability: share)
@@ -208,7 +216,8 @@ enum QuorumPanel: Panel {
   private static func missing(reached: Int, from location: Int, _ scene: Scene) -> String {
     let engine = scene.settings.storage.engine
     guard engine != .leaderless else {
-      return !scene.needsOneReplica ? "quorum" : reached == 0 ? "replica" : "local one"
+      let needsOne = scene.needsOneReplica || scene.settings.storage.partialQuorum && reached == 0
+      return !needsOne ? "quorum" : reached == 0 ? "replica" : "local one"
     }
     guard reached >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
       return engine == .raft ? "quorum" : "replica"
@@ -250,7 +259,7 @@ enum QuorumPanel: Panel {
         case (false, true): .bold("✗ no reads", .failed)
         // A primary without its peers goes on serving until it notices that.
         case (false, false) where !isQuorum && !scene.isMeasuring && share > 0.5:
-          served(in: location, scene)!.phrase
+          served(in: location, scene)?.phrase ?? "✓ enough"
         case (false, false):
           .bold("✗ no " + missing(reached: reached, from: location, scene), .failed)
         }

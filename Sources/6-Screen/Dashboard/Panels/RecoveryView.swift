@@ -35,7 +35,7 @@ enum RecoveryView {
     guard keys > 0 else { return "none: the replicas have converged" }
     var words = Phrase.bold("\(NumberFormat.count(keys)) now", .stale)
     if let converged = scene.counterfactuals.recovery.convergedAt, converged > scene.now {
-      words += Phrase(", none in \(Int((converged - scene.now).seconds.rounded(.up)))s")
+      words += Phrase(", will be 0 within \(Int((converged - scene.now).seconds.rounded(.up)))s")
     }
     return words
   }

@@ -113,6 +113,10 @@ struct ReplicaTree {
     let isRunning = scene.simulation.host(member.host).state == .up
     guard let entries = member.entries, entries > 0 || isRunning else { return "lag -" }
     guard entries > 0 else { return "caught up" }
+    // Without a leader, nothing is written, so the age of what a member lacks is only that outage's.
+    guard !marks.hasLeaders || members.contains(where: \.leads) else {
+      return isRunning ? "\(NumberFormat.compact(entries)) behind" : "lag -"
+    }
     return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
       ?? "\(NumberFormat.compact(entries)) behind"
   }

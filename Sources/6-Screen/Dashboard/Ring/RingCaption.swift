@@ -123,7 +123,16 @@ struct RingCaption {
       let band = marks.model.current.form == .keys ? "" : " (inner band)"
       sentences.append(Phrase("\(percent(some)) of the keys lost a replica\(band)."))
     }
-    if all > 0 {
+    let storage = scene.settings.storage
+    let isStrict = storage.usesNumericQuorum && storage.quorum == .strict && !storage.partialQuorum
+    // A key counts as soon as it lacks the larger of its two quorums.
+    let quorum =
+      storage.engine == .raft ? scene.rules.votesNeeded : isStrict ? max(storage.r, storage.w) : 1
+    let unusable = marks.model.share(withFewerThan: quorum, besides: marks.down)
+    if quorum > 1, unusable > all {
+      lines.append(.bold("\(percent(unusable)) no quorum", .failed))
+      sentences.append(.bold("\(percent(unusable)) of the keys have no quorum.", .failed))
+    } else if all > 0 {
       lines.append(.bold(all < some ? "\(percent(all)) have none" : "no live replica", .failed))
       sentences.append(.bold("\(percent(all)) of the keys have no live replica.", .failed))
     }
@@ -151,7 +160,7 @@ struct RingCaption {
       case .leaderless where storage.partialQuorum || scene.needsOneReplica: "replica"
       case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
       case .leaderless, .raft: "quorum"
-      default: "primary"
+      default: scene.leaders.word
       }
     let adjective = need.hasSuffix("quorum") ? "" : "reachable "
     return RingCaption(

@@ -67,7 +67,7 @@ extension PanelID {
     case .lesson: "Charts"
     case .ring: settings.storage.engine == .leaderless ? "Hash ring" : "Shards"
     case .nodes: settings.actsOnGossip ? "Gossip" : "Nodes"
-    case .cache where !settings.cache.enabled: "Panel 5"
+    case .cache where OtherServerPanel.tier(simulation) != nil: "Servers"
     default: rawValue.capitalizedFirst
     }
   }

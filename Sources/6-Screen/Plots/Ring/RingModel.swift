@@ -40,11 +40,11 @@ public struct RingModel {
   /// How long a finished rebalance stays on the screen.
   public static let lingerTime = SimDuration.seconds(20)
 
-  /// Returns the rebalance that is in progress or has recently finished, if any.
+  /// Returns the rebalance that is in progress, or that has recently finished and is the latest news.
   public static func rebalance(_ simulation: Simulation) -> Rebalance? {
-    simulation.rebalance.flatMap { rebalance in
-      rebalance.endedAt.map { simulation.now - $0 < lingerTime } ?? true ? rebalance : nil
-    }
+    guard let end = simulation.rebalance?.endedAt else { return simulation.rebalance }
+    let isLatest = simulation.activeFaultTimelines.allSatisfy { $0.at <= end }
+    return isLatest && simulation.now - end < lingerTime ? simulation.rebalance : nil
   }
 
   /// - Parameter leaders: The leader of each group. Empty for the leaderless engine.
@@ -142,5 +142,11 @@ public struct RingModel {
       if count > 0 { sum.some += range.share }
       if count == range.replicas.count { sum.all += range.share }
     }
+  }
+
+  /// The share of the keys that have fewer than `count` replicas on other nodes than these.
+  public func share(withFewerThan count: Int, besides nodes: NodeSet) -> Double {
+    current.ranges.filter { $0.replicas.count { !nodes.contains($0) } < count }
+      .reduce(0) { $0 + $1.share }
   }
 }

@@ -143,6 +143,7 @@ package final class DashboardSession: Session {
       state.message = Message(.note, "stopped")
       return
     }
+    catchUpWithHeldMessages()
     let before = state
     var commands = reduce(key)
     if isBusy, commands.contains(where: \.dependsOnCurrentTime) {
@@ -167,6 +168,17 @@ package final class DashboardSession: Session {
     // The next key may already be about a row of the diagram.
     workspace.updateMessageViewForFrame()
     loadCourseIfNeeded()
+  }
+
+  /// A key that is typed ahead is about the messages that the key before it has yet to cause.
+  private func catchUpWithHeldMessages() {
+    guard state.messageView != nil, timeline.simulation.isQuiet, !isBusy,
+      let last = timeline.simulation.pastActions.last, last.at == timeline.simulation.now,
+      last.action.isOperation, last.action.holdsMessages || last.action.requestedKey == nil
+    else { return }
+    advance(.milliseconds(100))
+    pacer.reset()
+    workspace.updateMessageViewForFrame()
   }
 
   /// Executes a command that concerns the terminal. Returns false for any other command.

@@ -197,8 +197,7 @@ extension Clients {
     _ world: inout World
   ) -> Bool {
     world.hasGroups
-      ? groups.canServe(
-        kind, world.shardGroup(of: key), side: world.reach[location], world.settings.replication)
+      ? groups.canServe(kind, world.shardGroup(of: key), location: location, &world)
       : world.isAvailableOnRing(kind, key: key, location: location)
   }
 

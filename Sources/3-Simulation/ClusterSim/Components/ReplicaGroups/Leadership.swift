@@ -10,6 +10,11 @@ public struct Leadership: Equatable, Sendable {
   /// The time at which the server stopped believing that it was the leader, or nil if it still
   /// believes so.
   public internal(set) var until: Instant?
+  /// Since when the primary has been refusing requests for lack of a majority, if it is.
+  public internal(set) var fencedAt: Instant?
+
+  /// The time at which the server stopped serving as the leader, or nil if it still does.
+  public var servedUntil: Instant? { fencedAt ?? until }
 
   /// The maximum number of leadership periods to keep in the history. Beyond this, the oldest
   /// finished period is dropped.

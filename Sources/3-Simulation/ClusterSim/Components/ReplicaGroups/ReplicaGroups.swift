@@ -50,12 +50,23 @@ package struct ReplicaGroups {
     }
   }
 
-  /// Whether a replica group can serve a request using only its servers on the given side of a
-  /// network partition. Inlining this method would make the caller copy the whole `World`.
+  /// Whether a replica group can serve a request from a location's clients, across the present
+  /// partitions. Inlining this method would make the caller copy the whole `World`.
   @inline(never)
-  func canServe(
-    _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ settings: Settings.Replication
-  ) -> Bool { engine!.canServe(kind, group, side: side, servers, settings) }
+  func canServe(_ kind: Operation.Kind, _ group: Int, location: Int, _ world: inout World) -> Bool {
+    let (reach, settings) = (world.reach[location], world.settings.replication)
+    guard !world.network.rules.isEmpty, world.routesDirectly else {
+      return engine!.canServe(kind, group, side: reach, servers, settings)
+    }
+    // The clients may reach servers that can't reach each other, so each has a side of its own.
+    let hosts = servers.hosts(ofGroup: group).filter {
+      world.hosts[$0.index].state == .up && !world.hosts[$0.index].gray
+    }
+    return hosts.contains { host in
+      let side = NodeSet(hosts.filter { world.reachable(host, $0) })
+      return reach.contains(host) && engine!.canServe(kind, group, side: side, servers, settings)
+    }
+  }
 
   /// Adds a reference to a message's payload when the network duplicates the message, because both
   /// copies share the payload.

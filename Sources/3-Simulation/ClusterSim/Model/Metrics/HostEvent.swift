@@ -19,7 +19,7 @@ public struct HostEvent: Sendable, Equatable {
     case .declaredDead(let observer): "\(observer) declares \(names) dead"
     case .seenAlive(let observer):
       "\(observer ?? "every running node") sees \(names) as alive again"
-    case .finishedHandoff: "\(names) finished hinted handoff"
+    case .finishedHandoff: "\(names) finished hinted handoff to others"
     case .left: "\(names) \(hosts.count == 1 ? "has" : "have") left the cluster"
     }
   }

@@ -146,7 +146,8 @@ struct PromiseRecord: Sendable {
       let repairsQuorum =
         alwaysOverlap(.read, .read)
         && terms.allSatisfy { $0.storage.blockingReadRepair && $0.storage.clientTimestamps }
-      return guarantee == .linearizability && !repairsQuorum
+      let hasOneReplica = terms.allSatisfy { $0.storage.n == 1 }
+      return guarantee == .linearizability && !repairsQuorum && !hasOneReplica
         && ever(on: .leaderless) { $0.storage.writeBackQuorum == nil }
     }
   }

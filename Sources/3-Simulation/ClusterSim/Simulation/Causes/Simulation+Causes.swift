@@ -159,7 +159,7 @@ extension Simulation.State {
         reason == .timeout ? early : inquiry, at: host, target: target, reason: reason)
         ?? databaseCause(inquiry, at: host, target: target, reason: reason)
         ?? retransmissionCause(of: operation) ?? Cause(.timeout, host: host)
-    case (.noCoordinator, _) where world.hasGroups && world.settings.client.routing == .direct:
+    case (.noCoordinator, _) where world.routesDirectly:
       return databaseCause(inquiry, at: world.clients[location].host, reason: reason)
         ?? Cause(.noLeader)
     case (.noCoordinator, _):
@@ -299,6 +299,7 @@ extension Simulation.State {
       guard let kind = fault.obstacle(from: sender, to: host), !kind.isStale else { continue }
       switch fault.effect {
       case .degraded where kind == .slow && ignoresSlowness: continue
+      case .degraded where wasDown(host, at: inquiry.since): continue
       // Don't blame an ongoing data center outage if this host is up. A host can be restarted
       // before the outage ends.
       case .outage where fault.timeline.isActive && world.hosts[host.index].state == .up: continue
@@ -307,6 +308,13 @@ extension Simulation.State {
     }
     return found.first { $0.kind == .unreachable } ?? found.first(where: \.isBlocking)
       ?? likeliest(of: found, inquiry)
+  }
+
+  /// Whether the host has been down since before this time, so that its other faults no longer matter.
+  private mutating func wasDown(_ host: NodeID, at time: Int64) -> Bool {
+    injected.activeFaults.contains {
+      $0.timeline.at.nanoseconds <= time && $0.down?.contains(host) == true
+    } && world.hosts[host.index].state != .up
   }
 
   /// Picks one of several causes that could each have delayed a request. A slow host with no queue

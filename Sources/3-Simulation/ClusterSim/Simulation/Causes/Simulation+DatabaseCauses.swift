@@ -143,6 +143,8 @@ extension Simulation.State {
       if isRaft { return Cause(.noLeader) }
       if let target, let cause = troubles.first(where: { $0.host == target }) { return cause }
       guard reason == .notEnoughReplicas else {
+        // A coordinator that has a replica serves the request itself.
+        if servers.contains(coordinator) { return troubles.first { $0.host == coordinator } }
         if troubles.count == servers.count { return inquiry.pick(troubles) }
         // A coordinator that has no replica of its own forwards the request to a nearby one, even
         // if that replica has died and the coordinator has not detected it yet.
@@ -152,8 +154,7 @@ extension Simulation.State {
             && world.members[coordinator.index]?.table.isNotDead($0.host!) ?? false
         }
         // A request that is overdue may have been forwarded before the detection.
-        return servers.contains(coordinator)
-          ? nil : inquiry.pick(unnoticed) ?? (reason == .timeout ? inquiry.pick(missing) : nil)
+        return inquiry.pick(unnoticed) ?? (reason == .timeout ? inquiry.pick(missing) : nil)
       }
       let working = servers.filter { server in !missing.contains { $0.host == server } }
       return falseSuspicion(of: working, by: coordinator)

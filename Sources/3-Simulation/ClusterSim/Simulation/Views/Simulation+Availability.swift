@@ -15,10 +15,11 @@ extension Simulation {
 
   public var availabilityInputs: AvailabilityInputs {
     let count = world.sharded?.directory.groups ?? 0
+    var world = world
     let groups = (0..<count).flatMap { group in
-      world.reach.flatMap { side in
+      world.reach.indices.flatMap { location in
         [Operation.Kind.read, .write].map {
-          self.groups.canServe($0, group, side: side, world.settings.replication)
+          self.groups.canServe($0, group, location: location, &world)
         }
       }
     }

@@ -109,13 +109,15 @@ extension Simulation.State {
     return result
   }
 
-  /// Returns the running nodes that this location can't reach. Clients in the location don't see
-  /// writes that those nodes accept.
+  /// Returns the running nodes that this location's requests can't reach, or not from every node
+  /// that they go to. Those requests can miss the writes that such a node accepts.
   private func unreachable(from location: Int) -> NodeSet {
     let side = world.reach[location]
+    let entries = world.routesDirectly ? world.storageNodes.filter(side.contains) : []
     return NodeSet(
-      world.storageNodes.filter {
-        world.hosts[$0.index].state == .up && world.isMember($0) && !side.contains($0)
+      world.storageNodes.filter { node in
+        world.hosts[node.index].state == .up && world.isMember(node)
+          && (!side.contains(node) || entries.contains { !world.reachable($0, node) })
       })
   }
 

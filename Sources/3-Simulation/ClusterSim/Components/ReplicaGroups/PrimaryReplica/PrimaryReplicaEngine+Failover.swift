@@ -24,9 +24,10 @@ extension PrimaryReplicaEngine {
     reportContinuation(of: group, servers, &world)
     electionBegan[group] = nil
     tellVoters(ofPromoted: server, in: group, at: world.now)
+    let event = from == host ? "resumes its role" : "is promoted"
     world.note(
       .storage,
-      "\(world.name(host)) is promoted: group \(group + 1), timeline \(timeline.number)"
+      "\(world.name(host)) \(event) in group \(group + 1)"
         + (missing > 0 ? "; its log is missing \(counted(missing, "acknowledged write"))" : ""))
     correctVoters(of: server, &servers, &world)
     correctShards(of: server, &servers, &world)

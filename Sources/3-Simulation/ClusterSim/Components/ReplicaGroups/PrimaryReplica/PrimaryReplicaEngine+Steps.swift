@@ -195,6 +195,8 @@ extension PrimaryReplicaEngine {
     case .electionStarted:
       if electionBegan[group] == nil {
         electionBegan[group] = world.now
+        // Without automatic failover, this is only how a restarted primary takes up its role.
+        guard world.settings.replication.failsOverByItself else { break }
         world.note(.storage, "\(world.name(host)) starts an election in group \(group + 1)")
       }
     case .electionCanceled(let heard):

@@ -88,6 +88,12 @@ package struct PrimaryReplicaEngine: LeaderEngine {
     }
     updateFailBack(servers, &world)
     pollVoters(&servers, &world)
+    // A lease runs out without an event.
+    for (index, led) in servers.leaderships.enumerated() where led.until == nil {
+      guard let server = servers.server(of: led.group - 1, on: led.host) else { continue }
+      let isServing = nodes[server].serves(now: world.clock(of: led.host))
+      servers.leaderships[index].fencedAt = isServing ? nil : led.fencedAt ?? world.now
+    }
   }
 
   mutating func boot(_ server: Int, now: Int64, _ world: inout World) {
