@@ -289,4 +289,19 @@ import Testing
     var screen = try ScriptedScreen(lesson: "who-has-the-key")
     screen.expect("Enter 1 +5 Enter K Down K +1", says: ["40% no quorum"])
   }
+
+  @Test func timeoutsOnALossyNetwork_nameTheLoss() throws {
+    var screen = try ScriptedScreen(lesson: "the-lost-letter")
+    screen.expect(
+      "Enter + +12 Enter Enter + +12 w", says: ["a network that loses 2%"], not: ["no fault"])
+  }
+
+  /// All of the present failures have one cause.
+  @Test func shareOfACause_besideALesson_isThatOfTheHeadline() throws {
+    var screen = try ScriptedScreen(lesson: "who-scales-when")
+    let text = screen.text(after: "Enter + +30 Enter Enter + +12 w")
+    let headline = try #require(text.firstMatch(of: /(\d+%) of requests are failing/), "\(text)")
+    let cause = try #require(text.firstMatch(of: /Service overloaded +[\d,]+ +(\d+%)/), "\(text)")
+    #expect(cause.1 == headline.1)
+  }
 }

@@ -79,7 +79,7 @@ lesson:
       expect: stale_reads(step) > 0 and lost_writes.conflict(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        With R=1, a restarted node answers alone, before hints (the writes that others kept for it) catch it up.
-        Meanwhile, a new write can overwrite one that the node missed. Esc and then w explain when that matters.
+        Stale reads: {stale_reads(step)}. With R=1, a restarted node answers alone, before hints (the writes that
+        others kept for it) catch it up. A write counts as lost if one that had not seen it replaced it.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

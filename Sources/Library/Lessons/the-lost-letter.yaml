@@ -13,7 +13,7 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Three nodes replicate over TCP, which delivers in order, and resends a lost packet after 200ms. Drop
+        Clients and three nodes use TCP, which delivers in order, and resends a lost packet after 200ms. Drop
         one packet in fifty.
       control: {packet loss: network.loss 0% 2%}
       predict:
@@ -48,6 +48,6 @@ lesson:
       expect: availability(recent) > 80% and availability(recent) < 100% and p50(recent) < 10ms
       hint: + changes the transport.
       conclude: >
-        The latency is back to normal, but a request takes several packets, and fails if one is lost. A voice
+        The latency is back to normal, but a request fails if it or its response is lost. A voice
         call wants each packet now or never. A shop wants every order, even late.
       act: [{set: network.transport udp}]

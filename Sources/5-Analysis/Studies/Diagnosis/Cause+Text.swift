@@ -68,6 +68,10 @@ extension Diagnosis.Finding {
     if kind == .cache, simulation.settings.cache.mode == .writeBack {
       return "the latest write was still in a write-back cache, or a cache had an older value"
     }
+    if kind == .timeout, simulation.settings.network.loss > 0 {
+      let loss = NumberFormat.percent(simulation.settings.network.loss)
+      return "no response came in time, on a network that loses \(loss) of its packets"
+    }
     return obstacle(simulation)?.text ?? lostLease(simulation.settings) ?? summary
   }
 

@@ -170,11 +170,15 @@ public struct Diagnosis: Sendable {
   public func share(of finding: Finding) -> Double? {
     let all = record.outcomes(in: window).of(finding.kind.isStale ? .read : nil)
     guard all.total > 0 else { return nil }
-    guard finding.kind.isStale, all.stale > 0 else {
-      return Double(count(of: finding)) / Double(all.total)
+    let own = Double(count(of: finding))
+    let harmed: (Outcomes) -> Int = { finding.kind.isStale ? $0.stale : $0.failed + $0.stalled }
+    guard !finding.isLate, harmed(all) > 0, outcomes.total > 0 else {
+      return own / Double(all.total)
     }
-    // Beside a lesson, the table's stale share can be that of a longer time.
-    return staleShare * Double(count(of: finding)) / Double(all.stale)
+    // Beside a lesson, the table's share can be that of a longer time.
+    let whole =
+      finding.kind.isStale ? staleShare : Double(harmed(outcomes)) / Double(outcomes.total)
+    return whole * own / Double(harmed(all))
   }
 
   // MARK: Why
