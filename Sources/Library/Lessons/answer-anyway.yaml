@@ -19,8 +19,8 @@ lesson:
         Both regions write the same keys equally often. They are partitioned, and every request in the west
         fails. Let a read (R) and a write (W) wait for only one replica: R=1 W=1.
       predict:
-        ask: What share of the west's reads will be stale?
-        number: {metric: "stale_share(west, recent)", tolerance: 15%, start: 0%}
+        ask: What share of all reads will be stale?
+        number: {metric: stale_share(recent), tolerance: 15%, start: 0%}
       goal:
         the partition lasts: not reachable(n1, n3)
         R=1 W=1: settings.storage.r = 1 and settings.storage.w = 1
@@ -29,7 +29,7 @@ lesson:
       expect: stale_share(west, recent) > 10%
       hint: a switches between a quorum and one replica.
       conclude: >
-        Everybody is served: AP. But about half the keys were last written across the partition:
-        {stale_share(west, recent)} stale in the west. During a partition, no system is both linearizable
-        (C) and available (A: every live node answers without an error).
+        Everybody is served: AP. But a key is fresh only where it was last written: {stale_share(recent)} of
+        reads are stale. During a partition, no system is both linearizable (C) and available (A: every live
+        node answers without an error).
       act: [{set: storage.r 1}, {set: storage.w 1}]

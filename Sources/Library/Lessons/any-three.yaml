@@ -17,8 +17,8 @@ lesson:
   show: quorum
   steps:
     - say: >
-        Six nodes, three per data center. Each key has its three replicas on any of them, and R=2 W=2.
-        Partition east from west.
+        Two data centers have three nodes each, and equally many clients. Each key has its three replicas on any
+        of the six, and R=2 W=2. Partition east from west.
       predict:
         ask: What share of all requests succeeds?
         number: {metric: availability(recent), tolerance: 10%, start: 0%}
@@ -32,8 +32,8 @@ lesson:
         minority". Each key has its quorum on exactly one side, so CAP applies key by key.
       act: [{partition: halves}]
     - say: >
-        Each side has three healthy nodes. Let them stand in for unreachable replicas, as in Amazon's
-        Dynamo: a sloppy quorum. R=2 W=2 stays.
+        Both sides read and write the same keys, and each has three healthy nodes. Let them stand in for
+        unreachable replicas, as in Amazon's Dynamo: a sloppy quorum. R=2 W=2 stays.
       control: {quorum: storage.quorum strict sloppy}
       predict:
         ask: R+W > N still. What happens?
@@ -48,8 +48,8 @@ lesson:
       expect: availability(recent) > 95% and stale_share(recent) >= 1%
       hint: + makes the quorum sloppy.
       conclude: >
-        Now {availability(recent)} succeed, and {stale_share(recent)} of reads are stale. Each side finds two
-        nodes, but not the same two. Strictly, this isn't AP: a lone node would still refuse. The stand-ins
-        deliver their writes later (hinted handoff).
+        Now {availability(recent)} succeed, but {stale_share(recent)} of reads are stale, like this one. Each
+        side finds two nodes, but not the same two. The stand-ins deliver their writes only after the partition
+        heals: hinted handoff.
       diagram: stale-read
       act: [{set: storage.quorum sloppy}]

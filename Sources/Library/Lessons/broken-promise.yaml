@@ -14,14 +14,16 @@ lesson:
   show: messages
   steps:
     - say: >
-        n1 is the primary, and ships its log to n2 and n3 after it has acknowledged a write. Only you can
-        promote a replica.
+        The primary, n1 in the west, acknowledges a write first, and then ships its log to n2 and n3 in the
+        east. Only you can promote a replica.
       goal:
         an acknowledged write is gone for good: lost_writes > 0 and split_groups = 0 and reachable(n1, n2)
       # The old primary needs a moment to discard the write.
       for: 3s
       hint: When two primaries meet, the older one discards whatever the newer one never saw.
-      conclude: Only one history survives a failover, and it is the promoted replica's.
+      conclude: >
+        Only the promoted replica's history survives a failover. A write that waits for a majority isn't
+        acknowledged while only the primary has it.
       puzzle:
         allow: [read, write, kill, slow, skew, partition, promote, heal]
         remedy: writes that wait for a majority

@@ -15,8 +15,8 @@ lesson:
   show: messages
   steps:
     - say: >
-        All three replicas have order = 1, and R=2 W=2. The west is 30ms away. A wiped node stays down until
-        you restart it.
+        All three replicas have order = 1, and R=2 W=2. n3 is in the west, 30ms from the others. A wiped node
+        stays down until you restart it.
       goal:
         a read is stale: stale_reads > 0
         no write is lost: lost_writes = 0

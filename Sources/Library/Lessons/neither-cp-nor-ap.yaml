@@ -15,14 +15,14 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A common setup: a primary in the east takes writes, and any replica serves reads.
-        Partition the regions.
+        A common setup: a primary in the east takes writes, and any replica serves reads. Some reads are stale
+        already, so this isn't CP. Partition the regions.
       predict:
-        ask: Which is it?
+        ask: Is it AP, then? What succeeds in the west?
         choices:
-          "CP: linearizable": linearizable and availability(recent) <= 99%
-          "AP: every request succeeds": not linearizable and availability(recent) > 99%
-          neither: not linearizable and availability(recent) <= 99%
+          every request: availability(west, recent) > 99%
+          nothing: availability(west, recent) < 10%
+          only reads: availability(west, recent) >= 10% and availability(west, recent) <= 99%
       goal:
         east and west are partitioned: reachable(n1, n2) and not reachable(n1, n3) and not reachable(n2, n3)
       for: 8s
@@ -63,8 +63,8 @@ lesson:
         client stays with one replica.
       act: [{read: x as alice via n2}]
     - say: >
-        Two keys, on two shards. alice wrote a question to n1, whose replica n2 lags. bob read it, and wrote
-        an answer. Be carol, who reads from replicas: first the answer, then the question.
+        Two shards: n1 with replica n2, and n3 with replica n4. alice wrote a question to n1, but n2 lags. bob
+        read it, and answered on n3. Be carol: read the answer from n4, then the question from n2.
       setup:
         cluster: {nodes: 4, shards: [[n3, n4], [n1, n2]]}
         storage: {n: 2, shards: 2}
@@ -89,8 +89,8 @@ lesson:
       hint: Press r twice.
       conclude: >
         carol saw the answer without its question: no consistent prefix, although read your writes and monotonic
-        reads held. Causal consistency hides a write until those that it depends on are visible. A system can
-        promise that even during a partition.
+        reads held. Causal consistency hides a write until those that it depends on are visible. Like the
+        session guarantees, it can survive a partition.
       act: [{read: answer as carol from n4}, {at: 1s, read: question as carol from n2}]
       instead:
         the question first: [{read: question as carol from n2}, {at: 1s, read: answer as carol from n4}]

@@ -15,8 +15,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Every request needs two of the three replicas, and a node waits 400ms for its peers. The link never
-        loses a message, but congest it: about 250ms each way.
+        Every request needs two of the three replicas, and a node waits 400ms for its peers. Congest the link
+        between the regions: it loses nothing, but takes 250ms each way.
       control: {one-way delay: network.between 30ms 250ms}
       predict:
         ask: What share of the west's requests succeeds?
@@ -27,9 +27,9 @@ lesson:
       expect: availability(west, recent) < 10%
       hint: + slows the link down.
       conclude: >
-        In the west, {availability(west, recent)} succeed, as if the cable were cut. A node can't tell late
-        from lost: it only sees its timeout expire. So C and A without partitions ("CA") is no option: any
-        network can be too slow.
+        In the west, {availability(west, recent)} succeed, as if the cable were cut. A node can't tell late from
+        lost: it only sees its timeout expire. So you can't rule out partitions and choose "CA": any network can
+        be too slow.
       diagram: failure
       act: [{set: network.between 250ms}]
     - say: >
