@@ -36,27 +36,27 @@ lesson:
       expect: elections(step) = 0 and term(step) > 0
       hint: With n2 selected, press P, choose "bridge", Enter.
       conclude: >
-        n2 still hears the leader, so it ignores n1, and {availability(step)} of requests succeed. But each
-        attempt raises n1's term, the number of its election. It is now {term(step)} ahead of the others.
+        n2 still hears the leader, so it ignores n1, and n3 stays. But each attempt raises n1's term, the number
+        of its election. It is now {term(step)} ahead of the others.
       diagram: election
       act: [{partition: bridge n2}]
     - say: >
         Yet Cloudflare's etcd kept holding elections. Assume that the link came and went: it flapped. n1's
         term is ahead, and a leader steps down when it sees a higher term. Heal the link.
       predict:
-        ask: The network is whole again. What do clients see?
+        ask: The network is whole again. What follows?
         choices:
-          nothing: elections(step) = 0 and failed(step) = 0
-          an outage: elections(step) > 0 or failed(step) > 0
+          n1 quietly rejoins: elections(step) = 0 and failed(step) = 0
+          a spell without a leader: elections(step) > 0 or failed(step) > 0
       goal:
         the link is back: reachable(n1, n3)
       for: 2500ms
       expect: elections(step) > 0 and failed(step) > 0
       hint: U heals everything.
       conclude: >
-        n1's higher term deposes the leader, and {failed(step)} requests fail. Each flap can do that again.
-        Cloudflare's switch recovered after six minutes. But etcd's outage had triggered a database
-        failover, and rebuilding the replicas took six hours (not simulated).
+        n1's higher term deposes the leader, and requests fail until one is elected. Each flap can do that
+        again. Cloudflare's switch recovered after six minutes. But etcd's outage triggered a database failover,
+        and rebuilding replicas took six hours (not simulated).
       diagram: election
       published:
         by: Cloudflare
@@ -81,8 +81,8 @@ lesson:
       expect: elections(step) = 0 and availability(step) > 99%
       hint: With n2 selected, press P, choose "bridge", Enter. Five seconds later, U.
       conclude: >
-        n1 can't win, so its term doesn't rise: the leader stays, and {availability(step)} of requests
-        succeed. Cloudflare's report calls the failure Byzantine, but a postscript corrects that: no node
-        lied. Messages were only lost, an omission fault.
+        n2 says no, so n1's term doesn't rise, and after the heal it simply follows n3. Cloudflare's report
+        calls the failure Byzantine, but a postscript corrects that: no node lied. Messages were only lost, an
+        omission fault.
       diagram: election
       act: [{partition: bridge n2}, {at: 5s, heal: }]

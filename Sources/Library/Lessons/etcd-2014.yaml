@@ -30,8 +30,9 @@ lesson:
       expect: stale_reads(west, step) > 20
       hint: P, then Enter.
       conclude: >
-        {stale_reads(west, step)} stale values. The east elected a new leader, and n1 doesn't know. Raft keeps
-        n1 from committing a write, but a read never asks Raft. Jepsen found such reads by default.
+        The west got {stale_reads(west, step)} stale values like this one. The east elected a new leader, and n1
+        doesn't know. Raft keeps n1 from committing writes, but these reads never ask Raft. That was etcd's
+        default when Jepsen tested it.
       diagram: stale-read
       published:
         by: Jepsen

@@ -34,8 +34,8 @@ lesson:
       hint: P, then Enter.
       conclude: >
         A western replica is promoted, as at GitHub. The old primary accepted writes until it noticed, so
-        {lost_writes(step)} exist only in the east. Here they are discarded. GitHub kept them for
-        reconciliation.
+        {lost_writes(step)} exist only in the east, and the west's reads miss them. Here they are discarded.
+        GitHub kept them for reconciliation.
       published:
         by: GitHub
         figure: "954 writes in one busy cluster existed only in the east"
@@ -68,7 +68,7 @@ lesson:
           errors while it lasts: lost_writes(step) = 0
       goal:
         the west had errors: failed(step) > 100
-        the network is healed: reachable(n1, n4)
+        then the network is healed: failed(step) > 100 and reachable(n1, n4)
       for: 4s
       expect: lost_writes(step) = 0 and availability(recent) > 99%
       hint: P, then Enter. When the first goal is met, U.

@@ -29,8 +29,8 @@ lesson:
       expect: availability(recent) > 90%
       hint: The arrow keys select a node, and K kills it.
       conclude: >
-        {availability(recent)}. The leader has dropped both followers from the in-sync set, so "all
-        replicas" now means the leader alone.
+        {availability(recent)} succeed. The leader has dropped both followers from the in-sync set, so acks=all
+        now waits for the leader alone.
       act: [{kill: n2}, {kill: n3}]
     - say: >
         Now the leader fails, and the followers return. With no in-sync replica left, Kafka 0.8 elects any
@@ -47,9 +47,8 @@ lesson:
       expect: promotions(step) >= 1 and lost_writes >= 50
       hint: K kills n1. Then select each follower with the arrow keys, and K restarts it.
       conclude: >
-        The new leader lacks whatever only n1 had, and n1 will discard it when it returns: an unclean
-        election. The longer n1 was alone, the larger the loss. Jepsen's run lost 53% of its acknowledged
-        writes.
+        This is an unclean election: the new leader lacks whatever only n1 had, so those writes are lost. The
+        longer n1 was alone, the larger the loss. Jepsen's run lost 53% of its acknowledged writes.
       diagram: lost-write
       published:
         by: Jepsen
@@ -72,6 +71,6 @@ lesson:
       expect: availability(recent) < 70% and lost_writes(step) = 0
       hint: The arrow keys select a node, and K kills it.
       conclude: >
-        Reads succeed, but writes are refused, so there is nothing to lose.
-        Today's Kafka offers this, but min.insync.replicas is still 1 unless you raise it.
+        Reads succeed, but writes are refused, so no acknowledged write depends on n1 alone. In today's Kafka,
+        min.insync.replicas is still 1 unless you raise it.
       act: [{kill: n2}, {kill: n3}]

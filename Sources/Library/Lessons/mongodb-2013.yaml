@@ -9,7 +9,7 @@ cache: {enabled: false}
 client: {timeout: 2s, routing: direct}
 workload: {rate: 100, read_share: 50%, keys: 100, distribution: uniform}
 lesson:
-  title: "MongoDB 2013: 37% rolled back"
+  title: "MongoDB 2013: is it saved?"
   topic: Famous results
   review: [Master Slave Replication, Consistency]
   source: ["Jepsen: MongoDB (Kingsbury, 2013), aphyr.com/posts/284"]
@@ -18,11 +18,11 @@ lesson:
         2013: Jepsen tests MongoDB 2.4. A write waits only for the primary (w=1), which steps down seconds after
         losing its majority. Partition the regions, and heal them after the election.
       predict:
-        ask: Here it steps down before another is elected. Is any write lost?
+        ask: Here it steps down before another is elected. How many acknowledged writes are lost?
         choices: {none: lost_writes(step) = 0, seconds' worth: lost_writes(step) > 0}
       goal:
         the east elected a primary: promotions(step) >= 1
-        healed: reachable(n1, n3)
+        then the network is healed: promotions(step) >= 1 and reachable(n1, n3)
       for: 4s
       expect: lost_writes(step) > 20
       hint: P, then Enter. When the first goal is met, U.
@@ -52,9 +52,9 @@ lesson:
       expect: lost_writes(step) = 0 and availability(west, recent) < 10%
       hint: P, then Enter.
       conclude: >
-        The west has only two nodes, so n1 acknowledged nothing more, and has no acknowledged write to roll back.
-        The west's requests fail instead. In 2013, a bug still lost 2 of 5,700 majority writes. Today's
-        protocol is newer.
+        The west has only two nodes, so n1 acknowledged nothing more, and has no acknowledged write to roll
+        back. The west's requests fail instead. In Jepsen's 2013 run, a bug still lost 2 of 5,700 majority
+        writes.
       act: [{partition: data-center east}]
       instead:
         too short for an election: [{partition: data-center east}, {at: 1s, heal: }]
