@@ -30,12 +30,12 @@ lesson:
       expect: realtime.messages(step) > 3000 and realtime.received(step) < 1100
       hint: + shortens the interval.
       conclude: >
-        Five times the messages, and most polls bring nothing new. In return, an update now waits half a second
-        on average. The mean since the start is still sinking. Polling trades server load against delay.
+        Five times the messages for the same updates, so most polls bring nothing new. In return, updates arrive
+        sooner: the mean delay since the start is falling. Polling trades server load against delay.
       act: [{set: path.realtime.interval 1s}]
     - say: >
-        Now each browser keeps a WebSocket open, and the server pushes updates. They come at random, about
-        one a second. Raise that to ten.
+        Now each browser keeps a WebSocket open, and the server pushes updates. This game is livelier: about one
+        update a second, at random. Raise that to ten.
       setup: {path: {realtime: {mode: websocket, rate: 1}}}
       control: {updates per second: path.realtime.rate 1 10}
       predict:
@@ -50,7 +50,7 @@ lesson:
       expect: realtime.delay < 20ms and realtime.messages(step) >= 4000 and realtime.messages(step) < 12000
       hint: + raises the rate.
       conclude: >
-        One message per update and browser: the load follows the updates, and no message is wasted. An
+        One message per update and browser: the load rises and falls with the updates, around 1,000 a second. An
         update is late only by the network's latency. The price is state: the server holds a hundred open
         connections.
       act: [{set: path.realtime.rate 10}]

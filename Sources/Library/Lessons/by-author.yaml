@@ -13,8 +13,8 @@ lesson:
   review: [SQL Tuning]
   steps:
     - say: >
-        A feed picks twenty posts out of thousands, by author. The database is about 70% busy. During a
-        cleanup, someone drops the index on the author column. Do it.
+        Each page of a feed picks twenty posts out of thousands, by author. The database is about 70% busy.
+        During a cleanup, someone drops the index on the author column. Do it.
       control: {index on author: path.feed.index true false}
       predict:
         ask: What happens to the page latency?
@@ -29,6 +29,6 @@ lesson:
       hint: + turns the index off.
       conclude: >
         Without the index, a request scans the table until it has twenty posts: {feed.rows_scanned} rows on
-        average. That is more work than the database has to spare, so the latency keeps rising. EXPLAIN shows
-        such plans before they hurt.
+        average. The database can't keep up, so requests queue, and even posting slows down. EXPLAIN shows such
+        plans before they hurt.
       act: [{set: path.feed.index false}]

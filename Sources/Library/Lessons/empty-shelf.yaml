@@ -32,8 +32,8 @@ lesson:
         nobody knows.
       act: [{set: workload.rate 500}]
     - say: >
-        Someone flushes the cache at peak. Misses go to the database, which serves 120 req/s and queues up
-        to 2.5s of work. A response refills the cache only if it comes within 400ms. Flush it.
+        The cache holds 400 keys. Misses go to the database, which serves 120 req/s and queues up to 2.5s of
+        work. A response refills the cache only if it comes within 400ms. Flush the cache.
       predict:
         ask: What do clients see 15 seconds later?
         choices:
@@ -46,7 +46,7 @@ lesson:
       expect: availability(recent) < 70%
       hint: C flushes the cache. Then watch.
       conclude: >
-        Availability stays at {availability(recent)}. The misses still exceed the database's 120 req/s, so
+        Availability is only {availability(recent)}. The misses still exceed the database's 120 req/s, so
         its responses come too late to refill the cache. The outage sustains itself: a metastable failure
         (Bronson et al., 2021).
       published:

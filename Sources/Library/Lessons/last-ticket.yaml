@@ -48,7 +48,7 @@ lesson:
       expect: tickets.retries(step) >= 5
       hint: + changes the level.
       conclude: >
-        Once the earlier purchases have finished, no more are lost. Instead, {tickets.retries(step)} attempts
-        were aborted and retried. MySQL's repeatable read would still lose updates. In both databases, an atomic
+        The chart has gone flat: no more updates are lost. Instead, {tickets.retries(step)} attempts were
+        aborted and retried. MySQL's repeatable read would still lose updates. In both databases, an atomic
         increment after the payment is the cheaper cure.
       act: [{set: path.tickets.isolation repeatable_read}]

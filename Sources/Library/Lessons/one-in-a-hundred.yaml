@@ -36,8 +36,8 @@ lesson:
         yours: "the median page takes {queries.p50(step)}"
       act: [{set: workload.query_share 10%}]
     - say: >
-        Each key has three replicas, but a read asks only its quorum, which is one (R=1). Ask all three, and
-        take the first response.
+        Pages keep arriving at random, so the load varies. Each key has three replicas, but a read asks only its
+        quorum, which is one (R=1). Ask all three, and take the first response.
       control: {replicas asked: storage.read_targets quorum all}
       predict:
         ask: What is the median page latency then?

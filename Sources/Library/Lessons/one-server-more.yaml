@@ -48,7 +48,7 @@ lesson:
       expect: keys_moved(step) < 300
       hint: A adds a node.
       conclude: >
-        Only {keys_moved(step)} moved: the new node takes over its arcs, and every other key stays.
-        This is consistent hashing. Redis Cluster instead divides keys into a fixed number of slots,
-        and moves whole slots.
+        Only {keys_moved(step)} moved. The new node takes over its arcs, on average a ninth of the ring, and
+        every other key stays: consistent hashing. Redis Cluster instead divides keys into fixed slots, and
+        moves whole slots.
       act: [{join: n9 in dc1}]

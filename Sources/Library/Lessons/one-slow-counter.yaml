@@ -29,11 +29,12 @@ lesson:
       expect: p99(step) > 120ms and p50(step) < 50ms
       hint: S makes web2 slower.
       conclude: >
-        The p99 is {p99(recent)}. web2 passes its health checks, and still gets a quarter of the requests. They
+        The p99 is {p99(recent)}. web2 is slow but not dead, so it still gets a quarter of the requests. They
         nearly saturate it, while the others are mostly idle. Round robin evens out requests, not utilization.
       act: [{slow: web2 x10}]
     - say: >
-        web2 stays slow. Let the load balancer pick the server with the fewest open requests.
+        web2 stays slow, and most of that p99 is spent waiting in its queue. Let the load balancer pick the
+        server with the fewest open requests.
       control: {balancing policy: path.balancer.policy round-robin least-connections}
       predict:
         ask: What happens to the p99 now?

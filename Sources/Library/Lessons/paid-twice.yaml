@@ -16,8 +16,8 @@ lesson:
   ending: 1
   steps:
     - say: >
-        Four consumers take payments from a queue, 60ms each. A message that isn't acknowledged within 500ms
-        is delivered again. Make worker1 ten times slower.
+        Each of four consumers takes a payment from a queue whenever it is free, and needs 60ms for it. A
+        payment that isn't acknowledged within 500ms is delivered again. Make worker1 ten times slower.
       predict:
         ask: Which payments are charged twice?
         choices:
@@ -30,9 +30,9 @@ lesson:
       expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100
       hint: S makes worker1 slower.
       conclude: >
-        {queue.done_twice(step)} cards were charged twice: the queue redelivered the payment, but worker1
-        finished it, too. A queue can't tell late from lost, so it delivers at least once. SQS redelivers
-        after a visibility timeout, RabbitMQ when a connection breaks.
+        worker1 needs 600ms, so the queue redelivers its payments. But worker1 finishes them, too:
+        {queue.done_twice(step)} cards were charged twice. A queue can't tell late from lost, so it delivers at
+        least once. SQS calls the 500ms a visibility timeout.
       act: [{slow: worker1 x10}]
     - say: >
         Now each payment has an ID. In one atomic step, a consumer marks it as done and charges the card, unless
@@ -50,7 +50,7 @@ lesson:
       expect: queue.redelivered(step) > 5 and queue.done_twice(step) = 0
       hint: S makes worker1 slower.
       conclude: >
-        The queue still redelivered {queue.redelivered(step)} payments, but no card was charged twice. The
-        consumer is idempotent. In two steps, both consumers could pass the check. With real cards, send the ID
-        to the provider as an idempotency key.
+        The queue still redelivered {queue.redelivered(step)} payments, but no card was charged twice: the
+        consumer is idempotent. A real charge can't be part of your transaction, so send the ID to the payment
+        provider as an idempotency key.
       act: [{slow: worker1 x10}]
