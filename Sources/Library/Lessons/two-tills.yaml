@@ -7,6 +7,7 @@ network: {between: 40ms}
 replication: {ship_delay: 1ms}
 cache: {enabled: false}
 workload: {rate: 0}
+actions: [{at: 1s, append: cart tea via west}]
 lesson:
   title: What do two leaders cost?
   source: ["DDIA 5: Handling Write Conflicts"]
@@ -16,46 +17,46 @@ lesson:
   ending: 1
   steps:
     - say: >
-        Each region's leader acknowledges writes alone, then sends its log. Of two values, the later timestamp
-        wins. Move ▸ to west-1, and write. Then write through east-1. Deliver each log with G and Enter.
+        Each leader acknowledges alone, then sends its log. Clients read the cart, and write it back with one
+        more item. The later timestamp wins. Add an item in each region. Then select and deliver both logs.
       predict:
-        ask: What becomes of the first write?
+        ask: What becomes of the first item?
         choices:
-          it is rejected with an error: lost_writes.conflict(step) = 0
+          it stays in the cart: lost_writes.conflict(step) = 0
           it is acknowledged, then lost: lost_writes.conflict(step) > 0
       goal:
-        a write in the west: writes.p50(west, step) > 0ms
+        an item added in the west: writes.p50(west, step) > 0ms
         one in the east: writes.p50(east, step) > 0ms
         both logs are delivered: messages.held = 0 and lost_writes.conflict(step) > 0
       for: 200ms
       expect: lost_writes.conflict(step) > 0
-      hint: → moves ▸ to a leader, and w writes there. G selects the last held log, and Enter delivers it.
+      hint: w adds an item. ← goes to the east, and w adds one there. G selects a held log, and Enter delivers it.
       conclude: >
-        Neither leader knew of the other's write: a write conflict, which the later timestamp won. s replays
-        this with one leader for the key, which puts the writes in order. The other region pays a round trip.
+        Neither leader knew of the other's write: a write conflict. The later cart replaced the earlier one.
+        With one leader for the key, both items stay, but the other region pays for the round trips.
       replay:
         two leaders (your run): {}
         one leader for the key: {storage: {engine: primary-replica}}
       act:
-        - {write: title as writer via west holding replicas}
-        - {at: 1s, write: title as writer via east holding replicas}
+        - {append: cart milk as writer via west holding replicas}
+        - {at: 1s, append: cart eggs as writer via east holding replicas}
         - {at: 2s, release: true}
       instead:
         one after the other:
-          - {write: title as writer via west holding replicas}
+          - {append: cart milk as writer via west holding replicas}
           - {at: 1s, release: true}
-          - {at: 2s, write: title as writer via east holding replicas}
+          - {at: 2s, append: cart eggs as writer via east holding replicas}
           - {at: 3s, release: true}
     - say: >
-        Now under load: each leader writes each of 50 keys about once a second. Both are in one data center.
-        Move one to another region, 40ms away.
+        Now under load: each leader writes each of 50 keys about once a second. So far, they stand side by
+        side. Move them apart, so that a log takes 40ms to arrive.
       setup:
         network: {between: 0ms, between_jitter: constant 100us}
         workload: {rate: 200, read_share: 50%, keys: 50, distribution: uniform}
       show: cluster
       control: {one-way delay: network.between 0ms 40ms}
       predict:
-        ask: Nothing is broken. How many acknowledged writes are lost?
+        ask: How many acknowledged writes are lost to conflicts?
         choices:
           none: lost_writes.conflict(step) = 0
           about 1 in 25: lost_writes.conflict(step) > 0 and lost_writes.conflict(step) < 200
