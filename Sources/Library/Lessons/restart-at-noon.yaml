@@ -12,8 +12,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A deploy restarts every node once, under load. N=3 R=2 W=2, and clients send their writes to each
-        node in turn. Kill n1, and restart it three seconds later.
+        A deploy restarts every node, under load. Clients send their writes to each node in turn, which passes
+        them to the replicas (N=3 W=2). Nobody retries. Kill n1, and restart it three seconds later.
       predict:
         ask: What do clients notice?
         choices:
@@ -27,27 +27,32 @@ lesson:
       expect: unknown(step) >= 5
       hint: K kills n1. Wait three seconds, and K restarts it.
       conclude: >
-        Clients kept using n1 until they noticed. {unknown(step)} writes timed out, and their clients can't know
+        Clients kept using n1 until they noticed. Writes like this one timed out, and their clients can't know
         whether they were applied. So drain a node before you stop it: send it nothing new, and let it finish.
       diagram: failure
       act: [{kill: n1}, {at: 3s, restart: n1}]
     - say: >
-        A crash leaves no time to drain. So now clients retry once, on another node, if they get no response
-        in 400ms. Their overall timeout is 1s. Kill n2.
-      setup: {client: {retries: 1}}
+        A crash leaves no time to drain. n2 has crashed, unnoticed. The client now retries on another node
+        after 400ms, and gives up after 1s. Leave ▸ on the client, and write. It tries n2 first.
+      # The client doesn't notice the crash, however long the learner takes.
+      setup:
+        cluster: {nodes: {shop: 3}}
+        storage: {hints: false}
+        client: {retries: 1, down_after: 600s}
+        workload: {rate: 0}
+      actions: [{at: 1s, kill: n2}]
+      show: messages
       predict:
-        ask: What do clients notice now?
+        ask: What happens to this write?
         choices:
-          writes still time out: unknown(step) >= 5
-          some writes are slower: unknown(step) < 5 and p99(step) >= 100ms
-          nothing at all: unknown(step) < 5 and p99(step) < 100ms
+          it times out: unknown(step) > 0
+          it succeeds, but slowly: unknown(step) = 0 and writes.p99(step) >= 100ms
+          it succeeds as fast as ever: unknown(step) = 0 and writes.p99(step) < 100ms
       goal:
-        "a node is dead; {retries(step)} writes were retried": faults(step) >= 1 and nodes.up = 3
-      # The step ends while the retried writes still count in the p99 on the screen.
-      for: 2s
-      expect: unknown(step) = 0 and failed(step) = 0 and p99(step) > 400ms
-      hint: K kills n2.
+        a write that went to n2 has finished: retries(step) > 0 and writes.p99(step) >= 400ms
+      expect: unknown(step) = 0 and failed(step) = 0
+      hint: w writes. If the write went to a live node, write again.
       conclude: >
-        No write failed, but the p99 is over 400ms: the writes sent to n2 waited that long, and then succeeded
-        on another node. A retried write may be applied twice, unless it carries an idempotency key.
-      act: [{kill: n2}]
+        The client waited 400ms for n2, and its retry succeeded on another node. But it can't know whether n2
+        applied the write. So a retried write may be applied twice, unless it carries an idempotency key.
+      act: [{write: x}]
