@@ -33,13 +33,14 @@ lesson:
       expect: lost_items(step) >= 25
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
-        On each key, the side that wrote last won, and no client was told. Each of the {lost_writes(step)} lost
-        writes is a whole set, with many new items. Even without a partition, a few items are lost in races.
+        On each key, the last set to be written replaced the other side's, and no client was told. Those
+        {lost_writes(step)} overwritten sets took their new items with them. Even without a partition, a few
+        items are lost in races.
       published:
         by: Jepsen
         figure: "91%: 1,815 of 1,985 acknowledged items lost, all on one key"
         yours: "acknowledged items lost, on 20 keys"
-        share: lost_items(step)
+        share: lost_items
       act: [{partition: data-center east}, {at: 10s, heal: }]
     - say: >
         Now Riak keeps concurrent versions as siblings, and each client merges them. Partition the regions,
@@ -47,7 +48,7 @@ lesson:
       setup: {storage: {versions: vector}}
       predict:
         ask: How many items are lost now?
-        choices: {none: lost_items(step) = 0, fewer: lost_items(step) > 0}
+        choices: {none: lost_items(step) = 0, "fewer, but some": lost_items(step) > 0}
       goal:
         both sides have written: stale_reads(step) >= 60
         healed: reachable(n1, n3)

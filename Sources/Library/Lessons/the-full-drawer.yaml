@@ -16,21 +16,22 @@ lesson:
   title: "Incident: one busy node"
   topic: Sharding
   review: [Sharding, Partitioning]
-  show: cluster
+  show: ring
   steps:
     - say: >
-        You are paged: this cluster has four shards and six healthy nodes, but many requests fail. Find the
-        cause, and fix it. K kills or restarts a node, and E moves a shard.
+        You are paged: this cluster has four shards and six healthy nodes, but many requests fail. A shard's
+        leader (★) serves all its requests. Find the cause, and fix it. K kills or restarts a node, and E
+        moves a shard.
       unguided: true
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
         all six nodes run: nodes.up = 6
       for: 5s
-      hint: Which node does all the work? E moves a shard away from its group.
+      hint: Which node leads the shards? E moves one of them to other nodes. One may not be enough.
       conclude: >
-        Availability is back at {availability(recent)}. All four shards were on n1's replica group, so n1 did
-        all the work. Each shard that moves away takes its load along: rebalancing. Sharding helps only as far
-        as the shards are spread out.
+        Availability is back at {availability(recent)}. n1 led all four shards, and was overloaded. Each shard
+        that you moved took its requests to another leader: rebalancing. Sharding helps only as far as the
+        shards are spread out.
       act: [{move-shard: }, {at: 1500ms, move-shard: }]
       instead:
         a restart: [{kill: n1}, {at: 500ms, restart: n1}]
