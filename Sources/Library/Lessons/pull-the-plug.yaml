@@ -29,13 +29,12 @@ lesson:
       expect: bank.money = 5000 and bank.vanished(step) = 0
       hint: K cuts the power, and K restarts the database.
       conclude: >
-        The total is {bank.money}. Recovery discards any half-finished transfer, so each happens
-        completely or not at all: atomicity, the A of ACID. Acknowledged transfers lost:
-        {bank.vanished(step)}.
+        The total is still {bank.money}. Recovery discards any half-finished transfer, so each happens
+        completely or not at all. That is atomicity, the A of ACID.
       act: [{at: 1s, kill: bank}, {at: 3s, restart: bank}]
     - say: >
-        Every commit waits a millisecond for the fsync of its log. In mode "normal", commits don't wait, and the
-        log is synced now and then. Switch, wait five seconds, cut the power, and restart.
+        So far, every commit waits a millisecond for the fsync of its log. In SQLite's mode "normal", it
+        doesn't, and the log is synced now and then. Switch, wait five seconds, cut the power, and restart.
       control: {sync mode: path.bank.synchronous full normal}
       predict:
         ask: What is lost this time?
@@ -45,7 +44,7 @@ lesson:
           halves of transfers: bank.money != 5000
       goal:
         commits don't wait for fsync: settings.path.bank.synchronous != full
-        it has restarted after a power failure between two syncs: bank.vanished(step) > 0 and faults.active = 0
+        the power failed before the next sync, and is back: bank.vanished(step) > 0 and faults.active = 0
       for: 2s
       expect: bank.money = 5000
       hint: Press +, and wait. K cuts the power, and K restarts. If it had just synced, do it again.

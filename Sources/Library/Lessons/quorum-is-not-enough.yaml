@@ -16,8 +16,8 @@ lesson:
         You are the network: messages between replicas wait until you select and deliver them. Write through n1, and leave
         it unfinished. Let one read see the new value, and a later read, without n1, miss it.
       goal:
-        a read has its answer: read_availability(step) > 0%
-        a later one goes back in time: not linearizable
+        one read has returned: read_availability(step) > 0%
+        a later one returns an older value: not linearizable
       hint: w, r, and deliver one of the read's messages. Then choose n2, r, and deliver only its message to n3.
       conclude: >
         Both reads had a quorum, and neither missed an acknowledged write. Yet the value went back, which it
@@ -56,5 +56,5 @@ lesson:
       orders: true
       hint: Which replicas have the new value when the first read returns?
       conclude: >
-        A read now returns only what a quorum has, at the price of a second round trip. With several writers,
-        each must also read a quorum first, not trust its clock. Compare-and-set still needs consensus.
+        The first read wrote the value back before it returned, so the second found it. That costs a round
+        trip. Here there is one writer. With several, each must also read a quorum before it writes.

@@ -50,42 +50,44 @@ lesson:
         {shards.hottest}: over a quarter, since a few orders are very popular. Is hashing simply better?
       act: [{set: workload.rate 600}]
     - say: >
-        Still hashed, at 600 req/s. Now clients browse all orders, and most want a list of 40 consecutive ones:
-        a range query, which costs a shard as much as one read. Turn lists on.
+        Still hashed, at 600 req/s. Clients now read old orders, too. A range query fetches 40 consecutive
+        orders, and costs each shard that it asks one read. Make 70% of the requests range queries.
       setup: {storage: {sharding: hash}, workload: {distribution: uniform, rate: 600}}
       control: {share of range queries: workload.query_share 0% 70%}
       predict:
-        ask: How many shards does one list have to ask?
+        ask: How many shards must one query ask?
         choices:
           one: queries.groups(step) < 2
           two: queries.groups(step) >= 2 and queries.groups(step) < 3
           all four: queries.groups(step) >= 3
       goal:
-        lists are loading: settings.workload.query_share >= 70%
+        70% are range queries: settings.workload.query_share >= 70%
       for: 5s
       expect: queries.groups(step) > 3 and queries.availability(step) < 70% and availability(recent) < 90%
       hint: + adds range queries.
       conclude: >
-        All four, because the hash has destroyed the order: scatter-gather. Every list costs four requests and
-        needs them all, so the shards are overloaded, and only {queries.availability(step)} of lists load. The
-        panel counts each of the four.
+        The hash has scattered the neighbors, so each query sends a request to all four shards:
+        scatter-gather. That triples the load, and many requests fail. A query needs all four responses, so
+        only {queries.availability(step)} of queries succeed.
       act: [{set: workload.query_share 70%}]
     - say: >
-        Back to ranges: each shard holds 250 consecutive orders. Turn the same lists of 40 on.
+        Back to ranges: each shard holds 250 consecutive orders. Clients still read old and new orders alike,
+        so no shard is hot. Again, make 70% of the requests range queries for 40 orders.
       setup: {workload: {distribution: uniform, rate: 600}}
       control: {share of range queries: workload.query_share 0% 70%}
       predict:
-        ask: How many shards does a list usually ask now?
+        ask: How many shards does a query usually ask now?
         choices:
           one: queries.groups(step) < 2
           two: queries.groups(step) >= 2 and queries.groups(step) < 3
           all four: queries.groups(step) >= 3
       goal:
-        lists are loading: settings.workload.query_share >= 70%
+        70% are range queries: settings.workload.query_share >= 70%
       for: 5s
       expect: queries.groups(step) < 2 and queries.availability(step) > 99% and availability(recent) > 99%
       hint: + adds range queries.
       conclude: >
-        Neighbors share a shard, so a list rarely asks two, and {queries.availability(step)} of lists load. You
-        can combine both (not simulated): hash the customer to choose the shard, and sort by time within it.
+        Neighbors share a shard, so few queries ask two. The load hardly rises, and
+        {queries.availability(step)} of queries succeed. Ranges suit range queries, but risk a hot spot. A
+        hash spreads the load, but scatters the queries.
       act: [{set: workload.query_share 70%}]

@@ -15,10 +15,10 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A cluster can serve 330 req/s, and gets 200. Clients retry a request that times out, up to five
-        times. Send a burst: five times the usual load, for ten seconds.
+        A cluster can serve 330 req/s, and gets 200. Nodes queue the excess, and serve it even after it has
+        timed out. Clients retry up to five times. Send five times the load, for ten seconds.
       predict:
-        ask: What do clients see ten seconds after the burst?
+        ask: What do clients see ten seconds after this burst?
         choices:
           all is well again: availability(recent) >= 99%
           a few still fail: availability(recent) >= 50% and availability(recent) < 99%
@@ -29,14 +29,15 @@ lesson:
       expect: availability(recent) < 50%
       hint: B sends the burst. Then watch.
       conclude: >
-        Availability is {availability(recent)}. The load is back at 200 req/s, yet every node is saturated:
-        timeouts cause retries, and retries cause more timeouts. This retry storm is a metastable failure:
-        it outlives its trigger.
+        Availability is {availability(recent)}. Clients need only 200 req/s again, yet every node is
+        saturated. The extra work is retries: timeouts cause retries, which cause more timeouts. This retry
+        storm is a metastable failure: it outlives its trigger.
       act: [{burst: x5 10s}]
       instead:
         twice the load: [{burst: x2 10s}]
     - say: >
-        Maybe the load is still too high. Halve it, to 100 req/s. Clients still retry up to five times.
+        Maybe the load is still too high. Shed half of it, which leaves 100 req/s. Clients still retry up to
+        five times.
       control: {req/s: workload.rate 100 200}
       predict:
         ask: What happens to the cluster, which can serve 330 req/s?
@@ -50,17 +51,17 @@ lesson:
       expect: availability(recent) < 50% and load_factor(step) >= 2
       hint: "- lowers the load."
       conclude: >
-        Still {availability(recent)}. With five retries each, 100 req/s become up to 600, so the nodes stay
-        saturated with requests that have already timed out. The cluster recovers only when the load, with
-        all its retries, falls below 330 req/s.
+        Still {availability(recent)}, and every node is as saturated as before: with five retries each, 100
+        req/s become up to 600. The storm ends only when the load, with all its retries, falls below 330
+        req/s.
       published:
         by: The paper
         figure: "a database for 300 req/s stays down at 280, and recovers below 150"
         yours: "{availability(recent)} succeed, with up to five retries per request"
       act: [{set: workload.rate 100}]
     - say: >
-        Restore availability, with the same three nodes. A retry budget limits how many retries clients send
-        per request, on average.
+        Restore availability, with the same three nodes. Clients already wait before they retry (backoff, with
+        jitter). A retry budget limits how many retries they send per request, on average.
       control: {retry budget per request: client.retry_budget 0.1 5}
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
@@ -69,9 +70,9 @@ lesson:
       for: 5s
       hint: On average, how many retries per request can the cluster afford?
       conclude: >
-        Availability is back at {availability(recent)}. Nothing was broken but the retry policy. These
-        clients already waited longer each time (exponential backoff), and at random (jitter). They also
-        needed a retry budget: one retry per ten requests.
+        Availability is back at {availability(recent)}. With one retry per ten requests, the load fit again,
+        and the queues drained. Now the nodes get only what clients need. Nothing was broken but the retry
+        policy.
       act: [{set: client.retry_budget 0.1}]
       instead:
         twice the nodes: [{join: n4 in dc1}, {join: n5 in dc1}, {join: n6 in dc1}]

@@ -29,8 +29,8 @@ lesson:
       expect: availability(recent) < 95%
       hint: 1 takes Rome down.
       conclude: >
-        Every key had three replicas, but nothing said where. Most keys lost a replica, and losing one does
-        no harm. But about a quarter had two or more in Rome. They have no quorum, so their requests fail.
+        Every key had three replicas, but nothing said where. Losing one does no harm. But a key with two or
+        three in Rome, such as user:1, has no quorum left, so its requests fail.
       act: [{outage: rome}]
       instead:
         Oslo fails: [{outage: oslo}]

@@ -56,7 +56,7 @@ lesson:
         promoted. Kill n1 again.
       setup: {replication: {mode: semi-sync}}
       predict:
-        ask: How many sales are lost this time?
+        ask: How many acknowledged sales are lost this time?
         number: {metric: lost_writes.failover(step), tolerance: 2, max: 100}
       goal:
         n1 is dead: nodes.up(n1) = 0
@@ -65,7 +65,7 @@ lesson:
       expect: lost_writes.failover(step) = 0
       hint: K kills n1. Then wait for the failover.
       conclude: >
-        This failover lost {lost_writes.failover(step)}. Every acknowledged write was on two nodes:
-        semi-synchronous replication. Writes are still lost if both fail, if a lagging replica is promoted,
-        or if the primary turns asynchronous, as MySQL does after waiting 10s.
+        None is lost, because every acknowledged sale was on two nodes: semi-synchronous replication. Sales
+        can still be lost if both nodes fail, or if the primary stops waiting for its replicas, as MySQL does
+        after 10s.
       act: [{kill: n1}]

@@ -13,8 +13,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Clients and three nodes use TCP, which delivers in order, and resends a lost packet after 200ms. Drop
-        one packet in fifty.
+        Each connection here carries many requests. TCP delivers them in order, and resends a lost packet
+        after 200ms. Drop one packet in fifty.
       control: {packet loss: network.loss 0% 2%}
       predict:
         ask: What happens to the p99 latency?
@@ -48,6 +48,7 @@ lesson:
       expect: availability(recent) > 80% and availability(recent) < 100% and p50(recent) < 10ms
       hint: + changes the transport.
       conclude: >
-        The latency is back to normal, but a request fails if it or its response is lost. A voice
-        call wants each packet now or never. A shop wants every order, even late.
+        Requests that succeed are fast again, and the p99 counts only those. But a request times out if it or
+        its response is lost. A voice call wants each packet now or never. A shop wants every order, even
+        late.
       act: [{set: network.transport udp}]

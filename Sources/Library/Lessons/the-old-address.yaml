@@ -15,8 +15,8 @@ lesson:
   review: [DNS]
   steps:
     - say: >
-        DNS sends the east's clients to load balancer lb1, and the west's to lb2. It drops a dead one within
-        seconds. Resolvers cache its answers for five minutes, the time to live (TTL). Kill lb1.
+        DNS sends the east's clients to load balancer lb1, and the west's to lb2. DNS drops a dead balancer
+        within seconds. Resolvers cache answers for five minutes, the time to live (TTL). Kill lb1.
       predict:
         ask: Which requests fail ten seconds later?
         choices:

@@ -13,7 +13,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        You are paged: all five Raft nodes are alive, but requests fail. Find the cause, and fix it.
+        You are paged: all five Raft nodes are alive, and the load is the usual 300 req/s. But requests fail.
+        Find the cause, and fix it.
       unguided: true
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
@@ -21,9 +22,9 @@ lesson:
       for: 5s
       hint: Every request goes through the leader, which is saturated. How do you get another one?
       conclude: >
-        Availability is {availability(recent)} under the new leader. n4 had become slow, and so saturated, but
-        it still sent heartbeats. Raft replaces a dead leader, not a fail-slow one. In production, transfer
-        leadership, then stop it.
+        The new leader serves the same load, nearly idle. So n4 itself had become slow. Raft elects a new
+        leader when heartbeats stop, and a slow leader may still send them. In production, transfer leadership
+        before you stop it.
       act: [{kill: n4}]
       instead:
         a follower: [{kill: n2}]

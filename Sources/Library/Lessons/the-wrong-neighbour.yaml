@@ -25,8 +25,8 @@ lesson:
       expect: availability(recent) < 70%
       hint: n7 is selected. K kills it.
       conclude: >
-        Only {availability(recent)}, not seven eighths. Random tokens make uneven arcs, and n7
-        happened to own nearly half of the ring. No other node has those keys.
+        Only about half succeed, not seven eighths. Random tokens make uneven arcs, and n7 happened to own
+        nearly half of the ring. No other node has those keys.
       act: [{kill: n7}]
       instead:
         another node: [{kill: n8}]

@@ -17,8 +17,8 @@ lesson:
   review: [System Design Framework, Data Centers, CAP Theorem]
   steps:
     - say: >
-        Design a shop in three regions, 20ms apart each way. Each request goes to all 3 replicas of its key. A node serves
-        250 req/s. The load will double. Then Oslo goes down.
+        Design a shop in three regions, 20ms apart each way. 80% of requests are reads. Each goes to all 3
+        replicas of its key. A node serves 250 req/s. The load will double. Then Oslo goes down.
       design:
         budget: 60
         for: 60s
@@ -40,7 +40,7 @@ lesson:
         # The share is shown with one decimal, so a rounded value never equals this limit.
         "at most 0.25% stale, so far {stale_share}": stale_share <= 0.25%
         "no write is lost, so far {lost_writes}": lost_writes = 0
-      hint: What must each region have?
+      hint: What must each region have to survive another's outage? And how many replicas can a fast read wait for?
       conclude: >
         With a replica in each region, every key keeps two when one region fails, and the other nodes had room
         for its load. R=1 reads locally, which is fast but can be stale. R=2 would wait for another region.

@@ -14,8 +14,8 @@ lesson:
   review: [Load Balancer, Web Tier]
   steps:
     - say: >
-        A load balancer spreads 400 req/s over four servers, round robin. It probes each every two
-        seconds, and ejects it after three failures. Kill web2.
+        A load balancer spreads 400 req/s over four servers, round robin. It checks each server every two
+        seconds, and ejects one that fails three checks in a row. Kill web2.
       predict:
         ask: How many requests go to the dead server?
         number: {metric: web.unanswered(step), tolerance: 200, max: 2000}
@@ -25,9 +25,9 @@ lesson:
       expect: web.unanswered(step) > 300
       hint: K kills web2.
       conclude: >
-        {web.unanswered(step)} requests have timed out there, and it has only just been ejected. Three health
-        checks, two seconds apart, take up to six seconds to fail. Until then, it gets a quarter of the
-        requests.
+        Three checks, two seconds apart, take four to six seconds to fail. Until then, web2 got its quarter of
+        the requests, {web.unanswered(step)} in all. It has only just been ejected, so the last seconds still
+        show those failures.
       act: [{kill: web2}]
       instead:
         dead for a second: [{kill: web2}, {at: 1s, restart: web2}]
@@ -47,6 +47,7 @@ lesson:
       expect: web.unanswered(step) < 200
       hint: K kills web2.
       conclude: >
-        Only {web.unanswered(step)}, not hundreds: its open requests made web2 look busiest. But a server that
-        returns errors instantly looks idle, and attracts most requests. You still need health checks.
+        Only {web.unanswered(step)}, so hardly any requests failed: a few open requests made web2 look
+        busiest. But a server that returns errors instantly looks idle, and attracts most requests. You still
+        need health checks.
       act: [{kill: web2}]

@@ -23,13 +23,14 @@ lesson:
       expect: availability(recent) > 99%
       hint: K kills the selected node, and the arrow keys select another.
       conclude: >
-        Availability is {availability(recent)}: three of five are a majority. If the leader died,
-        they elected another. Four nodes would need three as well, and survive only one crash. Hence
-        three or five.
+        Three of five are a majority, so they elected a new leader, and {availability(recent)} of requests
+        succeed again. Four nodes would need three votes as well, and survive only one crash. Hence clusters
+        of three or five.
       diagram: election
       act: [{kill: n1}, {kill: n2}]
     - say: >
-        Two are dead, and nothing is lost. Kill one more.
+        Two of the five nodes are dead, and the cluster still serves everybody. Select a live node, and kill
+        it.
       predict:
         ask: What share succeeds now?
         number: {metric: availability(recent), tolerance: 10%}
@@ -39,7 +40,8 @@ lesson:
       expect: availability(recent) < 1%
       hint: Select a live node, and press K.
       conclude: >
-        Availability is {availability(recent)}. Two healthy nodes are left, and they refuse. For all
-        they know, the other three are alive behind a partition, committing other writes.
+        Availability is {availability(recent)}. Two of five can neither keep a leader nor elect one, however
+        often they try. For all they know, the other three are alive behind a partition, committing other
+        writes.
       diagram: election
       act: [{kill: n3}]

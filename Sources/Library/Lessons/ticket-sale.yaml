@@ -18,8 +18,8 @@ lesson:
   show: cache
   steps:
     - say: >
-        Design a ticket shop: 150 req/s, 95% reads, on 1,000 keys, some hot. A node serves 100 reads/s. The
-        load doubles twice, a node dies, and the cache is flushed.
+        Design a ticket shop: 150 req/s, 95% reads, on 1,000 keys, some hot. Each cache miss reads from one
+        node, and a node serves 100 reads/s. The load doubles twice, a node dies, and the cache is flushed.
       design:
         budget: 60
         for: 90s

@@ -18,9 +18,9 @@ lesson:
   show: cluster
   steps:
     - say: >
-        The primary, n1 in the west, acknowledges writes without waiting for its replicas. If they lose
-        contact, they promote a new one, and can't tell n1. Partition the regions, and heal them after the
-        promotion.
+        The primary, n1 in the west, acknowledges writes without waiting for its replicas. After three seconds
+        without contact, they promote a new one, and can't tell n1. Partition the regions, and heal them after
+        that.
       predict:
         ask: How many acknowledged writes will be lost?
         choices:
@@ -34,9 +34,9 @@ lesson:
       expect: lost_writes(step) >= 110
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
-        Clients were told "saved" for {lost_writes(step)} writes that are gone. The old primary wasn't dead,
-        only unreachable, so both sides had one, and only one history could survive. This is split brain:
-        automatic failover gave up C without asking you.
+        Both sides had a primary: split brain. Only one history could survive, so {lost_writes(step)}
+        acknowledged writes are gone, like the one below. The replicas couldn't tell an unreachable primary
+        from a dead one, and failing over gave up consistency.
       diagram: lost-write
       act: [{partition: data-center east}, {at: 10s, heal: }]
       instead:
@@ -58,8 +58,9 @@ lesson:
       expect: lost_writes(step) > 0 and lost_writes(step) < 110 and availability(west, step) <= 90%
       hint: P, then Enter.
       conclude: >
-        n1 is fenced: it stopped when its lease expired, and lost only {lost_writes(step)} writes. A lease can
-        fail if n1 pauses or its clock is slow. To lose no write, wait for a majority before acknowledging it.
+        n1 stopped when its lease expired: it is fenced. The {lost_writes(step)} writes that it acknowledged
+        until then are lost, and later ones fail. A lease can't protect you if n1 pauses, or if its clock is
+        slow.
       act: [{partition: data-center east}]
       instead:
         too short for a failover: [{partition: data-center east}, {at: 1s, heal: }]

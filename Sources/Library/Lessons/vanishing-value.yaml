@@ -16,8 +16,8 @@ lesson:
   show: messages
   steps:
     - say: >
-        R=2 W=2, and the west is 30ms away. Nothing is resent or repaired. Make one read see a value, and a
-        later read miss it.
+        R=2 W=2. n1 and n2 are in the east, and n3 is in the west, 30ms away. Nothing is resent or repaired.
+        Make one read see a value, and a later read miss it.
       goal:
         not linearizable: not linearizable
         no read misses an acknowledged write: stale_reads = 0

@@ -16,7 +16,7 @@ lesson:
   steps:
     - say: >
         Design a bank. One node's clock will be a second off. Then two nodes die, one after the other, and
-        stay dead. No acknowledged payment may be lost.
+        stay dead. The leaderless and multi-primary engines order writes by their timestamps.
       design:
         budget: 50
         for: 60s

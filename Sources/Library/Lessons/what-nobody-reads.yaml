@@ -54,6 +54,7 @@ lesson:
       expect: anti_entropy_keys(step) > 0
       hint: + turns it on.
       conclude: >
-        n1 has caught up without a read: anti-entropy. The replicas compared hashes of whole key ranges (Merkle
-        trees), and sent only the key that differed. The diagram shows that last message.
+        n1 has caught up without a read: anti-entropy. Replicas regularly compare their data, and send only
+        what differs, like the repair below. To compare cheaply, they exchange hashes of key ranges (Merkle
+        trees), which aren't drawn.
       act: [{set: storage.anti_entropy true}]

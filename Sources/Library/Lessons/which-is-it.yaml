@@ -19,7 +19,7 @@ lesson:
         C is linearizability, and A means that every live node answers. First, etcd: it runs Raft, and by
         default its leader checks with a majority before it answers a read. Partition the regions.
       predict:
-        ask: etcd, in this partition?
+        ask: Which is etcd in this partition?
         choices:
           AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
@@ -66,7 +66,7 @@ lesson:
         storage: {engine: primary-replica}
         replication: {mode: async, reads: primary, failover: manual}
       predict:
-        ask: PostgreSQL, primary reads?
+        ask: Which is PostgreSQL with reads from the primary?
         choices:
           AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
@@ -85,7 +85,7 @@ lesson:
         any node.
       control: {reads go to: replication.reads primary any}
       predict:
-        ask: PostgreSQL, standby reads?
+        ask: Which is PostgreSQL with reads from standbys?
         choices:
           AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
