@@ -24,7 +24,7 @@ lesson:
           a few still fail: availability(recent) >= 50% and availability(recent) < 99%
           most requests still fail: availability(recent) < 50%
       goal:
-        the burst is over: faults(step) >= 1 and faults.active = 0
+        "the burst is over; {availability(recent)} succeed": faults(step) >= 1 and faults.active = 0
       for: 10s
       expect: availability(recent) < 50%
       hint: B sends the burst. Then watch.
@@ -45,7 +45,7 @@ lesson:
           it stays down: availability(recent) < 50%
           it recovers: availability(recent) >= 50%
       goal:
-        the load is halved: settings.workload.rate <= 100
+        "the load is halved; {availability(recent)} succeed": settings.workload.rate <= 100
         all three nodes run: nodes.up = 3
       for: 8s
       expect: availability(recent) < 50% and load_factor(step) >= 2
