@@ -71,7 +71,7 @@ extension KeyTopic {
       // The latest response, unless something new has begun since.
       guard let index = rows.lastIndex(where: { $0.outcome != nil }) else { return nil }
       let isLatest = rows[index...].allSatisfy { row in
-        row.action == nil && row.harm != .lostWrite
+        row.action == nil && row.harm != .lostWrite && (!row.wasReleased || row.outcome != nil)
           && row.operations.allSatisfy { requests[$0]?.ended != nil }
       }
       guard isLatest else { return rows[(index + 1)...].last { $0.harm != nil }?.id }

@@ -13,7 +13,10 @@ extension KeyTopic {
     var (byOperation, byValue) = ([UInt64: String](), [String: String]())
     for (value, operation) in writes.sorted(by: { $0.key < $1.key }) {
       guard let trace = simulation.traces.trace(operation), trace.version != -1 else { continue }
-      let stamp = " t=" + NumberFormat.fixed(Double(trace.version) / 1e9, 3)
+      // A node whose clock is set to before the run's start counts nanoseconds up from 0 instead.
+      let isBeforeStart = trace.version < 1000
+      let stamp =
+        isBeforeStart ? " t<0" : " t=" + NumberFormat.fixed(Double(trace.version) / 1e9, 3)
       (byOperation[operation], byValue[text(value, simulation)]) = (stamp, stamp)
     }
     for index in rows.indices {

@@ -304,7 +304,8 @@ public final class MessageRecorder {
           " The message took \((simulation.now - sentAt).rounded), because it was retransmitted."
       }
       // The user who delivers a message sees it arrive, even if it changes nothing.
-      if row.purpose == .idle, heldRows.wasReleased(handle) { row.purpose = .step }
+      row.wasReleased = heldRows.wasReleased(handle)
+      if row.purpose == .idle, row.wasReleased { row.purpose = .step }
       if row.states.isEmpty, row.purpose == .idle || row.purpose == .unrelated {
         if row.purpose == .idle, from != to { unrecorded += 1 }
         return

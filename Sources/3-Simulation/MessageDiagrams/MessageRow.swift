@@ -75,6 +75,8 @@ public struct MessageRow: Sendable {
   public internal(set) var faults = FaultSnapshot()
   var purpose = Purpose.step
   var isReadRepair = false
+  /// Whether the message was held until the user delivered it.
+  var wasReleased = false
 
   /// Why a row was recorded. Each topic uses this to choose the rows that it draws.
   enum Purpose: Equatable {

@@ -12,6 +12,8 @@ struct DiagramLine {
 
   /// Whether something new begins here: an action, a request or a suspicion.
   private(set) var isBeginning = false
+  /// The time since the last line that shows the clock, or nil if this one shows it.
+  private(set) var elapsed: SimDuration?
 
   var first: MessageRow { rows[0] }
   var last: MessageRow { rows[rows.count - 1] }
@@ -19,6 +21,7 @@ struct DiagramLine {
   static func lines(of diagram: MessageDiagram) -> [DiagramLine] {
     var lines: [DiagramLine] = []
     var operations: Set<UInt64> = []
+    var origin: Instant?
     for (index, row) in diagram.rows.enumerated() {
       if let last = lines.last?.last,
         last.isBroadcast(with: row) || last.action != nil && row.action != nil && last.at == row.at
@@ -28,26 +31,25 @@ struct DiagramLine {
         let isNewOperation = row.operations.first.map { operations.insert($0).inserted } ?? false
         let isRemark = row.event == .note && row.states.isEmpty
         let isBeginning = isNewOperation || isRemark || row.action != nil
-        lines.append(DiagramLine(index: index, rows: [row], isBeginning: isBeginning))
+        var line = DiagramLine(index: index, rows: [row], isBeginning: isBeginning)
+        if let origin, row.action == nil,
+          row.at - origin < (isBeginning ? .milliseconds(100) : .seconds(1))
+        {
+          line.elapsed = row.at - origin
+        } else if row.heldNumber == nil {
+          origin = row.at
+        }
+        lines.append(line)
       }
     }
     return lines
   }
 
-  /// The time of each line: the clock where something new begins after a pause, and otherwise the
-  /// time since the last line that has a clock.
-  static func times(of lines: ArraySlice<DiagramLine>) -> [(text: String, isClock: Bool)] {
-    var origin: Instant?
-    return lines.map { line in
-      if let elapsed = origin.map({ line.first.at - $0 }), line.first.action == nil,
-        elapsed < (line.isBeginning ? .milliseconds(100) : .seconds(1))
-      {
-        let offset = "+" + NumberFormat.duration(nanoseconds: elapsed.nanoseconds)
-        return (elapsed < .microseconds(50) ? "" : offset, false)
-      }
-      if line.first.heldNumber == nil { origin = line.first.at }
-      return (NumberFormat.clock(line.first.at), true)
-    }
+  /// The clock where something new begins after a pause, and otherwise the time since then.
+  var time: String {
+    guard let elapsed else { return NumberFormat.clock(first.at) }
+    return elapsed < .microseconds(50)
+      ? "" : "+" + NumberFormat.duration(nanoseconds: elapsed.nanoseconds)
   }
 }
 

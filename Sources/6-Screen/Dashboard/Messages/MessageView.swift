@@ -149,7 +149,7 @@ struct MessageView {
     }
     let changes = ComparedRuns(view, scene)?.changes(in: content.diagram)
     let formerStates = changes?.formerStates ?? [:]
-    // A lesson turns to its replay at once, so the learner has not yet seen how their own run ended.
+    // A lesson may turn to its replay at once, before the learner has seen how their own run ended.
     let formerHarm = view.replayIndex == nil ? nil : changes?.formerHarm
     let hasFormerRow = formerHarm != nil || !formerStates.isEmpty
     let room = canvas.height - (hasFormerRow ? 3 : 2)
@@ -166,9 +166,8 @@ struct MessageView {
     painter.drawStates(content.diagram.states(before: first), 1, &canvas)
 
     // With room to spare, an empty line comes before each new moment.
-    let times = DiagramLine.times(of: content.lines[visible])
     let breaks = visible.dropFirst().filter {
-      times[$0 - visible.lowerBound].isClock && content.lines[$0].first.action == nil
+      content.lines[$0].elapsed == nil && content.lines[$0].first.action == nil
         && content.lines[$0 - 1].first.action == nil
     }
     let isSpaced = visible.count + breaks.count <= room
@@ -181,7 +180,7 @@ struct MessageView {
         y += 1
       }
       let isSelected = index == view.selection
-      let time = times[index - visible.lowerBound].text
+      let time = line.time
       if let number = line.first.heldNumber {
         canvas.textRight(DiagramColumns.margin - 1, y, "#\(number)", .strong)
       } else if time != previousTime {
