@@ -47,7 +47,7 @@ import Testing
     return false
   }
 
-  @Test(arguments: puzzles) func puzzle_endsWithTheLearnersRun_underItsRemedy(id: String) throws {
+  @Test(arguments: puzzles) func puzzle_endsWithTheLearnersRun_andThenItsRemedy(id: String) throws {
     let first = try start(id)
     let step = try #require(first.session.activeLesson?.runner.step)
     let puzzle = try #require(step.puzzle)
@@ -66,6 +66,9 @@ import Testing
       }
       live.play("+10")
       try #require(live.session.activeLesson?.runner.stage == .concluding, "\(gap)\n\(live.text)")
+      #expect(live.state.messageView?.followsRun == true && !live.text.contains("≠"))
+      #expect(words(live).contains("Press s to compare."), "\(live.text)")
+      live.play("s")
       try expectOwnRequests(live, with: puzzle.remedy.name)
       let isBeaten = try separateRunReachesGoals(step, live.simulation)
       verdicts.insert(isBeaten)
@@ -74,8 +77,6 @@ import Testing
       #expect(isBeaten || live.text.contains("≠"), "\(live.text)")
       live.play("s")
       #expect(live.state.messageView?.followsRun == true && !live.text.contains("≠"))
-      live.play("s")
-      try expectOwnRequests(live, with: puzzle.remedy.name)
     }
     // A learner who is quicker than the TTL beats that remedy.
     #expect(verdicts.contains(false) && (id != "lying-cache" || verdicts.contains(true)))

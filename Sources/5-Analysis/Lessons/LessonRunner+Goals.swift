@@ -69,6 +69,17 @@ extension LessonRunner {
       || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
   }
 
+  /// Whether the learner has sent and delivered as much as the step's solution does, and a goal is
+  /// still open after those requests have had time to finish. The usual reason is their order.
+  public func hasMissedGoals(in simulation: Simulation) -> Bool {
+    guard stage == .acting, let step, step.isGuided, !step.act.isEmpty,
+      step.act.allSatisfy(\.action.isOperation), goals.contains(where: { !$0.holds })
+    else { return false }
+    let sent = simulation.actionLog.dropFirst(start.actionLog.count).filter(\.action.isOperation)
+    guard let last = sent.dropFirst(step.act.count - 1).first else { return false }
+    return simulation.now - last.at > simulation.settings.client.timeout
+  }
+
   /// Returns the fraction of the step's hold duration that has elapsed, from 0 to 1. Nil if the
   /// step's goals don't have to hold for any length of time.
   public func holdProgress(at now: Instant) -> Double? {

@@ -174,7 +174,10 @@ public enum PlainText {
     if case .inVain(let measured)? = lesson.wait {
       return ["This run turned out differently: \(measured). Type 'retry' to restart the step."]
     }
-    guard let mistake = lesson.mistake(in: simulation) else { return [] }
+    guard let mistake = lesson.mistake(in: simulation) else {
+      return lesson.hasMissedGoals(in: simulation)
+        ? ["That hasn't reached the goal. Type 'retry' to restart the step."] : []
+    }
     return [mistake + " Type 'retry' to restart the step, or 'undo'."]
   }
 

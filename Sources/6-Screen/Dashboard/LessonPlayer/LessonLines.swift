@@ -175,6 +175,8 @@ struct LessonLines {
     if let mistake = lesson.mistake(in: scene.simulation) {
       second += lines(mistake, Style(.stale), mark: "○")
       second += keys([("u", "undo"), ("R", "restart the step")]).dropFirst()
+    } else if lesson.hasMissedGoals(in: scene.simulation) {
+      second += lines("That hasn't reached the goal. R restarts the step.", Style(.stale))
     }
     if let guess = predictionText(step) { second += [blank] + lines(guess, .soft) }
     if scene.state.isPaused { second += keys([("Enter", "paused: continue")]) }
@@ -325,7 +327,9 @@ struct LessonLines {
       first = lines("Done.", .strong)
     }
     second = table(lesson.twinRuns.map(TwinTable.init(answersOf:)))
-    second += lines(result.conclusion, .text)
+    let offersRemedy = lesson.step?.puzzle != nil && !lesson.drawnReplays.isEmpty
+    let offer = offersRemedy ? " Press \(ComparedRuns.key) to compare." : ""
+    second += lines(result.conclusion + offer, .text)
     let replays = replayRows(lesson.replays.compactMap(\.items))
     if !replays.isEmpty { second += [blank] + lines("Your actions, replayed", .strong) + replays }
     second += keys([("Enter", "continue")])

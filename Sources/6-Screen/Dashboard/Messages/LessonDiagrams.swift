@@ -39,9 +39,7 @@ extension AppReducer {
         context: ReducerContext(size: .init(width: 0, height: 0), lesson: lesson))
       reducer.openMessages(query)
       state = reducer.state
-      if lesson.drawnReplays.first == 0 {
-        state.messageView?.show(replay: 0, of: simulation, lesson)
-      }
+      if lesson.opensOnReplay { state.messageView?.show(replay: 0, of: simulation, lesson) }
     }
     state.overlays = dialogs
   }

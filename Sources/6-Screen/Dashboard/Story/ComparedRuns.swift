@@ -78,6 +78,9 @@ extension LessonRunner {
       return !replays[$0].isOriginal && run.isQuiet && !run.requestsByHand.isEmpty
     }
   }
+
+  /// Whether the conclusion first shows a replay. That of a puzzle explains the learner's own run.
+  var opensOnReplay: Bool { drawnReplays.first == 0 && step?.puzzle == nil }
 }
 
 extension StepReplay {
@@ -95,9 +98,7 @@ extension MessageViewState {
   /// Creates the view of the replay on which a lesson's conclusion opens. Returns nil if it opens on the
   /// learner's own run.
   public init?(conclusionOf lesson: LessonRunner, in run: Simulation) {
-    guard lesson.drawnReplays.first == 0, let query = lesson.messageQuery(in: run) else {
-      return nil
-    }
+    guard lesson.opensOnReplay, let query = lesson.messageQuery(in: run) else { return nil }
     self.init(query)
     show(replay: 0, of: run, lesson)
   }
