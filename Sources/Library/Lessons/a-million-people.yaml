@@ -31,7 +31,8 @@ lesson:
         set: workload.rate
       hint: A day has about 100,000 seconds. Find the average first.
       conclude: >
-        Round boldly: a day has about 100,000 seconds. A factor of two is good enough to choose a design.
+        Round boldly: a day has about 100,000 seconds. For the load and the storage, a factor of two is good
+        enough.
     - say: >
         Of each user's $requests daily requests, 5% write a record of $size. Every record has three replicas, and is
         kept for $years years.
@@ -46,8 +47,8 @@ lesson:
         Storage follows the average load, not the peak. Say the replicas aloud: they are the factor that is
         most often forgotten.
     - say: >
-        One server handles a little over 425 req/s when it is always busy. Plan with 425. Keep each at most 75%
-        busy, even after one has died.
+        One server handles about 425 req/s when it is always busy. Keep each at most 75% busy, even after one has
+        died. You will run on these servers, so a factor of two won't do here.
       estimate:
         name: servers
         ask: How many servers?

@@ -12,7 +12,7 @@ lesson:
   show: cache
   steps:
     - say: >
-        A cache has room for all 1,000 products of a shop. The top 100 are bestsellers, and get two thirds of
+        A cache is filling up, and has room for all 1,000 products of a shop. The top 100 get two thirds of
         the reads. Memory is expensive, so shrink the cache to 100.
       control: {cache capacity: cache.capacity 100 200 1000}
       predict:
@@ -27,8 +27,8 @@ lesson:
       expect: hit_ratio(recent) > 50% and hit_ratio(recent) < 62%
       hint: "- makes the cache smaller."
       conclude: >
-        A tenth of the memory still answers {hit_ratio(recent)} of the reads. That is less than two thirds, because
-        every miss is cached, and evicts the least recently used key (LRU): sometimes a bestseller.
+        The misses (the chart's lower band) have grown, but a tenth of the memory still answers {hit_ratio(recent)} of
+        reads. That is under two thirds: each miss evicts the least recently used key (LRU), sometimes a hot one.
       act: [{set: cache.capacity 100}]
     - say: >
         That went well. Double the cache.
@@ -45,6 +45,6 @@ lesson:
       expect: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
       hint: + makes the cache larger.
       conclude: >
-        Now {hit_ratio(recent)}. The second hundred entries cost as much as the first and help far less, because their
+        Now {hit_ratio(recent)}. Twice the memory has made the band of misses only a third thinner, because the added
         keys are read less often. Size a cache for the hot keys (the working set), not for all data.
       act: [{set: cache.capacity 200}]

@@ -13,8 +13,8 @@ lesson:
   show: messages
   steps:
     - say: >
-        With N=3 R=2 W=2, every read overlaps every write. The node that takes a write stamps it with its own
-        clock, and the latest stamp wins.
+        With N=3 R=2 W=2, read and write quorums overlap. The node that takes a write stamps it with its own
+        clock, and the latest stamp wins. Get a stale read.
       goal:
         a read is stale: stale_reads > 0
       hint: What if a later write gets an earlier stamp? Press x and set a clock 5s ahead. With ← and →, write through that node, and then through another.

@@ -92,7 +92,7 @@ lesson:
       for: 4s
       hint: >
         Select the web servers and press A until there are enough.
-      conclude: Scaling up (bigger machines) hits a limit sooner than scaling out (more).
+      conclude: A machine can only get so big (scaling up). You can keep adding machines (scaling out).
       act: [{add: web x3}]
       instead:
         a replica: [{add: replica}]
@@ -281,8 +281,8 @@ lesson:
         the biggest machines: [{resize: web xlarge}, {resize: database xlarge}]
 
     - say: >
-        Machines die. In a few seconds you lose the one that your customers depend on most, for good. Does every
-        machine have a spare in its own data center?
+        Machines die. In a few seconds you lose the one that your customers depend on most, for good. Each data
+        center uses its own load balancer and session store. Do those have spares?
       stage: {name: Weakest link, load: [], kill_weakest: 5s, watch: 10s, budget: 3900, par: 3250}
       predict:
         ask: How many requests will fail?
@@ -296,10 +296,10 @@ lesson:
         "west: median 60ms, now {p50(west, recent)}": p50(west, recent) <= 60ms
       for: 4s
       hint: >
-        Select the dead machine's box. Press A for a new one, and D on the dead one.
+        Nothing takes over by itself here. Select the dead machine's box. Press A for a new one, and D on the dead one.
       conclude: >
-        A machine without a spare is a single point of failure. You replaced this one, but it can fail again.
-        The real fix is a standby with automatic failover, which isn't simulated here.
+        A machine without a spare is a single point of failure: requests fail until somebody replaces it, as in this
+        stage. In production, keep a standby that takes over by itself (failover).
       act: [{add: session-store in east}, {remove: sessions1}]
       instead:
         more web servers: [{add: web x2}]

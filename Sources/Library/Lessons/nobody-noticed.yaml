@@ -13,7 +13,6 @@ lesson:
   topic: Availability
   review: [Availability, Consistency]
   show: quorum
-  ending: 1
   steps:
     - say: >
         Five nodes, three replicas per key (N=3). Reads and writes wait for two (R=2 W=2). Kill one
@@ -79,7 +78,7 @@ lesson:
       expect: stale_reads(step) > 0 and lost_writes.conflict(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        Stale reads: {stale_reads(step)}. With R=1, a restarted node answers alone, before hints (the writes that
-        others kept for it) catch it up. A write counts as lost if one that had not seen it replaced it.
+        Until hints brought them their missed writes, the restarted nodes answered alone: {stale_reads(step)} reads
+        were stale. They also accepted new writes over ones that they had never seen, and those count as lost.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

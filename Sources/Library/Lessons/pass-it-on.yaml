@@ -33,8 +33,8 @@ lesson:
       expect: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4 and heartbeat(n2, n3) >= 4 and heartbeat(n2, n4) >= 4
       hint: U heals the partition.
       conclude: >
-        Both now have n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}. Only a node itself raises its counter, so
-        the larger one is the later news, whoever brings it.
+        In each column below, the receiver keeps the larger counter. Only a node itself raises its counter, so the
+        larger is the later news, whoever brings it.
       diagram: gossip
       act: [{heal: 1}]
     - say: >

@@ -1,5 +1,5 @@
 name: rumours
-about: Suspect a silent node sooner. What does it cost?
+about: A shorter timeout finds a crash sooner. What does it cost?
 cluster:
   nodes: {dc1: 20}
 cache: {enabled: false}
@@ -7,7 +7,7 @@ membership: {suspect_after: 1500ms}
 network: {loss: 10%}
 workload: {rate: 0}
 lesson:
-  title: Dead, or only slow?
+  title: Why not suspect sooner?
   source: ["DDIA 8: Detecting Faults"]
   topic: Availability
   review: [Availability]

@@ -48,6 +48,7 @@ lesson:
       expect: feed.page_time < 3ms and feed.post_time > 3ms and feed.post_time < 20ms
       hint: + selects "with post".
       conclude: >
-        Pages no longer go stale, but a post takes {feed.post_time}: fan-out on write. With more followers it
-        would cost more, so real sites do it in the background, and merge celebrities' posts at read time.
+        Pages no longer go stale, or wait behind the batch that ran each second. But a post takes {feed.post_time}:
+        fan-out on write. More followers cost more, so real sites fan out later, and merge celebrities' posts
+        on reading.
       act: [{set: path.feed.copy with_post}]

@@ -21,7 +21,7 @@ lesson:
       control: {req/s: workload.rate 186 930}
       predict:
         ask: It still keeps up. What is the median latency?
-        number: {metric: p50(step), tolerance: 5ms, max: 40ms}
+        number: {metric: p50(step), tolerance: 5ms, max: 60ms}
       goal:
         the load is 930 req/s: settings.workload.rate >= 930
       for: 20s
@@ -29,5 +29,5 @@ lesson:
       hint: + raises the load.
       conclude: >
         The median is {p50(step)}, nearly all of it queueing. The load rose fivefold, but the idle time shrank
-        from 81% to 7%, so the formula expects about 12 times the median. Leave headroom.
+        from 81% to 7%, so the formula expects about 12 times the earlier latency. Leave headroom.
       act: [{set: workload.rate 930}]

@@ -1,15 +1,16 @@
 name: the-paper-in-sydney
 about: The origin in Oslo goes down. What can Sydney read?
 cluster:
-  nodes: {sydney: 0, oslo: 3}
-storage: {n: 3, r: 1, w: 1}
+  nodes: {oslo: 1, sydney: 0}
+storage: {n: 1, r: 1, w: 1}
 network: {between: 150ms}
 cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 400, read_share: 100%, keys: 100, distribution: uniform}
 path:
+  data_centers: 1
   cdn: {edges: 1, ttl: 1ms}
-  web: {servers: 2, workers: 200, queue: 64, service: exponential 3ms}
+  web: {servers: 1, workers: 200, queue: 64, service: exponential 3ms}
 lesson:
   title: What does a CDN buy you?
   topic: CDN
@@ -17,8 +18,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A newspaper's origin is in Oslo, 150ms from Sydney each way. Everybody reads the same hundred pages,
-        through an edge server in their own city. Let the edges cache pages for ten minutes (the TTL).
+        A newspaper's origin (lb1, web1, n1) is in Oslo, 150ms from Sydney each way. Everybody reads the same
+        hundred pages, through their city's edge server. Let the edges cache pages for ten minutes (the TTL).
       control: {CDN TTL: path.cdn.ttl 1ms 600s}
       predict:
         ask: How long does a read take in Sydney then?
@@ -32,7 +33,7 @@ lesson:
       expect: p50(sydney, recent) < 30ms
       hint: + raises the TTL.
       conclude: >
-        Sydney now reads as fast as Oslo, and the origin's nodes are idle. No server got faster; the pages
+        Sydney now reads as fast as Oslo, and the origin's database is idle. No server got faster; the pages
         are just closer. Edge servers that cache near the readers form a content delivery network (CDN).
       act: [{set: path.cdn.ttl 600s}]
     - say: >

@@ -8,7 +8,7 @@ workload: {rate: 20}
 path:
   posts: {rate: 20, shape: documents}
 lesson:
-  title: Document or column store?
+  title: Documents or columns?
   topic: NoSQL
   review: [NoSQL, SQL, Databases]
   steps:
@@ -40,8 +40,9 @@ lesson:
       for: 3s
       hint: Which model stores all the likes side by side?
       conclude: >
-        Now it takes {posts.answer_time}. A column store keeps each field together and reads nothing
-        else: {posts.kilobytes} kB. That is why analytics databases use one.
+        Now it takes {posts.answer_time}. A column store, such as ClickHouse, keeps each field together and reads
+        nothing else: {posts.kilobytes} kB. That suits analytics. Cassandra, a wide-column store, is something else:
+        it keeps each row together.
       act: [{set: path.posts.shape columns}]
     - say: >
         So columns are better? A profile needs every field of one user's posts. As one document, it took under

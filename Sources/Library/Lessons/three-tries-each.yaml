@@ -14,6 +14,7 @@ lesson:
   title: Why a circuit breaker?
   topic: Application layer
   review: [Application Layer, Availability]
+  ending: 2
   steps:
     - say: >
         The web tier calls service1, which calls service2, which calls service3. Each caller makes up to

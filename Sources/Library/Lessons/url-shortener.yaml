@@ -88,10 +88,10 @@ lesson:
         The p99 is {p99(recent)}. The cache takes {hit_ratio(recent)} of the reads, so few database nodes are
         enough.
     - say: >
-        Step 3: deep dive. "How do you make the short keys?" Try a counter: aaaaaa1, aaaaaa2. n1 to n4 each hold
-        one range of keys: 0-F, G-U, V-k, l-z. Start 200 writes a second.
+        Step 3: deep dive. "How do you make the short keys?" Try a counter: paaaaa1, paaaaa2. Each shard holds
+        the range of first letters in its name. Start 200 writes a second.
       setup:
-        cluster: {nodes: {dc1: 4}}
+        cluster: {nodes: [{name: a-f}, {name: g-m}, {name: n-s}, {name: t-z}]}
         storage: {engine: raft, n: 1, shards: 4, sharding: range}
         raft: {start_with_leader: true}
         cache: {enabled: false}
@@ -105,10 +105,10 @@ lesson:
       goal:
         links are being created: settings.workload.rate >= 200
       for: 4s
-      expect: shards.hottest > 90% and nodes.writes(n3, step) > 300 and availability(recent) < 90%
+      expect: shards.hottest > 90% and nodes.writes(n-s, step) > 300 and availability(recent) < 90%
       hint: + starts the writes.
       conclude: >
-        A counter never collides, but its keys are neighbors: all are in n3's range, so n3 gets {shards.hottest}
+        A counter never collides, but its keys are neighbors: all begin with p, so shard n-s gets {shards.hottest}
         of the writes. They queue until they time out, and only {availability(recent)} succeed. Anybody can also
         guess the next link.
       act: [{set: workload.rate 200}]
@@ -125,7 +125,7 @@ lesson:
       hint: Which keys don't rise with time?
       conclude: >
         Hashed and random keys scatter. They can collide, so insert only if the key is free, and otherwise draw
-        another. With seven base-62 characters, that is rare. A counter works too, if you shard by its hash.
+        another. With seven characters, that is rare. A counter works too, if you shard by its hash.
       act: [{set: workload.distribution uniform}]
       instead:
         a timestamp: [{set: workload.distribution latest}]

@@ -8,12 +8,13 @@ observe: {verdict: false}
 workload: {rate: 100}
 path:
   web: {servers: 2, workers: 8, queue: 400, service: exponential 1ms}
-  services: {count: 1, pods: 3, service: exponential 10ms, timeout: 500ms, retries: 0, breaker: false}
+  services: {count: 1, pods: 3, service: constant 10ms, timeout: 500ms, retries: 0, breaker: false}
   autoscaler: {target: 35%, start_up: 10s}
 lesson:
   title: Is autoscaling in time?
   topic: Vertical vs horizontal
   review: [Application Layer, Vertical vs Horizontal Scaling]
+  ending: 1
   steps:
     - say: >
         Three pods (the workers of service1) can serve 300 req/s. Up to 800 requests queue, and clients wait one
@@ -37,8 +38,8 @@ lesson:
         trends, not bursts.
       act: [{set: workload.rate 500}]
     - say: >
-        The same 500 req/s, on three pods that can serve 300. But now only 16 requests may queue, and the excess
-        is rejected at once.
+        Again three pods can serve 300 req/s. But now only 16 requests may queue, and the excess is rejected at
+        once. Raise the load to 500 req/s.
       setup: {path: {web: {queue: 8}}}
       control: {req/s: workload.rate 100 500}
       predict:
@@ -50,11 +51,12 @@ lesson:
       expect: availability(recent) > 45% and availability(recent) < 75%
       hint: + raises the load.
       conclude: >
-        Three pods can serve about 300 of 500, and now they do. Rejecting some requests so that the others
-        succeed is called load shedding.
+        The pods serve their 300 req/s in time, and the web servers reject the rest: {availability(recent)}
+        succeed. Rejecting some requests so that the others succeed is called load shedding.
       act: [{set: workload.rate 500}]
     - say: >
-        The same 500 req/s once more, but you expected it: ten pods are ready, and each can serve 100 req/s.
+        This time you expected the burst: ten pods are ready, and each can serve 100 req/s. Raise the load to
+        500 req/s.
       setup: {path: {services: {pods: 10}}}
       control: {req/s: workload.rate 100 500}
       predict:

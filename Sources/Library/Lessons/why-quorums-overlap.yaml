@@ -54,8 +54,8 @@ lesson:
       expect: stale_reads(step) = 0
       hint: ← and → choose n2, and r reads there. Enter delivers the selected message.
       conclude: >
-        The write left out only one replica, so any two include one that has it. That is R+W > N: a read's
-        quorum shares a replica with that of every acknowledged write.
+        That is R+W > N: an acknowledged write left out only one replica, so any two include one that has it. It
+        is not linearizability: while a write is unfinished, reads can still go back in time.
       act:
         - {at: 1s, read: x as alice via n2 holding replicas}
         - {at: 2s, release: 4}

@@ -17,7 +17,7 @@ review:
     nobody-noticed:
       term: Quorum
       keywords: [replica, redundancy, write quorum, Cassandra]
-      takeaway: With N=3 and a quorum of two, one node may die.
+      takeaway: Of three replicas, R=W=2 lets one die. R=W=1 lets two, but can be stale.
       advice: Keep three replicas, and wait for two.
       try: K kill one again. With R=1 W=1, does any request fail?
     pass-it-on:
