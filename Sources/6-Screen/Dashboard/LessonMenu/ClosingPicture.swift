@@ -70,6 +70,12 @@ struct ClosingPicture {
     }
   }
 
+  /// Says which step the picture is from, unless that is the last.
+  var caption: String {
+    let (number, count) = (lesson.stepIndex + 1, lesson.lesson.steps.count)
+    return number < count ? "as it was after step \(number) of \(count)" : ""
+  }
+
   /// The rows that the picture can use.
   var rows: ClosedRange<Int> {
     switch kind {

@@ -159,6 +159,10 @@ public struct Course: Sendable {
     // An incident's topic would give away its cause.
     let drillPath = lesson(id).flatMap { $0.isDrill ? $0.paths.first : nil }
     guard let place = place(of: id, on: path ?? drillPath) else { return ("Your own", "Lesson") }
+    // A game counts its own stages, and is no numbered lesson outside a path.
+    if place.section.topic.path == nil, lesson(id)?.isGrowth == true {
+      return (place.section.topic.name, id)
+    }
     let lessons = place.section.lessons.filter { !$0.isOnCallShift }
     let name = lessons.firstIndex { $0.id == id }.map { "Lesson \($0 + 1) of \(lessons.count)" }
     return (place.section.topic.name, name ?? "Random incident")

@@ -108,6 +108,7 @@ struct LessonEnd: PageDialog {
     if let picture, layout.free >= picture.rows.lowerBound {
       top = min(layout.free, picture.rows.upperBound)
       page.inside(Rect(x: 0, y: 0, width: page.width, height: top)) { picture.draw(&$0) }
+      page.textRight(page.width - 1, top, picture.caption, .soft)
       // The picture is a record, and its rows and hosts can't be selected.
       page.clickable(page.bounds, .cover)
     }

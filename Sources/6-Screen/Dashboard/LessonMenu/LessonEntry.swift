@@ -19,6 +19,7 @@ public struct LessonEntry: Equatable, Sendable {
   /// Whether the learner must diagnose the fault unaided.
   public var isDrill = false
   var isPuzzle = false
+  var isGrowth = false
   /// The lesson's file, if it lies in a folder from the command line, where its ID doesn't find it.
   public var coursePath: String?
   /// Whether this entry starts an on-call exercise. The exercise is different every time, so it
@@ -78,6 +79,7 @@ extension LessonEntry {
     self.card = card
     isDrill = lesson.steps.contains(where: \.isUnguided)
     isPuzzle = lesson.steps.contains { $0.puzzle != nil }
+    isGrowth = lesson.isGrowth
     if let ask = lesson.steps.first?.predict?.ask, ask.metrics.isEmpty {
       firstPrediction = ask.words
     }

@@ -14,10 +14,10 @@ enum ClusterPanel: Panel {
     if let board = Whiteboard(scene.lesson) { return board.draw(&canvas) }
     if let draft = DesignPicture(scene) { return draft.draw(scene, &canvas) }
     drawTitle("Cluster", note: .longest(notes(scene), within: canvas.width - 15), scene, &canvas)
+    let hosts = frontServers(scene) + scene.nodes.filter { $0.state != .left }
+    let nameWidth = hosts.reduce(2) { max($0, min(8, $1.name.columns)) }
     let groups = scene.simulation.locationNames.indices.map { location in
-      scene.nodes.indices.filter {
-        scene.nodes[$0].location == location && scene.nodes[$0].state != .left
-      }
+      hosts.filter { $0.location == location }
     }
     let findings = findings(scene)
     // Two rows are always kept for findings, so that the picture stays in place when one appears.
@@ -28,19 +28,18 @@ enum ClusterPanel: Panel {
       canvas.inside(column.clients) { drawClients(scene, location, &$0) }
       let reachesNodes =
         groups[location].isEmpty
-        || groups[location].contains { index in
+        || groups[location].contains { host in
           location >= scene.simulation.clientHosts.count
-            || scene.simulation.reachable(
-              scene.simulation.clientHosts[location], scene.nodes[index].id)
+            || scene.simulation.reachable(scene.simulation.clientHosts[location], host.id)
         }
       column.drawFrame(location, isCut: !reachesNodes, &canvas)
       if column.hidden == 0, column.nodes.first?.width ?? 0 >= 17, column.box.width >= 24 {
         canvas.textRight(
           column.box.maxX - 2, column.box.maxY - 1, " utilization, ops/s ", .soft)
       }
-      for (index, frame) in zip(groups[location], column.nodes) {
-        canvas.inside(frame) { drawNode(scene, index, &$0) }
-        canvas.clickable(frame, .host(scene.nodes[index].id))
+      for (host, frame) in zip(groups[location], column.nodes) {
+        canvas.inside(frame) { draw(host, nameWidth: nameWidth, scene, &$0) }
+        canvas.clickable(frame, .host(host.id))
       }
       guard location + 1 < groups.count else { continue }
       let gap = layout.gap(after: location)
@@ -57,6 +56,20 @@ enum ClusterPanel: Panel {
     canvas.lines(layout.columns[0].box.x, top, findings)
   }
 
+  /// With a CDN, the servers that a request passes on its way to the nodes, in that order.
+  private static func frontServers(_ scene: Scene) -> [HostView] {
+    let entries = scene.simulation.tierMembers.before
+    guard entries.contains(where: { $0.tier == "cdn" }) else { return [] }
+    let origin = scene.simulation.otherServers.map(scene.shown)
+      .filter { $0.kind == .balancer || $0.kind == .web }
+    return entries.map { scene.shown($0.host) } + origin
+  }
+
+  /// Whether each shard is on a single node, which then has nobody to lead.
+  private static func hasLoneShards(_ scene: Scene) -> Bool {
+    scene.leaders.groups > 1 && scene.settings.storage.n == 1
+  }
+
   private static func notes(_ scene: Scene) -> [Phrase] {
     let (storage, replication) = (scene.settings.storage, scene.settings.replication)
     var parts = [storage.engine.rawValue]
@@ -66,6 +79,8 @@ enum ClusterPanel: Panel {
       let levels = read == write ? [read] : ["reads: \(read)", "writes: \(write)"]
       parts = storage.usesNumericQuorum ? ["N=\(storage.n) R=\(storage.r) W=\(storage.w)"] : levels
       if storage.quorum == .sloppy { parts.append("sloppy") }
+    } else if hasLoneShards(scene) {
+      parts = ["sharded by \(storage.sharding.rawValue)"]
     } else if storage.engine == .primaryReplica {
       parts = [replication.mode.rawValue, "reads: \(replication.reads.rawValue)"]
     }
@@ -114,23 +129,24 @@ enum ClusterPanel: Panel {
     }
   }
 
-  private static func drawNode(_ scene: Scene, _ index: Int, _ canvas: inout Canvas) {
-    let node = scene.nodes[index]
-    NodesPanel.drawPointer(scene, index, &canvas, 0, 0)
-    let name = scene.nodes.reduce(2) { max($0, min(8, $1.name.columns)) }
-    let style = index == scene.selected ? .strong : scene.colors[node].with(.bold)
-    canvas.text(1, 0, scene.short(node.name, name), style, width: name)
+  private static func draw(_ node: HostView, nameWidth: Int, _ scene: Scene, _ canvas: inout Canvas)
+  {
+    let isSelected = node.id == scene.selectedHost?.id
+    if isSelected { canvas.pointer(0, 0) }
+    let style = isSelected ? .strong : scene.colors[node].with(.bold)
+    canvas.text(1, 0, scene.short(node.name, nameWidth), style, width: nameWidth)
     let truth = Words.truth(node, canvas.glyphs)
-    let role = truth.isNormal ? scene.leaders.mark(node.id) ?? fence(of: node, scene) : nil
+    let hasRole = truth.isNormal && !hasLoneShards(scene)
+    let role = hasRole ? scene.leaders.mark(node.id) ?? fence(of: node, scene) : nil
     let status = role ?? truth.phrase
     let isPlain = truth.isNormal && role == nil
-    var x = name + 2
-    if canvas.width >= 30 || !isPlain {
+    var x = nameWidth + 2
+    if canvas.width >= 30 || !isPlain || node.kind != .storage {
       let symbol = Phrase(String(status.text.prefix(1)), status.parts[0].style)
       let end = canvas.phrase(x, 0, .longest([status, symbol], within: canvas.width - x))
       x = max(end + 1, x + (scene.leaders.groups > 0 || !isPlain ? 10 : 6))
     }
-    guard node.state == .up, canvas.width - x >= 5 else { return }
+    guard node.state == .up, node.kind == .storage, canvas.width - x >= 5 else { return }
     let isSaturated = node.utilization >= 0.95
     let rate = NumberFormat.compact(Int(node.servedPerSecond.rounded()))
     // The bar is the node's utilization, and is labeled where there is room.
@@ -139,14 +155,15 @@ enum ClusterPanel: Panel {
     let text =
       room >= 26
       ? rate.rightAligned(5) + " ops/s" + busy.rightAligned(11) : (rate + "/s").rightAligned(6)
+    let shown = String(text.drop { $0 == " " })
     if room - text.columns >= 4 {
       ShareBar.draw(
         node.utilization, isSaturated ? .failed : .location(node.location), &canvas, x, 0,
         width: room - text.columns)
-    } else if canvas.width < 30, isPlain {
+    } else if canvas.width < 30, isPlain, room - shown.columns >= 2 {
       canvas.put(x, 0, truth.glyph, scene.colors[node])
     }
-    canvas.textRight(canvas.width - 1, 0, String(text.drop { $0 == " " }), .soft)
+    canvas.textRight(canvas.width - 1, 0, shown, .soft)
   }
 
   /// The mark of a primary that runs but doesn't serve.

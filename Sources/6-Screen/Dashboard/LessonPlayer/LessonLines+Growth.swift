@@ -23,7 +23,7 @@ extension LessonLines {
     case .acting:
       first = nextStep(step) ?? verdict
       first += [blank] + (wantsHint ? lines(step.hint, .strong) : instructions)
-      let par = step.growth?.par.map { " (par \(NumberFormat.dollars($0)))" } ?? ""
+      let par = step.growth?.par.map { " (par: solvable for \(NumberFormat.dollars($0)))" } ?? ""
       second = lines("Your goal" + par, .strong) + goalLines + [blank] + progress(step)
     case .concluding:
       if let result = lesson.results.last, let report = result.report {
