@@ -61,12 +61,12 @@ import Testing
     ),
     ("--kind etcd --nodes 3 --no-vote n3", "kill n2", down),
     ("--kind etcd --nodes 3 --no-vote n3", "kill n3", "no errors"),
-    ("--kind riak --nodes 3", "kill n1,kill n2", "fail for "),
+    ("--kind riak --nodes 3", "kill n1,kill n2", "100% wait for "),
     ("--kind postgresql-plain --nodes 3 --write sync", "kill n1,promote n2", " for "),
   ])
   func failure_hasTheProductsOutcome(_ text: String, _ failure: String, _ expected: String) throws {
     let study = try Self.study(Self.scenario(text), failure)
-    let summary = try #require(study.risks[0].cost).summary().withoutWaits
+    let summary = try #require(study.risks[0].cost).summary()
     #expect(summary.contains(expected) && study.outage == nil, "\(summary)")
   }
 
@@ -140,11 +140,11 @@ import Testing
     let consul = try Self.study(Self.scenario(members.joined()), "slow s2 x2")
     #expect(
       consul.outage?.cures == [["s0"], ["s1"]]
-        && consul.risks[0].cost?.effect.withoutWaits == Self.down)
+        && consul.risks[0].cost?.effect == Self.down)
     let kafka = try Self.study(Self.scenario(Self.topic("min.insync.replicas=2")), "kill n3")
     #expect(
       kafka.outage?.extent == "writes are down" && kafka.outage?.laggingHosts == ["n2", "n3"])
-    #expect(kafka.risks[0].cost?.effect.withoutWaits == Self.writesDown)
+    #expect(kafka.risks[0].cost?.effect == Self.writesDown)
   }
 
   @Test(arguments: [
@@ -171,11 +171,6 @@ import Testing
     var study = AssumptionStudy(
       scenario, risks: try Self.study(scenario, failure).risks, at: .second(5), for: .seconds(15))
     while study.advance(events: .max) {}
-    #expect(study.reversals.map(\.text.withoutWaits) == expected)
+    #expect(study.reversals.map(\.text) == expected)
   }
-}
-
-extension String {
-  /// Whether the requests of an outage have timed out yet depends only on the product's timeout.
-  fileprivate var withoutWaits: String { replacing(/(fail or )?wait\b/, with: "fail") }
 }

@@ -144,7 +144,7 @@ import Testing
       for share in shares.matches(of: /([\d.]+)%(?: of (\w+))?/) {
         let percent = history.percent(verb, of: share.2 ?? "requests", in: period)
         // The times are rounded, which matters the more the shorter the interval is.
-        let slack = 4 + 50 / max(2, period.upperBound - period.lowerBound)
+        let slack = 2 + 50 / max(2, period.upperBound - period.lowerBound)
         #expect(abs(Double(share.1)! - percent) <= slack, "\(note): \(percent)")
       }
     }

@@ -93,7 +93,7 @@ private struct RisksCommand {
       }
       let text = RisksText(results: study.results, isOneFailure: arguments.has(.failure))
       let lines =
-        text.lead + [""] + conditions(isSampled: study.results.isSampled) + [""] + text.table + [
+        text.lead + [""] + conditions(of: study) + [""] + text.table + [
           "",
           "clients get: a share of the requests that begin in that time, with the fault still in place; to wait is to take over 1s",
           "lost writes: acknowledged by \(at + span), and gone once the cluster has settled, or overwritten at a heal",
@@ -194,12 +194,17 @@ private struct RisksCommand {
   }
 
   /// Says how the failures were tried.
-  private func conditions(isSampled: Bool) -> [String] {
+  private func conditions(of study: FailureStudy) -> [String] {
     var lines = [
       "\(scenario.name), seed \(scenario.configuration.seed): each failure starts at \(at); "
         + "all counts cover \(span), relative to a run without the failure"
     ]
-    if isSampled {
+    if let end = study.origin.reactionEnd {
+      lines.append(
+        "The rows may include the failover after an earlier fault. With --at \(end - Instant.zero), they don't."
+      )
+    }
+    if study.results.isSampled {
       lines.append(
         "The cluster has more than \(RiskStudy.maxNodesTried) nodes, "
           + "so failures are tested on only a sample of its nodes and zones.")

@@ -7,23 +7,29 @@ import Studies
 
 /// Measures what each failure of the open cluster would cost, while `x` is open.
 struct FailureJob: BackgroundJob {
-  private var study: FailureStudy
+  /// The cluster, which first finishes any failover that is under way.
+  private var origin: Fork
+  private var study: FailureStudy?
 
   static func owner(in state: AppState) -> PageID? {
     state.shows(.proposal) ? nil : state[page: .faults]?.id
   }
 
   init?(_ session: Session) {
-    let timeline = session.timeline
-    guard timeline.simulation.canFork else { return nil }
-    let scenario = Scenario(
-      timeline.simulation.presentConfiguration(keepsPlan: false), product: timeline.product,
-      assumptions: timeline.assumptions)
-    study = FailureStudy(timeline.simulation, of: scenario, hasHistory: true)
+    guard session.timeline.simulation.canFork else { return nil }
+    origin = Fork(session.timeline.simulation)
   }
 
   mutating func advance(_ session: Session) -> JobProgress {
-    session.state.advance(&study, for: .faults) ? .worked : .idle
+    if study == nil {
+      if let end = origin.start.reactionEnd, !origin.run(until: end) { return .worked }
+      let timeline = session.timeline
+      let scenario = Scenario(
+        origin.simulation.presentConfiguration(keepsPlan: false), product: timeline.product,
+        assumptions: timeline.assumptions)
+      study = FailureStudy(origin.simulation, of: scenario, hasHistory: true)
+    }
+    return session.state.advance(&study!, for: .faults) ? .worked : .idle
   }
 }
 

@@ -36,7 +36,7 @@ extension FailureResults {
     guard healthyFailedShare >= RiskStudy.notableFailedShare else { return nil }
     return FailureVerdict(
       conclusion:
-        "\(NumberFormat.percent(healthyFailedShare)) of requests fail even with no fault injected.",
+        "\(NumberFormat.percent(healthyFailedShare)) of requests fail without a further fault.",
       support: "Each failure is counted on top of that.", tone: .bad)
   }
 }

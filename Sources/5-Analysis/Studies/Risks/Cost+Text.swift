@@ -4,7 +4,10 @@ import Formatting
 // The words for what a failure costs, which the dashboard and `clustertop risks` share.
 extension Risk.Cost {
   /// What clients get and when, such as `100% fail from 15s to 26s` or `54% fail from then on`.
-  public var effect: String { service(worstHarm?.text, unharmed: "no errors") }
+  public var effect: String {
+    let failsAnyway = clients.share(\.failed) >= Diagnosis.failingThreshold
+    return service(worstHarm?.text, unharmed: failsAnyway ? "no extra errors" : "no errors")
+  }
 
   private func service(_ harm: String?, unharmed: String) -> String {
     if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }

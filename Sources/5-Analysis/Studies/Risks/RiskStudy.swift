@@ -234,7 +234,9 @@ public struct RiskStudy {
   private static func healing(_ fork: Fork) -> Fork? {
     let earlier = fork.start.activeFaultTimelines.map(\.number)
     let faults = fork.simulation.activeFaultTimelines.filter {
-      $0.action.record?.group == .network && !earlier.contains($0.number)
+      // A data center that is down has taken no writes that a heal would have to merge.
+      if case .outage = $0.action { return false }
+      return $0.action.record?.group == .network && !earlier.contains($0.number)
     }
     guard !faults.isEmpty,
       fork.simulation.hasUnsettledConflicts
@@ -351,6 +353,13 @@ public struct RiskStudy {
 }
 
 extension Simulation {
+  /// When the cluster will have reacted to its latest fault, such as by a failover. Nil if it has.
+  /// The cost of a failure that begins earlier would include that of the reaction.
+  public var reactionEnd: Instant? {
+    let latest = activeFaultTimelines.last { $0.action.record?.group != .load }
+    return latest.map { ($0.at + settings.reactionTime).nextSecond }.flatMap { $0 > now ? $0 : nil }
+  }
+
   /// Whether the action kills a host that is dead. Such a failure costs nothing, which is an answer
   /// for a user who asks about a node that was down in a pasted output.
   public func isAlreadyDone(_ action: Action) -> Bool {

@@ -37,7 +37,8 @@ public struct WorstHarm: Equatable, Sendable {
       ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
         + ($0.kind == kind ? "" : " " + $0.kind.verb)
     }
-    return period + NumberFormat.duration(seconds: until.seconds) + (rest ?? "")
+    let end = NumberFormat.duration(seconds: until.seconds)
+    return (start == end ? "\(verb) briefly at " : period) + end + (rest ?? "")
   }
 }
 

@@ -34,6 +34,9 @@ struct FailurePage: Dialog {
     let (done, total) = results.progress
     guard results.isMeasured else { return .strong("\(done) of \(total)") + .soft(" tried") }
     let simulation = scene.simulation
+    if !isProposal, page.start > simulation.now {
+      return .soft("tried at \(NumberFormat.clock(wholeSeconds: page.start)), once settled")
+    }
     if !isProposal, simulation.plannedDone < simulation.configuration.actions.count {
       return .soft("omits scheduled actions")
     }

@@ -16,6 +16,8 @@ public struct FailurePageState: PageState {
   /// How the tested cluster differs from a healthy one with its first settings, such as `n1 is down,
   /// W=1`. Empty if it doesn't.
   fileprivate(set) var baseline = ""
+  /// When the failures begin.
+  fileprivate(set) var start = Instant.zero
   /// The titles of the fixes that the page's cluster has, in the order in which they were tried.
   public var fixes: [String] = []
   /// The text of the selected failure, or nil while the selection follows the leading row.
@@ -74,7 +76,10 @@ extension AppState {
       isNew || study.measure() || chosen.map { study.findFix(for: $0) } == true
       || study.tryAssumptions() || wantsSequences && study.searchSequences()
     guard isNew || study.revision != revision else { return didWork }
-    if isNew { page[FailurePageState.self].baseline = study.origin.departures }
+    if isNew {
+      page[FailurePageState.self].baseline = study.origin.departures
+      page[FailurePageState.self].start = study.origin.now
+    }
     page.row = page[FailurePageState.self].update(study.results, row: row)
     self[page: kind] = page
     return true
