@@ -45,6 +45,6 @@ lesson:
       expect: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
       hint: + makes the cache larger.
       conclude: >
-        Now {hit_ratio(recent)}. Twice the memory has made the band of misses only a third thinner, because the added
-        keys are read less often. Size a cache for the hot keys (the working set), not for all data.
+        Now {hit_ratio(recent)}. Twice the memory has made the band of misses only a little thinner, because the
+        added keys are read less often. Size a cache for the hot keys (the working set), not for all data.
       act: [{set: cache.capacity 200}]

@@ -64,7 +64,11 @@ lesson:
         lunch, but it works only because the live replicas have missed nothing yet.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        The dead nodes have missed every write since they died. Restart both, and keep R=1. ↑ and ↓ select a node.
+        The dead nodes have missed every write since they died. Clients now only read. Restart both, and keep
+        R=1. ↑ and ↓ select a node.
+      # Otherwise the restarted nodes would also overwrite writes, which is another lesson.
+      setup: {storage: {r: 1, w: 1}}
+      actions: [{at: 1s, kill: n1}, {at: 1s, kill: n2}, {at: 5s, set: workload.read_share 100%}]
       show: cluster
       predict:
         ask: Five healthy nodes. Is any read stale?
@@ -75,10 +79,10 @@ lesson:
         all five nodes run: nodes.up = 5
         R=1: settings.storage.r = 1
       for: 3s
-      expect: stale_reads(step) > 0 and lost_writes.conflict(step) > 0
+      expect: stale_reads(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        Until hints brought them their missed writes, the restarted nodes answered alone: {stale_reads(step)} reads
-        were stale. They also accepted new writes over ones that they had never seen, and those count as lost.
+        Until hints brought them their missed writes, the restarted nodes answered alone: {stale_reads(step)}
+        reads were stale. With R=2 W=2, every read would have met an up-to-date replica.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

@@ -16,8 +16,8 @@ lesson:
   ending: 0
   steps:
     - say: >
-        One read in 100, at random, takes 50ms, so the p99 jumps around. A page is a query that sends 100 reads
-        at once, and needs all. Make 10% of requests pages.
+        One read in 100 takes 50ms. A page is a query that sends 100 reads at once, and needs all. Turn pages
+        on. The p99 and req/s on the screen count single reads.
       control: {share of pages: workload.query_share 0% 10%}
       predict:
         ask: What is the median latency of a page?
@@ -27,16 +27,15 @@ lesson:
       expect: queries.p50(step) > 40ms
       hint: + adds pages.
       conclude: >
-        The median page takes {queries.p50(step)}, although most reads are fast. A page waits
-        for its slowest read, and 1 - 0.99^100 = 63% of pages have a slow one, as Google's "The Tail at
-        Scale" (2013) points out. At fan-out, the tail becomes the median.
+        The median query takes {queries.p50(step)}, although the median read is fast. A page waits for its
+        slowest read, and 1 - 0.99^100 = 63% of pages have a slow one. At fan-out, the tail becomes the median.
       published:
         by: The paper
         figure: "63% of pages wait for a slow read, so the median page does"
         yours: "the median page takes {queries.p50(step)}"
       act: [{set: workload.query_share 10%}]
     - say: >
-        Pages keep arriving at random, so the load varies. Each key has three replicas, but a read asks only its
+        Pages arrive at random, so the load varies. Each key has three replicas, but a read asks only its
         quorum, which is one (R=1). Ask all three, and take the first response.
       control: {replicas asked: storage.read_targets quorum all}
       predict:

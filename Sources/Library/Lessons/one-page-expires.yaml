@@ -30,8 +30,8 @@ lesson:
       expect: availability(recent) < 50%
       hint: + turns coalescing off.
       conclude: >
-        At the next expiry, 300ms of requests all missed: some 180 fetches, or nine seconds of work. Later
-        fetches time out in the queue, so the cache stays empty. This is a cache stampede, or thundering
+        One expiry sent 180 fetches, nine seconds of work. The first refilled the cache. At the next expiry,
+        every fetch timed out behind the rest, so the cache stays empty. This is a cache stampede, or thundering
         herd.
       act: [{set: cache.coalesce false}]
     - say: >

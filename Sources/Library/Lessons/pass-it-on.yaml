@@ -53,8 +53,8 @@ lesson:
       expect: time(step) >= 3s and time(step) < 7s
       hint: n3 is selected. K kills it.
       conclude: >
-        It took {time(step)}. The timeout runs from the last heartbeat that arrived, not from the crash, and is
-        checked once a second. Nobody announces a death: each node times the silence by itself.
+        That was {time(step)} after the kill. The timeout runs from the last heartbeat that arrived, not from
+        the crash, and is checked once a second. Here, each node times the silence by itself.
       diagram: gossip
       act: [{kill: n3}]
     - say: >

@@ -29,8 +29,8 @@ lesson:
       expect: bank.money = 5000 and bank.vanished(step) = 0
       hint: K cuts the power, and K restarts the database.
       conclude: >
-        The total is still {bank.money}. Recovery discards any half-finished transfer, so each happens
-        completely or not at all. That is atomicity, the A of ACID.
+        The total is still {bank.money}: no debit survived without its credit. A transaction happens completely
+        or not at all, whenever the power fails. That is atomicity, the A of ACID.
       act: [{at: 1s, kill: bank}, {at: 3s, restart: bank}]
     - say: >
         So far, every commit waits a millisecond for the fsync of its log. In SQLite's mode "normal", it

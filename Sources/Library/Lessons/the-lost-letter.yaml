@@ -2,10 +2,11 @@ name: the-lost-letter
 about: The network loses 2% of its packets. How much slower is it?
 cluster:
   nodes: {shop: 3}
-storage: {n: 3, r: 2, w: 2}
+# The timeout leaves room for several retransmissions.
+storage: {n: 3, r: 2, w: 2, timeout: 950ms}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 300}
+workload: {rate: 300, read_share: 50%, distribution: uniform}
 lesson:
   title: What does packet loss cost?
   topic: "Networking, WebSockets"

@@ -18,8 +18,9 @@ lesson:
   show: cache
   steps:
     - say: >
-        Design a ticket shop: 150 req/s, 95% reads, on 1,000 keys, some hot. Each cache miss reads from one
-        node, and a node serves 100 reads/s. The load doubles twice, a node dies, and the cache is flushed.
+        Design a ticket shop: 150 req/s, 95% reads. Caching 200 of the 1,000 keys answers about two thirds. A
+        miss reads one node, which serves 100 reads/s. The load doubles twice, a node dies, and the cache is
+        briefly cold.
       design:
         budget: 60
         for: 90s
@@ -38,7 +39,7 @@ lesson:
         "p99 within 110ms, so far {p99}": p99 <= 110ms
         "at most 2% stale, so far {stale_share}": stale_share <= 2%
         "no sale is lost, so far {lost_writes}": lost_writes = 0
-      hint: A cache is cheap, but the nodes must still cope when one dies.
+      hint: Even with a good cache, the surviving nodes get a third of 570 reads/s, and every write. Leave them room.
       conclude: >
         Availability was {availability}, with a p99 of {p99}. The cache now answers {hit_ratio(recent)} of the reads,
         so the {nodes.up} nodes that are left can serve the misses and the writes.

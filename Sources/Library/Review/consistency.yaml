@@ -19,7 +19,7 @@ review:
       term: Quorum overlap
       keywords: [R + W > N, stale read]
       takeaway: With R+W > N, a read asks at least one replica that acknowledged the write.
-      advice: Where a read must not miss an acknowledged write, use a majority for both.
+      advice: Where a read must not miss an acknowledged write, use strict majorities and fsync.
       try: r read again. Which replica is in both quorums?
     half-a-second:
       term: Last write wins

@@ -15,7 +15,7 @@ review:
     same-price:
       term: Failure domain
       keywords: [rack awareness, availability zone, replica placement]
-      takeaway: Replicas protect you only from what can't hit them all.
+      takeaway: Replicas protect you only from what can't take out a quorum at once.
       advice: Find out which zone each replica is in.
       try: x take another data center down. What is left?
   statements:

@@ -23,7 +23,7 @@ review:
       term: Tail latency, p99
       keywords: [percentile, fan-out, hedged request]
       takeaway: A page waits for its slowest part.
-      advice: Watch each dependency's tail. At a fan-out of 100, that is its p99.9.
+      advice: At a fan-out of 100, a page's p90 is each read's p99.9. Watch that tail.
       try: S slow down one node. How many pages feel it?
   statements:
     - note: Latency is the time per request; throughput is requests per second.

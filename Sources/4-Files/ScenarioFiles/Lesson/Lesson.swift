@@ -243,6 +243,14 @@ extension Lesson.Control {
     return values.firstIndex { (try? setting.kind.parse($0)) == now }
   }
 
+  /// The position of a value in the list, however it is spelled: `500.0` finds `500`.
+  public func index(of value: String) -> Int? {
+    guard let kind = SettingCatalog.find(path)?.kind, let wanted = try? kind.parse(value) else {
+      return nil
+    }
+    return values.firstIndex { (try? kind.parse($0)) == wanted }
+  }
+
   /// Returns an action that changes the setting to another value in its list. For example, `by: 1`
   /// picks the next value. Returns nil if that would go past either end of the list.
   public func adjusted(by: Int, from settings: Settings) -> Action? {
