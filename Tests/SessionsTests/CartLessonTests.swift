@@ -14,7 +14,7 @@ import Testing
     ] {
       #expect(rows.contains(row), "\(rows)")
     }
-    #expect(rows.contains { $0.contains("the acknowledged milk is lost") }, "\(rows)")
+    #expect(rows.contains { $0.contains("acknowledged, but lost: milk") }, "\(rows)")
   }
 
   @Test func raft_saysWhyItLosesAnItem() throws {

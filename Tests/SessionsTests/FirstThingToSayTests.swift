@@ -145,7 +145,7 @@ import Testing
 
   @Test func optionalQuorum_isNotBlamedForKeysWithoutAReplica() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=3,b=3")
-    screen.expect("+1 P Enter +8", says: ["No replica: "], not: ["No quorum", "Neither"])
+    screen.expect("+1 P Enter +8", says: ["No replica responds: "], not: ["No quorum", "Neither"])
   }
 
   @Test(arguments: ["riak", "couchdb"])
@@ -347,7 +347,7 @@ import Testing
 
   @Test func nodes_areNotCalledUnreachable_whenTheVotersHaveNoMajority() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=2,b=2")
-    screen.expect("+2 P Enter +35", says: ["✗ no majority"], not: ["✗ unreachable"])
+    screen.expect("+2 P Enter +35", says: ["? no majority"], not: ["✗ unreachable"])
   }
 
   /// The second crash leaves one of three nodes, long after the first failover took a second or two.
@@ -360,7 +360,7 @@ import Testing
   @Test func optionalQuorums_areNotSaidToOverlap() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=2,b=1")
     screen.expect(
-      "+2 P Enter +8", says: ["quorums are optional: reads", "1/3 ✓ partial"],
+      "+2 P Enter +8", says: ["if no quorum answers, reads", "1/3 ✓ partial"],
       not: ["quorums overlap"])
   }
 

@@ -108,7 +108,8 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["The node responsible"], not: ["No replica can get"])
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["The node that leads the key"],
+      not: ["No replica can get"])
   }
 
   @Test func lostWrite_keepsItsNumber_belowAConclusion() throws {
@@ -205,7 +206,7 @@ import Testing
 
   @Test func runningNode_thatTooFewSentinelsSee_isNotSuspected() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+1 :freeze_n3 :kill_n1 +6", says: ["✗ no majority"])
+    screen.expect("+1 :freeze_n3 :kill_n1 +6", says: ["? no majority"])
   }
 
   @Test func lateRead_isNotFresh_asItsDefinitionSays() throws {

@@ -35,7 +35,7 @@ extension KeyTopic {
 
   private func row(for item: LostItem) -> MessageRow {
     var row = MessageRow(
-      "the acknowledged \(item.name) is lost", .failed, because: item.explanation)
+      "acknowledged, but lost: \(item.name)", .failed, because: item.explanation)
     row.harm = .lostWrite
     row.value = item.value
     row.operations = writes[item.value].map { [$0] } ?? []

@@ -62,6 +62,7 @@ extension KeyTopic {
       }
       return MessageDraft(row) { row, _ in
         self.requests[number]?.reason = reason ?? ""
+        self.requests[number]?.isCached = found != nil
         row.explanation += " " + (reason ?? "\(receiver) doesn't have it: a miss.")
       }
     case .cache:
@@ -151,7 +152,9 @@ extension KeyTopic {
     row.explanation = request.reason
     if isFromDatabase, !simulation.world.hasGroups, let trace, request.reason.isEmpty {
       row.explanation = quorumReason(request, trace, failure, at: from, simulation)
-    } else if let failure, request.reason.isEmpty || failure == .timeout && isFromDatabase {
+    } else if let failure,
+      request.reason.isEmpty || request.isCached || failure == .timeout && isFromDatabase
+    {
       row.explanation = failureReason(failure, at: from, trace, simulation)
     }
     requests[number]?.reason = row.explanation

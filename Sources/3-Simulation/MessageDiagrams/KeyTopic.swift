@@ -24,6 +24,8 @@ final class KeyTopic: MessageTopic {
     var server: NodeID?
     /// Why the server or coordinator responded as it did.
     var reason = ""
+    /// Whether the cache had the key, so that only the cache itself can have refused the read.
+    var isCached = false
     /// The answers with which servers of the group refused the request.
     var refusals: Set<String> = []
     /// The servers that the request was sent to after a refusal.

@@ -212,7 +212,7 @@ extension Simulation.State {
     if !writes.isEmpty || !hints.isEmpty {
       let lost = [(writes.count, "unsynced write"), (hints.count, "unsynced hint")]
         .filter { $0.0 > 0 }.map { counted($0, $1) }
-      world.note(.storage, "\(world.name(node)) loses \(lost.listed)")
+      world.note(.storage, "\(world.name(node)) loses its copy of \(lost.listed)")
     }
     world.noteReplicasLost(writes + hints, .unsynced)
     groups.engine?.loseUnsynced(on: node, &groups.servers, &world)

@@ -40,7 +40,7 @@ public struct ClusterEvent: Equatable, Sendable {
       case .laggingFailover: "a failover while a replica lags"
       case .switchover: "a change of leader by hand"
       case .memberChange: "a change of members"
-      case .memberChangeWhileDown: "a change of members with one down"
+      case .memberChangeWhileDown: "a member change with one down"
       case .replicationFactor: "a new replication factor"
       case .load: "overload"
       case .other: "this action"

@@ -114,8 +114,8 @@ extension Evidence {
     case .document(let address):
       (basis, sentence) = (.documented, "Documented, but not measured: \(event.noun) (\(address)).")
     case nil:
-      let owner = product.sources.isEmpty ? "any product" : product.name
-      (basis, sentence) = (.generic, "Generic model, not \(owner)'s, for \(event.noun).")
+      let owner = product.sources.isEmpty ? "products" : product.name
+      (basis, sentence) = (.generic, "Generic model of \(event.noun): \(owner) may differ.")
     }
     label = basis == .generic && product.engine == .raft ? "generic Raft" : basis.rawValue
   }

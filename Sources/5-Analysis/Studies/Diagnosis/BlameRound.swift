@@ -71,6 +71,7 @@ struct BlameRound {
     } else if suspects.count == 1 {
       blame.needed.formUnion(faults)
       if fewerFail { blame.neededForFailures.formUnion(faults) }
+      if fewerFail, omitted.isEmpty { blame.aggravating.formUnion(faults) }
     }
   }
 

@@ -6,6 +6,8 @@ public struct Blame: Equatable, Sendable {
   var needed: Set<Int> = []
   /// The subset of `needed` that affects failures or stalls, rather than only stale reads.
   var neededForFailures: Set<Int> = []
+  /// The subset of `neededForFailures` that makes a difference even beside all other faults.
+  var aggravating: Set<Int> = []
   /// The faults that were ruled out: omitting them barely changes the request outcomes.
   var cleared: Set<Int> = []
   /// The end of the period that the experiments explain.

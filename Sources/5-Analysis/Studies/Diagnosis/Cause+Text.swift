@@ -23,8 +23,7 @@ extension Cause.Kind {
     switch self {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
-    case .noLeader:
-      "the node responsible for the key did not respond, or was not yet chosen or known"
+    case .noLeader: "the node that leads the key did not respond, or was being replaced"
     case .syncReplica: "the primary waited for a replica that was down or unreachable"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
@@ -112,7 +111,7 @@ extension Diagnosis.Finding {
     let leader = simulation.settings.leaderWord.capitalizedFirst
     switch kind {
     case .noQuorum: return "No quorum"
-    case .noReplica: return "No replica"
+    case .noReplica: return "No replica responds"
     case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
     case .syncReplica: return "No synchronous replica"
     case .tooFewInSync: return "Too few in sync"

@@ -217,6 +217,17 @@ public struct Diagnosis: Sendable {
     }
   }
 
+  /// The active faults without which clearly fewer requests would fail, although the main causes don't
+  /// name them. A dead node is one if its clients have moved to a node with a gray failure.
+  public var aggravatingFaults: [FaultTimeline] {
+    let named = mainFailures.flatMap(\.faults).map(\.number)
+    // In a fork, an election can end sooner by chance.
+    guard !named.isEmpty, mainFailures[0].kind != .noLeader else { return [] }
+    return faults.filter {
+      $0.isActive && blame.aggravating.contains($0.number) && !named.contains($0.number)
+    }
+  }
+
   /// The blamed faults that need no experiment, because many requests ran into them.
   var certainFaults: [FaultTimeline] {
     let met = (mainFailures + mainStaleReads).flatMap { finding in

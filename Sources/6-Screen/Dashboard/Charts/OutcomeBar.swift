@@ -35,26 +35,54 @@ enum OutcomeBar {
     let outcomes = all[kind]
     guard outcomes.total > 0, width > 0 else { return }
     var (sum, from) = (0, x)
+    var segments: [Segment] = []
     for column in OutcomeColumn.allCases {
       sum += outcomes.count(column)
       let end = x + Int((Double(sum) / Double(outcomes.total) * Double(width)).rounded())
-      let (area, shade) = column.area
+      let segment = Segment(column: column, cells: from..<end, share: outcomes.share(in: column)!)
       let cells = Rect(x: from, y: y, width: end - from, height: 1)
       if column == .waiting || column == .late {
         canvas.fill(cells, StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
       } else {
-        canvas.fill(cells, " ", Style(.strong, on: area, backgroundShade: shade))
+        canvas.fill(cells, " ", segment.style)
       }
-      let share = NumberFormat.percent(outcomes.share(in: column))
-      let named = "\(share) \(column.word(for: kind))"
-      let labels = [" \(named) ", named.leftAligned(cells.width), " \(share) "]
-      if let label = labels.first(where: { $0.columns <= cells.width }) {
-        // The style must be bold. Otherwise, a terminal without color would draw the bar's fill
-        // pattern in the spaces of the label.
-        canvas.text(from, y, label, Style(.strong, .bold, on: area, backgroundShade: shade))
-      }
+      segments.append(segment)
       from = end
     }
+    for (segment, label) in zip(segments, labels(segments, of: kind)) {
+      // Without bold, a terminal without color would draw the bar's pattern in the spaces.
+      canvas.text(segment.cells.lowerBound, y, label, segment.style.with(.bold))
+    }
+  }
+
+  private struct Segment {
+    let column: OutcomeColumn
+    let cells: Range<Int>
+    let share: Double
+
+    var style: Style { Style(.strong, on: column.area.role, backgroundShade: column.area.shade) }
+  }
+
+  /// The label of each segment. The widest one also lists the shares that are too narrow for their
+  /// words, as in `76% fresh, 12% failed`.
+  private static func labels(_ segments: [Segment], of kind: RequestKind) -> [String] {
+    func named(_ segment: Segment) -> String {
+      NumberFormat.percent(segment.share) + " " + segment.column.word(for: kind)
+    }
+    var labels = segments.map { segment in
+      let (share, width) = (NumberFormat.percent(segment.share), segment.cells.count)
+      let verb = [.failed: "fail", .waiting: "wait"][segment.column].map { "\(share) \($0)" }
+      let bare = segment.share >= 1.0 / 3 ? " \(share) " : nil
+      return [" \(named(segment)) ", named(segment).leftAligned(width), verb, bare]
+        .compactMap { $0 }.first { $0.columns <= width } ?? ""
+    }
+    let widest = segments.indices.max { segments[$0].share < segments[$1].share }!
+    for (segment, label) in zip(segments, labels)
+    where label.isEmpty && segment.share >= Diagnosis.staleThreshold {
+      let longer = String(labels[widest].dropLast()) + ", \(named(segment)) "
+      if longer.columns <= segments[widest].cells.count { labels[widest] = longer }
+    }
+    return labels
   }
 }
 

@@ -126,9 +126,11 @@ struct WhyDialog: Dialog {
 
   /// What stands below the findings: the count of those without a row, and the losses.
   private func closingLines(width: Int) -> [Phrase] {
-    let rest = findings.reduce(harmed) { $0 - $1.count }
+    // Panel 1 also counts the requests that have been waiting since before the period.
+    let older = findings.isEmpty ? 0 : present.stalledCount - diagnosis.outcomes.stalled
+    let rest = findings.reduce(harmed + older) { $0 - $1.count }
     let others = Phrase.soft(NumberFormat.count(rest).rightAligned(8) + "  Other causes")
-    return (rest > 0 ? [others] : []) + lossLines(width: width)
+    return (rest > 0 ? [others] : []) + Why.failedQueries(simulation) + lossLines(width: width)
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
@@ -170,7 +172,9 @@ struct WhyDialog: Dialog {
 
   func draw(_ canvas: inout Canvas) {
     guard !findings.isEmpty else {
-      canvas.phrase(1, 1, .strong("No requests failed, and no reads were stale."))
+      // A tier beside the database, such as the bank, has requests of its own.
+      let aside = OtherServerPanel.tier(simulation).map { "Outside the \($0.name), no" } ?? "No"
+      canvas.phrase(1, 1, .strong("\(aside) requests failed, and no reads were stale."))
       let note = lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
       canvas.lines(1, 3, closingLines(width: canvas.width))
       canvas.phrase(
@@ -180,49 +184,63 @@ struct WhyDialog: Dialog {
           : .bold("But the history is not linearizable. ", .stale) + .key("Enter") + " shows how.")
       return
     }
-    let outcomes = diagnosis.outcomes
-    let failed = "\(counted(outcomes.failed, "request")) failed."
-    var summary: Phrase =
-      outcomes.failed == 0 ? .strong("No requests failed.") : .bold(failed, .failed)
-    if outcomes.stalled > 0 {
-      let waiting = Phrase.strong(
-        "\(counted(outcomes.stalled, "request is", "requests are")) waiting.")
-      summary = outcomes.failed == 0 ? waiting + "  None failed." : summary + "  " + waiting
+    // On a small screen, only the selected finding is explained.
+    let hasRoom = height(width: canvas.width) - 1 <= canvas.height
+    let meanings = meanings(width: canvas.width).enumerated().map {
+      hasRoom || $0 == chosen ? $1 : []
     }
-    let late = diagnosis.lateRequests.reduce(0) { $0 + $1.count }
-    if late > 0 {
-      summary += .strong("  \(NumberFormat.count(late)) late (over \(Outcomes.stallAfter)).")
-    }
-    if outcomes.stale > 0 {
-      summary += .bold("  \(counted(outcomes.stale, "stale read")).", .stale)
-    }
-    if !hidesCause, simulation.lostWrites.count > 0 {
-      // A small screen has no room for the lines that explain the loss.
-      let bound = simulation.lostWrites.isExact ? "" : "At least "
-      let lost = Phrase.bold(
-        "  \(bound)\(counted(simulation.lostWrites.count, "write")) lost.", .failed)
-      if height(width: canvas.width) - 1 > canvas.height { summary += lost }
-    }
-    canvas.phrase(1, 1, summary)
+    let closing = closingLines(width: canvas.width)
+    let showsLosses =
+      Self.firstRow + findings.count + meanings.joined().count + closing.count <= canvas.height
+    let summaries = [false, true].map { summary(isShort: $0, withLosses: !showsLosses) }
+    canvas.phrase(1, 1, .longest(summaries, within: canvas.width - 1))
     for (index, name) in simulation.shortLocationNames.prefix(3).enumerated() {
       canvas.textRight(
         Self.firstColumn + columnWidth * (index + 1), Self.firstRow - 1,
         String(name.prefix(columnWidth - 1)),
         Style(.location(index), .bold))
     }
+    canvas.text(1, Self.firstRow - 1, "now: share of the latest requests", .soft)
     canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
-    // Keep every finding on the screen, even if that leaves one row for each explanation.
-    let hasRoom =
-      height(width: canvas.width) - closingLines(width: canvas.width).count - 1 <= canvas.height
-    let meanings = hasRoom ? meanings(width: canvas.width) : findings.map { [words($0).1] }
     var y = Self.firstRow
     for (index, finding) in findings.enumerated() {
       draw(finding, meanings[index], isChosen: index == chosen, y, &canvas)
       canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
       y += 1 + meanings[index].count
     }
-    guard height(width: canvas.width) - 1 <= canvas.height else { return }
-    canvas.lines(1, y, closingLines(width: canvas.width))
+    if showsLosses { canvas.lines(1, y, closing) }
+  }
+
+  /// The totals of the period, such as `30 requests failed.  65 stale reads.`
+  private func summary(isShort: Bool, withLosses: Bool) -> Phrase {
+    let outcomes = diagnosis.outcomes
+    func count(_ count: Int, _ noun: String, _ plural: String? = nil) -> String {
+      isShort ? NumberFormat.count(count) : counted(count, noun, plural ?? noun + "s")
+    }
+    var parts: [Phrase] = []
+    if outcomes.failed > 0 {
+      parts.append(.bold(count(outcomes.failed, "request") + " failed.", .failed))
+    }
+    if present.stalledCount > 0 {
+      parts.append(.strong(count(present.stalledCount, "request is", "requests are") + " waiting."))
+    }
+    if outcomes.failed == 0 {
+      parts.append(.strong(parts.isEmpty ? "No requests failed." : "None failed."))
+    }
+    let late = diagnosis.lateRequests.reduce(0) { $0 + $1.count }
+    if late > 0 {
+      parts.append(.strong("\(NumberFormat.count(late)) late (over \(Outcomes.stallAfter))."))
+    }
+    if outcomes.stale > 0 {
+      let stale =
+        isShort ? count(outcomes.stale, "") + " stale" : count(outcomes.stale, "stale read")
+      parts.append(.bold(stale + ".", .stale))
+    }
+    if withLosses, !hidesCause, simulation.lostWrites.count > 0 {
+      let bound = simulation.lostWrites.isExact ? "" : "At least "
+      parts.append(.bold(bound + count(simulation.lostWrites.count, "write") + " lost.", .failed))
+    }
+    return parts.joined(isShort ? " " : "  ")
   }
 
   private func draw(
@@ -294,7 +312,9 @@ struct WhyDialog: Dialog {
       $0.kind == finding.kind && !finding.isLate && present.count(of: finding) > 0
     }
     .flatMap { $0.blamedActions(simulation) }
-    let labels = (main + now).map { $0.label(simulation) }.uniqued
+    let isMain = !finding.isLate && present.mainFailures.first?.kind == finding.kind
+    let worse = isMain ? present.aggravatingFaults.map(\.action) : []
+    let labels = (main + now + worse).map { $0.label(simulation) }.uniqued
     let isPartial = finding.hasOtherFaults && labels.count == main.count && !main.isEmpty
     return (isPartial ? "mostly " : "") + labels.joined(separator: ", ")
   }

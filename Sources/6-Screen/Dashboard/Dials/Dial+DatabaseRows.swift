@@ -75,7 +75,8 @@ extension Dial.Row {
         }
       if let text { figure = Figure(text, rank: promise.holdsInModel ? 0 : 1) }
       figure.caption = figure.text
-      if let share = run.databaseOutcomes.staleShare, share > 0 {
+      // Writes that were lost earlier are missed with every value, so they say nothing about this one.
+      if let share = run.databaseOutcomes.staleShare, share > 0, !run.missesLostWrites {
         figure.caption =
           NumberFormat.percent(share) + (missesPastWrites ? " still stale" : " stale")
         figure.role = .stale

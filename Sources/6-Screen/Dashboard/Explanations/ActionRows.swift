@@ -93,16 +93,16 @@ struct ActionRows {
     }
     if !first.isPlanned, case .set(let path, let value) = last.action,
       let control = scene.lesson?.lesson.steps.compactMap(\.control).first(where: {
-        $0.path == path && $0.values.contains(value)
-      })
+        $0.path == path && $0.index(of: value) != nil
+      }), let index = control.index(of: value)
     {
       let was =
         previous(path, simulation.pastActions[..<pastActions.lowerBound])
-        .flatMap { control.values.firstIndex(of: $0) }
+        .flatMap(control.index(of:))
         ?? control.index(in: simulation.configuration.settings)
-      row.key = was ?? 0 > control.values.firstIndex(of: value) ?? 0 ? "-" : "+"
+      row.key = was ?? 0 > index ? "-" : "+"
       if let name = control.name {
-        row.label = .strong("\(name): \(Lesson.Control.words(for: value))")
+        row.label = .strong("\(name): \(Lesson.Control.words(for: control.values[index]))")
       }
     }
     if first.isPlanned { row.label += .soft(" (planned)") }
@@ -142,11 +142,13 @@ struct ActionRows {
     }
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
-      row.effect = detection(fault, simulation) ?? hitRatioDrop(fault, simulation)
+      row.effect = detection(fault, scene) ?? hitRatioDrop(fault, simulation)
       // If the row combines several faults, don't show a duration, because the faults may end at
       // different times.
       guard pastActions.count == 1 else { return row }
       if let original = simulation.fault(repeatedBy: fault) {
+        // Only a load lasts longer for being repeated.
+        if fault.action.record?.group != .load { row.costs = [] }
         row.effect = .soft(
           "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
       }
@@ -187,7 +189,8 @@ struct ActionRows {
     return nil
   }
 
-  private static func detection(_ fault: FaultTimeline, _ simulation: Simulation) -> Phrase? {
+  private static func detection(_ fault: FaultTimeline, _ scene: Scene) -> Phrase? {
+    let simulation = scene.simulation
     if let time = simulation.detectionTime(of: fault) {
       // A time of zero means that an earlier fault had already taken the host out of service.
       guard time > .zero else { return nil }
@@ -207,13 +210,9 @@ struct ActionRows {
       return isUp ? "heartbeats continue" : nil
     default: break
     }
-    // After an earlier partition, the nodes may already be marked down. And after any earlier fault,
-    // a suspicion during a partition may be of that fault's node.
-    let earlier = simulation.activeFaultTimelines.filter { $0.number < fault.number }
-    guard fault.firstSuspicion != nil else {
-      return earlier.contains(where: \.action.isPartition) ? nil : "not detected yet"
-    }
-    return fault.action.isPartition && !earlier.isEmpty ? nil : "suspected"
+    // After an earlier fault, the nodes may already be marked down.
+    let isKnown = scene.nodes.indices.contains { scene.belief($0) == .dead }
+    return fault.firstSuspicion == nil && !isKnown ? "not detected yet" : nil
   }
 
   /// How far the hit ratio fell after the caches were emptied.
@@ -299,6 +298,8 @@ struct ActionRows {
       return .strong("\(path == "storage.r" ? "R" : "W")=\(value)")
     case .set("replication.fencing", let value):
       return .strong("fencing \(value == "true" ? "on" : "off")")
+    case .set("storage.anti_entropy", let value):
+      return .strong("anti-entropy \(value == "true" ? "on" : "off")")
     case .set(let path, let value): return .strong("\(path) = \(value)")
     case .tier(let verb): return .strong(action.record?.name ?? verb)
     case .outage(let location): return .strong("lose \(simulation.shorteningLocations(location))")
@@ -332,7 +333,9 @@ struct ActionRows {
     // With one node on each side of a bridge, only the link between those two is down.
     if case .bridge(let bridge) = shape, simulation.storageNodes.count <= 3 {
       let ends = simulation.storageNodes.map { simulation.host($0).name }.filter { $0 != bridge }
-      if ends.count == 2 { words = ends }
+      // The voters and the other end are on one side, which decides who keeps a lease.
+      let hasVoters = simulation.otherServers.contains { simulation.host($0).kind == .voter }
+      if ends.count == 2 { words = hasVoters ? ends.map { $0 + "'s side" } : ends }
     }
     // The halves are those of the nodes that there were at the time.
     if shape == .halves, simulation.pastActions.contains(where: \.action.changesMembers) {

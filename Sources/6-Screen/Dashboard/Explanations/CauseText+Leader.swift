@@ -73,10 +73,9 @@ extension CauseText {
       return ["\(state), and \(fenced), because it can't reach a majority", fenced]
     }
     if isPartition, unreplaced.isEmpty || unreplaced.contains(where: { $0.until == nil }) {
-      return [
-        "a key has one \(role), and these requests can't reach it across the partition",
-        "it is across the partition",
-      ]
+      let who = affectedLocations.map { "clients in " + $0 } ?? "these requests"
+      let obstacle = "\(who) can't reach it across the partition"
+      return ["a key has one \(role), and \(obstacle)", obstacle, "it is across the partition"]
     }
     // What keeps one group without a leader says nothing about the others.
     if scene.leaders.groups > 1, faults.count > 1 { return [state] }

@@ -36,6 +36,18 @@ extension CauseText {
 
   private var shortage: String { isJoint ? "too few respond" : state }
 
+  /// Explains a single group whose gray members vote and confirm reads, but store no writes.
+  private var grayVoters: [String]? {
+    guard scene.leaders.groups == 1, scene.diagnosis.onlyAffected == .write,
+      !scene.situation.isPartitioned, settings.replication.decider != .leaseStore
+    else { return nil }
+    let running = scene.rules.votingMembers.map(simulation.host).filter { $0.state == .up }
+    let (working, needed) = (running.count { !$0.gray }, scene.rules.votesNeeded)
+    guard working < needed, running.count >= needed else { return nil }
+    let short = "a write needs \(needed) replicas, and only \(working) can store it"
+    return [short + "; gray nodes still send the heartbeats that reads need", short]
+  }
+
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
   private var oneSidedQuorum: [String]? {
     let storage = settings.storage
@@ -62,7 +74,7 @@ extension CauseText {
       return ["a quorum needs \(needed), but the ring has only \(left)", "too few nodes are left"]
     }
     guard isActive else { return fault == nil ? nil : inFlight }
-    if let oneSidedQuorum { return oneSidedQuorum }
+    if let wordings = oneSidedQuorum ?? grayVoters { return wordings }
     var replicas = scene.replicationFactor
     let rule: String
     var needed: Int?

@@ -15,11 +15,7 @@ extension CauseText {
   }
 
   var noServer: [String] {
-    let names = simulation.shortLocationNames
-    let affected = names.indices.filter { scene.diagnosis.count(of: finding, in: $0) > 0 }
-    let place =
-      affected.count < names.count
-      ? " in " + FaultText.list(affected.map { names[$0] }, of: "data center") : ""
+    let place = affectedLocations.map { " in " + $0 } ?? ""
     if case .resize? = fault?.action {
       return ["\(state), and no other server\(place) can take the requests", state]
     }

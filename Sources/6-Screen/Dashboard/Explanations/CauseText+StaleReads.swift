@@ -74,14 +74,15 @@ extension CauseText {
     case .disjointQuorums:
       guard let r = scene.promises.r, let w = scene.promises.w else {
         return (
-          "reads and writes can use the replicas of different data centers", "quorums are local"
+          "reads and writes can use the replicas of different data centers",
+          "quorums need not overlap"
         )
       }
       return ("with R=\(r) W=\(w), a read can miss the latest write", "R+W ≤ N")
     case .partialQuorum:
       return (
         "without a quorum, a request settles for the replicas that it reaches",
-        "quorums are optional"
+        "requests settle for fewer replicas"
       )
     case .sloppyQuorum:
       return ("sloppy read and write quorums might not overlap", "the quorum is sloppy")

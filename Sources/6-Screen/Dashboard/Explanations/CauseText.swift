@@ -28,10 +28,8 @@ struct CauseText {
     // doesn't need the faulty host can still fail, because it waits behind requests that do.
     let queued = finding.count(with: .queued)
     guard queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
-    // If few of the requests went to the unresponsive host themselves, the queues matter more than
-    // the details of the longest clause.
-    let isIndirect = finding.kind == .unresponsive && queued * 2 > finding.count
-    return clauses.prefix(isIndirect ? clauses.count : 1).flatMap { clause in
+    // The queues matter more than the details of the longest clause.
+    return clauses.flatMap { clause in
       ["; waiting requests fill the queues", "; queues fill up"].map { clause + $0 }
     } + clauses
   }
@@ -107,6 +105,13 @@ struct CauseText {
   var because: String { fault == nil ? "" : " (\(state))" }
   var host: HostView? { finding.hosts.first.map(simulation.host) }
   var hosts: String { FaultText.list(finding.hosts.sorted().map(scene.name), of: "server") }
+  /// The locations whose clients have this finding's requests. Nil if all do.
+  var affectedLocations: String? {
+    let names = simulation.shortLocationNames
+    let affected = names.indices.filter { scene.diagnosis.count(of: finding, in: $0) > 0 }
+    return affected.count < names.count
+      ? FaultText.list(affected.map { names[$0] }, of: "data center") : nil
+  }
   var inFlight: [String] {
     ["\(state), but these requests were sent earlier", "requests began before the fault ended"]
   }

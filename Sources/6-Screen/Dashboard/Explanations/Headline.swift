@@ -29,7 +29,7 @@ struct Headline {
   /// The state of the cluster, in wordings from long to short.
   private var states: [String] {
     if scene.hidesCause { return diagnosis.harms.isEmpty ? [] : ["Something is wrong"] }
-    let faults = scene.disruptions
+    let faults = scene.disruptions.uniqued { $0.action.label(simulation) }
     let others = faults.filter { !$0.action.isPartition }
     let isSplitBrain = scene.leaders.isSplit && scene.settings.storage.engine == .primaryReplica
     let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
@@ -72,7 +72,8 @@ struct Headline {
       return (diagnosis.areWaitsTimingOut ? sentences.map { $0 + ending } : []) + sentences
     }
     if waiting > 0 {
-      return [.strong("\(counted(waiting, "request is", "requests are")) waiting.")]
+      let noun = outcomes.stalled == 0 ? "earlier request" : "request"
+      return [.strong("\(counted(waiting, noun + " is", noun + "s are")) waiting.")]
     }
     if outcomes.total == 0 { return ["No requests have finished yet."] }
     if outcomes.failed > 0 { return Self.sentences([outcomes.harms(.failed)[0]]) }

@@ -10,6 +10,13 @@ struct Leaders {
     /// the node wrongly believes that it is still the leader.
     var groups = 0
     var claims = 0
+    /// The shards in `groups`.
+    var shards = 0
+
+    mutating func addGroup(shards count: Int) {
+      groups += 1
+      shards += count
+    }
   }
 
   /// For each node, how many replica groups it leads. Empty for the leaderless engine.
@@ -29,13 +36,17 @@ struct Leaders {
       (word, groups) = ("", 0)
       return
     }
-    let raft = simulation.raftGroups
+    let (raft, counts) = (simulation.raftGroups, simulation.shardCounts)
     guard raft.isEmpty else {
       (word, groups) = ("leader", raft.count)
       groupLeaders = raft.map(\.leader)
-      for server in raft.flatMap(\.servers) {
-        if server.state == .leader { leads[server.host, default: Lead()].groups += 1 }
-        if server.state == .staleLeader { leads[server.host, default: Lead()].claims += 1 }
+      for (index, group) in raft.enumerated() {
+        for server in group.servers {
+          if server.state == .leader {
+            leads[server.host, default: Lead()].addGroup(shards: counts[index] ?? 0)
+          }
+          if server.state == .staleLeader { leads[server.host, default: Lead()].claims += 1 }
+        }
       }
       noteOverlaps(simulation)
       return
@@ -43,7 +54,7 @@ struct Leaders {
     let all = simulation.replicaGroups
     (word, groups) = (simulation.settings.leaderWord, all.count)
     let isSingleGroup = simulation.replicationMetrics != nil
-    for servers in all {
+    for (index, servers) in all.enumerated() {
       let serving = servers.filter { $0.role == .primary && $0.isServing }
       let latest = serving.map(\.timeline).max() ?? 0
       groupLeaders.append(isSingleGroup ? serving.first { $0.timeline == latest }?.host : nil)
@@ -51,7 +62,7 @@ struct Leaders {
         if isSingleGroup, server.timeline < latest {
           leads[server.host, default: Lead()].claims += 1
         } else {
-          leads[server.host, default: Lead()].groups += 1
+          leads[server.host, default: Lead()].addGroup(shards: counts[index] ?? 0)
         }
       }
     }
@@ -72,13 +83,13 @@ struct Leaders {
     }
   }
 
-  /// The node's leadership label: `★ leader`, `☆ leader?` or, with several groups, `★ 3 groups`.
+  /// The node's leadership label: `★ leader`, `☆ leader?` or, with several groups, `★ 3 shards`.
   /// Nil if the node leads no group.
   func mark(_ node: NodeID) -> Phrase? {
     guard let lead = leads[node] else { return nil }
     let isSingleGroup = groups == 1
     if lead.groups > 0 {
-      let text = isSingleGroup ? "★ \(word)" : "★ \(counted(lead.groups, "group"))"
+      let text = isSingleGroup ? "★ \(word)" : "★ \(counted(lead.shards, "shard"))"
       return Phrase(text, Style(.strong, .bold, on: .chip))
     }
     return .strong(isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ leads?")

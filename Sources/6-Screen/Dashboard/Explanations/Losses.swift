@@ -48,6 +48,9 @@ enum Losses {
     }
     let when = time.map { " at \(NumberFormat.clock(wholeSeconds: $0))" } ?? ""
     return switch cause {
+    // Under "What it cost", the conflicts of a healthy cluster would be taken for an action's.
+    case .conflict where simulation.pastActions.first?.loss.conflicts ?? 0 > 0:
+      "in conflicts since 00:00"
     case .conflict: "in conflicts"
     case .clocks: "to clock skew"
     case .repeated: "to retries"

@@ -87,7 +87,7 @@ enum PromiseText {
     case .cache: ["a cache can return a stale value", "cache may be stale"]
     case .disjointQuorums, .multiPrimary, .replicaReads, .highWatermark, .changedSetting:
       ["reads can miss the latest write", "reads can be stale"]
-    case .partialQuorum: ["quorums are optional: reads can be stale", "partial: may be stale"]
+    case .partialQuorum: ["if no quorum answers, reads can be stale", "partial: may be stale"]
     case .sloppyQuorum: ["sloppy quorum: reads can still be stale", "sloppy: may be stale"]
     case .conflicts: ["concurrent writes overwrite each other", "conflicts lose writes"]
     case .skewedClock: ["clock skew can cause lost writes", "clock skew: data loss"]
@@ -101,7 +101,7 @@ enum PromiseText {
     case .localReads: ["a deposed leader can serve stale reads", "reads can be stale"]
     case .driftingClock: ["clock drift can make reads stale", "drift: may be stale"]
     case .crash: ["a crash can lose unsynced writes", "a crash may lose data"]
-    case .powerFailure: ["a power failure can lose unsynced writes", "outage may lose data"]
+    case .powerFailure: ["a power failure can lose unsynced writes", "can lose unsynced data"]
     case .droppedHints: ["writes can expire with their hints", "hints may expire"]
     case .retriedWrite: ["a retry can overwrite a later write", "retries may overwrite"]
     case .truncatedVector: ["replaced values can return as siblings", "old values may return"]

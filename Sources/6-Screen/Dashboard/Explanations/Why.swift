@@ -25,7 +25,8 @@ struct Why {
     let all = Array(groups.joined())
     guard all.isEmpty else {
       let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]
-      return split.map { line($0, width: width) }
+      let queries = Self.failedQueries(simulation).filter { _ in diagnosis.isDisrupted }
+      return Array((split.map { line($0, width: width) } + queries).prefix(rows))
     }
     // The headline reports failed requests even when they are too rare to be colored.
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
@@ -33,6 +34,16 @@ struct Why {
     }
     let wordings = backlog ?? lostWrites ?? ResilienceText(scene).wordings
     return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
+  }
+
+  /// A line on the multi-key queries, whose parts count as requests. Empty if none has failed.
+  static func failedQueries(_ simulation: Simulation) -> [Phrase] {
+    let queries = simulation.queryMetrics
+    guard queries.failed > 0 else { return [] }
+    let share =
+      NumberFormat.count(queries.failed) + " of "
+      + counted(queries.ok + queries.failed, "query", "queries")
+    return [.strong(share + " failed so far") + ": each needs all of its reads."]
   }
 
   /// Returns one line that explains the first cause in detail and only names the other causes.
@@ -44,8 +55,12 @@ struct Why {
         + .strong($1.title(simulation)) + "."
     }
     let wordings = CauseText(first, scene).details.map { title + ": \($0)." + others }
+    let worse = first.kind.isStale || first.isLate ? [] : diagnosis.aggravatingFaults
+    let joint = wordings.filter { _ in !worse.isEmpty && findings.count == 1 }.map {
+      $0 + " Also: \(FaultText.state(of: worse, simulation))."
+    }
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
-    return (wordings + [title + "." + others]).first { $0.columns <= width }
+    return (joint + wordings + [title + "." + others]).first { $0.columns <= width }
       ?? .strong(titles + ".")
   }
 
@@ -58,8 +73,8 @@ struct Why {
     guard let main = findings.max(by: { $0.count(with: .stalled) < $1.count(with: .stalled) })
     else { return [] }
     let end = (client.retries > 0 ? "a retry or " : "") + "the \(client.timeout) timeout"
-    let title = main.title(simulation) + " (earlier)"
-    return ["\(title): requests from that time wait for \(end).", title + "."]
+    let title = "Earlier requests: " + main.title(simulation).lowercased()
+    return ["\(title). They wait for \(end).", title + "."]
   }
 
   /// Explains how the present incident lost acknowledged work.

@@ -85,9 +85,11 @@ struct DetectorText {
     }
     let marks = all.map { "\($0.name) at \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
-    return
-      ((meanTimer == nil ? [] : [full + " on average"]) + [full, marks.joined(separator: ", ")])
-      .map(Phrase.soft)
+    // Without the word "silence", "fenced at 10s" would read like an event.
+    let word = scene.settings.actsOnGossip ? "at" : "after"
+    let short = all.map { "\($0.name) \(word) \($0.value)" }.joined(separator: ", ")
+    let means = meanTimer == nil ? [] : [full + " on average", short + " (mean)"]
+    return (means + [full, short]).map(Phrase.soft)
   }
 
   // MARK: What it sees now

@@ -129,7 +129,8 @@ struct LessonEnd: PageDialog {
   /// The sentence that one would say in an interview.
   private func point(width: Int, isBrief: Bool) -> [Phrase] {
     guard let card = entry?.card, let takeaway = card.takeaway else {
-      return lines("", scene.lesson?.results.last?.conclusion ?? "", .strong, width: width)
+      let pictured = scene.lesson?.decisiveMoment?.lesson ?? scene.lesson
+      return lines("", pictured?.results.last?.conclusion ?? "", .strong, width: width)
     }
     let bar = Phrase("▌ ", Style(.fresh))
     let sentence = TextWrap.lines(takeaway, width: width - 2).map { bar + .strong($0) }

@@ -131,13 +131,15 @@ struct MessageView {
       case .unknown: .soft("- ")
       }
     let verdict = Phrase.soft(" linearizable: ") + word
-    guard simulation.settings.storage.engine == .leaderless else { return [verdict] }
+    // A bare "yes" beside the settings would be taken for their guarantee.
+    let verdicts = answer == .yes ? [verdict + .soft("so far "), verdict] : [verdict]
+    guard simulation.settings.storage.engine == .leaderless else { return verdicts }
     let marked = SandboxKeys(scene).map { $0.letter + "=" }
     let sizes = PromiseText.sizes(simulation.promises, simulation.settings).split(separator: " ")
       .map {
         marked.map($0.hasPrefix) == true ? Phrase.strong(" ▸\($0)") : Phrase(" \($0)")
       }
-    return [sizes.joined("") + "  " + verdict, verdict]
+    return verdicts.map { sizes.joined("") + "  " + $0 } + verdicts
   }
 
   // MARK: The diagram

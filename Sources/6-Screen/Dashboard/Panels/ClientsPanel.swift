@@ -28,7 +28,7 @@ enum ClientsPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let panel = canvas.bounds
     let (area, seconds) = (chartArea(panel), seconds(scene))
-    let legend = Self.legend(withStalls: scene.diagnosis.stalledCount > 0)
+    let legend = Self.legend(scene)
     if hasHeadlineRow(panel) {
       let notes = [legend + .soft("   last \(Int(seconds))s"), legend]
       drawTitle("Clients", note: .longest(notes, within: panel.width - 17), scene, &canvas)
@@ -124,10 +124,17 @@ enum ClientsPanel: Panel {
         + .soft(" " + kind.1)
     }
 
-  static func legend(withStalls: Bool) -> Phrase {
+  /// The legend, with the hatching if the chart has any.
+  private static func legend(_ scene: Scene) -> Phrase {
+    let record = scene.simulation.metrics.outcomes
+    let shown = record.outcomes(
+      in: max(0, record.current - OutcomeChart.spanSlices)..<record.current + 1)
+    let words =
+      (scene.diagnosis.stalledCount > 0 ? ["waiting"] : []) + (shown.late > 0 ? ["late"] : [])
+    guard !words.isEmpty else { return legend }
     let hatch = StackedOutcomes.hatch
-    return withStalls
-      ? legend + "  " + Phrase("\(hatch.scalar)", hatch.style) + .soft(" waiting") : legend
+    return legend + "  " + Phrase("\(hatch.scalar)", hatch.style)
+      + .soft(" " + words.listed(with: "or"))
   }
 
   /// Draws the chart with a heading, as a part of another panel's zoom.

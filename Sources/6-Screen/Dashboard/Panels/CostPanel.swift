@@ -40,17 +40,18 @@ enum CostPanel: Panel {
         : choice != nil && scene.situation.isPartitioned ? "CAP trade-off" : "What it cost"
       let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
       let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
-      let hasPair = rows.contains { $0.costs.first?.text.contains("→") == true }
-      let isTight = !lead.isEmpty && canvas.width < 100
-      let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
-      drawTitle(title, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
+      var shown = rows
       if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
         canvas.height >= 6
       {
         drawRecovery(rows, scene, &canvas, hasMessage: message != nil)
       } else {
-        drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
+        shown = drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
       }
+      let hasPair = shown.contains { $0.costs.first?.text.contains("→") == true }
+      let isTight = canvas.width < 100 && (!lead.isEmpty || scene.simulation.loss.writes > 0)
+      let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
+      drawTitle(title, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
     }
   }
 
@@ -74,15 +75,17 @@ enum CostPanel: Panel {
   /// compare the request outcomes under the current settings with those of an alternative.
   ///
   /// If the panel is too short, older actions are dropped first, then the hints, then the bars. A
-  /// status message takes the last row, but never displaces the bars.
+  /// status message takes the last row, but never displaces the bars. Returns the rows that fit.
   private static func drawExplanation(
     _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas,
     hasMessage: Bool
-  ) {
+  ) -> [ActionRows.Row] {
     let height = canvas.height - (hasMessage ? 2 : 1)
     let bars = canvas.height >= 5 ? choice : nil
     let isTight = height - (bars == nil ? 0 : 2) < 2
-    let rows = hasMessage && isTight && scene.diagnosis.affectsClients ? [] : rows
+    let needsWhy =
+      !scene.isMeasuring && (scene.diagnosis.affectsClients || scene.diagnosis.hasBacklog)
+    let rows = hasMessage && isTight && needsWhy ? [] : rows
     var free = height - min(1, rows.count) - (bars == nil ? 0 : 2)
     let keys = free >= 3 && !hasMessage ? SuggestedKeys.keys(scene, choice: choice) : []
     if !keys.isEmpty { free -= 1 }
@@ -99,6 +102,7 @@ enum CostPanel: Panel {
     y += why.count + (free > 0 ? 1 : 0)
     bars?.draw(&canvas, y)
     draw(keys, &canvas, min(height, y + (bars == nil ? 0 : 3)))
+    return Array(rows.prefix(1 + older))
   }
 
   /// Draws a chart of the replicas converging after a fault. A line below the chart explains any

@@ -186,22 +186,32 @@ enum NodesPanel: Panel {
       scene.short(scene.simulation.shortLocationNames[location], 12), .location(location))
     let outcomes = scene.diagnosis.byLocation[location]
     // One location may have too few writes to show that they fare worse.
-    let kind = outcomes.worseKind ?? scene.diagnosis.worseKind
+    let kind =
+      outcomes.worseKind ?? scene.diagnosis.worseKind
+      ?? scene.diagnosis.byLocation.compactMap(\.worseKind).first
     let requests = kind.map { outcomes[$0] } ?? outcomes
     guard requests.total > 0, !scene.isMeasuring else { return name }
-    let availability = requests.share(\.succeeded)
+    // Late requests count as available, which would contradict a headline that reports them.
+    let areLate =
+      kind == nil && scene.diagnosis.outcomes.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
+    let availability = requests.share(\.succeeded) - (areLate ? requests.share(in: .late)! : 0)
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let percent = Phrase(" \(NumberFormat.percent(availability))", style)
     let word = kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
-    let full = name + percent + Phrase(word, style)
-    var options = [full, name + percent + Phrase(" served", style), name + percent, name]
+    // The word must not depend on the share, or neighbors would use different ones.
+    let fits = kind != nil || name.columns + " 100%".columns + word.columns <= width
+    let full = name + percent + Phrase(areLate ? " in time" : fits ? word : " served", style)
+    var options = [full, name + percent, name]
     let stale = outcomes.staleShare ?? 0
     if let style = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", style)
       options.insert(
-        contentsOf: [full + .soft(",") + text]
-          + (ClientsPanel.style(availability: availability) == nil ? [name + text] : []),
-        at: 0)
+        contentsOf: [
+          full + .soft(",") + text,
+          ClientsPanel.style(availability: availability) == nil
+            ? name + text
+            : name + percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text,
+        ], at: 0)
     }
     return .longest(options, within: width)
   }
@@ -217,12 +227,13 @@ enum NodesPanel: Panel {
     }
     guard outbound.blocked + inbound.blocked == 0 else {
       for y in 0..<canvas.height { centered(y, Phrase("┊", Style(.failed))) }
+      let isPartial = max(outbound.blocked, inbound.blocked) < outbound.pairs
+      // Without the word, scissors would claim that the two locations are apart.
+      if isPartial, canvas.width < "partly".columns { return }
       // For a one-way partition, draw an arrow in the direction that messages can still travel.
       centered(
         middle, .bold(outbound.blocked == 0 ? "→" : inbound.blocked == 0 ? "←" : "✂", .failed))
-      if max(outbound.blocked, inbound.blocked) < outbound.pairs {
-        centered(middle + 1, .bold("partly", .failed))
-      }
+      if isPartial { centered(middle + 1, .bold("partly", .failed)) }
       return
     }
     guard canvas.width >= 3 else { return }
@@ -318,11 +329,11 @@ enum NodesPanel: Panel {
         switch node.ringRole {
         case .joining: "joining"
         case .leaving: isDraining ? "draining" : "leaving"
-        default: "alive"
+        default: node.state == .up || scene.hidesCause ? "alive" : "looks alive"
         }
       return Phrase("●", scene.colors[node]) + " \(word)"
     case .suspect? where lacksMajority, .dead? where lacksMajority:
-      return .bold("✗ no majority", .failed)
+      return .bold("? no majority", .stale)
     case .suspect?:
       guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
         return .bold("? suspected", .stale)

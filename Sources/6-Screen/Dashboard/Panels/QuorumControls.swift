@@ -62,7 +62,7 @@ struct QuorumControls {
   private static func meanings(_ field: QuorumField) -> [String] {
     switch field {
     case .n: ["replicas per key", "replicas"]
-    case .r: ["must answer a read", "answer a read", "to read"]
+    case .r: ["must answer a read", "to read"]
     case .w: ["must acknowledge a write", "must ack a write", "to write"]
     }
   }

@@ -54,8 +54,11 @@ enum QuorumPanel: Panel {
   /// Returns a hint that names the keyboard shortcuts for changing N, R and W.
   private static func note(_ scene: Scene, width: Int) -> Phrase {
     // Hide the hint while a lesson waits for an answer, because the shortcuts don't work then: the
-    // digit keys choose an answer, and the cluster can't be changed.
-    guard scene.settings.storage.usesNumericQuorum, scene.lesson?.isPaused != true else {
+    // digit keys choose an answer, and the cluster can't be changed. A step with a control of its own
+    // refuses them too.
+    guard scene.settings.storage.usesNumericQuorum, scene.lesson?.isPaused != true,
+      scene.lesson?.step?.control == nil
+    else {
       return ""
     }
     let toggle = Phrase.key("a") + .soft(" ONE/QUORUM")
@@ -104,14 +107,17 @@ enum QuorumPanel: Panel {
     let n = scene.settings.storage.n
     let text = summary(of: engine, scene).capitalizedFirst + "."
     let lines = TextWrap.lines(text, width: width).prefix(max(1, rows - 2)).map { Phrase($0) }
-    return [.strong("N=\(n) ") + squares(0..<n, of: 2 * n + 12 <= width ? n : 0) + "replicas"]
+    let isChanging = scene.simulation.isChanging && scene.replicas.count != n
+    let size = Phrase.strong(isChanging ? "N=\(scene.replicas.count) → \(n) " : "N=\(n) ")
+    return [size + squares(0..<n, of: 2 * n + 8 + size.columns <= width ? n : 0) + "replicas"]
       + lines
       + [guarantee(scene, width: width)]
   }
 
   /// A clause such as "2 of 3 nodes must agree".
   private static func summary(of engine: EngineRecord, _ scene: Scene) -> String {
-    engine.who(of: scene.rules.voters) + " " + engine.does
+    engine.who(of: scene.rules.voters).replacing("primary", with: scene.leaders.word) + " "
+      + engine.does
   }
 
   /// Returns one line for each node that claims to be the leader, showing how many group members it
@@ -241,12 +247,15 @@ enum QuorumPanel: Panel {
       let reached = scene.replicas.count { side.contains($0) }
       let can =
         scene.simulation.availability(key: key, location: location) ?? (reads: true, writes: true)
-      let isShort = quorumSizes(scene).map { reached < max($0, $1) } == true
+      let needed =
+        storage.engine == .raft ? scene.rules.votesNeeded : quorumSizes(scene).map(max) ?? 0
       let means =
-        isShort && storage.quorum == .sloppy
-        ? "sloppy"
-        : isShort && storage.partialQuorum
-          ? "partial" : isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
+        switch storage.engine {
+        case _ where reached >= needed: isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
+        case .leaderless where storage.quorum == .sloppy: "sloppy"
+        case .leaderless where storage.partialQuorum: "partial"
+        default: isQuorum ? "via peers" : "enough"
+        }
       var share: Double {
         scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation) ?? 0
       }

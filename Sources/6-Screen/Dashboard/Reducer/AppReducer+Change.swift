@@ -23,6 +23,9 @@ extension AppReducer {
         return say(.note, "\(host.name) is not a database node. Select a database node first.")
       }
       if record.verb == "kill", host.state == .killed { words = ["restart"] }
+      if record.verb == "lossy", host.state == .killed {
+        return say(.note, "\(host.name) is down, so it has no messages to lose.")
+      }
       words.append(host.name)
       // The zoom's default is the leader, which this fault may change.
       if state.isZoomed, state.focus == .quorum { state.selectedHost = host.id }

@@ -127,8 +127,11 @@ struct ReplicaTree {
   ) {
     let host = scene.simulation.host(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }
+    // A gray replica's own idea of its role, such as a copy that is about to load, leads nowhere.
+    let isStuck = host.gray && host.state == .up && !member.leads && !scene.hidesCause
+    let mark = isStuck ? Words.truth(host, canvas.glyphs) : member.mark
     let end = canvas.phrase(
-      x + 1, y, scene.label(host, width: 8) + Phrase(" ", member.mark.style) + member.mark.phrase)
+      x + 1, y, scene.label(host, width: 8) + Phrase(" ", mark.style) + mark.phrase)
     let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))

@@ -130,8 +130,12 @@ struct RingCaption {
       storage.engine == .raft ? scene.rules.votesNeeded : isStrict ? max(storage.r, storage.w) : 1
     let unusable = marks.model.share(withFewerThan: quorum, besides: marks.down)
     if quorum > 1, unusable > all {
-      lines.append(.bold("\(percent(unusable)) no quorum", .failed))
-      sentences.append(.bold("\(percent(unusable)) of the keys have no quorum.", .failed))
+      let verb =
+        !isStrict || storage.r == storage.w ? nil : storage.w > storage.r ? "write" : "read"
+      lines.append(
+        .bold("\(percent(unusable)) " + (verb.map { "can't " + $0 } ?? "no quorum"), .failed))
+      let lacking = verb.map { $0 + " quorum" } ?? "quorum"
+      sentences.append(.bold("\(percent(unusable)) of the keys have no \(lacking).", .failed))
     } else if all > 0 {
       lines.append(.bold(all < some ? "\(percent(all)) have none" : "no live replica", .failed))
       sentences.append(.bold("\(percent(all)) of the keys have no live replica.", .failed))

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 
 /// A stacked chart of client outcomes per second over the last 30s: fresh in green at the bottom,
-/// stale in yellow, failed in red, and stalled in hatched gray at the top.
+/// stale in yellow, failed in red, and stalled or late in hatched gray at the top.
 public struct OutcomeChart {
   /// The chart's time range in seconds, whatever the chart's width. The chart shows a shorter range
   /// if the run has less history than this.
@@ -94,7 +94,9 @@ public struct OutcomeChart {
     let first = end - width - heights.reach
     let counts = columnSums(record, past, from: first) { record, slices in
       let one = record.outcomes(in: slices)
-      return SIMD4<Double>(SIMD4(one.fresh, one.stale, one.failed, one.stalled))
+      // Otherwise an outage would turn green once its requests have been served.
+      let late = one.late - one.lateStale
+      return SIMD4<Double>(SIMD4(one.fresh - late, one.stale, one.failed, one.stalled + late))
     }
     let begun = columnSums(record, past, from: first) { [Double($0.begun(in: $1)), 0, 0, 0] }
     // The chart has no data before the start of the run, unless earlier outcomes were passed in

@@ -115,6 +115,18 @@ extension Simulation.State {
       ? groups.servers[server].host : nil
   }
 
+  /// Whether one of the servers that a sender reaches has a majority of its own. In a partial
+  /// partition, a sender that reaches only n1 is served if n1 reaches n2.
+  private mutating func hasMajority(
+    among servers: [NodeID], besides missing: [Cause], _ inquiry: Inquiry
+  ) -> Bool {
+    servers.contains { server in
+      !missing.contains { $0.host == server }
+        && 2 * troubles(from: server, to: servers, inquiry).count(where: \.isBlocking)
+          < servers.count
+    }
+  }
+
   private mutating func groupCause(
     _ inquiry: Inquiry, at coordinator: NodeID, target: NodeID?, reason: FailureReason?
   ) -> Cause? {
@@ -124,7 +136,9 @@ extension Simulation.State {
     let missing = troubles.filter(\.isBlocking)
     let leader = leader(for: inquiry, at: coordinator)
     let spare = isRaft ? (servers.count - 1) / 2 : servers.count - 1
-    if missing.count > spare, isRaft || leader == nil {
+    if missing.count > spare,
+      isRaft ? !hasMajority(among: servers, besides: missing, inquiry) : leader == nil
+    {
       return noQuorum(missing, spare: spare, inquiry).with(isRaft ? .noQuorum : .noReplica)
     }
     if leader != nil, let successor = replayingPrimary(of: world.shardGroup(of: inquiry.key)),

@@ -31,6 +31,12 @@ extension Simulation {
     }
   }
 
+  /// How many shards each replica group holds, by the group's index. Empty groups are missing.
+  public var shardCounts: [Int: Int] {
+    guard let directory = world.sharded?.directory else { return [:] }
+    return directory.order.reduce(into: [:]) { $0[directory.shards[$1].group, default: 0] += 1 }
+  }
+
   /// The share of all served requests that went to the busiest shard, or nil if no request was
   /// served.
   public var hottestShard: Double? {

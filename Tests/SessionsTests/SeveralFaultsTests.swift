@@ -1,0 +1,97 @@
+import Testing
+
+/// What the screens say while one fault comes on top of another.
+@Suite struct SeveralFaultsTests {
+  /// During the failover every request fails, so no further failure would seem to cost anything.
+  @Test func pageOfFailures_waitsForAFailoverThatIsUnderWay() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3", "workload.rate=20")
+    let text = screen.text(after: "+2 K +3 x +0")
+    #expect(text.contains(/data center goes down +100% fail from then on/), "\(text)")
+    #expect(text.contains("once settled") && !text.contains("without a further fault"), "\(text)")
+  }
+
+  /// The dead node's clients move to the gray one.
+  @Test func faultThatDoublesTheHarm_isNamedToo() throws {
+    var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
+    screen.expect("+2 Y +8 Down K +4", says: ["Also: n2 is down.", "● looks alive"])
+    screen.expect("w", says: ["(n1 gray failure, kill n2)"])
+  }
+
+  /// Without either kill, the partition would still leave no side a quorum.
+  @Test func faultThatAddsNothing_isNotNamed_andARepeatedOneCountsOnce() throws {
+    var screen = try ScriptedScreen(builtIn: "partition")
+    screen.expect(
+      "+10 Down K +8 P Enter +2 Down K +5", says: ["failed 100% → 100%", "repeats the fault"],
+      not: ["Also:", "4 faults"])
+  }
+
+  @Test func grayFollowers_explainWhyOnlyWritesFail() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=5")
+    screen.expect(
+      "+3 Down Y +8 Down K +1 Down Y +3",
+      says: ["a write needs 3 replicas, and only 2 can store it", "n2 ≈ gray"])
+  }
+
+  @Test func narrowShareOfABar_hasItsWord() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.text(after: "+5 K +3 Down K +6")
+    #expect(text.contains(/Now +reads +\d+% fresh[^\n]* \d% fail/), "\(text)")
+  }
+
+  /// n1 and n2 reach each other throughout, so they can elect a leader.
+  @Test func partialPartition_isNoLackOfAQuorum() throws {
+    var screen = try ScriptedScreen(product: "cockroachdb", nodes: "3")
+    screen.expect("+5 P Down Enter +8 Down Down K +9", says: ["1/3 ✓ via peers"])
+    screen.expect("w", says: ["Leader unavailable"], not: ["No quorum"])
+  }
+
+  @Test func failedQueries_areCounted_besideTheirReads() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    let text = screen.text(after: "+2 K +6")
+    #expect(text.contains("\(screen.simulation.queryMetrics.failed) of "), "\(text)")
+    screen.expect("w", says: ["queries failed so far"])
+  }
+
+  @Test func nodeThatWasAlreadyDeclaredDead_isNotCalledUndetected() throws {
+    var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
+    screen.expect("+19 K +3", says: ["kill n1"], not: ["not detected yet"])
+  }
+
+  /// Every request waits for the election, and then succeeds.
+  @Test func outage_staysInTheChart_afterItsRequestsAreServed() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
+    let chart = screen.text(after: "+2 K +14").split(separator: "\n").prefix(9)
+    #expect(chart[1].contains("late") && chart.dropFirst(2).joined().count { $0 == "╱" } > 20)
+  }
+
+  @Test func cacheThatRefusesARead_isNotSaidToHit() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+2 Y +3 B +2 Down K +5 w Enter +0", says: ["queue full"], not: ["a hit"])
+  }
+
+  @Test func deadNode_cannotLoseMessages() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+1 K L", says: ["n1 is down, so it has no messages to lose."])
+    #expect(screen.simulation.actionLog.count == 1)
+  }
+
+  /// Shard 3 has moved into the group that n1 leads.
+  @Test func leader_countsItsShards() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    let text = screen.text(after: "+16")
+    #expect(text.contains(/n1 [^\n]*★ 2 shards/), "\(text)")
+  }
+
+  @Test func dial_doesNotChargeAnEarlierLoss_toItsValues() throws {
+    var screen = try ScriptedScreen(
+      yaml: """
+        cluster: {nodes: 3}
+        storage: {engine: primary-replica, shards: 1}
+        replication: {mode: async}
+        cache: {enabled: false}
+        workload: {rate: 200, read_share: 90%, keys: 1000}
+        actions: [{at: 1s, partition: peers n1}, {at: 4s, kill: n1}]
+        """)
+    screen.expect("+12 4 z +0", says: ["fresh for new writes"], not: ["still stale"])
+  }
+}
