@@ -22,6 +22,24 @@ import Testing
     #expect(screen.simulation.now == now)
   }
 
+  @Test func risingTraffic_hasOneRate() throws {
+    var screen = try ScriptedScreen(lesson: "grow")
+    screen.expect("2 Enter +1", says: ["Watch the utilization bars."], not: ["Traffic: "])
+  }
+
+  @Test func spreadOfADeath_isTimedOnlyByItsRow() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+3 K +6 . +0", says: [" 6 nodes have declared n1 dead too."], not: ["Within"])
+  }
+
+  @Test func slowShare_agreesWithTheP99() throws {
+    var screen = try ScriptedScreen(lesson: "url-shortener")
+    let estimates = String(repeating: "Enter n Enter ", count: 4)
+    let text = screen.text(after: estimates + "n Enter Enter n Enter n")
+    let p99 = try #require(text.firstMatch(of: /p99 +(\d+)ms/).flatMap { Int($0.1) })
+    #expect(text.contains("7 of 8") && text.contains("take over 100ms") == (p99 > 100), "\(text)")
+  }
+
   @Test func peakOfAGrowingQueue_isItsLength() throws {
     var screen = try ScriptedScreen(lesson: "the-letter-can-wait")
     let text = screen.text(after: "2 Enter +1.3 + +30")

@@ -69,6 +69,20 @@ import Testing
     screen.expect("+2 Y +3 B +2 Down K +5 w Enter +0", says: ["queue full"], not: ["a hit"])
   }
 
+  @Test func whatIf_withoutFencing_showsItsLostWrites_andTheirTimeStays() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    let text = screen.text(after: "+2 S +7 P Enter +8")
+    #expect(text.contains(/fencing off[^\n]*loses \d+ acknowledged writes/), "\(text)")
+    let time = /in the failover at \S+/
+    let before = try #require(screen.text(after: "a +6").firstMatch(of: time)).0
+    #expect(screen.text(after: "U +5").firstMatch(of: time)?.0 == before)
+  }
+
+  @Test func headline_namesAFaultThatHasJustEnded_besideAnActiveOne() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect("+9 Down Down K +12", says: ["n3 is down and the network was partitioned."])
+  }
+
   @Test func deadNode_cannotLoseMessages() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+1 K L", says: ["n1 is down, so it has no messages to lose."])

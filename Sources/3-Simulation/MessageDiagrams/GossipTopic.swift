@@ -341,12 +341,8 @@ final class GossipTopic: MessageTopic {
       case .alive?: ("found \(name) alive", .fresh)
       case .left?: ("learned that \(name) has left", .plain)
       }
-    let span = rows[rows.count - 1].at - rows[0].at
-    return MessageRow(
-      "\(hosts.count) more", tone,
-      because: hosts.count == 1
-        ? "\(simulation.speakers(hosts)) has \(verb) too."
-        : "Within \(span.rounded), \(simulation.speakers(hosts)) have \(verb) too.")
+    let (who, have) = (simulation.speakers(hosts), hosts.count == 1 ? "has" : "have")
+    return MessageRow("\(hosts.count) more", tone, because: "\(who) \(have) \(verb) too.")
   }
 
   func landmark(in rows: [MessageRow]) -> Int? { nil }

@@ -61,7 +61,7 @@ lesson:
       published:
         by: Cloudflare
         figure: "a faulty switch for six minutes, and six hours to recover"
-        yours: "{failed(step)} requests failed in one flap of the link"
+        yours: "{failed(step)} requests failed in one flap of the link, without pre-vote"
       act: [{heal: }]
     - say: >
         Now with pre-vote: before a node raises its term, it asks whether it could win. Flap the link: make

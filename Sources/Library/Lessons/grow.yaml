@@ -46,7 +46,7 @@ lesson:
       Each shard has its own primary and its own share of the keys, so the writes are divided. A
       replica has to apply them all.
     data-center: >
-      You pay for a second set of servers. Users in the west read from those, but their writes still
+      You pay for a full second set of servers, enough for a failover. Users in the west read from those, but their writes still
       cross the ocean to the primary.
   steps:
     - say: >

@@ -125,7 +125,7 @@ lesson:
       hint: Which keys don't rise with time?
       conclude: >
         Hashed and random keys scatter. They can collide, so insert only if the key is free, and otherwise draw
-        another. With seven characters, that is rare. A counter works too, if you shard by its hash.
+        another. With seven base-62 characters, that is rare. A counter works too, if you shard by its hash.
       act: [{set: workload.distribution uniform}]
       instead:
         a timestamp: [{set: workload.distribution latest}]

@@ -266,7 +266,9 @@ struct SystemDiagram {
       !scene.hidesCause
     else { return nil }
     let share = NumberFormat.percent(scene.diagnosis.staleShare * own.reduce(0) { $0 + $1.share })
-    return [.bold("\(share) stale reads", .stale), .bold("\(share) stale", .stale)]
+    return ["adds \(share) stale reads", "adds \(share) stale", "+\(share) stale"].map {
+      .bold($0, .stale)
+    }
   }
 
   // MARK: Machines

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Formatting
 import Studies
 
 /// Two bars that compare the same two seconds of two runs: this one, and one without the latest
@@ -27,6 +28,8 @@ struct ChoiceBars {
   private let risksSplitBrain: Bool
   /// Whether the diagnosed requests began before the latest action, and time has passed since.
   private let isOutdated: Bool
+  /// The writes that the opposite trade-off has destroyed, and this run has not. A bar can't show them.
+  private let extraLosses: Int
 
   init?(_ scene: Scene) {
     let simulation = scene.simulation
@@ -64,13 +67,14 @@ struct ChoiceBars {
       alternativeName =
         isActive && (baseline != nil || !isMeasured)
         ? .strong("Without " + Self.name(of: ActionRows.combined(actions), simulation)) : nil
+      extraLosses = 0
       fork = baseline.map { ($0.fork.simulation.metrics.outcomes, []) }
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
       alternativeName = .strong("With ") + .key("a")
-      fork = scene.counterfactuals.oppositeCAPRun(simulation).map {
-        ($0.metrics.outcomes, $0.faultsAndRestarts)
-      }
+      let opposite = scene.counterfactuals.oppositeCAPRun(simulation)
+      extraLosses = opposite.map { $0.lostWrites.destroyed - simulation.lostWrites.destroyed } ?? 0
+      fork = opposite.map { ($0.metrics.outcomes, $0.faultsAndRestarts) }
     }
     alternative = fork.flatMap { record, faults in
       scene.diagnosis.window(in: record, after: fault.at).map {
@@ -131,11 +135,15 @@ struct ChoiceBars {
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
     if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
     let kinds = OutcomeBar.kinds(of: rows.compactMap { $0.2?.outcomes })
-    let notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
+    var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
+    if extraLosses > 0, alternative?.tradeoff != .ap {
+      let long = "loses " + counted(extraLosses, "acknowledged write")
+      notes[1] = .bold(isWide ? long : "\(NumberFormat.compact(extraLosses)) lost", .failed)
+    }
     let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)
     // During a partition, always reserve space for a note, so that the bars don't jump.
-    let noteWidth = now.isPartitioned ? (isWide ? 40 : 8) : 0
+    let noteWidth = now.isPartitioned ? (isWide ? 40 : max(8, notes.last!.columns + 1)) : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
     for (index, (name, label, diagnosis)) in rows.enumerated() {

@@ -30,6 +30,11 @@ struct Headline {
   private var states: [String] {
     if scene.hidesCause { return diagnosis.harms.isEmpty ? [] : ["Something is wrong"] }
     let faults = scene.disruptions.uniqued { $0.action.label(simulation) }
+    // The active faults must not take the blame for one that has just ended.
+    let blamed = diagnosis.blamedFaults.map(simulation.continuation)
+    if !faults.isEmpty, !scene.isMeasuring, !blamed.isEmpty, !blamed.contains(where: \.isActive) {
+      return [FaultText.state(of: faults + blamed, simulation, capitalized: true), "After a fault"]
+    }
     let others = faults.filter { !$0.action.isPartition }
     let isSplitBrain = scene.leaders.isSplit && scene.settings.storage.engine == .primaryReplica
     let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
@@ -86,8 +91,11 @@ struct Headline {
 
   /// What is slow or behind although every request succeeds. Nil if nothing is.
   private var delay: [Phrase]? {
-    let slow = diagnosis.outcomes.harms(.slow)
-    if slow[0].share >= Harm.Kind.slow.threshold { return Self.sentences(slow) }
+    // The share must agree with the p99 below it, even where a lesson's figures are of a longer time.
+    let slow = simulation.metrics.outcomes.outcomes(in: diagnosis.window).harms(.slow)
+    let quoted = scene.lesson?.quotedValue(of: "p99", in: simulation)
+    let isRefuted = quoted.map { $0 <= Outcomes.slowAfter.seconds * 1000 } ?? false
+    if slow[0].share >= Harm.Kind.slow.threshold, !isRefuted { return Self.sentences(slow) }
     if let missed = scene.missedObjective {
       return [
         .strong("The run so far misses \(missed.text): \(missed.measured)."),

@@ -41,10 +41,12 @@ enum Losses {
   }
 
   private static func reason(_ cause: LostWrite.Cause, _ simulation: Simulation) -> String {
-    var time = simulation.lostWrites.newest.last { $0.cause == cause }?.at
-    // The old primary discards its writes only when it returns.
-    if cause == .failover, let end = time {
-      time = simulation.failovers.last { $0.promotedAt <= end }?.promotedAt
+    let write = simulation.lostWrites.newest.last { $0.cause == cause }
+    var time = write?.at
+    // The old primary discards its writes only when it returns, which can be after more failovers.
+    if cause == .failover, let write {
+      let earlier = simulation.failovers.map(\.promotedAt).filter { $0 <= write.at }
+      time = earlier.first { $0 >= write.acknowledged } ?? earlier.last
     }
     let when = time.map { " at \(NumberFormat.clock(wholeSeconds: $0))" } ?? ""
     return switch cause {

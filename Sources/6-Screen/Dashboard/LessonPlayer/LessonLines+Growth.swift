@@ -18,7 +18,6 @@ extension LessonLines {
     case .watching:
       first = story
       second = lines("Watch the utilization bars.", .strong)
-      second += lines("Traffic: " + NumberFormat.rate(scene.settings.workload.rate), .text)
       second += predictionText(step).map { [blank] + lines($0, .soft) } ?? []
     case .acting:
       first = nextStep(step) ?? verdict
