@@ -66,7 +66,8 @@ extension KeyTopic {
       row.isReadRepair = true
     case .repairWrite:
       row = MessageRow(
-        "repair: \(value)", because: "\(sender) has found that \(receiver) is behind.")
+        "repair: \(value)",
+        because: "\(sender) has found that \(receiver) is behind, and sends \(value).")
     default:
       row = MessageRow(
         "move \(value)",

@@ -31,7 +31,7 @@ lesson:
         reads. That is under two thirds: each miss evicts the least recently used key (LRU), sometimes a hot one.
       act: [{set: cache.capacity 100}]
     - say: >
-        That went well. Double the cache.
+        The top 200 products get just over three quarters of the reads. Double the cache.
       control: {cache capacity: cache.capacity 100 200 1000}
       predict:
         ask: What happens to the hit ratio?
@@ -45,6 +45,6 @@ lesson:
       expect: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
       hint: + makes the cache larger.
       conclude: >
-        Now {hit_ratio(recent)}. Twice the memory has made the band of misses only a little thinner, because the
+        Now {hit_ratio(recent)}. Twice the memory has removed only about a third of the misses, because the
         added keys are read less often. Size a cache for the hot keys (the working set), not for all data.
       act: [{set: cache.capacity 200}]

@@ -82,7 +82,8 @@ lesson:
       expect: stale_reads(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        Until hints brought them their missed writes, the restarted nodes answered alone: {stale_reads(step)}
-        reads were stale. With R=2 W=2, every read would have met an up-to-date replica.
+        Before they had caught up on their missed writes, the restarted nodes answered alone:
+        {stale_reads(step)} reads were stale. R=2 W=2 prevents that, but rejects the writes that only one
+        replica can take.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

@@ -23,8 +23,8 @@ lesson:
         an acknowledged item is lost: lost_items > 0
       hint: An append is a read, and then a write. What can happen between them?
       conclude: >
-        Both appends read the same cart, and the second write replaced the first: a lost update. Quorums
-        don't make a read and a write one step. Compare-and-set does. Or keep both carts, as siblings,
+        Each append wrote a cart without the other's item: a lost update. Even linearizable reads and writes
+        aren't one step. That takes compare-and-set, by a leader or consensus. Or keep both carts, as siblings,
         and merge them.
       puzzle:
         allow: [append, read, burst, join]

@@ -43,6 +43,7 @@ lesson:
       expect: availability(recent) > 80%
       hint: n7 is selected. K kills it.
       conclude: >
-        Now {availability(recent)} succeed. Over many small arcs, chance evens out, and each node
-        owns about an eighth. These tokens are called virtual nodes.
+        Now {availability(recent)} succeed. Over many small arcs, chance evens out, and each node owns about an
+        eighth. These virtual nodes only even out the shares. To keep a dead node's keys available, you need
+        replicas.
       act: [{kill: n7}]

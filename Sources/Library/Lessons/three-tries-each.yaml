@@ -44,7 +44,7 @@ lesson:
       for: 3s
       hint: + turns the breaker on.
       conclude: >
-        The circuit breakers have opened: callers skip nearly every call, so requests are rejected before
-        they reach a service. Clients get their error at once, and service3 has room to recover. Now and
-        then, one call probes it.
+        The circuit breakers have opened: callers skip nearly every call, so requests are rejected before they
+        reach a service. Clients still get errors, but service3 has room to recover. Now and then, one call
+        probes it.
       act: [{set: path.services.breaker true}]

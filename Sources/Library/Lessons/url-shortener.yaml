@@ -155,6 +155,6 @@ lesson:
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: How many replicas still have a majority after one has died? Each write also costs more.
       conclude: >
-        Step 4, wrap up: "For $peak_load req/s and $storage, I run {settings.path.web.servers} web servers, including a
-        spare. A cache takes {hit_ratio(recent)} of reads. With {settings.storage.n} replicas, a dead node loses no link: the
-        other {nodes.up} nodes keep the p99 at {p99(recent)}."
+        Step 4, wrap up: "For $peak_load req/s and $storage, I run {settings.path.web.servers} web servers,
+        including a spare. A cache takes most reads ({hit_ratio(recent)} here). With {settings.storage.n}
+        replicas, a dead node loses no link: the other {nodes.up} nodes keep the p99 at {p99(recent)}."
