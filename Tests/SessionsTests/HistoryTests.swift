@@ -213,6 +213,13 @@ import Testing
     }
   }
 
+  /// The last master serves its shard until it notices that the other two are gone.
+  @Test func outageThatBecomesTotal_hasBothShares() throws {
+    let effect = try Self.checkRow(
+      of: "outage a", in: Self.cluster("redis-cluster", nodes: "a=3,b=3"))
+    #expect(effect.contains(/^[67]\d% fail for \d+s, then 100%$/), "\(effect)")
+  }
+
   /// The isolated primary still serves reads, and writes are only a fifth of the requests.
   @Test func outageOfWrites_isNotHiddenByABlipOfReads() throws {
     let effect = try Self.checkRow(

@@ -29,7 +29,7 @@ import Testing
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=5")
     screen.expect(
       "+3 Down Y +8 Down K +1 Down Y +3",
-      says: ["a write needs 3 replicas, and only 2 can store it", "n2 ≈ gray"])
+      says: ["enough to confirm reads, but not to store writes", "n2 ≈ gray"])
   }
 
   @Test func narrowShareOfABar_hasItsWord() throws {
@@ -107,5 +107,52 @@ import Testing
         actions: [{at: 1s, partition: peers n1}, {at: 4s, kill: n1}]
         """)
     screen.expect("+12 4 z +0", says: ["fresh for new writes"], not: ["still stale"])
+  }
+
+  @Test func lateAndWaitingWrites_areOneShare() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "5", "workload.rate=600")
+    screen.expect(
+      "+12 P Enter +12 Down Down L +7 Down S +8",
+      says: ["100% of writes", "100% waited", "0% of writes in time"], not: ["% writable"])
+  }
+
+  @Test func grayVoter_isNamedAsWhatBlocksAFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+8 Down Down Y +10", says: ["the promoted n2 needs gray n3 for a majority"])
+  }
+
+  @Test func grayVoter_explainsFreshReadsWithoutAQuorum() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "5")
+    screen.expect("+4 Down Y +3 P Enter +2", says: ["majority needs gray n2"], not: ["any key"])
+  }
+
+  @Test func lostTransfers_keepTheirCause_afterAnotherFault() throws {
+    var screen = try ScriptedScreen(builtIn: "power-failure")
+    screen.expect("+14", says: ["transfers are lost"], not: ["no measurable cost"])
+    screen.expect("K +3 w", says: ["before fsync, and then it crashed"])
+  }
+
+  /// The master in b acknowledges writes until its timeout, and a failover then discards them.
+  @Test func primaryThatWillLoseItsWrites_isNotCP() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "a=3,b=3")
+    screen.expect("+2 P Enter +12", says: ["Master unavailable"], not: ["CP:"])
+  }
+
+  @Test func lossyNode_saysWhichGroupsHaveNoLeader() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
+    let text = screen.text(after: "+12 Down Down L +4 Down Down S +17")
+    let vacant = screen.simulation.raftGroups.count { $0.leader == nil }
+    #expect(text.contains("\(vacant) of 6 groups have no leader"), "\(text)")
+  }
+
+  @Test func sloppyQuorum_isNotPromised_besideAGrayNode() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=1,b=1,c=1")
+    screen.expect("+2 P Enter +5", says: ["everywhere 100%"])
+    screen.expect("Y +3", says: ["a 0%"], not: ["everywhere 100%"])
+  }
+
+  @Test func faultThatEndsByItself_explainsWhyTheHeadlineIsMeasuring() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 K +2 H +10", says: ["Measuring again: the hot key has cooled down."])
   }
 }

@@ -14,19 +14,25 @@ public struct WorstHarm: Equatable, Sendable {
   private let observed: SimDuration
   /// The smaller share that remains after `until`, if it does.
   public let remainder: Harm?
+  /// The smaller share that comes before a lasting harm, if it is of the same requests.
+  private let prelude: Harm?
 
   /// Such as `100% fail from 15s to 26s`, `89% of writes wait for 4.0s` or `55% fail from then on`.
   public var text: String {
-    harms[0].requests == nil ? "\(NumberFormat.percent(harms[0].share)) \(predicate)" : clause
+    let first = prelude ?? harms[0]
+    return first.requests == nil ? "\(NumberFormat.percent(first.share)) \(predicate)" : clause
   }
 
   /// Like `text`, as a clause of a sentence.
-  var clause: String { "\(harms.map(\.subject).listed) \(predicate)" }
+  var clause: String { "\(prelude?.subject ?? harms.map(\.subject).listed) \(predicate)" }
 
   private var predicate: String {
     let verb = kind.verb
     let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
     let period = "\(verb) \(start.map { "from \($0) to" } ?? "for") "
+    if let start, prelude != nil {
+      return "\(verb) for \(start), then \(NumberFormat.percent(harms[0].share))"
+    }
     guard let until else {
       // Replicas that can't reach each other differ on ever more keys, so that share doesn't hold.
       return kind == .stale
@@ -120,6 +126,12 @@ extension WorstHarm {
     observed = OutcomeRecord.slice * slices.count
     from = OutcomeRecord.slice * range.lowerBound
     until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
+    let before = sum(0..<range.lowerBound)
+    let earlier = before.harms(self.kind)[0]
+    let isRising =
+      isLasting && from >= .seconds(1) && harms.map(\.requests) == [earlier.requests]
+      && 2 * earlier.share > harms[0].share
+    prelude = isRising ? earlier : nil
     let after = range.upperBound..<slices.count
     let (rest, end) = (sum(after).harms(kind)[0], sum(after.suffix(after.count / 2)))
     let remains = extra(kind, of: rest.requests, in: end) >= kind.threshold
@@ -146,10 +158,14 @@ private struct HarmSeries {
     let (whole, end) = (sum(range), sum(range.suffix(range.count / 4)))
     // Stale reads grow slowly for as long as replicas stay apart, which is one harm from its start.
     if count == \.stale, end.share(count) > whole.share(count) { return range }
-    let (low, high) = (
-      min(whole.share(count), end.share(count)), max(whole.share(count), end.share(count))
-    )
-    return high > 1.15 * low && whole.differs(from: end, in: count) ? interval(above: low) : range
+    // A lower start vanishes in the average of a long observation, so it is compared too.
+    for part in [whole, sum(range.prefix(range.count / 4))] {
+      let shares = [part, end].map { $0.share(count) }.sorted()
+      if shares[1] > 1.15 * shares[0], part.differs(from: end, in: count) {
+        return interval(above: shares[0])
+      }
+    }
+    return range
   }
 
   /// The interval whose slices are nearer to its own share than to `floor`. Its share isn't known

@@ -36,12 +36,18 @@ enum OutcomeBar {
     guard outcomes.total > 0, width > 0 else { return }
     var (sum, from) = (0, x)
     var segments: [Segment] = []
-    for column in OutcomeColumn.allCases {
-      sum += outcomes.count(column)
+    // Late and waiting requests are one share, as in the headline.
+    let waited =
+      outcomes.count(.late) == 0 ? "waiting" : outcomes.count(.waiting) == 0 ? "late" : "waited"
+    for column in [OutcomeColumn.fresh, .stale, .failed, .waiting] {
+      let count = column == .waiting ? outcomes.waited : outcomes.count(column)
+      sum += count
       let end = x + Int((Double(sum) / Double(outcomes.total) * Double(width)).rounded())
-      let segment = Segment(column: column, cells: from..<end, share: outcomes.share(in: column)!)
+      let segment = Segment(
+        column: column, word: column == .waiting ? waited : column.word(for: kind),
+        cells: from..<end, share: Double(count) / Double(outcomes.total))
       let cells = Rect(x: from, y: y, width: end - from, height: 1)
-      if column == .waiting || column == .late {
+      if column == .waiting {
         canvas.fill(cells, StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
       } else {
         canvas.fill(cells, " ", segment.style)
@@ -49,7 +55,7 @@ enum OutcomeBar {
       segments.append(segment)
       from = end
     }
-    for (segment, label) in zip(segments, labels(segments, of: kind)) {
+    for (segment, label) in zip(segments, labels(segments)) {
       // Without bold, a terminal without color would draw the bar's pattern in the spaces.
       canvas.text(segment.cells.lowerBound, y, label, segment.style.with(.bold))
     }
@@ -57,6 +63,7 @@ enum OutcomeBar {
 
   private struct Segment {
     let column: OutcomeColumn
+    let word: String
     let cells: Range<Int>
     let share: Double
 
@@ -65,9 +72,9 @@ enum OutcomeBar {
 
   /// The label of each segment. The widest one also lists the shares that are too narrow for their
   /// words, as in `76% fresh, 12% failed`.
-  private static func labels(_ segments: [Segment], of kind: RequestKind) -> [String] {
+  private static func labels(_ segments: [Segment]) -> [String] {
     func named(_ segment: Segment) -> String {
-      NumberFormat.percent(segment.share) + " " + segment.column.word(for: kind)
+      NumberFormat.percent(segment.share) + " " + segment.word
     }
     var labels = segments.map { segment in
       let (share, width) = (NumberFormat.percent(segment.share), segment.cells.count)

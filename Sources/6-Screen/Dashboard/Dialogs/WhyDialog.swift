@@ -104,8 +104,9 @@ struct WhyDialog: Dialog {
     }
     guard lost.count > 0 else {
       // A tier such as the bank keeps its own count.
-      return items.isEmpty
-        ? Losses.wordings(simulation).prefix(1).flatMap { ["", $0 + "."] } : items
+      guard items.isEmpty, let total = Losses.wordings(simulation).first else { return items }
+      let reason = Why.lostTransfers(simulation)?.last
+      return ["", total + "."] + (reason.map { [.soft($0)] } ?? [])
     }
     let total = "\(counted(lost.count, "acknowledged write")) lost since the start"
     var lines: [Phrase] = ["", .bold(total + (lost.breakdown.map { " (\($0))." } ?? "."), .failed)]
@@ -113,7 +114,10 @@ struct WhyDialog: Dialog {
       let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
       return (NumberFormat.count(lost.count(cause)), cause.summary + caveat)
     }
-    for (count, text) in causes + simulation.strandedWritesText.prefix(1).map({ ("", $0) }) {
+    let stranded = simulation.strandedWritesText.dropFirst().prefix(1).map {
+      ("", "Of those, " + $0)
+    }
+    for (count, text) in causes + stranded {
       lines += Phrase.wrapped(
         text, .soft, width: width - 12, after: .bold(count.rightAligned(8), .failed) + "  ")
     }

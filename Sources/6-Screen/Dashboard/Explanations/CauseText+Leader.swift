@@ -97,6 +97,8 @@ extension CauseText {
         "there is no replica to take over"
       } else if isRaft {
         "no new leader has been elected"
+      } else if let promoted, let gray = grayVotersNeeded(by: promoted.host) {
+        "the promoted \(scene.name(promoted.host)) needs gray \(gray) for a majority"
       } else if let promoted {
         "the promoted \(scene.name(promoted.host)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

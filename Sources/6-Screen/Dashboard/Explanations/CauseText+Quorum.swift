@@ -36,16 +36,26 @@ extension CauseText {
 
   private var shortage: String { isJoint ? "too few respond" : state }
 
+  /// The names of the gray voters without which the leader of a single group has no majority.
+  func grayVotersNeeded(by leader: NodeID) -> String? {
+    guard scene.leaders.groups == 1, settings.replication.decider != .leaseStore else { return nil }
+    let running = scene.rules.votingMembers.map(simulation.host).filter {
+      $0.state == .up && simulation.reachable(leader, $0.id)
+    }
+    let (gray, needed) = (running.filter(\.gray), scene.rules.votesNeeded)
+    guard running.count >= needed, running.count - gray.count < needed else { return nil }
+    return FaultText.list(gray.map(\.name), of: "server")
+  }
+
   /// Explains a single group whose gray members vote and confirm reads, but store no writes.
   private var grayVoters: [String]? {
-    guard scene.leaders.groups == 1, scene.diagnosis.onlyAffected == .write,
-      !scene.situation.isPartitioned, settings.replication.decider != .leaseStore
+    guard scene.diagnosis.outcomes.worseKind == .write,
+      let leader = scene.leaders.groupLeaders.first ?? nil, let gray = grayVotersNeeded(by: leader)
     else { return nil }
-    let running = scene.rules.votingMembers.map(simulation.host).filter { $0.state == .up }
-    let (working, needed) = (running.count { !$0.gray }, scene.rules.votesNeeded)
-    guard working < needed, running.count >= needed else { return nil }
-    let short = "a write needs \(needed) replicas, and only \(working) can store it"
-    return [short + "; gray nodes still send the heartbeats that reads need", short]
+    let need = "the \(settings.leaderWord)'s majority needs gray \(gray)"
+    return [
+      need + ": enough to confirm reads, but not to store writes", need + " to store writes", need,
+    ]
   }
 
   /// Explains a quorum that only reads or only writes lack, because R and W differ.

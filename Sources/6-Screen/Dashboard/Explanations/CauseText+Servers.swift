@@ -6,7 +6,13 @@ import Studies
 extension CauseText {
   var delayed: [String] {
     guard finding.kind == .packetLoss, settings.network.transport == .tcp, isWaiting else {
-      return ["\(state), and requests wait too long", state]
+      let (all, led) = (scene.leaders.groups, scene.leaders.groupLeaders.count { $0 != nil })
+      guard settings.storage.engine == .raft, led < all else {
+        return ["\(state), and requests wait too long", state]
+      }
+      let vacant =
+        all == 1 ? "there is" : "\(all - led) of \(all) groups \(plural(all - led, "has", "have"))"
+      return ["\(state), and \(vacant) no leader", "\(state); \(vacant) no leader", state]
     }
     return [
       "\(state), and each TCP retransmission holds up the messages behind it",
@@ -42,11 +48,11 @@ extension CauseText {
       return gray == 1
         ? [
           "\(hosts) \(grayFailure(of: host, isPlural: false)), so it keeps getting requests",
-          "\(hosts) looks healthy but never responds",
+          "\(hosts) looks healthy but never responds", "\(hosts) is gray",
         ]
         : [
           "\(hosts) \(grayFailure(of: host, isPlural: true)), so they keep getting requests",
-          "\(hosts) look healthy but never respond",
+          "\(hosts) look healthy but never respond", "\(hosts) are gray",
         ]
     }
     if gray > 0 || views.contains(where: { $0.kind != host.kind })

@@ -42,8 +42,9 @@ struct ChoiceBars {
     waivesQuorum =
       storage.engine == .leaderless && (storage.quorum == .sloppy || storage.partialQuorum)
     risksSplitBrain =
-      scene.promises.database.freshReads.hazards.contains(.splitBrain)
-      && settings.replication.failsOverByItself
+      settings.replication.failsOverByItself
+      && (scene.promises.database.freshReads.hazards.contains(.splitBrain)
+        || Self.hasDoomedPrimary(scene))
     let action = simulation.pastActions.last { !$0.action.isOperation }
     isOutdated =
       scene.isMeasuring
@@ -80,6 +81,19 @@ struct ChoiceBars {
       scene.diagnosis.window(in: record, after: fault.at).map {
         Diagnosis(record, slices: $0, faults: faults)
       }
+    }
+  }
+
+  /// Whether a primary that can't reach a majority still acknowledges writes on its own.
+  private static func hasDoomedPrimary(_ scene: Scene) -> Bool {
+    scene.simulation.replicaGroups.enumerated().contains { group, servers in
+      let rules = scene.promises.rules(ofGroup: group)
+      return rules.write == .nobody
+        && servers.contains { server in
+          server.role == .primary && server.isServing
+            && rules.votingMembers.count { scene.simulation.reachable(server.host, $0) }
+              < rules.votesNeeded
+        }
     }
   }
 

@@ -14,7 +14,8 @@ struct Why {
 
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
-    guard !scene.hidesCause, !scene.isMeasuring, rows > 0 else { return [] }
+    guard !scene.hidesCause, rows > 0 else { return [] }
+    guard !scene.isMeasuring else { return endedFault }
     let outcomes = diagnosis.outcomes
     // The largest harm comes first, because a single line explains only its first cause.
     let groups = [
@@ -34,6 +35,14 @@ struct Why {
     }
     let wordings = backlog ?? lostWrites ?? ResilienceText(scene).wordings
     return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
+  }
+
+  /// Says why the headline is measuring amid faults that go on, if another one has just ended.
+  private var endedFault: [Phrase] {
+    guard let ended = simulation.lastEndedFault, let latest = scene.disruptions.last,
+      ended.endedAt! > latest.at
+    else { return [] }
+    return [.strong("Measuring again") + ": \(FaultText.state(of: [ended], simulation))."]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has failed.
@@ -80,7 +89,7 @@ struct Why {
   /// Explains how the present incident lost acknowledged work.
   private var lostWrites: [String]? {
     guard scene.hasLostWork else { return nil }
-    if let lostTransfers { return lostTransfers }
+    if let transfers = Self.lostTransfers(simulation) { return transfers }
     guard simulation.lostWrites.stranded.isEmpty else { return simulation.strandedWritesText }
     guard simulation.lostItemText.isEmpty else { return simulation.lostItemText }
     let latest = simulation.lostWrites.latest
@@ -92,8 +101,8 @@ struct Why {
   }
 
   /// Explains the transfers that the bank lost in a crash, if nothing else was lost.
-  private var lostTransfers: [String]? {
-    let mode = SettingCatalog.find("path.bank.synchronous")!.text(in: scene.settings)
+  static func lostTransfers(_ simulation: Simulation) -> [String]? {
+    let mode = SettingCatalog.find("path.bank.synchronous")!.text(in: simulation.settings)
     guard ["off", "normal"].contains(mode), simulation.lostWrites.latest.isEmpty,
       simulation.lostWork.count == 1, simulation.faults.contains(where: { $0.host == "bank" })
     else { return nil }

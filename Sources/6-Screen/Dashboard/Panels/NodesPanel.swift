@@ -192,15 +192,18 @@ enum NodesPanel: Panel {
     let requests = kind.map { outcomes[$0] } ?? outcomes
     guard requests.total > 0, !scene.isMeasuring else { return name }
     // Late requests count as available, which would contradict a headline that reports them.
-    let areLate =
-      kind == nil && scene.diagnosis.outcomes.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
+    let all = scene.diagnosis.outcomes.of(kind)
+    let areLate = all.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
     let availability = requests.share(\.succeeded) - (areLate ? requests.share(in: .late)! : 0)
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let percent = Phrase(" \(NumberFormat.percent(availability))", style)
-    let word = kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
+    let word =
+      areLate
+      ? (kind.map { " of " + $0.plural } ?? "") + " in time"
+      : kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
     // The word must not depend on the share, or neighbors would use different ones.
-    let fits = kind != nil || name.columns + " 100%".columns + word.columns <= width
-    let full = name + percent + Phrase(areLate ? " in time" : fits ? word : " served", style)
+    let fits = kind != nil || areLate || name.columns + " 100%".columns + word.columns <= width
+    let full = name + percent + Phrase(fits ? word : " served", style)
     var options = [full, name + percent, name]
     let stale = outcomes.staleShare ?? 0
     if let style = ClientsPanel.style(stale: stale) {

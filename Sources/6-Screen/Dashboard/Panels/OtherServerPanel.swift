@@ -19,7 +19,8 @@ enum OtherServerPanel {
       let value = metric.value(simulation)
       return (
         name: String(metric.name.map { $0 == "_" ? " " : $0 }),
-        value: metric.isCounter ? NumberFormat.count(Int(value ?? 0)) : metric.unit.text(value)
+        value: metric.isCounter || metric.unit == .count && value ?? 0 >= 1000
+          ? NumberFormat.count(Int(value ?? 0)) : metric.unit.text(value)
       )
     }
     guard canvas.height >= 5 else {

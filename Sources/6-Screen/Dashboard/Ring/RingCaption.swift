@@ -21,7 +21,10 @@ struct RingCaption {
   /// Whether the ring diagram is in its partition view, which shows the keys available to each side
   /// of a network partition.
   static func showsSides(_ scene: Scene) -> Bool {
-    scene.situation.isPartitioned && scene.ringPreview == nil
+    // No node stands in for a gray one, which looks alive, so reachability says little then.
+    let isMisleading =
+      scene.settings.storage.quorum == .sloppy && scene.nodes.contains(where: \.gray)
+    return scene.situation.isPartitioned && scene.ringPreview == nil && !isMisleading
   }
 
   init(_ scene: Scene, _ marks: RingMarks) {
