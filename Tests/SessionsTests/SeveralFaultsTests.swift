@@ -1,3 +1,4 @@
+import ScenarioFiles
 import Testing
 
 /// What the screens say while one fault comes on top of another.
@@ -154,5 +155,70 @@ import Testing
   @Test func faultThatEndsByItself_explainsWhyTheHeadlineIsMeasuring() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+2 K +2 H +10", says: ["Measuring again: the hot key has cooled down."])
+  }
+
+  @Test func partitionOfADeadPrimary_isNotBlamed() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "6")
+    screen.expect(
+      "+2 K +4 P Down Down Enter +9", says: ["n1 is down, and failover is manual"], not: ["CP:"])
+  }
+
+  @Test func narrowHeadingsOfDataCenters_keepTheirWords() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
+    let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
+    #expect(text.contains(/ame\w* \d+% stale +eur\w* \d+% ok +asia \d+% stale/), "\(text)")
+    screen.expect("w", says: ["Now: every local"])
+  }
+
+  @Test func promotedLeader_saysWhomItWaitsFor() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=2")
+    screen.expect("+8 K +7 Down Y +2 w", says: ["the promoted n4 waits for gray n2"])
+  }
+
+  @Test func barThatIsTooNarrow_givesWayToItsWords() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
+    let text = screen.text(after: "+6 P Enter +2 K +13")
+    #expect(text.contains(/Now +reads \d+% stale \d+% fail/), "\(text)")
+  }
+
+  @Test func isolatedCoordinator_explainsFailuresBesideAQuorumForEveryKey() throws {
+    var screen = try ScriptedScreen(builtIn: "write-back-loss")
+    screen.expect("+4 P Down Enter +6 L +9", says: ["east 100%", "still use n1 as coordinator"])
+  }
+
+  @Test func groupWithoutShards_hasNoRowAmongTheLeaders() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    let text = screen.text(after: "+16")
+    #expect(text.contains(/group 2 +[·━]/) && !text.contains(/group 3 +[·━]/), "\(text)")
+  }
+
+  @Test func slowNode_takesNoReplicaAway() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("scatter-gather", folder: nil))
+    screen.expect(
+      "+2 S +2 P Enter +9",
+      says: ["some keys have no reachable replica", "11 alive, 9 unreachable"])
+  }
+
+  @Test func everyPartitionedNode_hasItsMark_andAPlannedKillKeepsTheEarlierCause() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("federation", folder: nil))
+    let text = screen.text(after: "+6 Down K +7 P Enter +3")
+    #expect(text.matches(of: /n[6-9] [^n\n]*✂/).count == 4, "\(text)")
+    #expect(text.contains("Before the change: No quorum"), "\(text)")
+  }
+
+  @Test func grayMaster_isReachedButDoesNotRespond() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "3")
+    screen.expect("+2 P Enter +3 Y +5", says: ["0/1 ✗ no response"])
+  }
+
+  /// A new run of this cluster happens to lose no write, but has the same pause.
+  @Test func fewLostWrites_doNotHideTheFixOfAPause() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "a=3,b=3", "workload.rate=600")
+    screen.expect("+5 x +1", says: ["Lower cluster-node-timeout"], not: ["No fix can be measured"])
+  }
+
+  @Test func burstThatOnlyMakesWaitsLonger_isNotAlsoBlamed() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "a=2,b=1", "workload.rate=600")
+    screen.expect("+7 L +2 B +2", says: ["Packet loss"], not: ["Also: traffic"])
   }
 }

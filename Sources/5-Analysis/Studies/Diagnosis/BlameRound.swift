@@ -71,7 +71,13 @@ struct BlameRound {
     } else if suspects.count == 1 {
       blame.needed.formUnion(faults)
       if fewerFail { blame.neededForFailures.formUnion(faults) }
-      if fewerFail, omitted.isEmpty { blame.aggravating.formUnion(faults) }
+      // The headline counts late requests too, so it must not be only that waits end sooner.
+      let shares = [diagnosis.outcomes, outcomes].map {
+        $0.share(Studies.Harm.Kind.failedOrWaited.count)
+      }
+      if fewerFail, omitted.isEmpty, shares[1] < 0.9 * shares[0] {
+        blame.aggravating.formUnion(faults)
+      }
     }
   }
 

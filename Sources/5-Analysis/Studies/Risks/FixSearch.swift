@@ -122,7 +122,10 @@ public struct FixSearch {
     guard let remedy = trial.remedy else {
       control = cost
       health = study.health!
-      guard cost.relief(from: before) == .full else { return }
+      // A failover catches a few writes in flight by chance, and its pause is still worth a fix.
+      let isChance =
+        (1...9).contains(before.loss.writes) && !before.isLasting && cost.worstHarm != nil
+      guard cost.relief(from: before) == .full, !isChance else { return }
       result = .nothing(
         "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
       return

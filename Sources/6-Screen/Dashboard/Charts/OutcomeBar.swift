@@ -46,16 +46,26 @@ enum OutcomeBar {
       let segment = Segment(
         column: column, word: column == .waiting ? waited : column.word(for: kind),
         cells: from..<end, share: Double(count) / Double(outcomes.total))
-      let cells = Rect(x: from, y: y, width: end - from, height: 1)
-      if column == .waiting {
+      segments.append(segment)
+      from = end
+    }
+    let named = segments.filter { $0.share >= Diagnosis.staleThreshold }
+    guard let labels = labels(named) else {
+      // The words matter more than a bar that is too narrow for them.
+      let harms = named.filter { $0.column != .fresh }
+      let lists = [named, harms].flatMap { [phrase($0, ", "), phrase($0, " ", isShort: true)] }
+      canvas.phrase(x, y, .longest(lists, within: width), end: x + width)
+      return
+    }
+    for segment in segments {
+      let cells = Rect(x: segment.cells.lowerBound, y: y, width: segment.cells.count, height: 1)
+      if segment.column == .waiting {
         canvas.fill(cells, StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
       } else {
         canvas.fill(cells, " ", segment.style)
       }
-      segments.append(segment)
-      from = end
     }
-    for (segment, label) in zip(segments, labels(segments)) {
+    for (segment, label) in zip(named, labels) {
       // Without bold, a terminal without color would draw the bar's pattern in the spaces.
       canvas.text(segment.cells.lowerBound, y, label, segment.style.with(.bold))
     }
@@ -70,25 +80,29 @@ enum OutcomeBar {
     var style: Style { Style(.strong, on: column.area.role, backgroundShade: column.area.shade) }
   }
 
+  private static func phrase(_ segments: [Segment], _ separator: String, isShort: Bool = false)
+    -> Phrase
+  {
+    segments.map { segment in
+      let verb = isShort ? [.failed: "fail", .waiting: "wait"][segment.column] : nil
+      let text = NumberFormat.percent(segment.share) + " " + (verb ?? segment.word)
+      return .bold(text, [.failed: .failed, .stale: .stale][segment.column] ?? .text)
+    }.joined(Phrase(separator))
+  }
+
   /// The label of each segment. The widest one also lists the shares that are too narrow for their
-  /// words, as in `76% fresh, 12% failed`.
-  private static func labels(_ segments: [Segment]) -> [String] {
-    func named(_ segment: Segment) -> String {
-      NumberFormat.percent(segment.share) + " " + segment.word
+  /// words, as in `76% fresh, 12% failed`. Nil if a share would have no label.
+  private static func labels(_ segments: [Segment]) -> [String]? {
+    func label(_ listed: [Segment]) -> String? {
+      let full = phrase(listed, ", ").text
+      return [" \(full) ", full, phrase(listed, ", ", isShort: true).text]
+        .first { $0.columns <= listed[0].cells.count }
     }
-    var labels = segments.map { segment in
-      let (share, width) = (NumberFormat.percent(segment.share), segment.cells.count)
-      let verb = [.failed: "fail", .waiting: "wait"][segment.column].map { "\(share) \($0)" }
-      let bare = segment.share >= 1.0 / 3 ? " \(share) " : nil
-      return [" \(named(segment)) ", named(segment).leftAligned(width), verb, bare]
-        .compactMap { $0 }.first { $0.columns <= width } ?? ""
-    }
+    var labels = segments.map { label([$0]) ?? "" }
     let widest = segments.indices.max { segments[$0].share < segments[$1].share }!
-    for (segment, label) in zip(segments, labels)
-    where label.isEmpty && segment.share >= Diagnosis.staleThreshold {
-      let longer = String(labels[widest].dropLast()) + ", \(named(segment)) "
-      if longer.columns <= segments[widest].cells.count { labels[widest] = longer }
-    }
+    let narrow = segments.indices.filter { labels[$0].isEmpty && $0 != widest }
+    guard let list = label(([widest] + narrow).map { segments[$0] }) else { return nil }
+    labels[widest] = list
     return labels
   }
 }

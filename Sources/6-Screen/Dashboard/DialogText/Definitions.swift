@@ -21,7 +21,8 @@ enum Definitions {
     ),
     (
       "stale",
-      "the read returned a value that a completed write had overwritten before the read began."
+      "the read returned a value that a completed write had overwritten before the read began, "
+        + "or siblings that lacked such a write."
     ),
     ("fresh", "the share of all reads that got the latest value within 1s."),
     (

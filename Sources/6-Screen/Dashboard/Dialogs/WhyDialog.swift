@@ -18,12 +18,17 @@ struct WhyDialog: Dialog {
   private let fault: FaultTimeline?
   private let hidesCause: Bool
   private let isMeasuring: Bool
+  /// Whether several faults take replicas away.
+  private let isJoint: Bool
+  /// What the row "Why" would say about each frequent cause if it had the room.
+  private let details: [(finding: Diagnosis.Finding, text: String)]
 
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
+    isJoint = scene.blockingFaults.count > 1
     let since = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
@@ -40,17 +45,27 @@ struct WhyDialog: Dialog {
     }
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame)
     present = scene.diagnosis
+    let frequent = present.failures.filter { $0.share >= 0.05 }
+    let explained = hidesCause || isMeasuring ? [] : frequent + present.mainStaleReads
+    details = explained.compactMap { finding in
+      // The row names its faults already.
+      let text = CauseText(finding, scene)
+      return text.specifics?.first { text.state.isEmpty || !$0.contains(text.state) }.map {
+        (finding, $0)
+      }
+    }
     // The causes that Why names come first, then the other present ones, whatever each has cost.
     let named = scene.diagnosis.mainFailures.map(\.kind)
-    let current = scene.diagnosis.failures.filter { $0.share >= 0.05 }.map(\.kind)
+    let current = frequent.map(\.kind)
     let ranked = diagnosis.failures.sorted {
       (named.contains($0.kind) ? 1 : 0, current.contains($0.kind) ? 1 : 0, $0.count)
         > (named.contains($1.kind) ? 1 : 0, current.contains($1.kind) ? 1 : 0, $1.count)
     }
-    let largest =
-      Array(ranked.prefix(current.count > 3 ? 4 : 3)) + diagnosis.lateRequests.prefix(2)
+    let large = ranked.prefix(5).count { $0.share >= 0.1 || current.contains($0.kind) }
+    let largest = Array(ranked.prefix(max(3, large))) + diagnosis.lateRequests.prefix(2)
+    let isShort = ranked.count + diagnosis.lateRequests.count <= 3
     let failures = largest.filter {
-      $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
+      isShort || $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
     }
     let stale = Array(diagnosis.staleReads.prefix(2))
     findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
@@ -139,7 +154,13 @@ struct WhyDialog: Dialog {
 
   /// The explanation of each finding, wrapped for a dialog of this width.
   private func meanings(width: Int) -> [[String]] {
-    findings.map { TextWrap.lines(words($0).1, width: width - 12) }
+    findings.map { finding in
+      let detail = details.first {
+        !finding.isLate && $0.finding.title(simulation) == finding.title(simulation)
+      }
+      return TextWrap.lines(
+        words(finding).1 + (detail.map { " Now: \($0.text)." } ?? ""), width: width - 12)
+    }
   }
 
   private static let firstRow = 3
@@ -188,12 +209,14 @@ struct WhyDialog: Dialog {
           : .bold("But the history is not linearizable. ", .stale) + .key("Enter") + " shows how.")
       return
     }
-    // On a small screen, only the selected finding is explained.
-    let hasRoom = height(width: canvas.width) - 1 <= canvas.height
-    let meanings = meanings(width: canvas.width).enumerated().map {
-      hasRoom || $0 == chosen ? $1 : []
-    }
+    // On a small screen, the selected finding is explained, and then as many others as fit.
     let closing = closingLines(width: canvas.width)
+    var meanings = meanings(width: canvas.width)
+    var excess = height(width: canvas.width) - 1 - canvas.height
+    for index in meanings.indices.reversed() where excess > 0 && index != chosen {
+      excess -= meanings[index].count
+      meanings[index] = []
+    }
     let showsLosses =
       Self.firstRow + findings.count + meanings.joined().count + closing.count <= canvas.height
     let summaries = [false, true].map { summary(isShort: $0, withLosses: !showsLosses) }
@@ -287,10 +310,8 @@ struct WhyDialog: Dialog {
     default:
       let faults = namesFaults(finding) ? faults(behind: finding) : ""
       // What keeps a group without a primary now says nothing about an earlier fault's requests.
-      let isMixed =
-        finding.kind == .noLeader && (finding.faults.count > 1 || finding.hasOtherFaults)
       let cause =
-        (isMixed ? finding.summary : finding.summary(simulation))
+        (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
         + (faults.isEmpty ? "" : " (\(faults))")
       let isQueued =
         finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
@@ -326,9 +347,7 @@ struct WhyDialog: Dialog {
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among
   /// several faults, the recorded one need not be the one that mattered.
   private func namesFaults(_ finding: Diagnosis.Finding) -> Bool {
-    let isJoint =
-      [.noQuorum, .noReplica].contains(finding.kind) && simulation.activeFaultTimelines.count > 1
-    return !hidesCause && !isJoint
+    !hidesCause && !(isJoint && [.noQuorum, .noReplica].contains(finding.kind))
   }
 
   private func showExample(_ reducer: inout AppReducer) {

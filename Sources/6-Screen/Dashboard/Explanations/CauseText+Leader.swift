@@ -23,6 +23,24 @@ extension CauseText {
     ]
   }
 
+  /// Explains a promoted primary that can't start, because a gray replica doesn't follow it.
+  private var promotedBehindGrayReplica: String? {
+    for servers in simulation.replicaGroups {
+      guard
+        let promoted = servers.first(where: { $0.role == .primary && $0.isRunning && !$0.isReady })
+      else { continue }
+      let subject = "the promoted " + scene.name(promoted.host)
+      if let gray = grayVotersNeeded(by: promoted.host) {
+        return "\(subject) needs gray \(gray) for a majority"
+      }
+      let gray = servers.map { simulation.host($0.host) }.filter { $0.gray && $0.state == .up }
+      guard settings.replication.mode == .sync, !gray.isEmpty, !simulation.host(promoted.host).gray
+      else { continue }
+      return "\(subject) waits for gray \(FaultText.list(gray.map(\.name), of: "server"))"
+    }
+    return nil
+  }
+
   /// The host's leaderships of the groups that have had no other leader since.
   func unreplacedLeaderships(of host: HostView) -> [Leadership] {
     let leaderships = simulation.leaderships
@@ -77,6 +95,7 @@ extension CauseText {
       let obstacle = "\(who) can't reach it across the partition"
       return ["a key has one \(role), and \(obstacle)", obstacle, "it is across the partition"]
     }
+    if let waiting = promotedBehindGrayReplica { return [state + ", and " + waiting, waiting] }
     // What keeps one group without a leader says nothing about the others.
     if scene.leaders.groups > 1, faults.count > 1 { return [state] }
     if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
@@ -97,8 +116,6 @@ extension CauseText {
         "there is no replica to take over"
       } else if isRaft {
         "no new leader has been elected"
-      } else if let promoted, let gray = grayVotersNeeded(by: promoted.host) {
-        "the promoted \(scene.name(promoted.host)) needs gray \(gray) for a majority"
       } else if let promoted {
         "the promoted \(scene.name(promoted.host)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

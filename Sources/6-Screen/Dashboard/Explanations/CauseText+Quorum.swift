@@ -27,11 +27,7 @@ extension CauseText {
 
   /// Whether other faults may have taken replicas away too. A request records only one of them.
   private var isJoint: Bool {
-    scene.disruptions.contains { other in
-      let host = other.host.flatMap { simulation.hostID(named: $0) }.map(simulation.host)
-      return other.action.record?.group != .load && host?.kind ?? .storage == .storage
-        && !faults.contains { $0.number == other.number }
-    }
+    scene.blockingFaults.contains { other in !faults.contains { $0.number == other.number } }
   }
 
   private var shortage: String { isJoint ? "too few respond" : state }
@@ -113,6 +109,19 @@ extension CauseText {
     let failing = names.indices.filter {
       scene.usable[$0] < 1 && scene.diagnosis.count(of: finding, in: $0) > 0
     }
+    if isPartition, failing.isEmpty, storage.engine == .leaderless, let needed {
+      // The keys have a quorum through other coordinators.
+      let nodes = simulation.storageNodes
+      let isolated = scene.nodes.filter { node in
+        node.state == .up && nodes.count { simulation.reachable(node.id, $0) } < needed
+      }
+      if !isolated.isEmpty {
+        let use = "clients still use " + FaultText.list(isolated.map(\.name), of: "node")
+        return [
+          use + " as coordinator, which can't reach \(needed) replicas", use + " as coordinator",
+        ]
+      }
+    }
     guard isPartition, let needed, let worst = failing.map({ scene.usable[$0] }).min() else {
       return general
     }
@@ -138,7 +147,12 @@ extension CauseText {
     let storage = settings.storage
     let replica =
       storage.readLevel.isLocal || storage.writeLevel.isLocal ? "local replica" : "replica"
-    if isJoint { return ["some keys have no \(replica) that responds"] }
+    if isJoint {
+      let trouble = scene.situation.isPartitioned ? "down or unreachable" : "down or silent"
+      return [
+        "every \(replica) of some keys is \(trouble)", "some keys have no working \(replica)",
+      ]
+    }
     return isPartition
       ? [
         "some requests find no working replica on their side of the partition",

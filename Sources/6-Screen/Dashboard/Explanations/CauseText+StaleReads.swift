@@ -60,7 +60,8 @@ extension CauseText {
       let isEarlier = simulation.promisesOfRun.database.freshReads.hazards.contains(.changedSetting)
       return isEarlier ? ["reads miss writes made under earlier settings"] : nil
     }
-    guard isActive, !isPartition else { return [rule, short] }
+    guard isActive else { return [rule, short] }
+    guard !isPartition else { return ["\(state), and \(rule)", rule, short] }
     // If the fault is extra load, never describe the cause with `state` alone, which would blame
     // the load. Load makes stale reads more frequent, but their real cause is the behavior that
     // `rule` describes.

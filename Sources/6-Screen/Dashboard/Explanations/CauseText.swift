@@ -34,7 +34,8 @@ struct CauseText {
     } + clauses
   }
 
-  private var specifics: [String]? {
+  /// The details that are particular to this cluster, if there are any.
+  var specifics: [String]? {
     switch finding.kind {
     case .noQuorum: noQuorum
     case .noReplica: noReplica

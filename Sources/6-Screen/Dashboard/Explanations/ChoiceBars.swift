@@ -157,7 +157,7 @@ struct ChoiceBars {
     let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)
     // During a partition, always reserve space for a note, so that the bars don't jump.
-    let noteWidth = now.isPartitioned ? (isWide ? 40 : max(8, notes.last!.columns + 1)) : 0
+    let noteWidth = now.isPartitioned ? (isWide ? 40 : max(3, notes.map(\.columns).max()! + 1)) : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
     for (index, (name, label, diagnosis)) in rows.enumerated() {

@@ -149,11 +149,28 @@ extension Scene {
     }
   }
 
+  /// The disruptions that take replicas away, as opposed to slowing them down.
+  var blockingFaults: [FaultTimeline] {
+    disruptions.filter { fault in
+      switch fault.action {
+      case .partition, .outage: true
+      case .kill(let host), .wipe(let host), .freeze(let host), .resize(let host, _),
+        .fault("gray", let host, _):
+        simulation.hostID(named: host).map(simulation.storageNodes.contains) ?? false
+      default: false
+      }
+    }
+  }
+
   /// Whether a fault has begun or ended since the diagnosed requests, so that they say nothing about
   /// the present state.
   var isMeasuring: Bool {
     guard !hidesCause, lesson?.stage != .concluding else { return false }
-    let changes = [disruptions.last?.at, simulation.lastEndedFault?.endedAt]
+    // Caches refill gradually, so nothing changes at the moment when that counts as done.
+    let ended: Instant? = simulation.lastEndedFault.flatMap {
+      if case .coldCache = $0.action { nil } else { $0.endedAt }
+    }
+    let changes = [disruptions.last?.at, ended]
     return changes.contains { $0.map { diagnosis.end <= $0 } ?? false }
   }
 }

@@ -15,7 +15,9 @@ struct Why {
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
     guard !scene.hidesCause, rows > 0 else { return [] }
-    guard !scene.isMeasuring else { return endedFault }
+    guard !scene.isMeasuring else {
+      return [beforeTheChange].filter { !$0.isEmpty }.map { .longest($0, within: width) }
+    }
     let outcomes = diagnosis.outcomes
     // The largest harm comes first, because a single line explains only its first cause.
     let groups = [
@@ -37,12 +39,17 @@ struct Why {
     return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
   }
 
-  /// Says why the headline is measuring amid faults that go on, if another one has just ended.
-  private var endedFault: [Phrase] {
-    guard let ended = simulation.lastEndedFault, let latest = scene.disruptions.last,
-      ended.endedAt! > latest.at
-    else { return [] }
-    return [.strong("Measuring again") + ": \(FaultText.state(of: [ended], simulation))."]
+  /// While the headline is measuring amid other faults, says which fault has just ended, and what
+  /// harmed the requests before. The wordings go from long to short.
+  private var beforeTheChange: [Phrase] {
+    let causes = diagnosis.mainFailures.map { $0.title(simulation) }.joined(separator: ", ")
+    guard let latest = scene.disruptions.last else { return [] }
+    let before: Phrase = causes.isEmpty ? "" : "Before the change: " + .strong(causes) + "."
+    guard let ended = simulation.lastEndedFault, ended.endedAt! > latest.at else {
+      return [before].filter { !$0.isEmpty }
+    }
+    let change = Phrase("Measuring again: \(FaultText.state(of: [ended], simulation)).")
+    return [change + " " + before, change]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has failed.
@@ -59,17 +66,28 @@ struct Why {
   private func line(_ findings: [Diagnosis.Finding], width: Int) -> Phrase {
     let first = findings[0]
     let title = Phrase.strong(first.title(simulation))
-    let others = findings.dropFirst().reduce(Phrase()) {
-      $0 + ($1.kind.isStale && !first.kind.isStale ? " Stale: " : " Also: ")
-        + .strong($1.title(simulation)) + "."
+    func others(withFaults: Bool) -> Phrase {
+      findings.dropFirst().reduce(Phrase()) { line, next in
+        let text = CauseText(next, scene)
+        let namesFaults =
+          withFaults && text.isActive && next.kind != .noQuorum && next.kind != .noReplica
+          && !next.kind.isStale
+        return line + (next.kind.isStale && !first.kind.isStale ? " Stale reads: " : " Also: ")
+          + .strong(next.title(simulation)) + Phrase(namesFaults ? text.because : "") + "."
+      }
     }
-    let wordings = CauseText(first, scene).details.map { title + ": \($0)." + others }
+    let details = CauseText(first, scene).details
+    let wordings = [true, false].flatMap { withFaults in
+      details.map { title + ": \($0)." + others(withFaults: withFaults) }
+    }
     let worse = first.kind.isStale || first.isLate ? [] : diagnosis.aggravatingFaults
     let joint = wordings.filter { _ in !worse.isEmpty && findings.count == 1 }.map {
       $0 + " Also: \(FaultText.state(of: worse, simulation))."
     }
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
-    return (joint + wordings + [title + "." + others]).first { $0.columns <= width }
+    return (joint + wordings + [title + "." + others(withFaults: false)]).first {
+      $0.columns <= width
+    }
       ?? .strong(titles + ".")
   }
 

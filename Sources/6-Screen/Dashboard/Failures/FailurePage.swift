@@ -34,13 +34,14 @@ struct FailurePage: Dialog {
     let (done, total) = results.progress
     guard results.isMeasured else { return .strong("\(done) of \(total)") + .soft(" tried") }
     let simulation = scene.simulation
-    if !isProposal, page.start > simulation.now {
-      return .soft("tried at \(NumberFormat.clock(wholeSeconds: page.start)), once settled")
-    }
+    let time = "tried at " + NumberFormat.clock(wholeSeconds: page.start)
+    if !isProposal, page.start > simulation.now { return .soft(time + ", once settled") }
     if !isProposal, simulation.plannedDone < simulation.configuration.actions.count {
       return .soft("omits scheduled actions")
     }
-    return .soft(results.isSampled ? "on a sample of nodes" : "\(total) failures tried")
+    let all =
+      isProposal || page.start == simulation.now ? "\(total) failures tried" : "\(total) \(time)"
+    return .soft(results.isSampled ? "on a sample of nodes" : all)
   }
   var isPage: Bool { true }
   var isFilterable: Bool { !isProposal }

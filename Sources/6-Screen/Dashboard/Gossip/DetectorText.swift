@@ -47,7 +47,8 @@ struct DetectorText {
       ]
     case .heartbeats:
       let last = threshold(
-        replication.failsOverByItself ? "failover" : "failed", replication.lease, .failed)
+        replication.failsOverByItself && scene.settings.storage.n > 1 ? "failover" : "failed",
+        replication.lease, .failed)
       return replication.fencing && replication.stepDown < replication.lease
         ? [threshold("fenced", replication.stepDown, .stale), last] : [last]
     case .gossip:
@@ -80,8 +81,11 @@ struct DetectorText {
     guard scene.settings.storage.engine != .raft else {
       let range = "\(all[0].value) to \(all[1].value)"
       let timeout = "  ┊ election timeout, " + range
-      return ["━ its leader's silence" + timeout, "━ silence" + timeout, "┊ timeout " + range]
-        .map(Phrase.soft)
+      return [
+        "━ its leader's silence" + timeout, "━ its leader's silence  ┊ timeout " + range,
+        "┊ timeout " + range,
+      ]
+      .map(Phrase.soft)
     }
     let marks = all.map { "\($0.name) at \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")

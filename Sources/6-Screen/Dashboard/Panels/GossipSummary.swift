@@ -55,8 +55,15 @@ struct GossipSummary {
     let name = scene.short(scene.simulation.shortLocationNames[location], 12)
     var line =
       Phrase.bold(name, .location(location)) + "  \(NumberFormat.count(count(.alive))) alive"
-    let (suspected, dead) = (count(.suspect), count(.dead))
+    let unreachable = group.count {
+      scene.belief($0) == .dead && scene.nodes[$0].state == .up
+        && NodesPanel.isUnreachable(scene, $0)
+    }
+    let (suspected, dead) = (count(.suspect), count(.dead) - unreachable)
     if suspected > 0 { line += ", " + .bold("\(NumberFormat.count(suspected)) suspected", .stale) }
+    if unreachable > 0 {
+      line += ", " + .bold("\(NumberFormat.count(unreachable)) unreachable", .failed)
+    }
     if dead > 0 { line += ", " + .bold("\(NumberFormat.count(dead)) down", .failed) }
     guard NodeGridView.isShown(scene), scene.settings.actsOnGossip,
       let subject = scene.gossip.subject

@@ -27,8 +27,11 @@ enum LeadershipView {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let isSingleGroup = scene.leaders.groups == 1
     let start = scene.now.nanoseconds - Int64(OutcomeChart.span * 1e9)
+    // A group whose shards have all moved away still has a leader, but leads no key.
+    let shards = scene.simulation.shardCounts
     let leaderships = scene.simulation.leaderships.filter {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
+        && (isSingleGroup || shards[$0.group - 1] != nil)
     }
     // Each row shows one node, or one replica group if there are several groups. If the rows don't
     // all fit, keep the nodes that became leader most recently, or the groups that got or lost one

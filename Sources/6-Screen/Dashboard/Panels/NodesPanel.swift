@@ -203,20 +203,18 @@ enum NodesPanel: Panel {
       : kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
     // The word must not depend on the share, or neighbors would use different ones.
     let fits = kind != nil || areLate || name.columns + " 100%".columns + word.columns <= width
-    let full = name + percent + Phrase(fits ? word : " served", style)
-    var options = [full, name + percent, name]
+    var figures = [percent + Phrase(fits ? word : " served", style)]
     let stale = outcomes.staleShare ?? 0
-    if let style = ClientsPanel.style(stale: stale) {
-      let text = Phrase(" \(NumberFormat.percent(stale)) stale", style)
-      options.insert(
-        contentsOf: [
-          full + .soft(",") + text,
-          ClientsPanel.style(availability: availability) == nil
-            ? name + text
-            : name + percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text,
-        ], at: 0)
+    if let staleStyle = ClientsPanel.style(stale: stale) {
+      let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
+      let short = percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text
+      let isServed = ClientsPanel.style(availability: availability) == nil
+      figures = [figures[0] + .soft(",") + text] + (isServed ? [text] : [short, figures[0]])
     }
-    return .longest(options, within: width)
+    // The name gives way to the word, because neighbors may show different shares.
+    let initials = Phrase.bold(String(name.text.prefix(3)), .location(location))
+    let last = [initials + figures.last!, initials + percent + Phrase(" ok", style), name]
+    return .longest(figures.map { name + $0 } + last, within: width)
   }
 
   /// Draws the link to the next location, with its latency or a partition marker.
@@ -282,14 +280,14 @@ enum NodesPanel: Panel {
       node.state == .up ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
     var status = hasWords ? mark(scene, index) : symbol(scene, index)
     // Gossip tells by itself who is across a partition, and a leader's heartbeats don't.
-    if hasWords, status.columns <= 11, !scene.settings.actsOnGossip,
-      !scene.simulation.reachable(scene.simulation.clientHosts[node.location], node.id)
-    {
-      status += .bold(" ✂", .failed)
-    }
+    let isAcross =
+      hasWords && !scene.settings.actsOnGossip
+      && !scene.simulation.reachable(scene.simulation.clientHosts[node.location], node.id)
+    let scissors = Phrase.bold(isAcross ? " ✂" : "", .failed)
+    if status.columns <= 11 { status += scissors }
     // The load of a running node is never left out. It gets shorter first, and then the status does.
     if load, node.state == .up, x + status.columns + rates[1].columns >= loadEnd {
-      status = symbol(scene, index)
+      status = symbol(scene, index) + scissors
     }
     x = canvas.phrase(x, 0, status)
     if load, let rate = rates.first(where: { loadEnd - $0.columns > x }) {
@@ -384,7 +382,7 @@ enum NodesPanel: Panel {
     return 2 * voters.count(where: \.isInContact) > voters.count
   }
 
-  private static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
+  static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
     guard let observer = scene.observer else { return false }
     return !scene.simulation.reachable(scene.nodes[observer].id, scene.nodes[index].id)
   }

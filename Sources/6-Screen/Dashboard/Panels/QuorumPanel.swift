@@ -109,7 +109,10 @@ enum QuorumPanel: Panel {
     let lines = TextWrap.lines(text, width: width).prefix(max(1, rows - 2)).map { Phrase($0) }
     let isChanging = scene.simulation.isChanging && scene.replicas.count != n
     let size = Phrase.strong(isChanging ? "N=\(scene.replicas.count) → \(n) " : "N=\(n) ")
-    return [size + squares(0..<n, of: 2 * n + 8 + size.columns <= width ? n : 0) + "replicas"]
+    return [
+      size + squares(0..<n, of: 2 * n + 8 + size.columns <= width ? n : 0)
+        + Phrase(plural(n, "replica", "replicas"))
+    ]
       + lines
       + [guarantee(scene, width: width)]
   }
@@ -221,6 +224,11 @@ enum QuorumPanel: Panel {
   /// What clients lack who can neither read nor write the key from this location.
   private static func missing(reached: Int, from location: Int, _ scene: Scene) -> String {
     let engine = scene.settings.storage.engine
+    let client = scene.simulation.clientHosts[location]
+    let isGray = scene.replicas.map(scene.simulation.host).contains {
+      $0.gray && $0.state == .up && scene.simulation.reachable(client, $0.id)
+    }
+    if reached == 0, isGray { return "response" }
     guard engine != .leaderless else {
       let needsOne = scene.needsOneReplica || scene.settings.storage.partialQuorum && reached == 0
       return !needsOne ? "quorum" : reached == 0 ? "replica" : "local one"
@@ -229,7 +237,6 @@ enum QuorumPanel: Panel {
       return engine == .raft ? "quorum" : "replica"
     }
     let leader = scene.leaders.leader(ofKey: scene.state.followedKey, scene.simulation)
-    let client = scene.simulation.clientHosts[location]
     let isThere = leader.map { scene.simulation.reachable(client, $0) } ?? false
     return isThere ? "response" : scene.leaders.word
   }

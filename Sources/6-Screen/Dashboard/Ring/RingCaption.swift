@@ -167,6 +167,7 @@ struct RingCaption {
       case .leaderless where storage.partialQuorum || scene.needsOneReplica: "replica"
       case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
       case .leaderless, .raft: "quorum"
+      case .multiPrimary: "replica"
       default: scene.leaders.word
       }
     let adjective = need.hasSuffix("quorum") ? "" : "reachable "

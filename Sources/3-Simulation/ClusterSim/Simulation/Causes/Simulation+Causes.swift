@@ -306,8 +306,14 @@ extension Simulation.State {
       default: found.append(Cause(kind, host: host, fault: fault.timeline.number))
       }
     }
-    return found.first { $0.kind == .unreachable } ?? found.first(where: \.isBlocking)
-      ?? likeliest(of: found, inquiry)
+    guard let partition = found.first(where: { $0.kind == .unreachable }) else {
+      return found.first(where: \.isBlocking) ?? likeliest(of: found, inquiry)
+    }
+    // A partition adds nothing for a host that was already down.
+    let crash = injected.activeFaults.first {
+      $0.down?.contains(host) == true && $0.timeline.number < partition.fault!
+    }
+    return found.first { $0.fault == crash?.timeline.number } ?? partition
   }
 
   /// Whether the host has been down since before this time, so that its other faults no longer matter.
