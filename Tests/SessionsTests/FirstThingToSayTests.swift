@@ -366,6 +366,6 @@ import Testing
 
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
-    screen.expect("+2 Down Y +2 P Enter +6", says: ["a write needs 4 of 6 replicas"])
+    screen.expect("+2 Down Y +2 P Enter +6", says: ["majority needs gray n2"])
   }
 }

@@ -95,7 +95,8 @@ import Testing
 
   @Test func replacedLeader_isNotSaidToBeMissing() throws {
     var screen = try ScriptedScreen(small: Catalog.find("shard-split", folder: nil))
-    screen.expect("+5 D +9 K +3", says: ["the old one"], not: ["unavailable: n2 is down"])
+    screen.expect(
+      "+5 D +9 K +3", says: ["requests went to the old"], not: ["unavailable: n2 is down"])
     screen.expect("w", says: ["since 00:"])
   }
 

@@ -221,4 +221,24 @@ import Testing
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "a=2,b=1", "workload.rate=600")
     screen.expect("+7 L +2 B +2", says: ["Packet loss"], not: ["Also: traffic"])
   }
+
+  /// Both databases go on without a replica that they know to be missing.
+  @Test func waitsAtAPartition_areNotBlamedOnAnEarlierFault() throws {
+    var couch = try ScriptedScreen(product: "couchdb", nodes: "5")
+    var text = couch.text(after: "+2 Down Down K +9 P Enter +5 w")
+    #expect(text.contains("Server unreachable") && !text.contains(/\d\d +No response/), "\(text)")
+    var riak = try ScriptedScreen(product: "riak", nodes: "a=2,b=1")
+    text = riak.text(after: "+2 :slow_n3 +3 :partition_halves +8 w")
+    #expect(text.contains("Server unreachable") && !text.contains("Slow responses"), "\(text)")
+  }
+
+  @Test func overloadThatNeedsNoFault_keepsTheHeadline() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+10 K +12", says: ["is the bottleneck. "], not: ["n1 is down. "])
+  }
+
+  @Test func frozenPrimary_isNoPrimaryOnAnyPanel() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "3")
+    screen.expect("+2 :freeze_n1 +6", says: ["✗ no primary", "no primary for 6.0s"])
+  }
 }

@@ -24,7 +24,7 @@ extension Cause.Kind {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
     case .noLeader: "the node that leads the key did not respond, or was being replaced"
-    case .syncReplica: "the primary waited for a replica that was down or unreachable"
+    case .syncReplica: "the primary waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
     case .shardMove: "the key's shard was being moved"

@@ -129,10 +129,10 @@ struct WhyDialog: Dialog {
       let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
       return (NumberFormat.count(lost.count(cause)), cause.summary + caveat)
     }
-    let stranded = simulation.strandedWritesText.dropFirst().prefix(1).map {
-      ("", "Of those, " + $0)
+    for text in simulation.strandedWritesText.dropFirst().prefix(1) {
+      lines += Phrase.wrapped("Of those, " + text, .soft, width: width - 3)
     }
-    for (count, text) in causes + stranded {
+    for (count, text) in causes {
       lines += Phrase.wrapped(
         text, .soft, width: width - 12, after: .bold(count.rightAligned(8), .failed) + "  ")
     }
@@ -209,11 +209,14 @@ struct WhyDialog: Dialog {
           : .bold("But the history is not linearizable. ", .stale) + .key("Enter") + " shows how.")
       return
     }
-    // On a small screen, the selected finding is explained, and then as many others as fit.
+    // On a small screen, the selected finding is explained, and then those that harm most now.
     let closing = closingLines(width: canvas.width)
     var meanings = meanings(width: canvas.width)
     var excess = height(width: canvas.width) - 1 - canvas.height
-    for index in meanings.indices.reversed() where excess > 0 && index != chosen {
+    let byNeed = meanings.indices.reversed().sorted {
+      present.share(of: findings[$0]) ?? 0 < present.share(of: findings[$1]) ?? 0
+    }
+    for index in byNeed where excess > 0 && index != chosen {
       excess -= meanings[index].count
       meanings[index] = []
     }

@@ -123,7 +123,7 @@ extension CauseText {
       } else {
         unreplaced.compactMap(simulation.failoverObstacle).first?.text
       }
-    let brief = unreplaced.isEmpty ? "requests went to the old one" : state
+    let brief = unreplaced.isEmpty ? "requests went to the old \(role)" : state
     return (failover.map { ["\(state), and \($0)", $0] } ?? []) + [brief]
   }
 }

@@ -61,7 +61,10 @@ extension CauseText {
       return isEarlier ? ["reads miss writes made under earlier settings"] : nil
     }
     guard isActive else { return [rule, short] }
-    guard !isPartition else { return ["\(state), and \(rule)", rule, short] }
+    guard !isPartition else {
+      let blocked = "writes can't cross the partition"
+      return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked, short]
+    }
     // If the fault is extra load, never describe the cause with `state` alone, which would blame
     // the load. Load makes stale reads more frequent, but their real cause is the behavior that
     // `rule` describes.

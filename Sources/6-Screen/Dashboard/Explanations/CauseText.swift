@@ -50,7 +50,7 @@ struct CauseText {
     case .unresponsive: unresponsive
     case .unreachable:
       isActive
-        ? ["requests still go to \(hosts), across the partition", "requests cross the partition"]
+        ? ["requests went to \(hosts), across the partition", "requests crossed the partition"]
         : inFlight
     case .noServer: noServer
     case .packetLoss where fault != nil && !isActive && settings.network.transport == .tcp:

@@ -29,7 +29,10 @@ enum FaultText {
         count > maxNames && names.count > 1 ? [counted(names.count, noun)] : names
       }
       // Beside a server's name, a data center's would read like another server.
-      let places = part(locations, "data center").map { hosts.isEmpty ? $0 : "all of " + $0 }
+      // On its own, a name such as "a" would read like a word.
+      let places = part(locations, "data center").map {
+        hosts.isEmpty ? $0.count == 1 && count == 1 ? "data center " + $0 : $0 : "all of " + $0
+      }
       let parts = part(hosts, "server") + places
       self.init(list(parts, of: "server"), count == 1 ? one : several)
       (startsWithHost, isList) = (!hosts.isEmpty, parts.count > 1)

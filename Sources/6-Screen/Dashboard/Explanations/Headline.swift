@@ -35,6 +35,12 @@ struct Headline {
     if !faults.isEmpty, !scene.isMeasuring, !blamed.isEmpty, !blamed.contains(where: \.isActive) {
       return [FaultText.state(of: faults + blamed, simulation, capitalized: true), "After a fault"]
     }
+    // Nor must they take it for an overload that experiments have shown to be there without them.
+    if !faults.isEmpty, !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
+      diagnosis.mainFailures.first?.kind == .overloaded, let bottleneck = scene.bottleneck
+    {
+      return [bottleneck.title.capitalizedFirst + " is the bottleneck"]
+    }
     let others = faults.filter { !$0.action.isPartition }
     let isSplitBrain = scene.leaders.isSplit && scene.settings.storage.engine == .primaryReplica
     let partitioned = isSplitBrain ? "Split brain" : "Partitioned"

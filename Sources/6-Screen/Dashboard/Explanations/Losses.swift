@@ -5,7 +5,7 @@ import Studies
 
 /// Says when and why the run lost acknowledged work. Panel 1 has the total.
 enum Losses {
-  /// Wordings from long to short, such as `20 lost at the heal, 3 in conflicts`. The shorter ones
+  /// Wordings from long to short, such as `20 lost at the heal, 3 more in conflicts`. The shorter ones
   /// leave out the smallest parts. Empty if nothing is lost.
   static func wordings(_ simulation: Simulation) -> [Phrase] {
     let lost = simulation.lostWrites
@@ -22,7 +22,9 @@ enum Losses {
     let parts =
       (items > 0 ? ["\(counted(items, "item")) lost"] : [])
       + elsewhere.map { "\(NumberFormat.count($0.count)) \($0.text)" }
-      + writes.enumerated().map { "\(NumberFormat.count($1.0))\($0 == 0 ? " lost" : "") \($1.1)" }
+      + writes.enumerated().map {
+        "\(NumberFormat.count($1.0))\($0 == 0 ? " lost" : " more") \($1.1)"
+      }
     return parts.indices.reversed().map {
       Phrase(parts[...$0].joined(separator: ", "), Style(.failed))
     }

@@ -49,7 +49,8 @@ struct Why {
       return [before].filter { !$0.isEmpty }
     }
     let change = Phrase("Measuring again: \(FaultText.state(of: [ended], simulation)).")
-    return [change + " " + before, change]
+    guard !causes.isEmpty else { return [change] }
+    return [change + " " + before, change + " Before: " + .strong(causes) + ".", before]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has failed.
@@ -80,7 +81,8 @@ struct Why {
     let wordings = [true, false].flatMap { withFaults in
       details.map { title + ": \($0)." + others(withFaults: withFaults) }
     }
-    let worse = first.kind.isStale || first.isLate ? [] : diagnosis.aggravatingFaults
+    let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
+    let worse = isMain ? diagnosis.aggravatingFaults : []
     let joint = wordings.filter { _ in !worse.isEmpty && findings.count == 1 }.map {
       $0 + " Also: \(FaultText.state(of: worse, simulation))."
     }

@@ -57,11 +57,11 @@ enum LeadershipView {
       }
       let own = leaderships.filter { (isSingleGroup ? Int($0.host.rawValue) : $0.group) == row }
       for leadership in own {
-        let (from, to) = (column(leadership.from), column(leadership.servedUntil ?? scene.now))
+        let (from, to) = (column(leadership.from), column(end(of: leadership, scene) ?? scene.now))
         let color = scene.colors[scene.simulation.host(leadership.host)]
         for x in from..<max(from + 1, to) where x < width { canvas.put(left + x, y, "━", color) }
       }
-      if !isSingleGroup, let last = own.last, last.servedUntil == nil {
+      if !isSingleGroup, let last = own.last, end(of: last, scene) == nil {
         canvas.phrase(left + width + 1, y, scene.label(last.host))
       }
     }
@@ -70,12 +70,19 @@ enum LeadershipView {
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
   }
 
+  /// When the leader stopped serving. A frozen one has, although it doesn't know that yet.
+  private static func end(of leadership: Leadership, _ scene: Scene) -> Instant? {
+    let freeze = Action.freeze(host: scene.name(leadership.host))
+    return leadership.servedUntil
+      ?? scene.simulation.activeFaultTimelines.first { $0.action == freeze }?.at
+  }
+
   /// Says how long a group that lost its leader during the active faults has been without one.
   private static func currentGap(_ scene: Scene) -> [String]? {
     guard scene.diagnosis.isDisrupted, let fault = scene.disruptions.first else { return nil }
     let groups = Dictionary(grouping: scene.simulation.leaderships, by: \.group)
-    let ends = groups.filter { $0.value.allSatisfy { $0.servedUntil != nil } }
-      .map { (at: $0.value.compactMap(\.servedUntil).max()!, group: $0.key) }
+    let ends = groups.filter { $0.value.allSatisfy { Self.end(of: $0, scene) != nil } }
+      .map { (at: $0.value.compactMap { Self.end(of: $0, scene) }.max()!, group: $0.key) }
     guard let end = ends.filter({ (fault.at..<scene.now).contains($0.at) }).min(by: <) else {
       return nil
     }

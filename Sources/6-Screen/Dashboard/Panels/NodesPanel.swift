@@ -204,17 +204,19 @@ enum NodesPanel: Panel {
     // The word must not depend on the share, or neighbors would use different ones.
     let fits = kind != nil || areLate || name.columns + " 100%".columns + word.columns <= width
     var figures = [percent + Phrase(fits ? word : " served", style)]
+    var shortest = percent + Phrase(" ok", style)
     let stale = outcomes.staleShare ?? 0
     if let staleStyle = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
-      let short = percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text
+      let short = percent + Phrase(kind == nil ? " served" : word, style) + .soft(",") + text
       let isServed = ClientsPanel.style(availability: availability) == nil
-      figures = [figures[0] + .soft(",") + text] + (isServed ? [text] : [short, figures[0]])
+      figures = [figures[0] + .soft(",") + text] + (isServed ? [] : [short, figures[0]])
+      if isServed { shortest = text }
     }
     // The name gives way to the word, because neighbors may show different shares.
     let initials = Phrase.bold(String(name.text.prefix(3)), .location(location))
-    let last = [initials + figures.last!, initials + percent + Phrase(" ok", style), name]
-    return .longest(figures.map { name + $0 } + last, within: width)
+    let options = (figures + [shortest]).map { name + $0 } + [initials + shortest, name]
+    return .longest(options, within: width)
   }
 
   /// Draws the link to the next location, with its latency or a partition marker.

@@ -55,21 +55,24 @@ extension Simulation.State {
       level == .eachQuorum
       && !world.isAvailableOnRing(inquiry.kind, key: inquiry.key, location: Int(location))
     if missing.count > spare || lacksLocation {
+      let unnoticed = missing.filter {
+        world.members[coordinator.index]?.table.isAlive($0.host!) ?? false
+      }
+      // The coordinator may have noticed every absence by now, but the newest one last.
+      let newestFault = missing.compactMap(\.fault).max()
+      let newest = inquiry.pick(missing.filter { $0.fault == newestFault })
       // With a sloppy quorum, the coordinator uses a substitute for any replica that it knows is
       // unavailable, so such a replica can't have caused the failure. Blame a replica that the
       // coordinator still believes is alive.
       if world.settings.storage.quorum == .sloppy, reason != .notEnoughReplicas,
         !level.isLocationAware
       {
-        let unnoticed = missing.filter {
-          world.members[coordinator.index]?.table.isAlive($0.host!) ?? false
-        }
-        return inquiry.pick(unnoticed) ?? (reason == nil ? nil : inquiry.pick(troubles))
+        return inquiry.pick(unnoticed) ?? (reason == nil ? nil : newest)
       }
       // A coordinator that settles for a partial quorum waits only for a replica whose absence it
       // hasn't noticed, and rejects a request only if it has no replica at all.
       let isPartial = world.settings.storage.partialQuorum && !lacksLocation
-      if isPartial, missing.count < replicas.count { return inquiry.pick(missing) }
+      if isPartial, missing.count < replicas.count { return inquiry.pick(unnoticed) ?? newest }
       let cause = noQuorum(missing, spare: spare, inquiry)
       return (isPartial || spare == replicas.count - 1) && !lacksLocation
         ? cause.with(.noReplica) : cause
