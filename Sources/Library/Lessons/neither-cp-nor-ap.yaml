@@ -70,9 +70,9 @@ lesson:
         storage: {n: 2, shards: 2}
         workload: {rate: 0}
       actions:
-        - {at: 1s, write: question as alice holding n2}
+        - {at: 1s, write: question as alice via n1 holding n2}
         - {at: 2s, read: question as bob from n1}
-        - {at: 3s, write: answer as bob}
+        - {at: 3s, write: answer as bob via n3}
       show: messages
       predict:
         ask: What can go wrong for carol?
@@ -88,9 +88,8 @@ lesson:
       expect: monotonic_reads and read_your_writes and not causal
       hint: Press r twice.
       conclude: >
-        carol saw the answer without its question: no consistent prefix, although read your writes and monotonic
-        reads held. Causal consistency hides a write until those that it depends on are visible. Like the
-        session guarantees, it can survive a partition.
+        carol saw the answer without its question, although her session guarantees held. Causal consistency
+        hides a write until those that it depends on are visible. It, too, can survive a partition.
       act: [{read: answer as carol from n4}, {at: 1s, read: question as carol from n2}]
       instead:
         the question first: [{read: question as carol from n2}, {at: 1s, read: answer as carol from n4}]
