@@ -53,8 +53,8 @@ struct ActiveLesson {
 
   /// Loads the lesson and builds its cluster. Throws `Failure` if the lesson doesn't exist or its
   /// cluster cannot be built.
-  init(_ id: String, seed: UInt64?, play: Int = 0) throws(Failure) {
-    let entry = try LessonStore.find(id)
+  init(_ id: String, seed: UInt64?, play: Int = 0, night: UInt64? = nil) throws(Failure) {
+    let entry = try LessonStore.find(id, night: night)
     self.play = play
     var configuration = entry.scenario.configuration
     // Use the requested seed, unless the lesson is an on-call exercise. Those always run with their
@@ -295,7 +295,8 @@ extension Session {
   }
 
   private func newWorkspace(_ id: String) throws(Failure) -> Workspace {
-    var lesson = try ActiveLesson(id, seed: seed)
+    // A picture keeps no progress, and must be the same every time.
+    var lesson = try ActiveLesson(id, seed: seed, night: seed ?? (keepsProgress ? nil : 1))
     let count = lesson.runner.lesson.steps.count
     let key = progress.key(of: lesson.identity)
     let done = progress.stepsDone(of: key, outOf: count)

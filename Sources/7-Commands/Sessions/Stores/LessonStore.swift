@@ -85,8 +85,10 @@ package enum LessonStore {
 
   /// Finds a built-in lesson, a lesson in the configuration folder, or a lesson file. If `id` names
   /// a learning path, returns the next lesson on that path.
-  package static func find(_ id: String) throws(Failure) -> Entry {
-    if let shift = try onCallShift(id) { return shift }
+  ///
+  /// - Parameter night: The number of an on-call exercise, if it is not to be drawn at random.
+  package static func find(_ id: String, night: UInt64? = nil) throws(Failure) -> Entry {
+    if let shift = try onCallShift(id, night: night) { return shift }
     let all = try all()
     if let entry = all.first(where: { $0.id == id }) { return entry }
     if !id.contains("/"),
@@ -114,9 +116,9 @@ package enum LessonStore {
   /// Finds an on-call exercise by its ID. The ID `night` picks a random exercise,
   /// and `night-4711` picks exercise number 4711. The name of an on-call scenario, such as
   /// `night-shop`, picks a random exercise in that scenario.
-  private static func onCallShift(_ id: String) throws(Failure) -> Entry? {
+  private static func onCallShift(_ id: String, night: UInt64?) throws(Failure) -> Entry? {
     let number: UInt64?
-    let random = UInt64(Clock.wall / 1000 % 9000) + 1000
+    let random = night ?? UInt64(Clock.wall / 1000 % 9000) + 1000
     if id == LessonEntry.onCallShift.id {
       number = random
     } else if Catalog.onCallShifts.contains(id) {
