@@ -182,9 +182,10 @@ extension Simulation.State {
   private mutating func retransmissionCause(of operation: Operation) -> Cause? {
     guard world.settings.network.transport == .tcp else { return nil }
     let client = world.clients[Int(operation.location)].host
-    let hosts =
+    let needed =
       [NodeID(operation.server)] + operation.route.hosts
       + groups.servers.replicaNodes(of: operation.key, world)
+    let hosts = needed.filter { world.reachable(client, $0) }
     for fault in faults(since: (world.now - Self.aftermath).nanoseconds) {
       if let host = hosts.first(where: { fault.obstacle(from: client, to: $0) == .packetLoss }) {
         return Cause(.packetLoss, host: host, fault: fault.timeline.number)

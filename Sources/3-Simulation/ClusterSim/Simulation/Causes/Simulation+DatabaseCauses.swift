@@ -156,6 +156,12 @@ extension Simulation.State {
     if let target, let cause = missing.first(where: { $0.host == target }) {
       return isRaft || leader != nil ? cause.with(.noLeader) : cause
     }
+    // A coordinator that has missed the move of a shard forwards to a server outside the group.
+    if let target, !servers.contains(target),
+      let cause = obstacle(from: coordinator, to: target, inquiry), cause.isBlocking
+    {
+      return cause
+    }
     guard let leader else {
       if isRaft { return Cause(.noLeader) }
       if let target, let cause = troubles.first(where: { $0.host == target }) { return cause }
@@ -219,6 +225,8 @@ extension Simulation.State {
     where (!isSteady || isRaft && world.hosts[follower.index].isRunning) && fault == nil {
       fault = recentObstacle(from: leader, to: follower)?.fault
     }
+    // A coordinator that has just come back can have missed a failover or the move of a shard.
+    if !isSteady, fault == nil { fault = recentObstacle(from: leader, to: coordinator)?.fault }
     let isPlanned = injected.pastActions.reversed().prefix { world.now - $0.at < .seconds(5) }
       .contains(where: \.action.handsOverLeadership)
     if isPlanned { return Cause(.noLeader) }

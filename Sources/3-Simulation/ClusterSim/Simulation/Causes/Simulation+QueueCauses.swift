@@ -267,6 +267,12 @@ extension Simulation.State {
         if isActive, isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
           triggering.append(cause)
         }
+        // When a partition heals, the replicas catch up on top of the clients' load.
+        if fault.timeline.action.isPartition, kind == .storage,
+          fault.timeline.endedAt.map({ $0 <= start }) == true
+        {
+          triggering.append(cause)
+        }
         // A faulty link can also add load, because clients retry the requests that fail on it.
         if world.settings.client.retries > 0, fault.timeline.at <= start { shifting.append(cause) }
       }
