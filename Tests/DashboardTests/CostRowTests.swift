@@ -64,7 +64,7 @@ import Testing
   }
 
   /// Restarting one of two dead nodes leaves the other one's replicas behind.
-  @Test func divergentKeys_areNotZero_whileAnotherFaultIsActive() throws {
+  @Test func divergentKeys_areNotCreditedToARestart_whileAnotherFaultIsActive() throws {
     var bench = try Self.bench()
     for host in ["n1", "n2"] {
       try bench.counterfactuals.inject(.kill(host: host), &bench.simulation)
@@ -72,9 +72,8 @@ import Testing
     bench.run(until: 10)
     try bench.counterfactuals.inject(.restart(host: "n1"), &bench.simulation)
     bench.run(until: 15)
-    let count = bench.simulation.differingKeys
-    #expect(count > 0)
-    #expect(Self.rows(bench)[0].effect?.text.hasSuffix("now \(count)") == true)
+    #expect(bench.simulation.differingKeys > 0)
+    #expect(Self.rows(bench)[0].effect == nil)
   }
 
   @Test func plannedAction_doesNotLookLikeAKey() throws {

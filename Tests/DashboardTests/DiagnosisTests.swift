@@ -136,7 +136,7 @@ import Testing
       Headline(scene).phrase().text.hasPrefix("n1 has a gray failure, and n2 and n3 are down."))
   }
 
-  @Test func narrowHeadline_countsTheFaults() throws {
+  @Test func narrowHeadline_namesTheKindsOfFault_andThenCountsThem() throws {
     let actions = [
       (1, Action.gray(host: "n1")), (1, .lossy(host: "n2", share: 0.2)),
       (1, .outage(location: "west")),
@@ -145,7 +145,8 @@ import Testing
     #expect(
       headline.phrase().text.hasPrefix(
         "n1 has a gray failure, n2 loses 20% of its messages, and west is down. "))
-    #expect(headline.phrase(width: 64).text.hasPrefix("3 faults. "))
+    #expect(headline.phrase(width: 64).text.hasPrefix("Gray n1, lossy n2, outage. "))
+    #expect(headline.phrase(width: 44).text.hasPrefix("3 faults. "))
   }
 
   @Test func coldCachesDuringAPartition_areNamedWithIt() throws {

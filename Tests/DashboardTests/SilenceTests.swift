@@ -135,7 +135,7 @@ import Testing
     try cluster.inject(.kill(host: cluster.host(replica).name))
     let figures = Self.figures(try #require(FailoverDial.make(cluster)), cluster)
     #expect(
-      figures[0][0].remark == "If n1 crashes too, no replica can get a majority of the votes.")
+      figures[0][0].remark == "If n1 crashes too, no replica can get a majority of votes.")
   }
 
   @Test func election_namesAFollowerThatMissedAHeartbeat_inAnyGroup() throws {

@@ -83,7 +83,7 @@ import Testing
 
   @Test func missingQuorum_isExplainedForTheClientsThatMissIt() throws {
     try Self.expect(
-      "dc-outage", "+5 P Enter +9 Down K +4", says: "east can't reach", not: "west can't reach 2")
+      "dc-outage", "+5 P Enter +9 Down K +4", says: "east can't reach", not: "west can't reach a q")
   }
 
   @Test func unreachablePeer_isNotNamedIfItCouldNotHaveHelped() throws {
@@ -137,7 +137,7 @@ import Testing
   @Test func staleCache_keepsCPFromBeingExplainedAsFresh() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     let text = screen.text(after: "+3 P Enter +2")
-    #expect(text.contains(/Now .*CP, but the cache serves stale reads/), "\(text)")
+    #expect(text.contains("CP, but the cache serves stale reads"), "\(text)")
   }
 
   @Test func keysWithNoReachableReplica_doNotMakeTheDatabaseCP() throws {

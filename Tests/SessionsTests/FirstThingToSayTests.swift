@@ -73,7 +73,7 @@ import Testing
 
   @Test(arguments: [
     ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "no replica can get a majority"),
-    ("redis", "a=3", ":kill_n1", "Master unavailable: n1 is down."),
+    ("redis", "a=3", ":kill_n1", "n1 is down, and the failover timeout has not expired."),
     ("postgresql", "a=3", ":kill_v1 :kill_v2 :kill_n1", "no replica can get a majority"),
   ])
   func failover_isAwaited_onlyIfItCanHappen(
@@ -180,7 +180,7 @@ import Testing
 
   @Test func nodeWithoutAFailureDetector_sendsNoHeartbeats() throws {
     var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
-    screen.expect("+1 Y +3", says: ["looks healthy but never responds"], not: ["heartbeats"])
+    screen.expect("+1 Y +3", says: ["accepts requests but never responds"], not: ["heartbeats"])
   }
 
   @Test func conflictingWrites_areNotBlamedOnADeadNode() throws {
@@ -347,7 +347,7 @@ import Testing
 
   @Test func nodes_areNotCalledUnreachable_whenTheVotersHaveNoMajority() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=2,b=2")
-    screen.expect("+2 P Enter +35", says: ["? no majority"], not: ["✗ unreachable"])
+    screen.expect("+2 P Enter +35", says: ["● no majority"], not: ["✗ unreachable"])
   }
 
   /// The second crash leaves one of three nodes, long after the first failover took a second or two.
@@ -366,6 +366,6 @@ import Testing
 
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
-    screen.expect("+2 Down Y +2 P Enter +6", says: ["majority needs gray n2"])
+    screen.expect("+2 Down Y +2 P Enter +6", says: ["majority needs n2, whose gray failure"])
   }
 }

@@ -225,7 +225,7 @@ import Testing
 
   @Test func runningNode_thatTooFewSentinelsSee_isNotSuspected() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+1 :freeze_n3 :kill_n1 +6", says: ["? no majority"])
+    screen.expect("+1 :freeze_n3 :kill_n1 +6", says: ["● no majority"])
   }
 
   @Test func lateRead_isNotFresh_asItsDefinitionSays() throws {

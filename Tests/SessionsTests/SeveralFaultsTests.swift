@@ -30,7 +30,7 @@ import Testing
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=5")
     screen.expect(
       "+3 Down Y +8 Down K +1 Down Y +3",
-      says: ["enough to confirm reads, but not to store writes", "n2 ≈ gray"])
+      says: ["blocks writes but not reads", "n2 ≈ gray"])
   }
 
   @Test func narrowShareOfABar_hasItsWord() throws {
@@ -74,7 +74,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "shard-move")
     let text = screen.text(after: "+2 S +7 P Enter +8")
     #expect(text.contains(/fencing off[^\n]*loses \d+ acknowledged writes/), "\(text)")
-    let time = /in the failover at \S+/
+    let time = /lost in (?:the failover at \S+|failovers)/
     let before = try #require(screen.text(after: "a +6").firstMatch(of: time)).0
     #expect(screen.text(after: "U +5").firstMatch(of: time)?.0 == before)
   }
@@ -119,12 +119,14 @@ import Testing
 
   @Test func grayVoter_isNamedAsWhatBlocksAFailover() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+8 Down Down Y +10", says: ["the promoted n2 needs gray n3 for a majority"])
+    screen.expect(
+      "+8 Down Down Y +10", says: ["the promoted n2 needs n3 (gray failure) for a majority"])
   }
 
   @Test func grayVoter_explainsFreshReadsWithoutAQuorum() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "5")
-    screen.expect("+4 Down Y +3 P Enter +2", says: ["majority needs gray n2"], not: ["any key"])
+    screen.expect(
+      "+4 Down Y +3 P Enter +2", says: ["majority needs n2, whose gray failure"], not: ["any key"])
   }
 
   @Test func lostTransfers_keepTheirCause_afterAnotherFault() throws {
@@ -152,9 +154,9 @@ import Testing
     screen.expect("Y +3", says: ["a 0%"], not: ["everywhere 100%"])
   }
 
-  @Test func faultThatEndsByItself_explainsWhyTheHeadlineIsMeasuring() throws {
+  @Test func loadThatEnds_leavesTheOtherFaultsInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 K +2 H +10", says: ["Measuring again: the hot key has cooled down."])
+    screen.expect("+2 K +2 H +10", says: ["n1 is down."], not: ["Measuring"])
   }
 
   @Test func partitionOfADeadPrimary_isNotBlamed() throws {
@@ -166,13 +168,13 @@ import Testing
   @Test func narrowHeadingsOfDataCenters_keepTheirWords() throws {
     var screen = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
-    #expect(text.contains(/ame\w* \d+% stale +eur\w* \d+% ok +asia \d+% stale/), "\(text)")
+    #expect(text.contains(/ame\w* \d+% stale +eur\w* writes \d+% +asia \d+% stale/), "\(text)")
     screen.expect("w", says: ["Now: every local"])
   }
 
   @Test func promotedLeader_saysWhomItWaitsFor() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=2")
-    screen.expect("+8 K +7 Down Y +2 w", says: ["the promoted n4 waits for gray n2"])
+    screen.expect("+8 K +7 Down Y +2 w", says: ["the promoted n4 waits for n2 (gray failure)"])
   }
 
   @Test func barThatIsTooNarrow_givesWayToItsWords() throws {

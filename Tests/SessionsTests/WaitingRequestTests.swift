@@ -72,8 +72,8 @@ import Testing
   /// The requests of the side without a majority wait for 7s, and then fail.
   @Test func requestsThatWaitForATimeout_areSaidToFail() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=1")
-    screen.expect("+3 P Enter +4", says: ["waited over 1s"], not: ["Earlier ones failed"])
-    screen.expect("+12", says: ["waited over 1s. Earlier ones failed."])
+    screen.expect("+3 P Enter +4", says: ["waited over 1s"], not: ["time out"])
+    screen.expect("+12", says: ["wait or time out."])
   }
 
   /// A third of the clients wait for a slow link, and another third have lost their only node.

@@ -156,8 +156,8 @@ enum StatusLine {
       }
       guard count == 1 else { return .bold("✂ ", .failed) + .strong("\(count) partitions") }
       let seconds = scene.wholeSeconds(since: since)
-      let label = ActionRows.partitionLabel(shape, scene.simulation)
-      // A label such as `half ╱ half, except n3` ends in a remark, which no verb can follow.
+      let label = shape.label(scene.simulation)
+      // A label such as `n1 n2 ╱ n3, one way` ends in a remark, which no verb can follow.
       let verb = label.text.contains(",") ? "," : isBrief ? "" : " partitioned"
       return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"
     case .healing, .healed:

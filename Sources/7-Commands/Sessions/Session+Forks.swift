@@ -11,7 +11,8 @@ extension Session {
     if state.undo.count < undoBefore.count { workspace.lesson?.runner.willUndo() }
     let isFork: Bool
     do { isFork = try timeline.inject(action) } catch {
-      return AppReducer.refused(&state, action, error)
+      AppReducer.refused(&state, action, error)
+      return limitMessage()
     }
     if action.requestedKey != nil {
       workspace.pendingOperation = timeline.simulation.latestUserOperation
@@ -38,6 +39,13 @@ extension Session {
     else { return }
     workspace.genericEvents.append(new.event)
     state.message = Message(.note, new.sentence)
+    limitMessage()
+  }
+
+  /// Lets the message go when it has been read. It hides a row, and the cluster may change meanwhile.
+  private func limitMessage() {
+    let until = timeline.simulation.now + .seconds(6) * max(1, Int(state.speed))
+    state.message?.until = until
   }
 
   /// Undoes an action by rewinding the simulation to just before that action. This is for actions

@@ -244,8 +244,12 @@ struct ScreenClaims {
     guard explained == reported else {
       return "causes for \(explained) failed, stalled and stale requests, of \(reported)"
     }
-    // The headline has room for the two largest shares.
-    let harms = [Harm.Kind.failed, .waited, .stale].flatMap(outcomes.harms)
+    // The headline has room for the two largest shares. Failed and waiting requests are one.
+    let areBoth = [Harm.Kind.failed, .waited].allSatisfy {
+      outcomes.harms($0)[0].share >= $0.threshold
+    }
+    let kinds: [Harm.Kind] = areBoth ? [.failedOrWaited, .stale] : [.failed, .waited, .stale]
+    let harms = kinds.flatMap(outcomes.harms)
     return harms.filter { !isOutdated && $0.share >= Self.threshold }
       .sorted { $0.share > $1.share }.prefix(2)
       .first { !headline.contains($0.subject) }.map { "the headline doesn't say \($0.subject)" }

@@ -39,7 +39,7 @@ public struct FailureRow: Equatable, Sendable {
 
   private init(_ subject: String, _ predicate: String, _ failures: [KnownFailure]) {
     (self.subject, predicates) = (subject, [predicate])
-    self.failures = failures.worstFirst(\.risk)
+    self.failures = failures.gravestFirst
   }
 
   /// Folds failures into rows, the worst first and the unmeasured last.
@@ -82,7 +82,8 @@ public struct FailureRow: Equatable, Sendable {
       let isRest = parts.count > 1 && part.count > 2 && !part[0].risk.cost!.settlement.staysDown
       let name = kind.name(
         part.map(\.risk.victim), of: failures.count,
-        areAlike: areAlike && measured.count == failures.count)
+        areAlike: areAlike && measured.count == failures.count
+          && measured.allSatisfy { areClose($0.worstShare, measured[0].worstShare, slack: 0.02) })
       return FailureRow(isRest ? "Another \(kind.noun)" : name, kind.predicate, part)
     }
   }
@@ -133,16 +134,36 @@ extension Array {
   }
 }
 
+extension [KnownFailure] {
+  /// Like `worstFirst`, for failures of one kind. Outages of about the same length differ in it by
+  /// chance, so one that hits clearly more requests comes first.
+  var gravestFirst: Self {
+    var sorted = worstFirst(\.risk)
+    guard let first = sorted.first?.risk.cost else { return sorted }
+    let shares = sorted.map {
+      $0.risk.cost.flatMap { $0.endsLike(first) ? $0.worstShare : nil } ?? 0
+    }
+    let widest = shares.indices.max { shares[$0] < shares[$1] }!
+    if shares[widest] > 1.2 * shares[0] { sorted.swapAt(0, widest) }
+    return sorted
+  }
+}
+
+private func areClose(_ one: Double, _ two: Double, slack: Double) -> Bool {
+  (one > 0) == (two > 0) && abs(one - two) <= slack + max(one, two) / 5
+}
+
 extension Risk.Cost {
   /// Whether a reader would call the two outcomes the same.
   fileprivate func isAbout(_ other: Risk.Cost) -> Bool {
-    func areClose(_ one: Double, _ two: Double, slack: Double) -> Bool {
-      (one > 0) == (two > 0) && abs(one - two) <= slack + max(one, two) / 5
-    }
+    endsLike(other) && abs(worstShare - other.worstShare) <= 0.1
+  }
+
+  /// Whether the two outcomes last about as long, and leave about the same behind.
+  fileprivate func endsLike(_ other: Risk.Cost) -> Bool {
     let (own, others) = (settlement, other.settlement)
     return (recoveryTime == nil) == (other.recoveryTime == nil) && own.staysDown == others.staysDown
       && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
-      && abs(worstShare - other.worstShare) <= 0.1
       && areClose(own.lastingShare, others.lastingShare, slack: 0.02)
       && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
       && areClose(Double(max(0, loss.writes)), Double(max(0, other.loss.writes)), slack: 3)

@@ -50,7 +50,7 @@ extension FailureVerdict {
       return
     }
     let losses = results.failures.filter { $0.risk.isLoss && !$0.risk.isRefused }.worstFirst(\.risk)
-    let nodes = losses.filter(\.kind.subject.isDatabaseNode)
+    let nodes = losses.filter(\.kind.subject.isDatabaseNode).gravestFirst
     guard !nodes.isEmpty, losses.allSatisfy({ $0.risk.cost != nil }) else { return nil }
     let fatal = nodes.filter { $0.risk.cost!.isLasting }
     let worst = fatal.first ?? nodes[0]

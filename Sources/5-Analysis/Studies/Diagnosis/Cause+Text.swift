@@ -8,6 +8,9 @@ extension Cause.Kind {
     [.noQuorum, .noReplica, .noLeader, .syncReplica, .tooFewInSync, .falseSuspicion].contains(self)
   }
 
+  /// Whether too few of a key's replicas responded, which can take several faults together.
+  public var isLackOfReplicas: Bool { self == .noQuorum || self == .noReplica }
+
   /// The name of the component that served a stale read with this cause, such as "CDN" or
   /// "replicas".
   public var source: String {
@@ -24,7 +27,7 @@ extension Cause.Kind {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
     case .noLeader: "the node that leads the key did not respond, or was being replaced"
-    case .syncReplica: "the primary waited for a replica that did not respond"
+    case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
     case .shardMove: "the key's shard was being moved"
@@ -113,7 +116,7 @@ extension Diagnosis.Finding {
     case .noQuorum: return "No quorum"
     case .noReplica: return "No replica responds"
     case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
-    case .syncReplica: return "No synchronous replica"
+    case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
     case .falseSuspicion: return "False suspicion"
     case .shardMove: return "Shard move"

@@ -36,9 +36,10 @@ extension Diagnosis {
       + (isStale ? outcomes.harms(.stale) : [])
   }
 
-  /// Whether the only harm is that requests wait, while about as many older ones end in a failure.
+  /// Whether requests wait rather than fail, while about as many older ones end in a failure.
   public var areWaitsTimingOut: Bool {
-    !harms.isEmpty && harms.allSatisfy { $0.kind == .waited }
+    Set(harms.map(\.kind)).subtracting([.stale]) == [.waited]
+      && 2 * outcomes.stalled > outcomes.waited
       && 2 * record.finished(in: window).failed > outcomes.waited
   }
 

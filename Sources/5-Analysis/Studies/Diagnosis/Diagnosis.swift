@@ -44,9 +44,12 @@ public struct Diagnosis: Sendable {
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
     /// Whether requests for one key are what overloads the hosts, rather than their having been made
-    /// smaller.
+    /// smaller or a burst that has since ended.
     public var isHotKey: Bool {
-      isMostly(.hotKey) && !isHotKeyCleared && faults.first?.isDownsize != true
+      let isOutlasted = faults.first.map {
+        $0.isDownsize || !$0.isActive && $0.action.verb == "burst"
+      }
+      return isMostly(.hotKey) && !isHotKeyCleared && isOutlasted != true
     }
 
     /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
@@ -262,13 +265,16 @@ public struct Diagnosis: Sendable {
         }
       return confirmed
     }
+    let bursts = failures.first?.faults.filter { $0.isActive && $0.action.verb == "burst" } ?? []
     (failures, staleReads) = (failures.map(confirmed), staleReads.map(confirmed))
     lateRequests = lateRequests.map(confirmed)
     guard failures.first?.kind == .overloaded, failures[0].faults.isEmpty else { return }
     let named = failures.flatMap(\.faults).map(\.number)
-    failures[0].faults = faults.filter {
+    let needed = faults.filter {
       blame.neededForFailures.contains($0.number) && !named.contains($0.number)
     }
+    // Without a burst, as many requests may fail for another reason, but it still is the load.
+    failures[0].faults = needed.isEmpty ? [] : bursts + needed
   }
 
   /// Returns `blame` with the same verdict for all faults that hit several hosts alike at one moment.

@@ -57,13 +57,16 @@ extension Simulation {
     let place =
       holders.count > 2
       ? "\(holders.count) nodes" : holders.map { host($0).name }.joined(separator: " and ")
-    let areStranded = "\(plural(stranded.count, "is", "are")) stranded on \(place)"
+    let lost = counted(lostWrites.count, "lost write")
+    let subject =
+      stranded.count < lostWrites.count ? "\(NumberFormat.count(stranded.count)) of \(lost)" : lost
+    let clause = "\(subject) \(plural(stranded.count, "is", "are")) stranded on \(place)"
+    let replication = settings.replication
+    guard replication.rejoinsDiverged || replication.decider != .leaseStore else {
+      return ["\(clause), which must be wiped to rejoin", clause]
+    }
     let rejoin = "when " + plural(holders.count, "it rejoins", "they rejoin")
-    return [
-      "\(counted(stranded.count, "acknowledged write")) \(areStranded), and will be discarded \(rejoin)",
-      "\(counted(stranded.count, "write")) \(areStranded), to be discarded \(rejoin)",
-      "\(counted(stranded.count, "write")) \(areStranded)",
-    ]
+    return ["\(clause), to be discarded \(rejoin)", clause]
   }
 }
 

@@ -124,7 +124,8 @@ public struct FixSearch {
       health = study.health!
       // A failover catches a few writes in flight by chance, and its pause is still worth a fix.
       let isChance =
-        (1...9).contains(before.loss.writes) && !before.isLasting && cost.worstHarm != nil
+        before.loss.writes > 0 && !before.differsInLostWrites(from: cost) && !before.isLasting
+        && cost.worstHarm != nil
       guard cost.relief(from: before) == .full, !isChance else { return }
       result = .nothing(
         "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
@@ -161,6 +162,12 @@ extension Simulation {
 extension Risk.Cost {
   public enum Relief: Comparable, Sendable { case none, partial, full }
 
+  /// The number of writes that a failover catches in flight varies by chance.
+  fileprivate func differsInLostWrites(from other: Risk.Cost) -> Bool {
+    let (own, others) = (max(0, loss.writes), max(0, other.loss.writes))
+    return Double(abs(own - others)) > 3 * Double(own + others).squareRoot()
+  }
+
   /// How much of the worst harm of `before` is gone here. An outage is worse than lost writes, those
   /// are worse than a pause, and that is worse than stale reads.
   public func relief(from before: Risk.Cost) -> Relief {
@@ -178,8 +185,7 @@ extension Risk.Cost {
       return .full
     }
     let (lost, lostBefore) = (max(0, loss.writes), max(0, before.loss.writes))
-    // The number of writes that a failover catches in flight varies by chance.
-    let differs = Double(abs(lost - lostBefore)) > 3 * Double(lost + lostBefore).squareRoot()
+    let differs = differsInLostWrites(from: before)
     if lostBefore > 0, lost == 0 { return .full }
     if differs, lost > lostBefore { return .none }
     if differs, 3 * lost < 2 * lostBefore { return .partial }

@@ -33,7 +33,11 @@ public struct WorstHarm: Equatable, Sendable {
     if let start, prelude != nil {
       return "\(verb) for \(start), then \(NumberFormat.percent(harms[0].share))"
     }
-    guard let until else {
+    // A remainder that is about as large is no end.
+    let goesOn = remainder.map {
+      $0.requests == harms[0].requests && $0.kind == kind && $0.share > 0.8 * harms[0].share
+    }
+    guard let until, goesOn != true else {
       // Replicas that can't reach each other differ on ever more keys, so that share doesn't hold.
       return kind == .stale
         ? period + "at least " + NumberFormat.duration(seconds: observed.seconds)
@@ -44,6 +48,10 @@ public struct WorstHarm: Equatable, Sendable {
         + ($0.kind == kind ? "" : " " + $0.kind.verb)
     }
     let end = NumberFormat.duration(seconds: until.seconds)
+    // "Wait for 500ms" would read like the length of a wait, which is over a second.
+    if kind == .waited, start == nil, until < .seconds(2) {
+      return "wait, in the first \(end)" + (rest ?? "")
+    }
     return (start == end ? "\(verb) briefly at " : period) + end + (rest ?? "")
   }
 }

@@ -10,7 +10,11 @@ enum OutcomeBar {
   /// only if they fare differently from the reads somewhere, or if there are no reads.
   static func kinds(of all: [Outcomes]) -> [RequestKind] {
     if all.allSatisfy({ $0[.read].total == 0 }) { return [.write] }
-    let differ = all.contains { $0.harms(.failed).count > 1 || $0.harms(.waited).count > 1 }
+    // Writes can be too few for a certain difference, but panel 1 shows a large one anyway.
+    let differ = all.contains {
+      $0.harms(.failed).count > 1 || $0.harms(.waited).count > 1
+        || $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
+    }
     return differ ? RequestKind.allCases : [.read]
   }
 
@@ -95,7 +99,9 @@ enum OutcomeBar {
   private static func labels(_ segments: [Segment]) -> [String]? {
     func label(_ listed: [Segment]) -> String? {
       let full = phrase(listed, ", ").text
-      return [" \(full) ", full, phrase(listed, ", ", isShort: true).text]
+      // A label must not run into that of the next segment.
+      let gap = listed[0].column == segments.last!.column ? "" : " "
+      return [" \(full) ", full + gap, phrase(listed, ", ", isShort: true).text + gap]
         .first { $0.columns <= listed[0].cells.count }
     }
     var labels = segments.map { label([$0]) ?? "" }

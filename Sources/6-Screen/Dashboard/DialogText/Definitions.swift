@@ -11,7 +11,7 @@ enum Definitions {
   private static let screen: [Entry] = [
     (
       "availability",
-      "of the requests that finished in the last two seconds, the share that succeeded. "
+      "of the requests that panel 1 describes, the share that succeeded. "
         + "Reads and writes get a number each if they differ."
     ),
     (
@@ -22,7 +22,7 @@ enum Definitions {
     (
       "stale",
       "the read returned a value that a completed write had overwritten before the read began, "
-        + "or siblings that lacked such a write."
+        + "or, with version vectors, a set of versions without that write."
     ),
     ("fresh", "the share of all reads that got the latest value within 1s."),
     (

@@ -28,7 +28,8 @@ struct WhyDialog: Dialog {
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
-    isJoint = scene.blockingFaults.count > 1
+    let isJoint = scene.blockingFaults.count > 1
+    self.isJoint = isJoint
     let since = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
@@ -48,11 +49,12 @@ struct WhyDialog: Dialog {
     let frequent = present.failures.filter { $0.share >= 0.05 }
     let explained = hidesCause || isMeasuring ? [] : frequent + present.mainStaleReads
     details = explained.compactMap { finding in
-      // The row names its faults already.
+      // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
-      return text.specifics?.first { text.state.isEmpty || !$0.contains(text.state) }.map {
-        (finding, $0)
+      let said = Self.namesFaults(finding, isJoint: isJoint) ? [text.state, "stranded"] : []
+      return text.specifics?.first { clause in !said.contains { !$0.isEmpty && clause.contains($0) }
       }
+      .map { (finding, $0) }
     }
     // The causes that Why names come first, then the other present ones, whatever each has cost.
     let named = scene.diagnosis.mainFailures.map(\.kind)
@@ -61,14 +63,19 @@ struct WhyDialog: Dialog {
       (named.contains($0.kind) ? 1 : 0, current.contains($0.kind) ? 1 : 0, $0.count)
         > (named.contains($1.kind) ? 1 : 0, current.contains($1.kind) ? 1 : 0, $1.count)
     }
-    let large = ranked.prefix(5).count { $0.share >= 0.1 || current.contains($0.kind) }
-    let largest = Array(ranked.prefix(max(3, large))) + diagnosis.lateRequests.prefix(2)
+    let large = ranked.dropFirst(3).filter { $0.share >= 0.1 || current.contains($0.kind) }
+    let largest = Array(ranked.prefix(3)) + large.prefix(2) + diagnosis.lateRequests.prefix(2)
     let isShort = ranked.count + diagnosis.lateRequests.count <= 3
     let failures = largest.filter {
       isShort || $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
     }
     let stale = Array(diagnosis.staleReads.prefix(2))
-    findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
+    let all = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
+    // Causes that would give the fault away have one title, which gets one row.
+    var symptoms: Set<String> = []
+    findings = all.filter { finding in
+      !scene.hidesCause || Self.symptom(finding).map { symptoms.insert($0.title).inserted } ?? true
+    }
   }
 
   var title: String {
@@ -129,12 +136,12 @@ struct WhyDialog: Dialog {
       let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
       return (NumberFormat.count(lost.count(cause)), cause.summary + caveat)
     }
-    for text in simulation.strandedWritesText.dropFirst().prefix(1) {
-      lines += Phrase.wrapped("Of those, " + text, .soft, width: width - 3)
-    }
     for (count, text) in causes {
       lines += Phrase.wrapped(
         text, .soft, width: width - 12, after: .bold(count.rightAligned(8), .failed) + "  ")
+    }
+    for text in simulation.strandedWritesText.prefix(1) {
+      lines += Phrase.wrapped(text, .soft, width: width - 3)
     }
     return lines + items
   }
@@ -146,10 +153,11 @@ struct WhyDialog: Dialog {
   /// What stands below the findings: the count of those without a row, and the losses.
   private func closingLines(width: Int) -> [Phrase] {
     // Panel 1 also counts the requests that have been waiting since before the period.
-    let older = findings.isEmpty ? 0 : present.stalledCount - diagnosis.outcomes.stalled
-    let rest = findings.reduce(harmed + older) { $0 - $1.count }
-    let others = Phrase.soft(NumberFormat.count(rest).rightAligned(8) + "  Other causes")
-    return (rest > 0 ? [others] : []) + Why.failedQueries(simulation) + lossLines(width: width)
+    let older = present.stalledCount - diagnosis.outcomes.stalled
+    let rest = findings.reduce(harmed) { $0 - $1.count }
+    let counts = [(rest, "Other causes"), (older, "Waiting since before this period")]
+      .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
+    return counts + Why.failedQueries(simulation) + lossLines(width: width)
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
@@ -230,7 +238,9 @@ struct WhyDialog: Dialog {
         String(name.prefix(columnWidth - 1)),
         Style(.location(index), .bold))
     }
-    canvas.text(1, Self.firstRow - 1, "now: share of the latest requests", .soft)
+    let whole =
+      findings.contains(where: \.kind.isStale) ? "requests or reads" : "the latest requests"
+    canvas.text(1, Self.firstRow - 1, "now: share of " + whole, .soft)
     canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
     var y = Self.firstRow
     for (index, finding) in findings.enumerated() {
@@ -292,50 +302,51 @@ struct WhyDialog: Dialog {
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
     Bar(Double(finding.count) / Double(harmed), look: .solid, style: Style(role, on: .track))
-      .draw(&canvas, x, y, width: max(0, canvas.width - x - 3))
+      .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)
     guard isChosen else { return }
     canvas.pointer(0, y, "▶")
     canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count), .chip)
   }
 
-  /// The title and explanation of a diagnosed cause. If the lesson asks the learner to find the
-  /// fault, only the symptom is described.
-  private func words(_ finding: Diagnosis.Finding) -> (title: String, meaning: String) {
+  /// Describes only the symptom of a cause that would give away the fault that a lesson asks for.
+  private static func symptom(_ finding: Diagnosis.Finding) -> (title: String, meaning: String)? {
     switch finding.kind {
-    case .packetLoss where hidesCause, .slow where hidesCause, .unreachable where hidesCause,
-      .unresponsive where hidesCause:
+    case .packetLoss, .slow, .unreachable, .unresponsive:
       if finding.isLate { return ("Late", "The responses took over \(Outcomes.stallAfter).") }
       return finding.isMostly(.stalled)
         ? ("No response", "The requests are still waiting.")
-        : ("Timeouts", "The requests timed out.")
-    case .clockSkew where hidesCause:
-      return ("Stale reads", "The database returned a stale value.")
-    default:
-      let faults = namesFaults(finding) ? faults(behind: finding) : ""
-      // What keeps a group without a primary now says nothing about an earlier fault's requests.
-      let cause =
-        (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
-        + (faults.isEmpty ? "" : " (\(faults))")
-      let isQueued =
-        finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
-      let isStorm =
-        finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
-      let ending =
-        isQueued
-        ? ", and other requests queued behind those." : isStorm ? ", most of them retries." : "."
-      return (
-        (finding.isLate ? "Late: " : "") + finding.title(simulation),
-        cause.capitalizedFirst + ending
-      )
+        : ("Timeouts", "The requests timed out. The exercise leaves it to you to find out why.")
+    case .clockSkew: return ("Stale reads", "The database returned a stale value.")
+    default: return nil
     }
+  }
+
+  /// The title and explanation of a diagnosed cause.
+  private func words(_ finding: Diagnosis.Finding) -> (title: String, meaning: String) {
+    if hidesCause, let symptom = Self.symptom(finding) { return symptom }
+    let isNamed = !hidesCause && Self.namesFaults(finding, isJoint: isJoint)
+    let faults = isNamed ? faults(behind: finding) : ""
+    // What keeps a group without a primary now says nothing about an earlier fault's requests.
+    let cause =
+      (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
+      + (faults.isEmpty ? "" : " (\(faults))")
+    let isQueued =
+      finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
+    let isStorm =
+      finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
+    let ending =
+      isQueued
+      ? ", and other requests queued behind those." : isStorm ? ", most of them retries." : "."
+    return (
+      (finding.isLate ? "Late: " : finding.kind.isStale ? "Stale: " : "")
+        + finding.title(simulation),
+      cause.capitalizedFirst + ending
+    )
   }
 
   /// The faults behind most of a finding's requests, and those behind its present ones.
   private func faults(behind finding: Diagnosis.Finding) -> String {
-    // Load makes stale reads more frequent, but it is not why they are possible.
-    let main = finding.blamedActions(simulation).filter {
-      !finding.kind.isStale || $0.record?.group != .load
-    }
+    let main = finding.blamedActions(simulation)
     let now = present.failures.filter {
       $0.kind == finding.kind && !finding.isLate && present.count(of: finding) > 0
     }
@@ -344,13 +355,16 @@ struct WhyDialog: Dialog {
     let worse = isMain ? present.aggravatingFaults.map(\.action) : []
     let labels = (main + now + worse).map { $0.label(simulation) }.uniqued
     let isPartial = finding.hasOtherFaults && labels.count == main.count && !main.isEmpty
-    return (isPartial ? "mostly " : "") + labels.joined(separator: ", ")
+    return labels.joined(separator: ", ") + (isPartial ? ", among others" : "")
   }
 
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among
-  /// several faults, the recorded one need not be the one that mattered.
-  private func namesFaults(_ finding: Diagnosis.Finding) -> Bool {
-    !hidesCause && !(isJoint && [.noQuorum, .noReplica].contains(finding.kind))
+  /// several faults, the recorded one need not be the one that mattered. And replicas or caches
+  /// that can be stale are so without any fault, which only adds to it.
+  private static func namesFaults(_ finding: Diagnosis.Finding, isJoint: Bool) -> Bool {
+    finding.kind.isStale
+      ? [.lostWrite, .clockSkew].contains(finding.kind)
+      : !(isJoint && finding.kind.isLackOfReplicas)
   }
 
   private func showExample(_ reducer: inout AppReducer) {

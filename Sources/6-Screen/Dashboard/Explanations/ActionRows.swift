@@ -78,7 +78,7 @@ struct ActionRows {
     let action = combined(simulation.pastActions[pastActions].map(\.action))
     var row = Row(
       at: first.at, key: pressed(first, scene), label: label(action, simulation),
-      short: short(last.action))
+      short: short(action))
     if last.action.isSetting, pastActions.count > 1 {
       let labels = simulation.pastActions[pastActions].map { short($0.action) }
       row.label = .strong(labels.uniqued.joined(separator: ", "))
@@ -107,7 +107,9 @@ struct ActionRows {
     }
     if first.isPlanned { row.label += .soft(" (planned)") }
     if first.action.endsFault {
-      guard pastActions.upperBound == simulation.pastActions.count else { return row }
+      // The counts are those of the whole cluster, so another fault would add to them.
+      guard pastActions.upperBound == simulation.pastActions.count, scene.disruptions.isEmpty
+      else { return row }
       if let now = scene.divergentKeys, first.differingKeys > now {
         row.effect = .bold(
           "\(counted(first.differingKeys, "divergent key")), now \(NumberFormat.count(now))",
@@ -146,6 +148,9 @@ struct ActionRows {
       // If the row combines several faults, don't show a duration, because the faults may end at
       // different times.
       guard pastActions.count == 1 else { return row }
+      if let earlier = simulation.fault(replacedBy: fault) {
+        row.label += .soft(" (was \(earlier))")
+      }
       if let original = simulation.fault(repeatedBy: fault) {
         // Only a load lasts longer for being repeated.
         if fault.action.record?.group != .load { row.costs = [] }
@@ -191,9 +196,15 @@ struct ActionRows {
 
   private static func detection(_ fault: FaultTimeline, _ scene: Scene) -> Phrase? {
     let simulation = scene.simulation
+    // One follower's timeout under a bad link is not the cluster's verdict.
+    if case .fault = fault.action, !simulation.settings.actsOnGossip,
+      fault.host.flatMap(simulation.hostID).map(simulation.storageNodes.contains) == true
+    {
+      return nil
+    }
     if let time = simulation.detectionTime(of: fault) {
       // A time of zero means that an earlier fault had already taken the host out of service.
-      guard time > .zero else { return nil }
+      guard time > .zero, !simulation.hasHeadStart(at: fault.at) else { return nil }
       return Phrase("detected in \(NumberFormat.duration(seconds: time.seconds))")
     }
     // Only storage nodes send heartbeats, so a fault on any other host is not detected by gossip.
@@ -265,7 +276,7 @@ struct ActionRows {
 
   static func label(_ action: Action, _ simulation: Simulation) -> Phrase {
     switch action {
-    case .partition(let shape): return .strong("partition ") + partitionLabel(shape, simulation)
+    case .partition(let shape): return .strong("partition ") + shape.label(simulation)
     case .restart(let host): return .strong("restart \(host)")
     case .heal(let number):
       let fault = simulation.faults.first { $0.number == number }
@@ -317,6 +328,7 @@ struct ActionRows {
     switch action {
     case .coldCache: "empty"
     case .ramp: "traffic"
+    case .kill(let host): "kill \(host)"
     case .fault: action.record?.name ?? action.verb
     case .set(let path, let value):
       // A word such as `sync` tells which setting it belongs to, but a number doesn't.
@@ -324,39 +336,6 @@ struct ActionRows {
         .map { "\(path.split(separator: ".").last!) \($0)" } ?? value
     default: action.verb
     }
-  }
-
-  /// Names the two sides of a partition.
-  static func partitionLabel(_ shape: PartitionShape, _ simulation: Simulation) -> Phrase {
-    let locations = simulation.locationNames
-    var words = shape.labels(simulation.storageNodes.count, locations).sides
-    // With one node on each side of a bridge, only the link between those two is down.
-    if case .bridge(let bridge) = shape, simulation.storageNodes.count <= 3 {
-      let ends = simulation.storageNodes.map { simulation.host($0).name }.filter { $0 != bridge }
-      // The voters and the other end are on one side, which decides who keeps a lease.
-      let hasVoters = simulation.otherServers.contains { simulation.host($0).kind == .voter }
-      if ends.count == 2 { words = hasVoters ? ends.map { $0 + "'s side" } : ends }
-    }
-    // The halves are those of the nodes that there were at the time.
-    if shape == .halves, simulation.pastActions.contains(where: \.action.changesMembers) {
-      return .strong("half") + .bold(" ╱ ", .failed) + .strong("half")
-    }
-    let sides = (isBetweenLocations(shape, simulation) ? locations : words).map { side in
-      locations.firstIndex(of: side).map { .bold(simulation.shortLocationNames[$0], .location($0)) }
-        ?? Phrase.strong(side)
-    }
-    return sides[0] + .bold(" ╱ ", .failed) + sides[1]
-  }
-
-  /// Whether `shape` is the `halves` partition and its two halves are exactly the cluster's two
-  /// locations.
-  private static func isBetweenLocations(_ shape: PartitionShape, _ simulation: Simulation) -> Bool
-  {
-    guard shape == .halves, simulation.locationNames.count == 2 else { return false }
-    let locations = simulation.storageViews.filter { $0.state != .left }.map(\.location)
-    let half = (locations.count + 1) / 2
-    return locations.prefix(half).allSatisfy { $0 == 0 }
-      && locations.dropFirst(half).allSatisfy { $0 == 1 }
   }
 }
 
@@ -370,7 +349,7 @@ extension Action {
     }
   }
 
-  fileprivate var changesMembers: Bool { changesMachines || movesKeys }
+  var changesMembers: Bool { changesMachines || movesKeys }
 
   /// Whether the action changes ring membership, so that keys move to new replicas.
   fileprivate var movesKeys: Bool {

@@ -31,12 +31,12 @@ extension CauseText {
       else { continue }
       let subject = "the promoted " + scene.name(promoted.host)
       if let gray = grayVotersNeeded(by: promoted.host) {
-        return "\(subject) needs gray \(gray) for a majority"
+        return "\(subject) needs \(gray) (gray failure) for a majority"
       }
       let gray = servers.map { simulation.host($0.host) }.filter { $0.gray && $0.state == .up }
       guard settings.replication.mode == .sync, !gray.isEmpty, !simulation.host(promoted.host).gray
       else { continue }
-      return "\(subject) waits for gray \(FaultText.list(gray.map(\.name), of: "server"))"
+      return "\(subject) waits for \(FaultText.list(gray.map(\.name), of: "server")) (gray failure)"
     }
     return nil
   }
@@ -74,7 +74,10 @@ extension CauseText {
     if settings.replication.fullCoverage, !isRaft, scene.usable.allSatisfy({ $0 == 0 }),
       scene.leaders.groups > 1
     {
-      let rule = "every shard stops serving while one has no primary"
+      let rule =
+        scene.diagnosis.outcomes.share(\.unserved) > 0.95
+        ? "every shard stops serving while one has no \(role)"
+        : "all shards just stopped, as one has no \(role)"
       return ["\(state), and \(rule)", rule, state]
     }
     let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
@@ -82,22 +85,47 @@ extension CauseText {
     if isPartition, isReplaced, scene.usable.allSatisfy({ $0 == 1 }) {
       return [
         "requests went to \(hosts), across the partition, until a new \(role) took over",
-        "these requests began before the new \(role) took over",
+        "these requests began before the new \(role) took over", "it has just been replaced",
       ]
     }
     let unreplaced = unreplacedLeaderships(of: host)
     if !unreplaced.isEmpty, unreplaced.allSatisfy({ $0.fencedAt != nil && $0.until == nil }) {
       let fenced = "\(host.name) is fenced"
-      return ["\(state), and \(fenced), because it can't reach a majority", fenced]
+      let obstacle = unreplaced.compactMap(simulation.failoverObstacle).first
+      guard let obstacle, settings.replication.failsOverByItself else {
+        return ["\(state), and \(fenced), because it can't reach a majority", fenced]
+      }
+      return ["\(fenced), and \(obstacle.text)", "\(fenced), and can't be replaced"]
     }
-    if isPartition, unreplaced.isEmpty || unreplaced.contains(where: { $0.until == nil }) {
+    // After a failover, the new leader can be across a partition as well.
+    let isStillApart =
+      scene.situation.isPartitioned && scene.usable.contains { $0 < 1 }
+      && !scene.leaders.groupLeaders.contains(nil)
+    let isNew = simulation.leaderships.contains {
+      $0.from > max(fault.at, scene.diagnosis.end - .seconds(2))
+    }
+    if isStillApart, isNew {
+      let obstacle = "some clients can't reach it across the partition"
+      return [
+        "it has just been replaced, and " + obstacle, "it was just replaced, during a partition",
+      ]
+    }
+    if isStillApart
+      || isPartition && (unreplaced.isEmpty || unreplaced.contains { $0.until == nil })
+    {
       let who = affectedLocations.map { "clients in " + $0 } ?? "these requests"
       let obstacle = "\(who) can't reach it across the partition"
-      return ["a key has one \(role), and \(obstacle)", obstacle, "it is across the partition"]
+      return ["a key has one \(role), and \(obstacle)", obstacle, "\(who) can't reach it"]
     }
     if let waiting = promotedBehindGrayReplica { return [state + ", and " + waiting, waiting] }
+    if scene.leaders.groups > 1, scene.votersLackMajority, !scene.situation.isPartitioned,
+      settings.replication.failsOverByItself, settings.storage.n > 1
+    {
+      let obstacle = FailoverObstacle.noMajority.text
+      return ["\(state), and \(obstacle)", obstacle]
+    }
     // What keeps one group without a leader says nothing about the others.
-    if scene.leaders.groups > 1, faults.count > 1 { return [state] }
+    if scene.leaders.groups > 1, faults.count > 1, settings.storage.n > 1 { return [state] }
     if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
       return [
         "\(host.name) \(grayFailure(of: host, isPlural: false)), so it remains the \(role)",
@@ -107,6 +135,7 @@ extension CauseText {
     let promoted = simulation.replicaGroups.joined().first {
       $0.role == .primary && $0.isRunning && !$0.isReady
     }
+    let isUndetected = host.state != .up && simulation.detectionTime(of: fault) == nil
     let failover: String? =
       if unreplaced.isEmpty {
         isWaiting
@@ -122,8 +151,13 @@ extension CauseText {
         "failover is manual"
       } else {
         unreplaced.compactMap(simulation.failoverObstacle).first?.text
+          ?? (isUndetected ? "the failover timeout has not expired" : nil)
       }
     let brief = unreplaced.isEmpty ? "requests went to the old \(role)" : state
-    return (failover.map { ["\(state), and \($0)", $0] } ?? []) + [brief]
+    // What blocks the failover makes no sense without what happened to the leader.
+    let own = FaultText.state(of: faults.filter { $0.host == host.name }, simulation)
+    return failover.map { reason in
+      ["\(state), and \(reason)"] + (own.isEmpty ? [] : ["\(own); \(reason)"]) + [reason, brief]
+    } ?? [brief]
   }
 }

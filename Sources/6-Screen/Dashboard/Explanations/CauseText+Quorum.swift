@@ -48,10 +48,8 @@ extension CauseText {
     guard scene.diagnosis.outcomes.worseKind == .write,
       let leader = scene.leaders.groupLeaders.first ?? nil, let gray = grayVotersNeeded(by: leader)
     else { return nil }
-    let need = "the \(settings.leaderWord)'s majority needs gray \(gray)"
-    return [
-      need + ": enough to confirm reads, but not to store writes", need + " to store writes", need,
-    ]
+    let need = "a majority needs \(gray), whose gray failure blocks writes"
+    return [need + " but not reads", need]
   }
 
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
@@ -102,16 +100,17 @@ extension CauseText {
     let general =
       ["\(rule), but \(shortage)"]
       + (isPartition
-        ? ["\(rule), but too few are reachable", "too few replicas are reachable"] : [shortage])
+        ? ["\(rule), but too few are reachable", "too few replicas are reachable"]
+        : [shortage, "too few replicas respond"])
     let names = simulation.shortLocationNames
     // Consider only the locations whose requests fail because of this finding. Skip those that fail
     // for another reason, such as having no server at all.
     let failing = names.indices.filter {
       scene.usable[$0] < 1 && scene.diagnosis.count(of: finding, in: $0) > 0
     }
-    if isPartition, failing.isEmpty, storage.engine == .leaderless, let needed {
+    if scene.situation.isPartitioned, failing.isEmpty, storage.engine == .leaderless, let needed {
       // The keys have a quorum through other coordinators.
-      let nodes = simulation.storageNodes
+      let nodes = scene.nodes.filter { $0.state == .up }.map(\.id)
       let isolated = scene.nodes.filter { node in
         node.state == .up && nodes.count { simulation.reachable(node.id, $0) } < needed
       }
@@ -139,7 +138,9 @@ extension CauseText {
     let best = failing.map { scene.usable[$0] }.max()!
     let least = best == worst ? "" : NumberFormat.percent(1 - best) + " to "
     let keys = best == 0 ? "any key" : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
-    return ["\(who) can't reach \(quorum) for \(keys)", "\(who) can't reach \(quorum)"]
+    let lack = "\(who) can't reach a quorum"
+    let short = "(\(needed) of \(replicas))"
+    return ["\(lack) (\(quorum)) for \(keys)", "\(lack) \(short) for \(keys)", "\(lack) \(short)"]
   }
 
   var noReplica: [String]? {

@@ -48,11 +48,11 @@ extension CauseText {
       return gray == 1
         ? [
           "\(hosts) \(grayFailure(of: host, isPlural: false)), so it keeps getting requests",
-          "\(hosts) looks healthy but never responds", "\(hosts) is gray",
+          "\(hosts) accepts requests but never responds", "\(hosts) never responds",
         ]
         : [
           "\(hosts) \(grayFailure(of: host, isPlural: true)), so they keep getting requests",
-          "\(hosts) look healthy but never respond", "\(hosts) are gray",
+          "\(hosts) accept requests but never respond", "\(hosts) never respond",
         ]
     }
     if gray > 0 || views.contains(where: { $0.kind != host.kind })
@@ -93,15 +93,14 @@ extension CauseText {
     let some = finding.hosts.count > 3 ? "\(finding.hosts.count) of the servers" : hosts
     let excess = "more requests arrive than \(some) can handle"
     if finding.isHotKey, let key = simulation.overloadingKey {
-      let share = NumberFormat.percent(Double(finding.count(with: .hotKey)) / Double(finding.count))
       // Every replica of a leaderless database serves the key, whether or not it is overloaded.
       let isReplicated = host?.kind == .storage && settings.storage.engine == .leaderless
       let servers = (isReplicated ? simulation.replicas(ofKey: key) : finding.hosts).sorted()
       let names = FaultText.list(servers.map(scene.name), of: "server")
       let holders = "which only \(names) \(plural(servers.count, "serves", "serve"))"
       return [
-        "\(share) of failures are for \(key), \(holders); adding servers helps little",
-        "\(share) of failures are for \(key), \(holders)", "\(key) overloads \(hosts)",
+        "too many requests are for \(key), \(holders); adding servers helps little",
+        "too many requests are for \(key), \(holders)", "\(key) overloads \(hosts)",
       ]
     }
     if let fault, fault.isDownsize, !fault.isActive, case .resize(_, let size) = fault.action {
@@ -121,7 +120,7 @@ extension CauseText {
     guard let fault else { return [excess, "too much load on \(hosts)"] }
     if let end = fault.endedAt {
       guard end < scene.diagnosis.end else { return inFlight }
-      return ["\(state), but \(hosts) can't catch up yet", "the backlog remains"]
+      return ["\(state), but \(hosts) can't catch up yet", "\(hosts) can't catch up yet"]
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.verb == "slow" }
     if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {

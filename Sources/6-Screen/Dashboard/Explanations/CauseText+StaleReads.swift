@@ -44,7 +44,7 @@ extension CauseText {
   }
 
   var replica: [String]? {
-    if let end = fault?.endedAt {
+    if let end = fault?.endedAt, !isLoad {
       guard end < scene.diagnosis.end else { return inFlight }
       return [
         "\(state), but replicas still lack the writes that they missed",
@@ -82,7 +82,10 @@ extension CauseText {
           "quorums need not overlap"
         )
       }
-      return ("with R=\(r) W=\(w), a read can miss the latest write", "R+W ≤ N")
+      return (
+        "with R=\(r) W=\(w), a read can miss the latest write",
+        r + w < scene.replicationFactor ? "R+W < N" : "R+W = N"
+      )
     case .partialQuorum:
       return (
         "without a quorum, a request settles for the replicas that it reaches",

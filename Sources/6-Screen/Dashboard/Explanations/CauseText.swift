@@ -18,12 +18,7 @@ struct CauseText {
 
   /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
   var details: [String] {
-    // The detailed explanation relies on the current settings. Skip it if the user's latest action
-    // changed a setting after the diagnosed requests ended.
-    let isCurrent = simulation.pastActions.last.map {
-      !$0.action.isSetting || $0.at < scene.diagnosis.end
-    }
-    let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.summary(simulation)]
+    let clauses = specifics ?? [finding.summary(simulation)]
     // Mention queues if at least 20% of the failures were caused by queueing. A request that
     // doesn't need the faulty host can still fail, because it waits behind requests that do.
     let queued = finding.count(with: .queued)
@@ -36,6 +31,12 @@ struct CauseText {
 
   /// The details that are particular to this cluster, if there are any.
   var specifics: [String]? {
+    // They are about the present cluster, which an action may have changed since these requests.
+    let last = simulation.pastActions.last { !$0.action.isOperation }
+    return last.map { $0.at >= scene.diagnosis.end && !$0.action.endsFault } == true ? nil : present
+  }
+
+  private var present: [String]? {
     switch finding.kind {
     case .noQuorum: noQuorum
     case .noReplica: noReplica
@@ -44,10 +45,17 @@ struct CauseText {
     case .tooFewInSync: nil
     case .falseSuspicion:
       [
-        "the failure detector still marks \(hosts) as down\(because)",
-        "\(hosts) still marked down",
+        "the failure detector had marked \(hosts) as down\(because)",
+        "\(hosts) had been marked down",
       ]
     case .unresponsive: unresponsive
+    case .unreachable
+    where isPartition && settings.actsOnGossip && fault?.agreement == nil
+      && scene.now - fault!.at < .seconds(5):
+      [
+        "requests are sent across the partition until it is detected",
+        "the partition is not detected yet",
+      ]
     case .unreachable:
       isActive
         ? ["requests went to \(hosts), across the partition", "requests crossed the partition"]
@@ -117,11 +125,11 @@ struct CauseText {
     ["\(state), but these requests were sent earlier", "requests began before the fault ended"]
   }
 
-  /// What a host in gray failure does. Only a node that a failure detector watches sends heartbeats.
+  /// What a host in gray failure does. Heartbeats matter only if all nodes watch and reach it.
   func grayFailure(of host: HostView, isPlural: Bool) -> String {
     let ending = isPlural ? "" : "s"
-    return host.kind == .storage && scene.detection.exists
+    return host.kind == .storage && scene.detection.exists && !scene.situation.isPartitioned
       ? "send\(ending) heartbeats but no responses"
-      : "look\(ending) healthy but never respond\(ending)"
+      : "accept\(ending) requests but never respond\(ending)"
   }
 }

@@ -14,6 +14,8 @@ struct ChoiceBars {
   /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
   /// to fork.
   let isMeasured: Bool
+  /// The fault that the other run omits, if that is what it does.
+  private(set) var omitted: FaultTimeline?
   /// The key that makes the opposite CAP trade-off, if that is what the other run does.
   let key: Character?
   /// The label of the second bar, which shows either alternative settings or the run without the
@@ -24,12 +26,14 @@ struct ChoiceBars {
   private let isEarly: Bool
   /// Whether requests will be served without a quorum once the nodes have detected the partition.
   private let waivesQuorum: Bool
-  /// Whether a second primary may yet discard what the first one acknowledges. That is not CP.
-  private let risksSplitBrain: Bool
+  /// Whether acknowledged writes were destroyed, or a second primary or a skewed clock can discard
+  /// some. That is not CP.
+  private let discardsWrites: Bool
   /// Whether the diagnosed requests began before the latest action, and time has passed since.
   private let isOutdated: Bool
   /// The writes that the opposite trade-off has destroyed, and this run has not. A bar can't show them.
   private let extraLosses: Int
+  private let latestAction: Instant?
 
   init?(_ scene: Scene) {
     let simulation = scene.simulation
@@ -41,11 +45,13 @@ struct ChoiceBars {
     let storage = settings.storage
     waivesQuorum =
       storage.engine == .leaderless && (storage.quorum == .sloppy || storage.partialQuorum)
-    risksSplitBrain =
-      settings.replication.failsOverByItself
-      && (scene.promises.database.freshReads.hazards.contains(.splitBrain)
-        || Self.hasDoomedPrimary(scene))
+    let hazards = scene.promises.database.freshReads.hazards
+    discardsWrites =
+      hazards.contains(.skewedClock) || simulation.lostWrites.destroyed > 0
+      || settings.replication.failsOverByItself
+        && (hazards.contains(.splitBrain) || Self.hasDoomedPrimary(scene))
     let action = simulation.pastActions.last { !$0.action.isOperation }
+    latestAction = action?.at
     isOutdated =
       scene.isMeasuring
       || action.map { scene.diagnosis.end <= $0.at && $0.at < simulation.now } == true
@@ -64,10 +70,12 @@ struct ChoiceBars {
       (key, currentLabel, alternativeLabel) = (nil, "", "")
       let actions = baseline?.cost.actions ?? [fault.action]
       let omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
+      self.omitted = omitted
       let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
-      alternativeName =
-        isActive && (baseline != nil || !isMeasured)
-        ? .strong("Without " + Self.name(of: ActionRows.combined(actions), simulation)) : nil
+      let name =
+        omitted.flatMap(simulation.fault(replacedBy:)).map { "If \(omitted!.host!) stayed \($0)" }
+        ?? "Without " + Self.name(of: ActionRows.combined(actions), simulation)
+      alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil
       extraLosses = 0
       fork = baseline.map { ($0.fork.simulation.metrics.outcomes, []) }
     } else {
@@ -104,7 +112,7 @@ struct ChoiceBars {
       simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
         ? "the last partition" : "partition"
     case .fault(let verb, let host, _): "\(verb) \(host)"
-    case .burst, .outage: action.verb
+    case .outage: action.verb
     case .coldCache: "cold caches"
     default: action.label(simulation)
     }
@@ -130,25 +138,48 @@ struct ChoiceBars {
   /// Just after a partition begins, every configuration rejects requests and so appears to be CP. The
   /// labels are left out until the nodes have had time to react.
   private var isUndecided: Bool {
-    guard now.tradeoff == .cp else { return false }
-    return risksSplitBrain
-      || isEarly && (waivesQuorum || key != nil && alternative?.tradeoff == .cp)
+    if isEarly, waivesQuorum { return now.tradeoff != .ap }
+    return now.tradeoff == .cp
+      && (discardsWrites || isEarly && key != nil && alternative?.tradeoff == .cp)
   }
 
-  private static let wideScreen = 110
+  /// The other run has had the key's settings since the latest action. That is worth saying if its
+  /// queues have filled since, which they might not if the key were pressed now.
+  private var keyTime: String {
+    guard key != nil, let main = alternative?.failures.first, let latestAction,
+      main.count(with: .queued) * 5 >= main.count
+    else { return "" }
+    return " at " + NumberFormat.clock(wholeSeconds: latestAction)
+  }
+
+  /// Whether both runs suffer mostly from packet loss, whose stalls come and go for seconds at a time.
+  private var isNoisy: Bool {
+    [now, alternative].allSatisfy { $0?.mainFailures.first?.kind == .packetLoss }
+  }
+
+  private var kinds: [RequestKind] {
+    let other = alternativeName == nil ? nil : alternative
+    return OutcomeBar.kinds(of: [now, other].compactMap { $0?.outcomes })
+  }
+
+  /// Whether the bars leave room to say what their labels mean.
+  private func isWide(_ width: Int) -> Bool { width >= 70 + 40 * kinds.count }
 
   /// Says what the present label means, unless the screen is wide enough to say it beside the bars.
+  /// Without a label, warns if the bars differ by chance.
   func meaning(width: Int) -> Phrase {
-    guard width < Self.wideScreen, !isUndecided, !isOutdated else { return "" }
+    if now.tradeoff == nil, isNoisy { return .soft("packet loss makes both runs swing") }
+    guard !isWide(width), !isUndecided, !isOutdated else { return "" }
     return Self.note(now, isWide: true)
   }
 
   /// Draws the bars in rows `y` and `y + 1`.
   func draw(_ canvas: inout Canvas, _ y: Int) {
-    let isWide = canvas.width >= Self.wideScreen
+    let isWide = isWide(canvas.width)
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
-    if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
-    let kinds = OutcomeBar.kinds(of: rows.compactMap { $0.2?.outcomes })
+    if let alternativeName {
+      rows.append((alternativeName + .strong(keyTime), alternativeLabel, alternative))
+    }
     var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     if extraLosses > 0, alternative?.tradeoff != .ap {
       let long = "loses " + counted(extraLosses, "acknowledged write")
@@ -156,8 +187,9 @@ struct ChoiceBars {
     }
     let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)
-    // During a partition, always reserve space for a note, so that the bars don't jump.
-    let noteWidth = now.isPartitioned ? (isWide ? 40 : max(3, notes.map(\.columns).max()! + 1)) : 0
+    // During a partition, there is always room for CP or AP, so that the bars don't jump when it appears.
+    let longest = max(isWide ? 38 : 2, notes.map(\.columns).max()!)
+    let noteWidth = now.isPartitioned ? longest + 2 : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
     for (index, (name, label, diagnosis)) in rows.enumerated() {

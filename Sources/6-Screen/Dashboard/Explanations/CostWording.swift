@@ -33,9 +33,8 @@ enum CostWording {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
       guard length >= .seconds(2) else { return [] }
       // Lost writes are a cost too, but the two runs aren't compared in those.
-      let hasLost =
-        simulation.lostWrites.newest.contains { $0.acknowledged >= cost.at }
-        || simulation.loss.writes > simulation.lostWrites.count
+      let before = simulation.pastActions.first { $0.at == cost.at }?.loss ?? Loss()
+      let hasLost = simulation.loss.since(before).writes > 0
       parts = [.soft(hasLost ? "no extra errors" : "no measurable cost")]
     }
     parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]

@@ -29,9 +29,11 @@ enum FaultText {
         count > maxNames && names.count > 1 ? [counted(names.count, noun)] : names
       }
       // Beside a server's name, a data center's would read like another server.
-      // On its own, a name such as "a" would read like a word.
+      // On its own, a name such as "a" or "here" would read like a word.
       let places = part(locations, "data center").map {
-        hosts.isEmpty ? $0.count == 1 && count == 1 ? "data center " + $0 : $0 : "all of " + $0
+        hosts.isEmpty
+          ? ($0.count == 1 || $0 == "here") && count == 1 ? "data center " + $0 : $0
+          : "all of " + $0
       }
       let parts = part(hosts, "server") + places
       self.init(list(parts, of: "server"), count == 1 ? one : several)
@@ -53,9 +55,14 @@ enum FaultText {
         .map { ended($0, simulation) }.uniqued
       return healed.count > 1 ? "the faults have ended" : healed.first?.text() ?? ""
     }
-    let clauses = clauses(faults, simulation)
-    return clauses.count > 3
-      ? "\(faults.count) faults are active" : join(clauses, capitalized: capitalized)
+    return canName(faults, simulation)
+      ? join(clauses(faults, simulation), capitalized: capitalized)
+      : "\(faults.count) faults are active"
+  }
+
+  /// Whether one sentence has room for all of these faults.
+  static func canName(_ faults: [FaultTimeline], _ simulation: Simulation) -> Bool {
+    clauses(faults, simulation).count <= 3
   }
 
   private static func join(_ clauses: [Clause], capitalized: Bool) -> String {
@@ -201,6 +208,15 @@ enum FaultText {
 }
 
 extension Simulation {
+  /// The verb of the gravest fault, such as `gray`, that a host had when it was killed. The run without
+  /// the kill still has it, and can be the worse one.
+  func fault(replacedBy kill: FaultTimeline) -> String? {
+    guard case .kill(let host) = kill.action else { return nil }
+    let verbs = faults.filter { $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at }
+      .map(\.action.verb)
+    return ["gray", "lossy", "slow"].first(where: verbs.contains)
+  }
+
   /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has
   /// replaced must not be described as over.
   func continuation(of fault: FaultTimeline) -> FaultTimeline {

@@ -20,10 +20,10 @@ struct Headline {
     let wordings =
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } } + results
     if let fitting = wordings.first(where: { $0.columns <= width }) { return fitting }
-    guard !scene.isMeasuring, let largest = diagnosis.harms.max(by: { $0.share < $1.share }) else {
+    guard !scene.isMeasuring, let largest = harms.max(by: { $0.share < $1.share }) else {
       return wordings.last!
     }
-    return Self.sentences([largest]).last!
+    return Self.sentences([largest], timesOut: diagnosis.areWaitsTimingOut).last!
   }
 
   /// The state of the cluster, in wordings from long to short.
@@ -33,7 +33,7 @@ struct Headline {
     // The active faults must not take the blame for one that has just ended.
     let blamed = diagnosis.blamedFaults.map(simulation.continuation)
     if !faults.isEmpty, !scene.isMeasuring, !blamed.isEmpty, !blamed.contains(where: \.isActive) {
-      return [FaultText.state(of: faults + blamed, simulation, capitalized: true), "After a fault"]
+      return [FaultText.state(of: faults + blamed, simulation, capitalized: true)]
     }
     // Nor must they take it for an overload that experiments have shown to be there without them.
     if !faults.isEmpty, !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
@@ -42,14 +42,18 @@ struct Headline {
       return [bottleneck.title.capitalizedFirst + " is the bottleneck"]
     }
     let others = faults.filter { !$0.action.isPartition }
-    let isSplitBrain = scene.leaders.isSplit && scene.settings.storage.engine == .primaryReplica
+    // A deposed primary that no client reaches does no harm.
+    let isSplitBrain =
+      scene.settings.storage.engine == .primaryReplica
+      && scene.leaders.nodes(claims: true).contains { simulation.host($0).servedPerSecond > 0 }
     let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
     guard others.isEmpty else {
       let named =
         others.count == 1 && faults.count > 1
         ? "\(partitioned), and \(FaultText.state(of: others, simulation))"
         : FaultText.state(of: faults, simulation, capitalized: true)
-      return [named, counted(faults.count, "fault")]
+      let short = [kinds(of: faults), counted(faults.count, "fault")]
+      return FaultText.canName(faults, simulation) ? [named] + short : short
     }
     if !faults.isEmpty { return [partitioned] }
     if scene.situation.isRepaired { return ["Healed"] }
@@ -64,6 +68,36 @@ struct Headline {
     return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
   }
 
+  /// Names several faults in few words, such as `Partition, gray n1; n2 down`.
+  private func kinds(of faults: [FaultTimeline]) -> String {
+    let down = faults.filter { ["kill", "wipe"].contains($0.action.verb) }.compactMap(\.host)
+      .uniqued
+      .sorted { ($0.count, $0) < ($1.count, $1) }
+    let others = faults.filter { $0.host.map(down.contains) != true }.compactMap { fault in
+      switch fault.action {
+      case .outage: "outage"
+      case .resize: "restart"
+      case .coldCache: "cold caches"
+      case .fault(let verb, let host, _) where ["slow", "gray", "lossy"].contains(verb):
+        "\(verb) \(host)"
+      default: fault.action.record?.name
+      }
+    }
+    let dead = down.count <= 2 ? down.listed : counted(down.count, "server")
+    return [
+      others.uniqued.joined(separator: ", ").capitalizedFirst, down.isEmpty ? "" : dead + " down",
+    ]
+    .filter { !$0.isEmpty }.joined(separator: "; ")
+  }
+
+  /// Whether a request that will time out counts as failed or as waiting depends only on its age, so
+  /// the two are one share.
+  private var harms: [Harm] {
+    let all = diagnosis.harms
+    guard Set(all.map(\.kind)).isSuperset(of: [.failed, .waited]) else { return all }
+    return diagnosis.outcomes.harms(.failedOrWaited) + all.filter { $0.kind == .stale }
+  }
+
   /// What clients get, in wordings from long to short.
   private var results: [Phrase] {
     let (outcomes, waiting) = (diagnosis.outcomes, diagnosis.stalledCount)
@@ -71,16 +105,10 @@ struct Headline {
       return [Phrase("The key ") + .key(".") + " lets you send requests by hand.", "No requests."]
     }
     if scene.isMeasuring { return ["Measuring."] }
-    var harms = diagnosis.harms
-    // There is room for two shares, and a third must not go unsaid.
-    if Set(harms.map(\.kind)).count == 3 {
-      harms = [outcomes.harms(.failedOrWaited)[0]] + harms.filter { $0.kind == .stale }
-    }
+    let harms = harms
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
-      let sentences = Self.sentences(harms.filter(largest.contains))
-      let ending = Phrase.bold(" Earlier ones failed.", .failed)
-      return (diagnosis.areWaitsTimingOut ? sentences.map { $0 + ending } : []) + sentences
+      return Self.sentences(harms.filter(largest.contains), timesOut: diagnosis.areWaitsTimingOut)
     }
     if waiting > 0 {
       let noun = outcomes.stalled == 0 ? "earlier request" : "request"
@@ -113,27 +141,30 @@ struct Headline {
   }
 
   /// Words one or two shares, in full and in short.
-  private static func sentences(_ harms: [Harm]) -> [Phrase] {
+  private static func sentences(_ harms: [Harm], timesOut: Bool = false) -> [Phrase] {
     [false, true].map { isShort in
+      func clause(_ harm: Harm) -> Phrase {
+        timesOut && harm.kind == .waited
+          ? .bold(harm.subject + " wait or time out", .failed)
+          : Phrase("\(harm.subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
+      }
       let last = harms.last!
-      let end = clause(last.subject, last.kind, isShort: isShort) + "."
+      let end = clause(last) + "."
       guard harms.count > 1, let first = harms.first else { return end }
       return first.kind == last.kind
         ? Phrase(first.subject + " and ", first.kind.style) + end
-        : clause(first.subject, first.kind, isShort: isShort) + (isShort ? ", " : ", and ") + end
+        : clause(first) + (isShort ? ", " : ", and ") + end
     }
   }
 
-  private static func clause(_ subject: String, _ kind: Harm.Kind, isShort: Bool) -> Phrase {
-    let predicate =
-      switch kind {
-      case .failed: isShort ? "fail" : "are failing"
-      case .waited: isShort ? "wait" : "have waited over \(Outcomes.stallAfter)"
-      case .failedOrWaited: "fail or wait"
-      case .stale: isShort ? "stale" : "are stale"
-      case .slow: "take over \(Outcomes.slowAfter)"
-      }
-    return Phrase("\(subject) \(predicate)", kind.style)
+  private static func predicate(_ kind: Harm.Kind, isShort: Bool) -> String {
+    switch kind {
+    case .failed: isShort ? "fail" : "are failing"
+    case .waited: isShort ? "wait" : "have waited over \(Outcomes.stallAfter)"
+    case .failedOrWaited: "fail or wait"
+    case .stale: isShort ? "stale" : "are stale"
+    case .slow: "take over \(Outcomes.slowAfter)"
+    }
   }
 }
 
@@ -144,39 +175,5 @@ extension Harm.Kind {
     case .stale: Style(.stale, .bold)
     case .waited, .slow: .strong
     }
-  }
-}
-
-extension Scene {
-  /// The active faults and the planned restarts that are under way, oldest first.
-  var disruptions: [FaultTimeline] {
-    (simulation.activeFaultTimelines + simulation.restarts.filter(\.isActive)).sorted {
-      $0.at < $1.at
-    }
-  }
-
-  /// The disruptions that take replicas away, as opposed to slowing them down.
-  var blockingFaults: [FaultTimeline] {
-    disruptions.filter { fault in
-      switch fault.action {
-      case .partition, .outage: true
-      case .kill(let host), .wipe(let host), .freeze(let host), .resize(let host, _),
-        .fault("gray", let host, _):
-        simulation.hostID(named: host).map(simulation.storageNodes.contains) ?? false
-      default: false
-      }
-    }
-  }
-
-  /// Whether a fault has begun or ended since the diagnosed requests, so that they say nothing about
-  /// the present state.
-  var isMeasuring: Bool {
-    guard !hidesCause, lesson?.stage != .concluding else { return false }
-    // Caches refill gradually, so nothing changes at the moment when that counts as done.
-    let ended: Instant? = simulation.lastEndedFault.flatMap {
-      if case .coldCache = $0.action { nil } else { $0.endedAt }
-    }
-    let changes = [disruptions.last?.at, ended]
-    return changes.contains { $0.map { diagnosis.end <= $0 } ?? false }
   }
 }

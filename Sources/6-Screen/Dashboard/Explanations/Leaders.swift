@@ -88,6 +88,8 @@ struct Leaders {
   func mark(_ node: NodeID) -> Phrase? {
     guard let lead = leads[node] else { return nil }
     let isSingleGroup = groups == 1
+    // A group whose shards have all moved away leads no key.
+    guard isSingleGroup || lead.shards + lead.claims > 0 else { return nil }
     if lead.groups > 0 {
       let text = isSingleGroup ? "★ \(word)" : "★ \(counted(lead.shards, "shard"))"
       return Phrase(text, Style(.strong, .bold, on: .chip))

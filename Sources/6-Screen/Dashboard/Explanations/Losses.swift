@@ -6,7 +6,7 @@ import Studies
 /// Says when and why the run lost acknowledged work. Panel 1 has the total.
 enum Losses {
   /// Wordings from long to short, such as `20 lost at the heal, 3 more in conflicts`. The shorter ones
-  /// leave out the smallest parts. Empty if nothing is lost.
+  /// leave out the smallest parts: `20 of 23 lost at the heal`. Empty if nothing is lost.
   static func wordings(_ simulation: Simulation) -> [Phrase] {
     let lost = simulation.lostWrites
     let atHeals = lostAtHeals(simulation)
@@ -19,14 +19,18 @@ enum Losses {
     let items = simulation.items.lost
     // The ledger's own total comes first in `lostWork`.
     let elsewhere = simulation.lostWork.dropFirst(lost.count > 0 ? 1 : 0)
-    let parts =
+    let others =
       (items > 0 ? ["\(counted(items, "item")) lost"] : [])
       + elsewhere.map { "\(NumberFormat.count($0.count)) \($0.text)" }
-      + writes.enumerated().map {
-        "\(NumberFormat.count($1.0))\($0 == 0 ? " lost" : " more") \($1.1)"
-      }
-    return parts.indices.reversed().map {
-      Phrase(parts[...$0].joined(separator: ", "), Style(.failed))
+    return (0..<others.count + writes.count).reversed().map { last in
+      let shown = writes.prefix(max(0, last + 1 - others.count))
+      let whole = shown.count < writes.count ? " of \(NumberFormat.count(lost.count))" : ""
+      let parts =
+        others.prefix(last + 1)
+        + shown.enumerated().map {
+          "\(NumberFormat.count($1.0))\($0 == 0 ? whole + " lost" : " more") \($1.1)"
+        }
+      return Phrase(parts.joined(separator: ", "), Style(.failed))
     }
   }
 
@@ -43,14 +47,19 @@ enum Losses {
   }
 
   private static func reason(_ cause: LostWrite.Cause, _ simulation: Simulation) -> String {
-    let write = simulation.lostWrites.newest.last { $0.cause == cause }
-    var time = write?.at
-    // The old primary discards its writes only when it returns, which can be after more failovers.
-    if cause == .failover, let write {
+    let writes = simulation.lostWrites.newest.filter { $0.cause == cause }
+    let times = writes.map { write in
+      // The old primary discards its writes only when it returns, which can be after more failovers.
       let earlier = simulation.failovers.map(\.promotedAt).filter { $0 <= write.at }
-      time = earlier.first { $0 >= write.acknowledged } ?? earlier.last
-    }
-    let when = time.map { " at \(NumberFormat.clock(wholeSeconds: $0))" } ?? ""
+      let promotion = earlier.first { $0 >= write.acknowledged } ?? earlier.last
+      return NumberFormat.clock(wholeSeconds: cause == .failover ? promotion ?? write.at : write.at)
+    }.uniqued
+    let when = times.count == 1 ? " at " + times[0] : ""
+    // Only the newest losses are kept, and the others may be those of an earlier failover.
+    let isOneFailover =
+      times.count == 1
+      && (writes.count == simulation.lostWrites.count(cause)
+        || simulation.failovers.uniqued(by: \.promotedAt.second).count <= 1)
     return switch cause {
     // Under "What it cost", the conflicts of a healthy cluster would be taken for an action's.
     case .conflict where simulation.pastActions.first?.loss.conflicts ?? 0 > 0:
@@ -61,7 +70,7 @@ enum Losses {
     case .splitBrain: "in the split brain"
     case .hints: "with dropped hints"
     case .message: "with dropped messages"
-    case .failover: "in the failover" + when
+    case .failover: isOneFailover ? "in the failover" + when : "in failovers"
     case .wiped: "with the wiped disk" + when
     case .unsynced: "in the crash" + when
     case .cache: "with the cache" + when

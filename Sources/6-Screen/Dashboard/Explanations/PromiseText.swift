@@ -73,7 +73,7 @@ enum PromiseText {
       return (.soft, ["a failover keeps acknowledged writes", "failover loses nothing"])
     }
     guard let front = promises.clients.freshReads.hazards.first(where: \.isInFrontOfDatabase) else {
-      return (.soft, ["reads see the latest write", "reads are fresh"])
+      return (.soft, ["reads see the latest write", "no stale reads"])
     }
     let tier = front == .writeQueue ? "queue" : "cache"
     return (.soft, ["the database is fresh; a \(tier) may lag", "\(tier): may be stale"])

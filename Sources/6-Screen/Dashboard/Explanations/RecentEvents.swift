@@ -46,6 +46,11 @@ enum RecentEvents {
         $0.at <= entry.at && $0.endedAt ?? simulation.now > entry.at
       }
     }
+    if case .detected(_, let time)? = entry.milestone,
+      simulation.hasHeadStart(at: entry.at - time)
+    {
+      return false
+    }
     return [.ring, .storage].contains(entry.kind)
       || entry.kind == .membership && simulation.settings.actsOnGossip
   }
@@ -61,5 +66,13 @@ enum RecentEvents {
         + "\(NumberFormat.duration(seconds: time.seconds)) after the fault ended"
     case nil: entry.hostEvent?.text ?? entry.text
     }
+  }
+}
+
+extension Simulation {
+  /// Whether the failure detector had a head start on a fault that began at this time, because a
+  /// partition had silenced nodes already. The fault's detection time then says nothing.
+  func hasHeadStart(at start: Instant) -> Bool {
+    faults.contains { $0.action.isPartition && $0.at < start && $0.endedAt ?? now > start }
   }
 }

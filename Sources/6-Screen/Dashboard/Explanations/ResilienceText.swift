@@ -111,6 +111,7 @@ struct ResilienceText {
     let host = fault.host.flatMap { simulation.hostID(named: $0) }
     return leaderships.last { next in
       next.from > fault.at && next.until == nil && next.host != host
+        && scene.leaders.mark(next.host) != nil
         && leaderships.last { $0.group == next.group && $0.from <= fault.at }.map {
           $0.host != next.host && (host == nil || $0.host == host)
         } == true

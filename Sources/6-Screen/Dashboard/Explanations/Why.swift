@@ -39,18 +39,17 @@ struct Why {
     return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
   }
 
-  /// While the headline is measuring amid other faults, says which fault has just ended, and what
-  /// harmed the requests before. The wordings go from long to short.
+  /// While the headline is measuring amid other faults, says what harmed the requests before. The
+  /// wordings go from long to short.
   private var beforeTheChange: [Phrase] {
-    let causes = diagnosis.mainFailures.map { $0.title(simulation) }.joined(separator: ", ")
-    guard let latest = scene.disruptions.last else { return [] }
-    let before: Phrase = causes.isEmpty ? "" : "Before the change: " + .strong(causes) + "."
-    guard let ended = simulation.lastEndedFault, ended.endedAt! > latest.at else {
-      return [before].filter { !$0.isEmpty }
+    let causes = diagnosis.mainFailures
+    guard !scene.disruptions.isEmpty, !causes.isEmpty else { return [] }
+    return [true, false].map { withFaults in
+      let parts = causes.map {
+        Phrase.strong($0.title(simulation)) + Phrase(withFaults ? CauseText($0, scene).because : "")
+      }
+      return "Before the change: " + parts.joined(", ") + "."
     }
-    let change = Phrase("Measuring again: \(FaultText.state(of: [ended], simulation)).")
-    guard !causes.isEmpty else { return [change] }
-    return [change + " " + before, change + " Before: " + .strong(causes) + ".", before]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has failed.
@@ -71,8 +70,7 @@ struct Why {
       findings.dropFirst().reduce(Phrase()) { line, next in
         let text = CauseText(next, scene)
         let namesFaults =
-          withFaults && text.isActive && next.kind != .noQuorum && next.kind != .noReplica
-          && !next.kind.isStale
+          withFaults && text.isActive && !next.kind.isLackOfReplicas && !next.kind.isStale
         return line + (next.kind.isStale && !first.kind.isStale ? " Stale reads: " : " Also: ")
           + .strong(next.title(simulation)) + Phrase(namesFaults ? text.because : "") + "."
       }
@@ -82,15 +80,33 @@ struct Why {
       details.map { title + ": \($0)." + others(withFaults: withFaults) }
     }
     let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
-    let worse = isMain ? diagnosis.aggravatingFaults : []
+    let worse = isMain && !first.kind.isLackOfReplicas ? otherFaults(behind: first) : []
     let joint = wordings.filter { _ in !worse.isEmpty && findings.count == 1 }.map {
       $0 + " Also: \(FaultText.state(of: worse, simulation))."
     }
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
-    return (joint + wordings + [title + "." + others(withFaults: false)]).first {
+    // One cause that is explained says more than two that are only named.
+    let more: Phrase = " More: " + .key("w")
+    let alone = findings.count > 1 ? details.map { title + ": \($0)." + more } : []
+    return (joint + wordings + alone + [title + "." + others(withFaults: false)]).first {
       $0.columns <= width
     }
       ?? .strong(titles + ".")
+  }
+
+  /// The faults that the main cause doesn't name, although they make it worse or would do as much
+  /// harm by themselves.
+  private func otherFaults(behind main: Diagnosis.Finding) -> [FaultTimeline] {
+    guard let bars = scene.choice, let without = bars.alternative?.outcomes,
+      without.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
+      main.faults.map(\.number) == [bars.omitted?.number]
+    else { return diagnosis.aggravatingFaults }
+    // A dead host's earlier faults would only be described as its being down.
+    let dead = scene.nodes.filter { $0.state == .killed }.map(\.name)
+    return scene.disruptions.filter {
+      $0.number != bars.omitted?.number && $0.action.record?.group != .load
+        && !($0.host == bars.omitted?.host && $0.host.map(dead.contains) == true)
+    }
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.

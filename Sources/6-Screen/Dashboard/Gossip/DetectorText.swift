@@ -47,7 +47,8 @@ struct DetectorText {
       ]
     case .heartbeats:
       let last = threshold(
-        replication.failsOverByItself && scene.settings.storage.n > 1 ? "failover" : "failed",
+        replication.failsOverByItself && scene.settings.storage.n > 1
+          ? "failover" : "marked failed",
         replication.lease, .failed)
       return replication.fencing && replication.stepDown < replication.lease
         ? [threshold("fenced", replication.stepDown, .stale), last] : [last]
@@ -78,6 +79,10 @@ struct DetectorText {
   var legend: [Phrase] {
     let all = thresholds
     guard !all.isEmpty else { return [] }
+    guard !scene.votersLackMajority || !scene.settings.replication.failsOverByItself else {
+      let state = "no node reaches a majority of the voters"
+      return [state + ", so no failover", "no majority of voters, so no failover"].map(Phrase.soft)
+    }
     guard scene.settings.storage.engine != .raft else {
       let range = "\(all[0].value) to \(all[1].value)"
       let timeout = "  ┊ election timeout, " + range

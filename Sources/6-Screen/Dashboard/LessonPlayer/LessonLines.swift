@@ -263,7 +263,7 @@ struct LessonLines {
   private mutating func addAlarm(_ shift: Shift) {
     first = lines("On call", .strong) + story
     guard scene.now >= shift.fault.at else {
-      second = lines("No alerts so far.", .text)
+      second = scene.diagnosis.isDisrupted ? [] : lines("No alerts so far.", .text)
       return
     }
     let left = (shift.fault.at + OnCall.length - scene.now).seconds

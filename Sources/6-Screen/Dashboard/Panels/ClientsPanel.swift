@@ -112,7 +112,11 @@ enum ClientsPanel: Panel {
     let isBacklog = diagnosis.stalledCount > 0 && diagnosis.outcomes.stalled == 0
     let remark = scene.isMeasuring ? "before the change" : isBacklog ? "from earlier" : ""
     canvas.textRight(numbersWidth, 3, remark, .soft)
-    guard diagnosis.stalledCount > 0 else { return }
+    guard diagnosis.stalledCount > 0 else {
+      // Without a fourth row, the remark takes the place of the waiting requests.
+      if canvas.height < 4 { canvas.textRight(numbersWidth, 2, remark, .soft) }
+      return
+    }
     put(NumberFormat.count(diagnosis.stalledCount), "waiting", .strong, end: 22, y: 2)
   }
 

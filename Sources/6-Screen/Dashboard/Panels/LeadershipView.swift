@@ -59,9 +59,14 @@ enum LeadershipView {
       for leadership in own {
         let (from, to) = (column(leadership.from), column(end(of: leadership, scene) ?? scene.now))
         let color = scene.colors[scene.simulation.host(leadership.host)]
-        for x in from..<max(from + 1, to) where x < width { canvas.put(left + x, y, "━", color) }
+        // Leaders that come and go within a column must not look like one that lasts.
+        let length = end(of: leadership, scene).map { ($0 - leadership.from).seconds }
+        let isBrief = length ?? .infinity < OutcomeChart.span / Double(width)
+        for x in from..<max(from + 1, to) where x < width {
+          canvas.put(left + x, y, isBrief ? "╸" : "━", color)
+        }
       }
-      if !isSingleGroup, let last = own.last, end(of: last, scene) == nil {
+      if !isSingleGroup, let last = own.last(where: { end(of: $0, scene) == nil }) {
         canvas.phrase(left + width + 1, y, scene.label(last.host))
       }
     }

@@ -201,10 +201,12 @@ enum NodesPanel: Panel {
       areLate
       ? (kind.map { " of " + $0.plural } ?? "") + " in time"
       : kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
-    // The word must not depend on the share, or neighbors would use different ones.
-    let fits = kind != nil || areLate || name.columns + " 100%".columns + word.columns <= width
+    // The word must not depend on the share or the name, or neighbors would use different ones.
+    let longestName = min(12, scene.simulation.shortLocationNames.map(\.columns).max()!)
+    let fits = kind != nil || areLate || longestName + " 100%".columns + word.columns <= width
     var figures = [percent + Phrase(fits ? word : " served", style)]
-    var shortest = percent + Phrase(" ok", style)
+    var shortest =
+      kind.map { Phrase(" " + $0.plural, style) + percent } ?? percent + Phrase(" ok", style)
     let stale = outcomes.staleShare ?? 0
     if let staleStyle = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
@@ -336,14 +338,15 @@ enum NodesPanel: Panel {
         }
       return Phrase("●", scene.colors[node]) + " \(word)"
     case .suspect? where lacksMajority, .dead? where lacksMajority:
-      return .bold("? no majority", .stale)
+      return .bold("● no majority", .stale)
     case .suspect?:
       guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
         return .bold("? suspected", .stale)
       }
       // Raft's timers are random, and only a primary's silence leads to a failover.
       let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
-      guard scene.settings.storage.engine != .raft, wasPrimary else {
+      guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
+        if node.state == .up, let fault, !scene.hidesCause { return .strong("≈ " + fault) }
         return .bold("? silent \(Int(contact.silence.seconds))s", .stale)
       }
       // Show how much of the timeout has passed.

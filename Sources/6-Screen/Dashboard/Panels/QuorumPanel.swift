@@ -131,8 +131,9 @@ enum QuorumPanel: Panel {
     let leaders = scene.leaders.nodes(claims: false) + scene.leaders.nodes(claims: true)
     guard !leaders.isEmpty else { return [.bold("✗ no leader", .failed)] }
     return leaders.map { leader in
-      let reached = members.count {
-        simulation.host($0).state == .up && simulation.reachable(leader, $0)
+      // A gray follower stores no writes.
+      let reached = members.map(simulation.host).count {
+        $0.state == .up && (!$0.gray || $0.id == leader) && simulation.reachable(leader, $0.id)
       }
       let name = scene.label(leader)
       let verdict: Phrase =
@@ -249,6 +250,8 @@ enum QuorumPanel: Panel {
     let widest = names.map(\.columns).max() ?? 0
     let isQuorum = storage.engine == .leaderless || storage.engine == .raft
     let label = "◆ \(key)  "
+    let hasNoPrimary =
+      storage.engine == .primaryReplica && scene.leaders.leader(ofKey: key, scene.simulation) == nil
     return names.enumerated().map { location, name in
       let side = scene.simulation.side(ofLocation: location)
       let reached = scene.replicas.count { side.contains($0) }
@@ -268,6 +271,7 @@ enum QuorumPanel: Panel {
       }
       let verdict: Phrase =
         switch (can.reads, can.writes) {
+        case (true, true) where hasNoPrimary: .bold("✗ no \(scene.leaders.word)", .failed)
         case (true, true):
           served(in: location, scene).flatMap { $0.isLow || !isQuorum ? $0.phrase : nil }
             ?? Phrase("✓ " + means)

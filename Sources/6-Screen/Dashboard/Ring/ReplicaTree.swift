@@ -117,6 +117,8 @@ struct ReplicaTree {
     guard !marks.hasLeaders || members.contains(where: \.leads) else {
       return isRunning ? "\(NumberFormat.compact(entries)) behind" : "lag -"
     }
+    // A former primary lacks only the new one's first writes, which says nothing about its own.
+    guard isRunning || member.age ?? .seconds(1) >= .seconds(1) else { return "lag -" }
     return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
       ?? "\(NumberFormat.compact(entries)) behind"
   }
@@ -130,8 +132,12 @@ struct ReplicaTree {
     // A gray replica's own idea of its role, such as a copy that is about to load, leads nowhere.
     let isStuck = host.gray && host.state == .up && !member.leads && !scene.hidesCause
     let mark = isStuck ? Words.truth(host, canvas.glyphs) : member.mark
+    let name = scene.label(host, width: 8) + Phrase(" ", mark.style)
+    // The role gives way to the lag, or the replica that is furthest behind would show none.
+    let room = canvas.width - x - 1 - (note.map { $0.columns + 1 } ?? 0)
+    let symbol = Phrase(String(mark.phrase.text.prefix(1)), mark.style)
     let end = canvas.phrase(
-      x + 1, y, scene.label(host, width: 8) + Phrase(" ", mark.style) + mark.phrase)
+      x + 1, y, .longest([name + mark.phrase, name + symbol, name], within: room))
     let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))

@@ -132,11 +132,12 @@ struct RingCaption {
     let quorum =
       storage.engine == .raft ? scene.rules.votesNeeded : isStrict ? max(storage.r, storage.w) : 1
     let unusable = marks.model.share(withFewerThan: quorum, besides: marks.down)
-    if quorum > 1, unusable > all {
+    // A gray node takes quorums away too, so the dead ones' share would be too low.
+    if quorum > 1, unusable > all, !scene.nodes.contains(where: { $0.gray && $0.state == .up }) {
       let verb =
         !isStrict || storage.r == storage.w ? nil : storage.w > storage.r ? "write" : "read"
       lines.append(
-        .bold("\(percent(unusable)) " + (verb.map { "can't " + $0 } ?? "no quorum"), .failed))
+        .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
       let lacking = verb.map { $0 + " quorum" } ?? "quorum"
       sentences.append(.bold("\(percent(unusable)) of the keys have no \(lacking).", .failed))
     } else if all > 0 {

@@ -78,6 +78,8 @@ public struct Message: Equatable, Sendable {
   public var operation: UInt64?
   /// The event that this message reports on, if the user has stepped through one.
   public var step: StepView?
+  /// When a message about the cluster's state of the moment disappears, even if no key is pressed.
+  public var until: Instant?
 
   public init(_ kind: Kind, _ text: String, operation: UInt64? = nil) {
     self.kind = kind

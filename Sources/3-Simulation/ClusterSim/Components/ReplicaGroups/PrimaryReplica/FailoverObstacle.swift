@@ -14,7 +14,7 @@ extension FailoverObstacle {
   public var text: String {
     switch self {
     case .noReplica: "no replica is left to take over"
-    case .noMajority: "no replica can get a majority of the votes"
+    case .noMajority: "no replica can get a majority of votes"
     case .noneInSync: "no in-sync replica is left to take over"
     case .noneEligible: "the remaining replicas are too far behind, or must not be promoted"
     }

@@ -1,0 +1,43 @@
+import CellUI
+import ClusterSim
+import Formatting
+
+extension PartitionShape {
+  /// Names the two sides, such as `east ╱ west` or `n1…n3 ╱ n4 n5`.
+  func label(_ simulation: Simulation) -> Phrase {
+    let locations = simulation.locationNames
+    let sides = sideNames(simulation).map { side in
+      locations.firstIndex(of: side).map { .bold(simulation.shortLocationNames[$0], .location($0)) }
+        ?? Phrase.strong(side)
+    }
+    return sides[0] + .bold(" ╱ ", .failed) + sides[1]
+  }
+
+  private func sideNames(_ simulation: Simulation) -> [String] {
+    let general = labels(simulation.storageNodes.count, simulation.locationNames).sides
+    switch self {
+    case .isolate, .peers, .dataCenter, .nodes, .majoritiesRing: return general
+    case .halves, .majorityMinority, .bridge, .oneWay: break
+    }
+    // The sides are those of the nodes that there were at the time.
+    guard !simulation.pastActions.contains(where: \.action.changesMembers),
+      let links = try? simulation.blockedLinks(of: self).first
+    else { return self == .halves ? ["half", "half"] : general }
+    let sides = [links.from, links.to].map { simulation.storageNodes.filter($0.contains) }
+    let byLocation = sides.indices.allSatisfy { side in
+      sides[side].allSatisfy { simulation.host($0).location == side }
+    }
+    if self == .halves, byLocation { return simulation.locationNames }
+    let names = sides.map { Self.name(of: $0, simulation) }
+    return self == .oneWay ? [names[0], names[1] + ", one way"] : names
+  }
+
+  private static func name(of side: [NodeID], _ simulation: Simulation) -> String {
+    let names = { (nodes: [NodeID]) in nodes.map { simulation.host($0).name } }
+    guard side.count > 2 else { return names(side).joined(separator: " ") }
+    let isRange =
+      simulation.storageNodes.count { (side[0]...side.last!).contains($0) } == side.count
+    if isRange { return names([side[0], side.last!]).joined(separator: "…") }
+    return side.count == 3 ? names(side).joined(separator: " ") : counted(side.count, "node")
+  }
+}

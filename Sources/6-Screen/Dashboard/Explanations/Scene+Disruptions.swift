@@ -1,0 +1,39 @@
+import ClusterSim
+import Studies
+
+extension Scene {
+  /// The active faults and the planned restarts that are under way, oldest first.
+  var disruptions: [FaultTimeline] {
+    (simulation.activeFaultTimelines + simulation.restarts.filter(\.isActive)).sorted {
+      $0.at < $1.at
+    }
+  }
+
+  /// The disruptions that take replicas away, as opposed to slowing them down.
+  var blockingFaults: [FaultTimeline] {
+    disruptions.filter { fault in
+      switch fault.action {
+      case .partition, .outage: true
+      case .fault("gray", let host, _):
+        nodes.contains { $0.name == host && $0.state == .up }
+      case .kill(let host), .wipe(let host), .freeze(let host), .resize(let host, _):
+        simulation.hostID(named: host).map(simulation.storageNodes.contains) ?? false
+      default: false
+      }
+    }
+  }
+
+  /// Whether a fault has begun or ended since the diagnosed requests, so that they say nothing about
+  /// the present state.
+  var isMeasuring: Bool {
+    guard !hidesCause, lesson?.stage != .concluding else { return false }
+    // Caches refill gradually, so nothing changes at the moment when that counts as done.
+    // And when extra load ends, the other faults go on doing what they did.
+    let ended: Instant? = simulation.lastEndedFault.flatMap {
+      let isMinor = $0.action.record?.group == .load && !disruptions.isEmpty
+      return isMinor || $0.action.verb == "cold-cache" ? nil : $0.endedAt
+    }
+    let changes = [disruptions.last?.at, ended]
+    return changes.contains { $0.map { diagnosis.end <= $0 } ?? false }
+  }
+}

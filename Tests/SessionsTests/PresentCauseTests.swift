@@ -1,0 +1,120 @@
+import Products
+import ScenarioFiles
+import Testing
+
+/// The screens blame what harms clients now, and nothing that merely happened nearby.
+@Suite struct PresentCauseTests {
+  @Test func restartedNodeWithAnOldShardMap_isNotCalledAChangeOfPrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+31", says: ["n2 is back, but"], not: ["a change of primary"])
+  }
+
+  @Test func requestsForwardedToADeadFormerReplica_haveACause() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-split")
+    screen.expect("+8 B +8 S +8", says: ["went to n2"], not: ["Timeouts", "Also: n1"])
+  }
+
+  @Test func overloadAfterAHeal_isNotBlamedOnALongDeadNodeAlone() throws {
+    var screen = try ScriptedScreen(builtIn: "one-way-cut")
+    screen.expect("+4 K +37", says: ["can't catch up yet"], not: ["which overloads"])
+  }
+
+  @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect(
+      "+10 P Enter +10 P Enter +3 w", says: ["across the"], not: ["until nodes learned"])
+  }
+
+  /// Two of three masters are dead, and the masters are the voters.
+  @Test func failoverThatCannotCome_hasNoCountdown() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "6")
+    screen.expect(
+      "+6 K +4 Down Down K +4", says: ["no replica can get a majority", "so no failover"],
+      not: ["s of 19s"])
+  }
+
+  @Test func faultThatIsAsBadWithoutTheLatest_isNamedToo() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
+    screen.expect("+3 L +4 Y +2", says: ["Also: n1 loses 20% of its messages."])
+  }
+
+  @Test func killOfAGrayNode_saysWhatItIsComparedWith() throws {
+    var screen = try ScriptedScreen(builtIn: "join-under-load")
+    screen.expect("+2 Y +8 K +6", says: ["kill n1 (was gray)", "If n1 stayed gray"])
+  }
+
+  /// The partition had silenced the west's nodes already.
+  @Test func faultBehindAPartition_hasNoDetectionTime() throws {
+    var screen = try ScriptedScreen(builtIn: "dc-outage")
+    let text = screen.text(after: "+12 P Enter +10")
+    #expect(text.contains("lose west") && !text.contains(/detected in \d+ms/), "\(text)")
+  }
+
+  /// With LOCAL_ONE, reads are stale without any fault.
+  @Test func staleReads_areNotAllBlamedOnAKill() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "east=2,west=1")
+    screen.expect("+7 Down K +7 w", says: ["Stale: Replica lag"], not: ["latest write (kill n2"])
+  }
+
+  @Test func partOfTheLostWrites_isGivenWithTheirTotal() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("split-brain", folder: nil))
+    let text = screen.text(after: "+4 Down Down K +11 Down K +6 H +6")
+    let lost = screen.simulation.lostWrites.count
+    #expect(
+      text.contains("of \(lost) lost writes are stranded"), "\(text)")
+  }
+
+  @Test func sidesOfAPartition_areNamedByTheirNodes() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    screen.expect("+1 P Enter +1", says: ["n1…n3 ╱ n4 n5"])
+    screen.expect("U +1 :partition_bridge_n2 +1", says: ["n1 n3 ╱ n4 n5"])
+  }
+
+  /// Half of the gray node's requests have timed out, and the others are about to.
+  @Test func requestsThatFailAfterWaiting_areOneShare() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "3")
+    let text = screen.text(after: "+8 Y +10")
+    #expect(text.contains(/3\d% of requests fail or wait\./), "\(text)")
+  }
+
+  @Test func overloadDuringABurst_namesTheBurst() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+8 L +3 Down K +8 w", says: ["(burst x4"])
+  }
+
+  /// The hot key has ended, and retries keep the burst's overload going.
+  @Test func retryStorm_hasOneTitle() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    screen.expect("+4 S +3 H +7 K +4 w", says: ["Database overloaded"], not: ["Hot key"])
+  }
+
+  /// Clients in b can't reach the lossy n1 at all.
+  @Test func waitsBehindAPartition_areNotBlamedOnPacketLossBeyondIt() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=3,b=2", "workload.rate=200")
+    let text = screen.text(after: "+2 L +6 P Enter +4 w")
+    #expect(text.contains(/\d\s+Packet loss +[\d,]+ +0\s/), "\(text)")
+  }
+
+  @Test func replicaThatIsFurthestBehind_showsItsLag() throws {
+    var cluster = UserCluster()
+    try cluster.apply(product: "mysql")
+    try cluster.apply(nodes: "a=2,b=2,c=1")
+    var screen = try ScriptedScreen(small: cluster.scenario())
+    let text = screen.text(after: "+1 P Enter +3 K +2")
+    #expect(text.contains(/n5 ●[^\n]* \d{3} behind/), "\(text)")
+  }
+
+  /// The scenario restarts n3 at 30s.
+  @Test func refusal_goesBeforeItBecomesFalse() throws {
+    var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
+    screen.expect("+20 Down Down Y +1", says: ["n3 is already dead"])
+    screen.expect("+10", says: ["restart n3"], not: ["already dead"])
+  }
+
+  @Test func pageOfFailures_showsTheMasterWithTheMostRequests() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "6", "workload.rate=100")
+    let page = screen.text(after: "+5 x +0")
+    let shares = page.matches(of: /master dies(?:,| or is wiped) +(\d+)%/).map { Int($0.1)! }
+    #expect(shares.count == 2 && shares[0] == shares[1] && shares[0] > 35, "\(page)")
+  }
+}
