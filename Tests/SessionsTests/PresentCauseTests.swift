@@ -104,6 +104,25 @@ import Testing
     #expect(text.contains(/n5 ●[^\n]* \d{3} behind/), "\(text)")
   }
 
+  @Test func runsSideBySide_areThoseOfTheBars() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+5 K +5", says: ["Without kill n1"])
+    screen.expect("V +0", says: ["no changes"], not: ["R=1 W=1"])
+  }
+
+  /// America's only running node is gray, and the writes need a local quorum.
+  @Test func dataCenterWithOnlyAGrayNode_hasNoLocalReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "global-write")
+    screen.expect("+9 K +13 Down Y +6", says: ["n1 is dead"], not: ["everywhere 100%"])
+    screen.expect("w", says: ["No local replica"], not: ["No replica responds"])
+  }
+
+  @Test func endlessElections_areNoFinishedFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect(
+      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["until nodes learned"])
+  }
+
   /// The scenario restarts n3 at 30s.
   @Test func refusal_goesBeforeItBecomesFalse() throws {
     var screen = try ScriptedScreen(builtIn: "anti-entropy-only")

@@ -12,7 +12,7 @@ extension Session {
     let isFork: Bool
     do { isFork = try timeline.inject(action) } catch {
       AppReducer.refused(&state, action, error)
-      return limitMessage()
+      return state.limitMessage(from: timeline.simulation.now)
     }
     if action.requestedKey != nil {
       workspace.pendingOperation = timeline.simulation.latestUserOperation
@@ -39,13 +39,7 @@ extension Session {
     else { return }
     workspace.genericEvents.append(new.event)
     state.message = Message(.note, new.sentence)
-    limitMessage()
-  }
-
-  /// Lets the message go when it has been read. It hides a row, and the cluster may change meanwhile.
-  private func limitMessage() {
-    let until = timeline.simulation.now + .seconds(6) * max(1, Int(state.speed))
-    state.message?.until = until
+    state.limitMessage(from: timeline.simulation.now)
   }
 
   /// Undoes an action by rewinding the simulation to just before that action. This is for actions
@@ -84,14 +78,16 @@ extension Session {
       .done, "Switched runs. v switches back, V compares them.")
   }
 
-  /// Shows the CAP trade-off by comparing the real run with a fork, from the latest fault onward.
-  /// If the real run favors consistency, the fork favors availability, and vice versa. If no
-  /// settings can reverse that choice, the fork runs without the fault instead. Call this only
-  /// after the background forks have caught up with the real run.
+  /// Compares the real run with the fork that the dashboard's second bar shows, from the latest fault
+  /// onward. After a partition, that fork makes the opposite CAP trade-off if any settings can.
+  /// Otherwise it runs without the fault. Call this only after the background forks have caught up
+  /// with the real run.
   func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
     guard let (fault, baseline) = counterfactuals.latestFaultBaseline else { return }
-    var other = counterfactuals.oppositeCAPRun(simulation, minAge: .zero) ?? baseline.simulation
+    let isPartition = simulation.activeFaultTimelines.last?.action.isPartition == true
+    let opposite = isPartition ? counterfactuals.oppositeCAPRun(simulation, minAge: .zero) : nil
+    var other = opposite ?? baseline.simulation
     other.run(until: simulation.now)
     let branchPoint = BranchPoint(baseline.start, at: fault.at)
     state.overlays = [.forks([simulation, other].map { ForkSummary($0, since: branchPoint) })]

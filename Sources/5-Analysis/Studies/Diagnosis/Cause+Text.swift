@@ -70,6 +70,9 @@ extension Diagnosis.Finding {
     if kind == .cache, simulation.settings.cache.mode == .writeBack {
       return "the latest write was still in a write-back cache, or a cache had an older value"
     }
+    if kind == .noReplica, simulation.settings.storage.countsLocalReplicas {
+      return "none of the key's replicas in the client's data center could respond"
+    }
     if kind == .timeout, simulation.settings.network.loss > 0 {
       let loss = NumberFormat.percent(simulation.settings.network.loss)
       return "no response came in time, on a network that loses \(loss) of its packets"
@@ -114,7 +117,9 @@ extension Diagnosis.Finding {
     let leader = simulation.settings.leaderWord.capitalizedFirst
     switch kind {
     case .noQuorum: return "No quorum"
-    case .noReplica: return "No replica responds"
+    case .noReplica:
+      return simulation.settings.storage.countsLocalReplicas
+        ? "No local replica" : "No replica responds"
     case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
     case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
@@ -141,6 +146,13 @@ extension Diagnosis.Finding {
     case .clockSkew: return "Clock skew"
     case .lostWrite: return "Lost writes"
     }
+  }
+}
+
+extension Settings.Storage {
+  /// Whether reads or writes count only the replicas in their own data center.
+  public var countsLocalReplicas: Bool {
+    engine == .leaderless && (readLevel.isLocal || writeLevel.isLocal)
   }
 }
 

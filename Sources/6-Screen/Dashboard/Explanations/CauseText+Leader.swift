@@ -49,37 +49,9 @@ extension CauseText {
     }
   }
 
-  var noLeader: [String]? {
-    let isRaft = settings.storage.engine == .raft
+  /// Explains a leader that a partition separates from its clients or from its voters.
+  private func acrossPartition(_ host: HostView, _ fault: FaultTimeline) -> [String]? {
     let role = settings.leaderWord
-    if !isActive, let obstacle = finding.obstacle(simulation) {
-      return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
-    }
-    if let fault, let end = fault.endedAt {
-      let unsettled = "nodes had yet to agree on the \(role)"
-      return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
-    }
-    guard let host, let fault else {
-      let change = "requests arrived during " + (isRaft ? "elections" : "a change of \(role)")
-      let planned = simulation.pastActions.last {
-        $0.action.handsOverLeadership && scene.now - $0.at < .seconds(10)
-      }
-      let start = scene.diagnosis.end - settings.client.timeout - .seconds(10)
-      let hasChanged = simulation.leaderships.contains { $0.from > max(.zero, start) }
-      guard isRaft || hasChanged || planned != nil else { return nil }
-      let reason =
-        fault == nil ? planned.map { " (\($0.action.label(simulation)))" } ?? "" : because
-      return [change + reason, change]
-    }
-    if settings.replication.fullCoverage, !isRaft, scene.usable.allSatisfy({ $0 == 0 }),
-      scene.leaders.groups > 1
-    {
-      let rule =
-        scene.diagnosis.outcomes.share(\.unserved) > 0.95
-        ? "every shard stops serving while one has no \(role)"
-        : "all shards just stopped, as one has no \(role)"
-      return ["\(state), and \(rule)", rule, state]
-    }
     let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
     let isReplaced = simulation.leaderships.contains { $0.from > fault.at && $0.host != host.id }
     if isPartition, isReplaced, scene.usable.allSatisfy({ $0 == 1 }) {
@@ -117,6 +89,42 @@ extension CauseText {
       let obstacle = "\(who) can't reach it across the partition"
       return ["a key has one \(role), and \(obstacle)", obstacle, "\(who) can't reach it"]
     }
+    return nil
+  }
+
+  var noLeader: [String]? {
+    let isRaft = settings.storage.engine == .raft
+    let role = settings.leaderWord
+    if !isActive, let obstacle = finding.obstacle(simulation) {
+      return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
+    }
+    if let fault, let end = fault.endedAt {
+      let unsettled = "nodes had yet to agree on the \(role)"
+      return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
+    }
+    guard let host, let fault else {
+      let change = "requests arrived during " + (isRaft ? "elections" : "a change of \(role)")
+      let planned = simulation.pastActions.last {
+        $0.action.handsOverLeadership && scene.now - $0.at < .seconds(10)
+      }
+      let start = scene.diagnosis.end - settings.client.timeout - .seconds(10)
+      let hasChanged = simulation.leaderships.contains { $0.from > max(.zero, start) }
+      guard isRaft || hasChanged || planned != nil else { return nil }
+      let reason =
+        fault == nil ? planned.map { " (\($0.action.label(simulation)))" } ?? "" : because
+      return [change + reason, change]
+    }
+    if settings.replication.fullCoverage, !isRaft, scene.usable.allSatisfy({ $0 == 0 }),
+      scene.leaders.groups > 1
+    {
+      let rule =
+        scene.diagnosis.outcomes.share(\.unserved) > 0.95
+        ? "every shard stops serving while one has no \(role)"
+        : "all shards just stopped, as one has no \(role)"
+      return ["\(state), and \(rule)", rule, state]
+    }
+    if let wordings = acrossPartition(host, fault) { return wordings }
+    let unreplaced = unreplacedLeaderships(of: host)
     if let waiting = promotedBehindGrayReplica { return [state + ", and " + waiting, waiting] }
     if scene.leaders.groups > 1, scene.votersLackMajority, !scene.situation.isPartitioned,
       settings.replication.failsOverByItself, settings.storage.n > 1
@@ -136,8 +144,13 @@ extension CauseText {
       $0.role == .primary && $0.isRunning && !$0.isReady
     }
     let isUndetected = host.state != .up && simulation.detectionTime(of: fault) == nil
+    let lateElections = simulation.leaderships.count {
+      $0.from > max(fault.at + .seconds(3), scene.now - .seconds(3))
+    }
     let failover: String? =
-      if unreplaced.isEmpty {
+      if isRaft, lateElections > scene.leaders.groups {
+        "elections keep replacing the leaders"
+      } else if unreplaced.isEmpty {
         isWaiting
           ? "these requests began before the new \(role) took over"
           : "requests failed until nodes learned of the new \(role)"

@@ -145,9 +145,7 @@ extension CauseText {
 
   var noReplica: [String]? {
     guard isActive else { return fault == nil ? nil : inFlight }
-    let storage = settings.storage
-    let replica =
-      storage.readLevel.isLocal || storage.writeLevel.isLocal ? "local replica" : "replica"
+    let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     if isJoint {
       let trouble = scene.situation.isPartitioned ? "down or unreachable" : "down or silent"
       return [

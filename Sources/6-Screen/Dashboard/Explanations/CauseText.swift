@@ -113,7 +113,11 @@ struct CauseText {
   var state: String { FaultText.state(of: faults, simulation) }
   var because: String { fault == nil ? "" : " (\(state))" }
   var host: HostView? { finding.hosts.first.map(simulation.host) }
-  var hosts: String { FaultText.list(finding.hosts.sorted().map(scene.name), of: "server") }
+  var hosts: String {
+    let areDead = finding.hosts.allSatisfy { simulation.host($0).state == .killed }
+    let names = finding.hosts.sorted().map(scene.name)
+    return FaultText.list(names, of: areDead ? "dead server" : "server")
+  }
   /// The locations whose clients have this finding's requests. Nil if all do.
   var affectedLocations: String? {
     let names = simulation.shortLocationNames

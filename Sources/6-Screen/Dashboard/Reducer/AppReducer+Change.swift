@@ -24,7 +24,8 @@ extension AppReducer {
       }
       if record.verb == "kill", host.state == .killed { words = ["restart"] }
       if record.verb == "lossy", host.state == .killed {
-        return say(.note, "\(host.name) is down, so it has no messages to lose.")
+        say(.note, "\(host.name) is down, so it has no messages to lose.")
+        return state.limitMessage(from: simulation.now)
       }
       words.append(host.name)
       // The zoom's default is the leader, which this fault may change.

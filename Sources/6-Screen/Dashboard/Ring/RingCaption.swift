@@ -21,9 +21,14 @@ struct RingCaption {
   /// Whether the ring diagram is in its partition view, which shows the keys available to each side
   /// of a network partition.
   static func showsSides(_ scene: Scene) -> Bool {
-    // No node stands in for a gray one, which looks alive, so reachability says little then.
-    let isMisleading =
-      scene.settings.storage.quorum == .sloppy && scene.nodes.contains(where: \.gray)
+    // A gray node looks alive, so no node stands in for it, and no client leaves its data center
+    // because of it. Reachability says little then.
+    let running = scene.nodes.filter { $0.state == .up }
+    let isMisleading = running.contains { node in
+      node.gray
+        && (scene.settings.storage.quorum == .sloppy
+          || running.allSatisfy { $0.gray || $0.location != node.location })
+    }
     return scene.situation.isPartitioned && scene.ringPreview == nil && !isMisleading
   }
 

@@ -89,3 +89,11 @@ public struct Message: Equatable, Sendable {
 
   var phrase: Phrase { kind == .error ? .bold(text, .failed) : Phrase(text) }
 }
+
+extension AppState {
+  /// Lets the message go when it has been read. It hides a row, and the cluster may change meanwhile.
+  public mutating func limitMessage(from now: Instant) {
+    let until = now + .seconds(6) * max(1, Int(speed))
+    message?.until = until
+  }
+}
