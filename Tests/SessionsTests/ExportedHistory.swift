@@ -17,6 +17,7 @@ struct ExportedHistory {
       case "waited": !hasFailed && !isStale && suffers("wait")
       // A what-if run can end before a waiting request times out.
       case "wait": latency ?? 1 >= 1
+      case "failed or waited": hasFailed || suffers("waited")
       case "fail or wait": suffers("fail") || suffers("wait")
       case "stale", "are stale": isStale
       default: !hasFailed && latency ?? 0 > 0.1

@@ -43,8 +43,9 @@ import Testing
       #expect(period.upperBound == (ends + [limit]).min(), "\(row.0)\n\(text)")
       let without = try history(run.actionLog.filter { $0.at != .second(start) })
       for pair in row.4.matches(
-        of: /(?:(reads|writes) )?(failed|waited|stale|over 100ms) ([\d.]+)% → ([\d.]+)%/)
-      {
+        of:
+          /(?:(reads|writes) )?(failed or waited|failed|waited|stale|over 100ms) ([\d.]+)% → ([\d.]+)%/
+      ) {
         let noun = pair.2 == "stale" ? "reads" : pair.1 ?? "requests"
         for (shown, history) in [(pair.3, without), (pair.4, with)] {
           let percent = history.percent(pair.2, of: noun, in: period)

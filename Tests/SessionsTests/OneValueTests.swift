@@ -295,7 +295,7 @@ import Testing
 
   @Test func sharesFromBeforeAFault_sayThatTheyAre() throws {
     var screen = try ScriptedScreen(builtIn: "write-back-loss")
-    screen.expect("+14", says: ["Measuring", "before the change"], not: ["% available"])
+    screen.expect("+14", says: ["Measuring", "before 00:1"], not: ["% available"])
   }
 
   @Test func deadPrimary_withoutASuccessor_doesNotLag() throws {

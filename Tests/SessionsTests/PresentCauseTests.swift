@@ -1,6 +1,10 @@
+import ClusterSim
 import Products
 import ScenarioFiles
+import Studies
 import Testing
+
+@testable import Dashboard
 
 /// The screens blame what harms clients now, and nothing that merely happened nearby.
 @Suite struct PresentCauseTests {
@@ -33,9 +37,70 @@ import Testing
       not: ["s of 19s"])
   }
 
-  @Test func faultThatIsAsBadWithoutTheLatest_isNamedToo() throws {
+  @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Also: n1 loses 20% of its messages."])
+    screen.expect("+3 L +4 Y +2", says: ["Just as bad without it (packet loss)."])
+  }
+
+  /// The partition takes only the replicas away, and the masters are the voters.
+  @Test func masterWithoutItsReplica_stillHasItsQuorum() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "dc=6", "workload.rate=600")
+    screen.expect(
+      "+8 P Down Enter +8 L +5", says: ["Why    Packet loss"], not: ["No quorum"])
+  }
+
+  @Test func readsThatWaitAtTheCDN_haveTheCauseBehindIt() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+15 :kill_service1 +4", says: ["service1"])
+    let causes = Diagnosis(screen.simulation).failures.map(\.kind)
+    #expect(causes == [.unresponsive])
+  }
+
+  @Test func loadThatHasJustEnded_isNamedBesideTheActiveFaults() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("cache-loss", folder: nil))
+    screen.expect("+4 B +8 K +3", says: ["Earlier burst; n1 down."])
+  }
+
+  /// A slow node makes some of a retry storm's requests fail that would otherwise still wait.
+  @Test func waitsThatTurnIntoFailures_areOneCost() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    screen.expect("+10 Y +12 Down S +6", says: ["failed or waited 100% → 100%"])
+  }
+
+  @Test func noteOnTheModel_leavesTheCostOnASmallScreen() throws {
+    var cluster = UserCluster()
+    try cluster.apply(product: "riak")
+    var screen = try ScriptedScreen(small: cluster.scenario())
+    screen.expect("+2 Y +4", says: ["Generic model", "first 3.0s", "Why", "Without gray n1"])
+  }
+
+  @Test func shortestWordingOfLosses_hasTheirTotal() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    _ = screen.text(after: "+15")
+    let lost = screen.simulation.lostWrites
+    let wording = Losses.wordings(screen.simulation).last?.text ?? ""
+    #expect(lost.count(.failover) < lost.count)
+    #expect(wording.hasPrefix("\(lost.count(.failover)) of \(lost.count) lost in "), "\(wording)")
+  }
+
+  @Test func hotKeyUnderABurst_explainsWhichServersAreOverloaded() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+5 B +7 B +7", says: ["the hot key concentrates it on n1, n4 and n8"])
+  }
+
+  @Test func staleReadsWithoutReplicaReads_comeFromAStalePrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect("+18 w", says: ["Stale primary"], not: ["Replica lag"])
+  }
+
+  @Test func waitsThatEndInSuccess_areNoOutage() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "3", "workload.rate=600")
+    screen.expect("+8 S +6 L +9", says: ["over 1s, but earlier ones succeeded."])
+  }
+
+  @Test func barWithoutAnEarlierFault_givesItsTime() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 K +3 a +3", says: ["Without kill n1 at 00:02"])
   }
 
   @Test func killOfAGrayNode_saysWhatItIsComparedWith() throws {

@@ -15,7 +15,7 @@ import Testing
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
     screen.expect("+2 Y +8 Down K +4", says: ["Also: n2 is down.", "● looks alive"])
-    screen.expect("w", says: ["(n1 gray failure, kill n2)"])
+    screen.expect("w", says: ["(n1 gray failure; worse with kill n2)"])
   }
 
   /// Without either kill, the partition would still leave no side a quorum.
@@ -70,13 +70,17 @@ import Testing
     screen.expect("+2 Y +3 B +2 Down K +5 w Enter +0", says: ["queue full"], not: ["a hit"])
   }
 
-  @Test func whatIf_withoutFencing_showsItsLostWrites_andTheirTimeStays() throws {
+  @Test func whatIf_withoutFencing_showsItsLostWrites() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
     let text = screen.text(after: "+2 S +7 P Enter +8")
     #expect(text.contains(/fencing off[^\n]*loses \d+ acknowledged writes/), "\(text)")
-    let time = /lost in (?:the failover at \S+|failovers)/
-    let before = try #require(screen.text(after: "a +6").firstMatch(of: time)).0
-    #expect(screen.text(after: "U +5").firstMatch(of: time)?.0 == before)
+  }
+
+  /// The scenario promotes n2 at 22s. The old primary discards its writes when it returns, at 30s.
+  @Test func lossInAFailover_keepsItsTime() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+24", says: ["lost in the failover at 00:22"])
+    screen.expect("+10", says: ["restart n1", "lost in the failover at 00:22"])
   }
 
   @Test func headline_namesAFaultThatHasJustEnded_besideAnActiveOne() throws {
@@ -168,7 +172,7 @@ import Testing
   @Test func narrowHeadingsOfDataCenters_keepTheirWords() throws {
     var screen = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
-    #expect(text.contains(/ame\w* \d+% stale +eur\w* writes \d+% +asia \d+% stale/), "\(text)")
+    #expect(text.contains(/am\S* \d+% stale +eu\S* writes \d+% +asia \d+% stale/), "\(text)")
     screen.expect("w", says: ["Now: every local"])
   }
 
@@ -205,7 +209,7 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("federation", folder: nil))
     let text = screen.text(after: "+6 Down K +7 P Enter +3")
     #expect(text.matches(of: /n[6-9] [^n\n]*✂/).count == 4, "\(text)")
-    #expect(text.contains("Before the change: No quorum"), "\(text)")
+    #expect(text.contains("Before 00:15: No quorum"), "\(text)")
   }
 
   @Test func grayMaster_isReachedButDoesNotRespond() throws {

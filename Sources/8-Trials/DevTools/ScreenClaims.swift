@@ -252,7 +252,13 @@ struct ScreenClaims {
     let harms = kinds.flatMap(outcomes.harms)
     return harms.filter { !isOutdated && $0.share >= Self.threshold }
       .sorted { $0.share > $1.share }.prefix(2)
-      .first { !headline.contains($0.subject) }.map { "the headline doesn't say \($0.subject)" }
+      .first { harm in
+        // Beside another share, one of all requests may go without its noun.
+        let bare = ["fail", "wait"].map { "\(NumberFormat.percent(harm.share)) \($0)" }
+        return !([harm.subject] + (harm.requests == nil ? bare : [])).contains(
+          where: headline.contains)
+      }
+      .map { "the headline doesn't say \($0.subject)" }
   }
 
   // MARK: Words

@@ -732,7 +732,8 @@ consul:
     - events: partial-partition
       needs: raft.forwarding
   differs:
-    The servers of one Consul datacenter. Stale reads and Autopilot are not modeled. Old versions
+    The servers of one Consul datacenter. A real leader without a majority steps down when its lease
+    ends, which is sooner than here. Stale reads and Autopilot are not modeled. Old versions
     without pre-vote take about 16s to elect a leader.
   settings:
     storage.engine: raft, a majority decides

@@ -94,7 +94,7 @@ public struct FailureRow: Equatable, Sendable {
       return false
     }
     return [worst, other.worst].allSatisfy {
-      ["kill", "freeze", "wipe"].contains($0.action.verb) && $0.simultaneous.isEmpty
+      $0.action.stopsHost && $0.simultaneous.isEmpty
     } && cost.isAbout(otherCost) && cost.worstHarm?.kind == otherCost.worstHarm?.kind
       && evidence?.basis == other.evidence?.basis
       && evidence?.difference == other.evidence?.difference

@@ -136,6 +136,7 @@ extension RunReport {
           + (missed == 0
             ? "" : " \(missed) of \(counted(run.objectives.count, "objective")) missed.")
       ] + lossCauses(simulation) + (items.isEmpty ? [] : [lostItems])
+      + simulation.workLostInTiers.map { "  \(NumberFormat.count($0.count)) \($0.text)." }
       + (areWritesSettled && areItemsSettled ? [] : ["  " + simulation.unsettledLossText])
   }
 

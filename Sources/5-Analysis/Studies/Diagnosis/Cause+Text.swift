@@ -142,7 +142,9 @@ extension Diagnosis.Finding {
     case .cdn: return "CDN"
     case .proxy: return "Proxy cache"
     case .queue: return "Queue lag"
-    case .replica: return "Replica lag"
+    case .replica:
+      return simulation.areStaleReadsFromDeposedLeaders
+        ? "Stale " + leader.lowercased() : "Replica lag"
     case .clockSkew: return "Clock skew"
     case .lostWrite: return "Lost writes"
     }
@@ -164,6 +166,13 @@ extension Settings {
 }
 
 extension Simulation {
+  /// Whether all reads go to a leader, so that only a deposed one can lack a write.
+  fileprivate var areStaleReadsFromDeposedLeaders: Bool {
+    let hazards = Set(promisesOfRun.database.freshReads.hazards)
+    return !hazards.isDisjoint(with: [.splitBrain, .lateFencing, .localReads])
+      && hazards.isDisjoint(with: [.replicaReads, .highWatermark, .changedSetting])
+  }
+
   /// The part of the system that a host belongs to, such as "database" or "web tier".
   public func tierName(of id: NodeID) -> String {
     switch host(id).kind {

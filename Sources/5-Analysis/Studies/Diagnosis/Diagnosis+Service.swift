@@ -36,11 +36,14 @@ extension Diagnosis {
       + (isStale ? outcomes.harms(.stale) : [])
   }
 
-  /// Whether requests wait rather than fail, while about as many older ones end in a failure.
-  public var areWaitsTimingOut: Bool {
-    Set(harms.map(\.kind)).subtracting([.stale]) == [.waited]
-      && 2 * outcomes.stalled > outcomes.waited
-      && 2 * record.finished(in: window).failed > outcomes.waited
+  /// If the diagnosed requests are still waiting, what about as many older ones have just ended in:
+  /// `failed` or `late`.
+  public var endOfWaits: OutcomeColumn? {
+    guard Set(harms.map(\.kind)).subtracting([.stale]) == [.waited],
+      2 * outcomes.stalled > outcomes.waited
+    else { return nil }
+    let finished = record.finished(in: window)
+    return [.failed, .late].first { 2 * finished.count($0) > outcomes.waited }
   }
 
   /// The number of requests that are stalled now, including those from before the period.

@@ -19,10 +19,10 @@ public struct Diagnosis: Sendable {
     public let hosts: [NodeID]
     /// The main faults that caused these requests to fail or return stale data, most harmful first.
     /// The list is empty if those faults together account for less than half of the requests.
-    public fileprivate(set) var faults: [FaultTimeline]
+    public internal(set) var faults: [FaultTimeline]
     fileprivate let counts: [CauseCount]
     /// Whether experiments have shown that the overload is as bad without its hot key.
-    fileprivate var isHotKeyCleared = false
+    public internal(set) var isHotKeyCleared = false
     /// Whether these requests succeeded in the end, after they had stalled.
     public fileprivate(set) var isLate = false
 
@@ -47,28 +47,16 @@ public struct Diagnosis: Sendable {
     /// smaller or a burst that has since ended.
     public var isHotKey: Bool {
       let isOutlasted = faults.first.map {
-        $0.isDownsize || !$0.isActive && $0.action.verb == "burst"
+        $0.isDownsize || !$0.isActive && $0.action.isBurst
       }
       return isMostly(.hotKey) && !isHotKeyCleared && isOutlasted != true
     }
 
     /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
     /// host or a partition, but not into the reason for an overload or into extra traffic.
-    fileprivate func infers(_ fault: FaultTimeline) -> Bool {
+    func infers(_ fault: FaultTimeline) -> Bool {
       kind == .overloaded || fault.action.record?.group == .load
     }
-  }
-
-  /// Whether the database gives up availability, consistency or both during a network partition.
-  public enum Tradeoff: Sendable {
-    /// The database gives up availability: it rejects some requests, but its reads are fresh.
-    case cp
-    /// The database favors availability (AP). It serves nearly every request that can reach a
-    /// replica, but some reads are stale.
-    case ap
-    /// The database is neither available nor consistent: it rejects some requests and also serves
-    /// stale reads.
-    case neither
   }
 
   /// When this share of requests fails or stalls, the dashboard starts to color them and mention them
@@ -85,16 +73,16 @@ public struct Diagnosis: Sendable {
   public private(set) var byLocation: [Outcomes]
   public private(set) var outcomes: Outcomes
   /// The causes of failed or stalled requests and of stale reads, most frequent first.
-  public private(set) var failures: [Finding]
-  public private(set) var staleReads: [Finding]
+  public internal(set) var failures: [Finding]
+  public internal(set) var staleReads: [Finding]
   /// The causes of the requests that succeeded late, most frequent first.
-  public private(set) var lateRequests: [Finding]
+  public internal(set) var lateRequests: [Finding]
   public private(set) var isStale: Bool
   let counts: [CauseCount]
   let faults: [FaultTimeline]
   let record: OutcomeRecord
   /// What experiments have shown about the faults.
-  public private(set) var blame = Blame()
+  public internal(set) var blame = Blame()
 
   /// Diagnoses the requests of the last two seconds whose outcomes are known.
   ///
@@ -188,7 +176,7 @@ public struct Diagnosis: Sendable {
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
   /// failures, it is the only one listed. Otherwise the two largest are listed. If reads and writes
-  /// fare differently, the main cause of the worse kind comes first.
+  /// fare differently, the second is the main cause of the worse kind.
   public var mainFailures: [Finding] {
     guard isDisrupted else { return [] }
     guard let kind = worseKind,
@@ -197,143 +185,13 @@ public struct Diagnosis: Sendable {
       }),
       main > 0
     else { return Self.leading(failures) }
-    return [failures[main], failures[0]]
+    return [failures[0], failures[main]]
   }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
   /// The largest cause of late requests, if they are frequent and no main failure has that cause.
   public var mainLateRequests: [Finding] {
     guard outcomes.share(in: .late) ?? 0 >= Self.failingThreshold else { return [] }
     return lateRequests.prefix(1).filter { late in !mainFailures.contains { $0.kind == late.kind } }
-  }
-
-  /// The faults that caused the clients' failed requests and stale reads. Those that the requests'
-  /// causes name come first, followed by those that only experiments have shown to matter.
-  public var blamedFaults: [FaultTimeline] {
-    guard affectsClients else { return [] }
-    let cleared = blame.cleared.subtracting(certainFaults.map(\.number))
-    let kept = countedFaults.filter { !cleared.contains($0.number) }
-    // An experiment omits a whole resize, so it says nothing about each of the restarts. One of them
-    // stands for the others.
-    return faults.filter { blame.needed.contains($0.number) }.reduce(kept) { named, fault in
-      named.contains { $0.number == fault.number || $0.isSameResize(as: fault) }
-        ? named : named + [fault]
-    }
-  }
-
-  /// The active faults without which clearly fewer requests would fail, although the main causes don't
-  /// name them. A dead node is one if its clients have moved to a node with a gray failure.
-  public var aggravatingFaults: [FaultTimeline] {
-    let named = mainFailures.flatMap(\.faults).map(\.number)
-    // In a fork, an election can end sooner by chance.
-    guard !named.isEmpty, mainFailures[0].kind != .noLeader else { return [] }
-    return faults.filter {
-      $0.isActive && blame.aggravating.contains($0.number) && !named.contains($0.number)
-    }
-  }
-
-  /// The blamed faults that need no experiment, because many requests ran into them.
-  var certainFaults: [FaultTimeline] {
-    let met = (mainFailures + mainStaleReads).flatMap { finding in
-      finding.faults.filter { !finding.infers($0) }.map(\.number)
-    }
-    return countedFaults.filter { met.contains($0.number) }
-  }
-
-  /// The faults that the requests' causes name, most harmful first. The list is empty if faults
-  /// explain less than half of the failed requests and stale reads.
-  private var countedFaults: [FaultTimeline] {
-    let failed = isDisrupted ? counts.filter { !$0.cause.kind.isStale } : []
-    let stale = isStale ? counts.filter(\.cause.kind.isStale) : []
-    // Many unrelated stale reads could hide the fault that caused the failures, and the rarer
-    // symptom's fault could be left out. So consider each symptom on its own too.
-    let main = Self.mainFaults(failed + stale, faults) + Self.mainFaults(failed, faults)
-    return main.isEmpty ? [] : (main + Self.mainFaults(stale, faults)).uniqued(by: \.number)
-  }
-
-  /// Removes inferred faults that the experiments ruled out. If that leaves the main overload with no
-  /// fault, attributes it to the faults that the experiments confirmed.
-  private mutating func apply(_ blame: Blame) {
-    let blame = failures.first?.kind == .overloaded ? withTwins(blame) : blame
-    self.blame = blame
-    func confirmed(_ finding: Finding) -> Finding {
-      var confirmed = finding
-      confirmed.faults.removeAll { finding.infers($0) && blame.cleared.contains($0.number) }
-      confirmed.isHotKeyCleared =
-        !confirmed.faults.isEmpty
-        && faults.contains {
-          $0.isActive && $0.action.verb == "hot-key" && blame.cleared.contains($0.number)
-        }
-      return confirmed
-    }
-    let bursts = failures.first?.faults.filter { $0.isActive && $0.action.verb == "burst" } ?? []
-    (failures, staleReads) = (failures.map(confirmed), staleReads.map(confirmed))
-    lateRequests = lateRequests.map(confirmed)
-    guard failures.first?.kind == .overloaded, failures[0].faults.isEmpty else { return }
-    let named = failures.flatMap(\.faults).map(\.number)
-    let needed = faults.filter {
-      blame.neededForFailures.contains($0.number) && !named.contains($0.number)
-    }
-    // Without a burst, as many requests may fail for another reason, but it still is the load.
-    failures[0].faults = needed.isEmpty ? [] : bursts + needed
-  }
-
-  /// Returns `blame` with the same verdict for all faults that hit several hosts alike at one moment.
-  /// They share the load, so which of them an experiment can spare is a matter of chance.
-  private func withTwins(_ blame: Blame) -> Blame {
-    var result = blame
-    for fault in faults where blame.cleared.contains(fault.number) {
-      let hasBlamedTwin = faults.contains {
-        $0.at == fault.at && $0.action.isSameFault(as: fault.action)
-          && !blame.cleared.contains($0.number)
-      }
-      guard hasBlamedTwin else { continue }
-      result.cleared.remove(fault.number)
-      result.needed.insert(fault.number)
-    }
-    return result
-  }
-
-  public var isPartitioned: Bool { faults.contains { $0.isActive && $0.action.isPartition } }
-
-  /// Which property the database gives up during the network partition: consistency or
-  /// availability. Nil if there is no partition, or if the partition is not the cause of the
-  /// database's problems. Stale reads from caches don't count, because the database didn't serve
-  /// them. A stalled request counts as a rejected one, because it isn't served either.
-  ///
-  /// CP needs 1% of requests rejected, most failures due to the partition, and under 1% of reads
-  /// stale. AP needs 1% stale, under 1% rejected, and under 5% failed for any reason, or 15% with
-  /// the keys that have no replica on the client's side. Neither needs 1% rejected and 5% stale.
-  /// If reads and writes fare differently, the shares of requests are those of the worse kind.
-  public var tradeoff: Tradeoff? {
-    let partitions = faults.filter { $0.isActive && $0.action.isPartition }.map(\.number)
-    let byPartition = counts.filter { $0.cause.fault.map(partitions.contains) ?? false }
-    let (kind, worst) = (outcomes.worseKind, outcomes.worst)
-    let judged = byPartition.filter {
-      kind == nil || $0.cause.traits.contains(.write) == (kind == .write)
-    }
-    let rejected = judged.filter {
-      $0.cause.kind.isRefusal || $0.cause.traits.contains(.stalled)
-    }.total
-    let diverged = byPartition.filter(\.cause.kind.isStaleInDatabase).total
-    let stale = counts.filter(\.cause.kind.isStaleInDatabase).total
-    // Count separately the failures for keys whose replicas are all on the other side of the
-    // partition. These requests would fail with any quorum setting, so they say nothing about the
-    // CAP trade-off.
-    let unreachable = judged.filter { $0.cause.kind == .noReplica }.total
-    let rejectsReachable = (rejected - unreachable) * 100 >= max(1, worst.total)
-    let rejects = rejectsReachable && rejected * 2 > worst.unserved
-    if stale * 100 < max(1, outcomes.reads) { return rejects ? .cp : nil }
-    let isAvailable =
-      !rejectsReachable && (worst.unserved - unreachable) * 20 < worst.total
-      && worst.share(\.unserved) < 0.15
-    // Count only the stale reads caused by diverged replicas or clock skew. Other stale reads, such
-    // as those due to earlier settings or to a write that a cache lost, say nothing about the
-    // database's current CAP trade-off.
-    let inconsistent = diverged + counts.filter { $0.cause.kind == .clockSkew }.total
-    guard isAvailable else {
-      return rejects && inconsistent * 20 >= outcomes.reads ? .neither : nil
-    }
-    return diverged * 100 >= outcomes.reads ? .ap : nil
   }
 
   // MARK: Counting
@@ -377,7 +235,7 @@ public struct Diagnosis: Sendable {
   /// The end of the period that this diagnosis covers.
   public var end: Instant { Self.start(of: window.upperBound) }
 
-  var start: Instant { Self.start(of: window.lowerBound) }
+  public var start: Instant { Self.start(of: window.lowerBound) }
 
   /// The last whole second, up to which the diagnosis has followed its requests.
   var observedUntil: Instant {
@@ -416,7 +274,7 @@ public struct Diagnosis: Sendable {
   /// Returns the faults that are mainly to blame for the requests in `counts`. A fault qualifies if
   /// it affected at least a fifth as many requests as the most frequent cause did. Returns an empty
   /// list if the qualifying faults together affected less than half of the requests.
-  private static func mainFaults(_ counts: [CauseCount], _ faults: [FaultTimeline])
+  static func mainFaults(_ counts: [CauseCount], _ faults: [FaultTimeline])
     -> [FaultTimeline]
   {
     let ranked = counts.ranked(by: \.fault)
@@ -449,14 +307,5 @@ extension [CauseCount] {
       sums[indexes[key]!].count += entry.count
     }
     return sums.sorted { $0.count > $1.count }
-  }
-}
-
-extension FaultTimeline {
-  fileprivate func isSameResize(as other: FaultTimeline) -> Bool {
-    guard case .resize(_, let size) = action, case .resize(_, size) = other.action else {
-      return false
-    }
-    return true
   }
 }

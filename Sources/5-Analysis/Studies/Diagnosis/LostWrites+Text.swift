@@ -46,6 +46,11 @@ extension Simulation {
         : "the replicas converge.")
   }
 
+  /// What tiers such as the bank have lost. The database's own total comes first in `lostWork`.
+  public var workLostInTiers: ArraySlice<LostWork> {
+    lostWork.dropFirst(lostWrites.count > 0 ? 1 : 0)
+  }
+
   public var strandedWritesText: [String] { strandedWritesClauses.map { $0 + "." } }
 
   /// Says where the stranded writes are, from the longest wording to the shortest. Empty if there are

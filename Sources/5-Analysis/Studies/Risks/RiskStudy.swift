@@ -40,8 +40,9 @@ public struct RiskStudy {
   public static let span = SimDuration.seconds(20)
   /// How long to wait for the replicas to converge after a heal.
   private static let healLimit = SimDuration.seconds(60)
-  /// How long requests go on after the heal. A side that has yet to catch up can overwrite writes then.
-  private static let trafficAfterHeal = SimDuration.seconds(2)
+  /// How long requests go on after the heal, unless the replicas converge sooner. Until they do, a new
+  /// write can overwrite one that its replica has yet to receive.
+  private static let trafficAfterHeal = SimDuration.seconds(30)
   /// The maximum cluster size at which reports try each fault on every node. In larger clusters,
   /// each fault is tried on only a few nodes.
   public static let maxNodesTried = 20
@@ -175,7 +176,8 @@ public struct RiskStudy {
     } else if var healed = trial.healed.take() {
       let hasRun = healed.run(until: healed.simulation.now.nextSecond, events: events)
       let (now, hasTraffic) = (healed.simulation.now, healed.simulation.settings.workload.rate > 0)
-      if !hasRun || now < end + Self.trafficAfterHeal {
+      let hasConverged = healed.simulation.lastEndedFault?.recovered != nil
+      if !hasRun || !hasConverged && now < end + Self.trafficAfterHeal {
         trial.healed = healed
       } else if !healed.simulation.hasUnsettledConflicts || now >= end + Self.healLimit {
         trial.cost!.areLostWritesExact = healed.simulation.lostWrites.isExact

@@ -11,7 +11,7 @@ enum Definitions {
   private static let screen: [Entry] = [
     (
       "availability",
-      "of the requests that panel 1 describes, the share that succeeded. "
+      "the share of the latest requests that succeeded. "
         + "Reads and writes get a number each if they differ."
     ),
     (
@@ -21,8 +21,7 @@ enum Definitions {
     ),
     (
       "stale",
-      "the read returned a value that a completed write had overwritten before the read began, "
-        + "or, with version vectors, a set of versions without that write."
+      "the read missed a write that had been acknowledged before the read began."
     ),
     ("fresh", "the share of all reads that got the latest value within 1s."),
     (

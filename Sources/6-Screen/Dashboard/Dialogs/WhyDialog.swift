@@ -51,18 +51,20 @@ struct WhyDialog: Dialog {
     details = explained.compactMap { finding in
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
-      let said = Self.namesFaults(finding, isJoint: isJoint) ? [text.state, "stranded"] : []
-      return text.specifics?.first { clause in !said.contains { !$0.isEmpty && clause.contains($0) }
-      }
-      .map { (finding, $0) }
+      let said = Self.namesFaults(finding, isJoint: isJoint) ? text.state : ""
+      let stranded = scene.simulation.strandedWritesClauses
+      return text.specifics?
+        .first { !stranded.contains($0) && (said.isEmpty || !$0.contains(said)) }
+        .map { (finding, $0) }
     }
     // The causes that Why names come first, then the other present ones, whatever each has cost.
     let named = scene.diagnosis.mainFailures.map(\.kind)
     let current = frequent.map(\.kind)
-    let ranked = diagnosis.failures.sorted {
-      (named.contains($0.kind) ? 1 : 0, current.contains($0.kind) ? 1 : 0, $0.count)
-        > (named.contains($1.kind) ? 1 : 0, current.contains($1.kind) ? 1 : 0, $1.count)
+    func rank(_ finding: Diagnosis.Finding) -> (Int, Int) {
+      let unnamed = named.count + (current.contains(finding.kind) ? 0 : 1)
+      return (named.firstIndex(of: finding.kind) ?? unnamed, -finding.count)
     }
+    let ranked = diagnosis.failures.sorted { rank($0) < rank($1) }
     let large = ranked.dropFirst(3).filter { $0.share >= 0.1 || current.contains($0.kind) }
     let largest = Array(ranked.prefix(3)) + large.prefix(2) + diagnosis.lateRequests.prefix(2)
     let isShort = ranked.count + diagnosis.lateRequests.count <= 3
@@ -84,11 +86,12 @@ struct WhyDialog: Dialog {
       : "Why did requests fail or read stale data?"
   }
   var note: Phrase {
-    guard let fault else {
+    guard fault != nil else {
       let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
       return .soft(diagnosis.window.lowerBound == 0 ? "since the start" : "last \(Int(seconds))s")
     }
-    return .soft("since " + (hidesCause ? "the incident began" : NumberFormat.clock(fault.at)))
+    return .soft(
+      "since " + (hidesCause ? "the incident began" : NumberFormat.clock(diagnosis.start)))
   }
   var width: Int { 108 }
   func count(_ size: Size) -> Int { max(1, findings.count) }
@@ -239,8 +242,9 @@ struct WhyDialog: Dialog {
         Style(.location(index), .bold))
     }
     let whole =
-      findings.contains(where: \.kind.isStale) ? "requests or reads" : "the latest requests"
-    canvas.text(1, Self.firstRow - 1, "now: share of " + whole, .soft)
+      findings.contains(where: \.kind.isStale)
+      ? "% of requests (stale: of reads)" : "share of the latest requests"
+    canvas.text(1, Self.firstRow - 1, "now: " + whole, .soft)
     canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
     var y = Self.firstRow
     for (index, finding) in findings.enumerated() {
@@ -353,9 +357,12 @@ struct WhyDialog: Dialog {
     .flatMap { $0.blamedActions(simulation) }
     let isMain = !finding.isLate && present.mainFailures.first?.kind == finding.kind
     let worse = isMain ? present.aggravatingFaults.map(\.action) : []
-    let labels = (main + now + worse).map { $0.label(simulation) }.uniqued
-    let isPartial = finding.hasOtherFaults && labels.count == main.count && !main.isEmpty
-    return labels.joined(separator: ", ") + (isPartial ? ", among others" : "")
+    let labels = (main + now).map { $0.label(simulation) }.uniqued
+    let others = worse.map { $0.label(simulation) }.filter { !labels.contains($0) }
+    guard !labels.isEmpty else { return "" }
+    let isPartial = finding.hasOtherFaults && labels.count == main.count
+    return labels.joined(separator: ", ")
+      + (others.isEmpty ? isPartial ? ", among others" : "" : "; worse with " + others.listed)
   }
 
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among

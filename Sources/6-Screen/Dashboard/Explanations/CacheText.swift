@@ -96,7 +96,7 @@ struct CacheText {
     // More traffic multiplies the usual misses, whatever their reason is.
     let time = Instant.zero + OutcomeRecord.slice * latest
     let isBurst = scene.simulation.faults.contains {
-      $0.action.verb == "burst" && $0.at <= time + OutcomeRecord.slice && time <= $0.endedAt ?? time
+      $0.action.isBurst && $0.at <= time + OutcomeRecord.slice && time <= $0.endedAt ?? time
     }
     if isBurst, reason != .flushed { return Phrase("The burst sent it \(peak).") }
     switch reason {

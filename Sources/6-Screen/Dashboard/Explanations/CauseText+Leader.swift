@@ -85,7 +85,7 @@ extension CauseText {
     if isStillApart
       || isPartition && (unreplaced.isEmpty || unreplaced.contains { $0.until == nil })
     {
-      let who = affectedLocations.map { "clients in " + $0 } ?? "these requests"
+      let who = affectedLocations.map { "clients in " + $0 } ?? "clients"
       let obstacle = "\(who) can't reach it across the partition"
       return ["a key has one \(role), and \(obstacle)", obstacle, "\(who) can't reach it"]
     }

@@ -122,7 +122,11 @@ extension CauseText {
       guard end < scene.diagnosis.end else { return inFlight }
       return ["\(state), but \(hosts) can't catch up yet", "\(hosts) can't catch up yet"]
     }
-    let areSlow = faults.allSatisfy { $0.isActive && $0.action.verb == "slow" }
+    if finding.isHotKeyCleared, finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
+      let focus = "the hot key concentrates it on \(hosts)"
+      return ["\(state), and \(focus)", "\(state), and one key is hot", excess]
+    }
+    let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
     if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {
       return [
         "\(state) and overloaded with requests", "\(state) and overloaded",

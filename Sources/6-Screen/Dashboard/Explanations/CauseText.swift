@@ -54,7 +54,7 @@ struct CauseText {
       && scene.now - fault!.at < .seconds(5):
       [
         "requests are sent across the partition until it is detected",
-        "the partition is not detected yet",
+        "nodes have yet to detect the partition",
       ]
     case .unreachable:
       isActive
@@ -126,7 +126,10 @@ struct CauseText {
       ? FaultText.list(affected.map { names[$0] }, of: "data center") : nil
   }
   var inFlight: [String] {
-    ["\(state), but these requests were sent earlier", "requests began before the fault ended"]
+    [
+      "\(state), but these requests were sent earlier", "\(state), but these were sent earlier",
+      "requests began before the fault ended",
+    ]
   }
 
   /// What a host in gray failure does. Heartbeats matter only if all nodes watch and reach it.

@@ -72,9 +72,13 @@ struct ChoiceBars {
       let omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
       self.omitted = omitted
       let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
-      let name =
-        omitted.flatMap(simulation.fault(replacedBy:)).map { "If \(omitted!.host!) stayed \($0)" }
-        ?? "Without " + Self.name(of: ActionRows.combined(actions), simulation)
+      var name = "Without " + Self.name(of: ActionRows.combined(actions), simulation)
+      if let omitted, let earlier = simulation.fault(replacedBy: omitted) {
+        name = "If \(omitted.host!) stayed \(earlier)"
+      } else if let omitted, omitted.at != action?.at {
+        // A small panel lists only the latest action.
+        name += " at " + NumberFormat.clock(wholeSeconds: omitted.at)
+      }
       alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil
       extraLosses = 0
       fork = baseline.map { ($0.fork.simulation.metrics.outcomes, []) }
@@ -152,9 +156,11 @@ struct ChoiceBars {
     return " at " + NumberFormat.clock(wholeSeconds: latestAction)
   }
 
-  /// Whether both runs suffer mostly from packet loss, whose stalls come and go for seconds at a time.
+  /// Whether a packet loss that both runs have is the main cause in either. Its stalls come and go for
+  /// seconds at a time.
   private var isNoisy: Bool {
-    [now, alternative].allSatisfy { $0?.mainFailures.first?.kind == .packetLoss }
+    let runs = omitted?.action.degradation == .lossy ? [alternative] : [now, alternative]
+    return alternative != nil && runs.contains { $0?.mainFailures.first?.kind == .packetLoss }
   }
 
   private var kinds: [RequestKind] {
@@ -168,7 +174,7 @@ struct ChoiceBars {
   /// Says what the present label means, unless the screen is wide enough to say it beside the bars.
   /// Without a label, warns if the bars differ by chance.
   func meaning(width: Int) -> Phrase {
-    if now.tradeoff == nil, isNoisy { return .soft("packet loss makes both runs swing") }
+    if now.tradeoff == nil, isNoisy { return .soft("differences may be chance (packet loss)") }
     guard !isWide(width), !isUndecided, !isOutdated else { return "" }
     return Self.note(now, isWide: true)
   }
@@ -185,7 +191,7 @@ struct ChoiceBars {
       let long = "loses " + counted(extraLosses, "acknowledged write")
       notes[1] = .bold(isWide ? long : "\(NumberFormat.compact(extraLosses)) lost", .failed)
     }
-    let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
+    let labels = min(rows.last!.0.columns, canvas.width * 2 / 5) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)
     // During a partition, there is always room for CP or AP, so that the bars don't jump when it appears.
     let longest = max(isWide ? 38 : 2, notes.map(\.columns).max()!)

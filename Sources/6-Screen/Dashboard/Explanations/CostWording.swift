@@ -13,9 +13,10 @@ enum CostWording {
     let areServed = [cost.baseline, cost.actual].allSatisfy {
       $0.share(\.unserved) < Diagnosis.failingThreshold
     }
-    var kinds: [(Harm.Kind, String)] = [
-      (.failed, "failed"), (.waited, "waited"), (.stale, "stale"),
-    ]
+    var kinds: [(Harm.Kind, String)] =
+      tradesWaitsForFailures(cost)
+      ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
+    kinds.append((.stale, "stale"))
     if areServed { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
     // Beside the label CP, stale reads must say that they are not the database's.
     let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
@@ -39,6 +40,16 @@ enum CostWording {
     }
     parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
     return parts
+  }
+
+  /// Whether an action raises one of the two shares and lowers the other, so that either alone would
+  /// mislead. For a setting such as a timeout, that exchange is the point.
+  private static func tradesWaitsForFailures(_ cost: ActionCost) -> Bool {
+    let changes = [\Outcomes.failed, \.waited].map {
+      cost.actual.share($0) - cost.baseline.share($0)
+    }
+    return !cost.actions[0].isSetting && changes[0] * changes[1] < 0
+      && changes.allSatisfy { abs($0) >= Diagnosis.failingThreshold }
   }
 
   /// A smaller share that is alike in both runs is mostly of requests that the next action hit.

@@ -86,7 +86,7 @@ enum FaultText {
     var (down, gray, locations, slow) = ([String](), [String](), [String](), [Action]())
     var frozen: [String] = []
     let active = faults.filter(\.isActive)
-    let stopped = active.filter { ["kill", "wipe", "freeze"].contains($0.action.verb) }.map(\.host)
+    let stopped = active.filter(\.action.stopsHost).map(\.host)
     func isInOutage(_ name: String) -> Bool {
       guard let id = simulation.hostID(named: name) else { return false }
       let location = simulation.locationNames[simulation.host(id).location]
@@ -113,7 +113,7 @@ enum FaultText {
       case .outage(let location): locations.append(simulation.shorteningLocations(location))
       case .fault("slow", let host, _): slow = slow.filter { $0.host != host } + [action]
       case .fault("gray", let host, _)
-      where faults.count(where: { $0.isActive && $0.action.verb == "gray" }) > 1:
+      where active.count(where: { $0.action.degradation == .gray }) > 1:
         gray.append(host)
       // A query reads many keys, and the share is only that of the other requests.
       case .hotKey where simulation.settings.workload.queryShare > 0:
@@ -208,13 +208,14 @@ enum FaultText {
 }
 
 extension Simulation {
-  /// The verb of the gravest fault, such as `gray`, that a host had when it was killed. The run without
-  /// the kill still has it, and can be the worse one.
-  func fault(replacedBy kill: FaultTimeline) -> String? {
+  /// The gravest fault that a host had when it was killed. The run without the kill still has it, and
+  /// can be the worse one.
+  func fault(replacedBy kill: FaultTimeline) -> Degradation? {
     guard case .kill(let host) = kill.action else { return nil }
-    let verbs = faults.filter { $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at }
-      .map(\.action.verb)
-    return ["gray", "lossy", "slow"].first(where: verbs.contains)
+    let earlier = faults.filter {
+      $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
+    }
+    return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
   }
 
   /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has

@@ -12,28 +12,48 @@ struct Headline {
   private var diagnosis: Diagnosis { scene.diagnosis }
   private var simulation: Simulation { scene.simulation }
 
+  private static let minSecondShare = 0.05
+
   init(_ scene: Scene) { self.scene = scene }
 
   /// The longest wording that fits, or else the shortest.
   func phrase(width: Int = .max) -> Phrase {
     let results = results
-    let wordings =
-      states.flatMap { state in results.map { .strong(state + ". ") + $0 } } + results
-    if let fitting = wordings.first(where: { $0.columns <= width }) { return fitting }
-    guard !scene.isMeasuring, let largest = harms.max(by: { $0.share < $1.share }) else {
-      return wordings.last!
+    let largest = harms.max { $0.share < $1.share }.flatMap { harm in
+      scene.isMeasuring ? nil : Self.sentences([harm], ending: diagnosis.endOfWaits).last
     }
-    return Self.sentences([largest], timesOut: diagnosis.areWaitsTimingOut).last!
+    let brief = largest.map { [$0] } ?? []
+    func stating(_ states: [String], _ results: [Phrase]) -> [Phrase] {
+      states.flatMap { state in results.map { .strong(state + ". ") + $0 } }
+    }
+    // A small second harm gives way to the faults' names, because the numbers below have it too.
+    let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
+    let (names, count) = (states, faultCount)
+    let wordings =
+      stating(names, results) + stating(names, isSecondSmall ? brief : []) + stating(count, results)
+      + results
+      + brief
+    return wordings.first { $0.columns <= width } ?? wordings.last!
   }
+
+  /// Such as `3 faults`, for several that have no room for their names.
+  private var faultCount: [String] {
+    faults.count > 1 && !scene.hidesCause ? [counted(faults.count, "fault")] : []
+  }
+
+  private var faults: [FaultTimeline] { scene.disruptions.uniqued { $0.action.label(simulation) } }
 
   /// The state of the cluster, in wordings from long to short.
   private var states: [String] {
     if scene.hidesCause { return diagnosis.harms.isEmpty ? [] : ["Something is wrong"] }
-    let faults = scene.disruptions.uniqued { $0.action.label(simulation) }
-    // The active faults must not take the blame for one that has just ended.
+    let faults = faults
     let blamed = diagnosis.blamedFaults.map(simulation.continuation)
-    if !faults.isEmpty, !scene.isMeasuring, !blamed.isEmpty, !blamed.contains(where: \.isActive) {
-      return [FaultText.state(of: faults + blamed, simulation, capitalized: true)]
+    // The active faults must not take the blame for one that has just ended.
+    let ended = blamed.filter { !$0.isActive }
+    if !faults.isEmpty, !scene.isMeasuring, !ended.isEmpty {
+      let all = faults + ended
+      let named = FaultText.state(of: all, simulation, capitalized: true)
+      return (FaultText.canName(all, simulation) ? [named] : []) + [kinds(of: all)]
     }
     // Nor must they take it for an overload that experiments have shown to be there without them.
     if !faults.isEmpty, !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
@@ -52,8 +72,7 @@ struct Headline {
         others.count == 1 && faults.count > 1
         ? "\(partitioned), and \(FaultText.state(of: others, simulation))"
         : FaultText.state(of: faults, simulation, capitalized: true)
-      let short = [kinds(of: faults), counted(faults.count, "fault")]
-      return FaultText.canName(faults, simulation) ? [named] + short : short
+      return (FaultText.canName(faults, simulation) ? [named] : []) + [kinds(of: faults)]
     }
     if !faults.isEmpty { return [partitioned] }
     if scene.situation.isRepaired { return ["Healed"] }
@@ -68,20 +87,21 @@ struct Headline {
     return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
   }
 
-  /// Names several faults in few words, such as `Partition, gray n1; n2 down`.
+  /// Names several faults in few words, such as `Partition, gray n1, earlier burst; n2 down`.
   private func kinds(of faults: [FaultTimeline]) -> String {
-    let down = faults.filter { ["kill", "wipe"].contains($0.action.verb) }.compactMap(\.host)
-      .uniqued
+    let down = faults.filter { $0.isActive && $0.action.isCrash }.compactMap(\.host).uniqued
       .sorted { ($0.count, $0) < ($1.count, $1) }
     let others = faults.filter { $0.host.map(down.contains) != true }.compactMap { fault in
-      switch fault.action {
-      case .outage: "outage"
-      case .resize: "restart"
-      case .coldCache: "cold caches"
-      case .fault(let verb, let host, _) where ["slow", "gray", "lossy"].contains(verb):
-        "\(verb) \(host)"
-      default: fault.action.record?.name
-      }
+      let name: String? =
+        switch fault.action {
+        case .outage: "outage"
+        case .resize: "restart"
+        case .coldCache: "cold caches"
+        case .kill(let host), .wipe(let host): "crash of \(host)"
+        case .fault(let verb, let host, _) where fault.action.degradation != nil: "\(verb) \(host)"
+        default: fault.action.record?.name
+        }
+      return name.map { fault.isActive ? $0 : "earlier " + $0 }
     }
     let dead = down.count <= 2 ? down.listed : counted(down.count, "server")
     return [
@@ -108,7 +128,7 @@ struct Headline {
     let harms = harms
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
-      return Self.sentences(harms.filter(largest.contains), timesOut: diagnosis.areWaitsTimingOut)
+      return Self.sentences(harms.filter(largest.contains), ending: diagnosis.endOfWaits)
     }
     if waiting > 0 {
       let noun = outcomes.stalled == 0 ? "earlier request" : "request"
@@ -140,13 +160,23 @@ struct Headline {
     return [backlog.text, backlog.brief].map { .bold($0.capitalizedFirst + ".", .stale) }
   }
 
-  /// Words one or two shares, in full and in short.
-  private static func sentences(_ harms: [Harm], timesOut: Bool = false) -> [Phrase] {
-    [false, true].map { isShort in
+  /// Words one or two shares, from long to short. Only two different harms need the shortest wording,
+  /// `16% fail, 35% of reads stale`, to leave room for the faults.
+  private static func sentences(_ harms: [Harm], ending: OutcomeColumn? = nil) -> [Phrase] {
+    func sentence(isShort: Bool, isBare: Bool = false) -> Phrase {
       func clause(_ harm: Harm) -> Phrase {
-        timesOut && harm.kind == .waited
-          ? .bold(harm.subject + " wait or time out", .failed)
-          : Phrase("\(harm.subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
+        let subject =
+          isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
+        return switch (harm.kind, ending) {
+        case (.waited, .failed): .bold(subject + " wait or time out", .failed)
+        case (.waited, .late) where harms.count == 1:
+          .strong(
+            subject
+              + (isShort
+                ? " wait or succeed late"
+                : " have waited over \(Outcomes.stallAfter), but earlier ones succeeded"))
+        default: Phrase("\(subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
+        }
       }
       let last = harms.last!
       let end = clause(last) + "."
@@ -155,6 +185,8 @@ struct Headline {
         ? Phrase(first.subject + " and ", first.kind.style) + end
         : clause(first) + (isShort ? ", " : ", and ") + end
     }
+    let bare = harms.count > 1 ? [sentence(isShort: true, isBare: true)] : []
+    return [sentence(isShort: false), sentence(isShort: true)] + bare
   }
 
   private static func predicate(_ kind: Harm.Kind, isShort: Bool) -> String {

@@ -17,11 +17,9 @@ enum Losses {
       })
       .filter { $0.0 > 0 }.sorted { $0.0 > $1.0 }
     let items = simulation.items.lost
-    // The ledger's own total comes first in `lostWork`.
-    let elsewhere = simulation.lostWork.dropFirst(lost.count > 0 ? 1 : 0)
     let others =
       (items > 0 ? ["\(counted(items, "item")) lost"] : [])
-      + elsewhere.map { "\(NumberFormat.count($0.count)) \($0.text)" }
+      + simulation.workLostInTiers.map { "\(NumberFormat.count($0.count)) \($0.text)" }
     return (0..<others.count + writes.count).reversed().map { last in
       let shown = writes.prefix(max(0, last + 1 - others.count))
       let whole = shown.count < writes.count ? " of \(NumberFormat.count(lost.count))" : ""

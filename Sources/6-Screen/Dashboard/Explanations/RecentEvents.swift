@@ -71,8 +71,11 @@ enum RecentEvents {
 
 extension Simulation {
   /// Whether the failure detector had a head start on a fault that began at this time, because a
-  /// partition had silenced nodes already. The fault's detection time then says nothing.
+  /// partition or packet loss had silenced nodes already. The detection time then says nothing.
   func hasHeadStart(at start: Instant) -> Bool {
-    faults.contains { $0.action.isPartition && $0.at < start && $0.endedAt ?? now > start }
+    faults.contains {
+      ($0.action.isPartition || $0.action.degradation == .lossy) && $0.at < start
+        && $0.endedAt ?? now > start
+    }
   }
 }

@@ -20,7 +20,7 @@ struct ResilienceText {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
-    return wordings(for: faults.last { $0.action.verb == "lossy" && isSlow } ?? latest)
+    return wordings(for: faults.last { $0.action.degradation == .lossy && isSlow } ?? latest)
   }
 
   private var isSlow: Bool { diagnosis.outcomes.share(\.slow) >= Harm.Kind.slow.threshold }

@@ -23,17 +23,18 @@ extension Scene {
     }
   }
 
-  /// Whether a fault has begun or ended since the diagnosed requests, so that they say nothing about
-  /// the present state.
-  var isMeasuring: Bool {
-    guard !hidesCause, lesson?.stage != .concluding else { return false }
+  var isMeasuring: Bool { unmeasuredChange != nil }
+
+  /// When a fault has begun or ended since the diagnosed requests, so that they say nothing about the
+  /// present state.
+  var unmeasuredChange: Instant? {
+    guard !hidesCause, lesson?.stage != .concluding else { return nil }
     // Caches refill gradually, so nothing changes at the moment when that counts as done.
     // And when extra load ends, the other faults go on doing what they did.
     let ended: Instant? = simulation.lastEndedFault.flatMap {
       let isMinor = $0.action.record?.group == .load && !disruptions.isEmpty
-      return isMinor || $0.action.verb == "cold-cache" ? nil : $0.endedAt
+      return isMinor || $0.action.isColdCache ? nil : $0.endedAt
     }
-    let changes = [disruptions.last?.at, ended]
-    return changes.contains { $0.map { diagnosis.end <= $0 } ?? false }
+    return [disruptions.last?.at, ended].compactMap { $0 }.filter { diagnosis.end <= $0 }.min()
   }
 }

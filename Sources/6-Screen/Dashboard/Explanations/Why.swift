@@ -43,12 +43,15 @@ struct Why {
   /// wordings go from long to short.
   private var beforeTheChange: [Phrase] {
     let causes = diagnosis.mainFailures
-    guard !scene.disruptions.isEmpty, !causes.isEmpty else { return [] }
+    guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
+      return []
+    }
     return [true, false].map { withFaults in
       let parts = causes.map {
         Phrase.strong($0.title(simulation)) + Phrase(withFaults ? CauseText($0, scene).because : "")
       }
-      return "Before the change: " + parts.joined(", ") + "."
+      return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
+        + "."
     }
   }
 
@@ -80,10 +83,8 @@ struct Why {
       details.map { title + ": \($0)." + others(withFaults: withFaults) }
     }
     let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
-    let worse = isMain && !first.kind.isLackOfReplicas ? otherFaults(behind: first) : []
-    let joint = wordings.filter { _ in !worse.isEmpty && findings.count == 1 }.map {
-      $0 + " Also: \(FaultText.state(of: worse, simulation))."
-    }
+    let remark = isMain && findings.count == 1 ? remark(on: first) : nil
+    let joint = remark.map { remark in wordings.map { $0 + remark } } ?? []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named.
     let more: Phrase = " More: " + .key("w")
@@ -94,19 +95,19 @@ struct Why {
       ?? .strong(titles + ".")
   }
 
-  /// The faults that the main cause doesn't name, although they make it worse or would do as much
-  /// harm by themselves.
-  private func otherFaults(behind main: Diagnosis.Finding) -> [FaultTimeline] {
-    guard let bars = scene.choice, let without = bars.alternative?.outcomes,
-      without.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
-      main.faults.map(\.number) == [bars.omitted?.number]
-    else { return diagnosis.aggravatingFaults }
-    // A dead host's earlier faults would only be described as its being down.
-    let dead = scene.nodes.filter { $0.state == .killed }.map(\.name)
-    return scene.disruptions.filter {
-      $0.number != bars.omitted?.number && $0.action.record?.group != .load
-        && !($0.host == bars.omitted?.host && $0.host.map(dead.contains) == true)
+  /// Keeps the main cause from taking all the blame. Names the faults that make it worse, or the cause
+  /// that does as much harm in the run without its fault.
+  private func remark(on main: Diagnosis.Finding) -> Phrase? {
+    guard !main.kind.isLackOfReplicas else { return nil }
+    if let bars = scene.choice, let omitted = bars.omitted, let without = bars.alternative,
+      main.faults.map(\.number) == [omitted.number], simulation.fault(replacedBy: omitted) == nil,
+      without.outcomes.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
+      let other = without.mainFailures.first?.title(simulation), other != main.title(simulation)
+    {
+      return Phrase(" Just as bad without it (\(other.lowercasedFirst)).")
     }
+    let worse = diagnosis.aggravatingFaults
+    return worse.isEmpty ? nil : Phrase(" Also: \(FaultText.state(of: worse, simulation)).")
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.

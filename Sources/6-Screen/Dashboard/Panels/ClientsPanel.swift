@@ -110,7 +110,9 @@ enum ClientsPanel: Panel {
       put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }
     let isBacklog = diagnosis.stalledCount > 0 && diagnosis.outcomes.stalled == 0
-    let remark = scene.isMeasuring ? "before the change" : isBacklog ? "from earlier" : ""
+    let remark =
+      scene.unmeasuredChange.map { "before " + NumberFormat.clock(wholeSeconds: $0) }
+      ?? (isBacklog ? "from earlier" : "")
     canvas.textRight(numbersWidth, 3, remark, .soft)
     guard diagnosis.stalledCount > 0 else {
       // Without a fourth row, the remark takes the place of the waiting requests.

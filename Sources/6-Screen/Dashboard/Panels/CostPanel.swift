@@ -12,7 +12,7 @@ enum CostPanel: Panel {
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    let message = scene.state.line == nil ? scene.state.message : nil
+    let message = message(scene, height: canvas.height)
     defer { if let message { drawMessage(message, &canvas, canvas.height - 1) } }
     if NodeGridView.showsGossipSpread(scene), canvas.height >= 5 {
       let legend = NodeGridView.legend(scene, screen: canvas.grid.size)
@@ -53,6 +53,13 @@ enum CostPanel: Panel {
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
       drawTitle(title, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
     }
+  }
+
+  /// The status message, if it belongs in a panel of this height. One that ends by itself goes over
+  /// the footer rather than displace the cost of an action.
+  static func message(_ scene: Scene, height: Int) -> Message? {
+    guard scene.state.line == nil, let message = scene.state.message else { return nil }
+    return height <= 5 && message.until != nil && !scene.simulation.faults.isEmpty ? nil : message
   }
 
   /// Draws the title with the run's losses, and with those of the other notes that fit beside them.

@@ -204,19 +204,20 @@ enum NodesPanel: Panel {
     // The word must not depend on the share or the name, or neighbors would use different ones.
     let longestName = min(12, scene.simulation.shortLocationNames.map(\.columns).max()!)
     let fits = kind != nil || areLate || longestName + " 100%".columns + word.columns <= width
-    var figures = [percent + Phrase(fits ? word : " served", style)]
+    var figures = [percent + Phrase(fits ? word : " ok", style)]
     var shortest =
       kind.map { Phrase(" " + $0.plural, style) + percent } ?? percent + Phrase(" ok", style)
     let stale = outcomes.staleShare ?? 0
     if let staleStyle = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
-      let short = percent + Phrase(kind == nil ? " served" : word, style) + .soft(",") + text
+      let short = percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text
       let isServed = ClientsPanel.style(availability: availability) == nil
       figures = [figures[0] + .soft(",") + text] + (isServed ? [] : [short, figures[0]])
       if isServed { shortest = text }
     }
     // The name gives way to the word, because neighbors may show different shares.
-    let initials = Phrase.bold(String(name.text.prefix(3)), .location(location))
+    let initials = Phrase.bold(
+      name.text.prefix(max(2, width - shortest.columns - 1)) + "…", .location(location))
     let options = (figures + [shortest]).map { name + $0 } + [initials + shortest, name]
     return .longest(options, within: width)
   }

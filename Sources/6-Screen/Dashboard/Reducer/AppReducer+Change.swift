@@ -10,7 +10,8 @@ extension AppReducer {
   /// or else the default.
   mutating func act(_ record: FaultDefinition, with choice: String? = nil) {
     guard record.isApplicable(simulation.settings) else {
-      return say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
+      say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
+      return state.limitMessage(from: simulation.now)
     }
     let host = state.target(in: simulation)
     var words = [record.verb]

@@ -68,7 +68,7 @@ public enum QuorumField: Int, CaseIterable, Sendable {
   }
 }
 
-/// A status message for the user. The cost panel shows it until the next key press.
+/// A status message for the user. It is shown until the next key press.
 public struct Message: Equatable, Sendable {
   public enum Kind: Sendable { case note, done, error }
   public var kind: Kind

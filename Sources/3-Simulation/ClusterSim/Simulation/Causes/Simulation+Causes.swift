@@ -226,10 +226,16 @@ extension Simulation.State {
       if let cause = backlog(at: host) { return cause }
     }
     if let cause = likeliest(of: obstacles, inquiry) ?? behind { return cause }
-    let isCoalescing =
-      route.contains { world.hosts[$0.index].kind == .cache }
-      || world.hosts[last.index].kind == .tier
+    // A tier such as the CDN fetches from the web servers with a request of its own.
+    if world.hosts[last.index].kind == .tier { return sharedCause(inquiry) ?? webBacklog(inquiry) }
+    let isCoalescing = route.contains { world.hosts[$0.index].kind == .cache }
     return isCoalescing ? sharedCause(inquiry) : nil
+  }
+
+  private mutating func webBacklog(_ inquiry: Inquiry) -> Cause? {
+    let servers = webTier.balancers.flatMap(\.servers).map(\.host)
+    return inquiry.pick(
+      servers.compactMap { world.hosts[$0.index].isRunning ? backlog(at: $0) : nil })
   }
 
   /// Returns the cause of the key's last failure, for a request that may have waited for that one.

@@ -244,10 +244,9 @@ extension Simulation.State {
     let missing = troubles.filter(\.isBlocking)
     let replication = world.settings.replication
     let isRaft = world.settings.storage.engine == .raft
-    let voters = isRaft ? [] : world.hosts.indices.filter { world.hosts[$0].kind == .voter }
+    let voters = isRaft ? [] : outsideVoters()
     if !voters.isEmpty {
-      let absent = self.troubles(from: leader, to: voters.map { NodeID(UInt16($0)) }, inquiry)
-        .filter(\.isBlocking)
+      let absent = self.troubles(from: leader, to: voters, inquiry).filter(\.isBlocking)
       if replication.fencing, replication.decider != .members, absent.count * 2 >= voters.count {
         return noQuorum(absent, spare: (voters.count - 1) / 2, inquiry)
       }
@@ -291,6 +290,12 @@ extension Simulation.State {
     return blocking.count > spare
       ? inquiry.pick(blocking)?.with(.syncReplica)
       : likeliest(of: relevant.filter { !$0.isBlocking }, inquiry)
+  }
+
+  /// The hosts that vote on a group's primary without being its replicas.
+  private mutating func outsideVoters() -> [NodeID] {
+    guard world.settings.replication.decider == .masters else { return world.voterHosts }
+    return groups.primaryReplica?.voterState?.primaries.map { groups.servers[$0].host } ?? []
   }
 
   // MARK: Shared

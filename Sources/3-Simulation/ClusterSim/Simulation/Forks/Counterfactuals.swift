@@ -69,9 +69,7 @@ public struct Counterfactuals {
     // Lists a run's active faults, to check that both runs have the same ones. Cold-cache faults
     // are left out, because the caches refill at different times in the two runs.
     func faults(_ run: Simulation) -> [Action] {
-      run.activeFaultTimelines.map(\.action).filter {
-        if case .coldCache = $0 { false } else { true }
-      }
+      run.activeFaultTimelines.map(\.action).filter { !$0.isColdCache }
     }
     guard let fork = oppositeCAPFork, !simulation.injected.activeFaults.isEmpty,
       fork.simulation.now - fork.start.now >= minAge,
