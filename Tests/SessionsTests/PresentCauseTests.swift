@@ -39,11 +39,11 @@ import Testing
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Just as bad without it (packet loss)."])
+    screen.expect("+3 L +4 Y +2", says: ["Another cause is as bad: packet loss."])
   }
 
-  /// The partition takes only the replicas away, and the masters are the voters.
-  @Test func masterWithoutItsReplica_stillHasItsQuorum() throws {
+  /// n1 is partitioned from its peers, but serves until the node timeout fences it.
+  @Test func masterThatStillServes_lacksNoQuorum() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "dc=6", "workload.rate=600")
     screen.expect(
       "+8 P Down Enter +8 L +5", says: ["Why    Packet loss"], not: ["No quorum"])
@@ -95,12 +95,40 @@ import Testing
 
   @Test func waitsThatEndInSuccess_areNoOutage() throws {
     var screen = try ScriptedScreen(product: "mysql", nodes: "3", "workload.rate=600")
-    screen.expect("+8 S +6 L +9", says: ["over 1s, but earlier ones succeeded."])
+    screen.expect("+8 S +6 L +9", says: ["over 1s, and succeed late."])
   }
 
   @Test func barWithoutAnEarlierFault_givesItsTime() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+2 K +3 a +3", says: ["Without kill n1 at 00:02"])
+  }
+
+  @Test func repeatedFault_keepsItsFirstFailures() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 L +4 L +3 w", says: ["since 00:0"], not: ["since 00:05", "since 00:06"])
+  }
+
+  @Test func actionsOfOneMoment_eachHaveACost() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.text(after: "+2 Y Down S +4")
+    #expect(text.contains(/gray failure +first 3.0s: failed 0% → \d+%/), "\(text)")
+  }
+
+  /// The hot key is cleared first, so the kill is at first tried only together with it.
+  @Test func faultThatMakesItWorse_isNamedAfterAHarmlessOne() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "a=3,b=2")
+    screen.expect("+5 H +9 Down Down K +5 Down Y +8", says: ["Also: n3 is down."])
+  }
+
+  @Test func primaryThatDiesBehindAPartition_isNamed() throws {
+    var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "east=2,west=1")
+    let text = screen.text(after: "+3 P Enter +5 P Enter +4 K +7")
+    #expect(text.contains(/Why [^\n]*n1 is down/), "\(text)")
+  }
+
+  @Test func hotKeyThatHasJustEnded_isInThePast() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 Y +4 H +9 B +2", says: ["user:1 was hot until 00:16"])
   }
 
   @Test func killOfAGrayNode_saysWhatItIsComparedWith() throws {
@@ -191,8 +219,8 @@ import Testing
   /// The scenario restarts n3 at 30s.
   @Test func refusal_goesBeforeItBecomesFalse() throws {
     var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
-    screen.expect("+20 Down Down Y +1", says: ["n3 is already dead"])
-    screen.expect("+10", says: ["restart n3"], not: ["already dead"])
+    screen.expect("+28 Down Down Y +1", says: ["n3 is already dead"])
+    screen.expect("+2", says: ["restart n3"], not: ["already dead"])
   }
 
   @Test func pageOfFailures_showsTheMasterWithTheMostRequests() throws {

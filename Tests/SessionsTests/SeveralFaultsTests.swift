@@ -172,7 +172,7 @@ import Testing
   @Test func narrowHeadingsOfDataCenters_keepTheirWords() throws {
     var screen = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
-    #expect(text.contains(/am\S* \d+% stale +eu\S* writes \d+% +asia \d+% stale/), "\(text)")
+    #expect(text.contains(/am\S* \d+% stale +eu\S* \d+% \w+ +asia \d+% stale/), "\(text)")
     screen.expect("w", says: ["Now: every local"])
   }
 

@@ -78,6 +78,30 @@ import Testing
     #expect(overwritten > 0 && cost.loss.writes == overwritten)
   }
 
+  /// The minority's hints take many seconds to arrive, and new writes overwrite them meanwhile.
+  @Test func partition_costsWhatIsOverwrittenDuringASlowCatchUp() throws {
+    let file = """
+      cluster: {nodes: 3}
+      storage: {r: 1, w: 1, read_repair: false, anti_entropy: false}
+      membership: {gossip_interval: 5s, suspect_after: 15s, dead_after: 16s}
+      cache: {enabled: false}
+      workload: {rate: 200, read_share: 50%}
+      """
+    var simulation = try Simulation(
+      Scenario.read(Array(file.utf8), file: "slow.yaml").configuration)
+    simulation.run(until: .second(1))
+    let cost = try Self.costs([.partition(.majorityMinority)], simulation)[0]
+    simulation = try simulation.fork(applying: [.partition(.majorityMinority)], for: .seconds(8))
+    func overwritten(within seconds: Double) throws -> Int {
+      var healed = try Fork(simulation, applying: [.heal(fault: nil)])
+      healed.ignoreLaterWrites()
+      while !healed.run(until: simulation.now + .seconds(seconds)) {}
+      return healed.simulation.lostWrites.count - simulation.lostWrites.count
+    }
+    #expect(try overwritten(within: 2) < overwritten(within: 30))
+    #expect(try cost.loss.writes >= overwritten(within: 30))
+  }
+
   /// n3 lacks every write, so the audit holds them all: 8,000 after 2s, and too many after 17s.
   @Test(arguments: [(2.0, true), (17.0, false)])
   func lostWrites_areALowerBound_onceTheAuditIsFull(_ seconds: Double, _ isExact: Bool) throws {

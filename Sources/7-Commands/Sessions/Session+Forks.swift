@@ -12,7 +12,7 @@ extension Session {
     let isFork: Bool
     do { isFork = try timeline.inject(action) } catch {
       AppReducer.refused(&state, action, error)
-      return state.limitMessage(from: timeline.simulation.now)
+      return state.limitRefusal(in: timeline.simulation)
     }
     if action.requestedKey != nil {
       workspace.pendingOperation = timeline.simulation.latestUserOperation

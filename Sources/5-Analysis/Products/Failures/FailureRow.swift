@@ -83,7 +83,7 @@ public struct FailureRow: Equatable, Sendable {
       let name = kind.name(
         part.map(\.risk.victim), of: failures.count,
         areAlike: areAlike && measured.count == failures.count
-          && measured.allSatisfy { areClose($0.worstShare, measured[0].worstShare, slack: 0.02) })
+          && measured.allSatisfy { abs($0.worstShare - measured[0].worstShare) <= 0.05 })
       return FailureRow(isRest ? "Another \(kind.noun)" : name, kind.predicate, part)
     }
   }

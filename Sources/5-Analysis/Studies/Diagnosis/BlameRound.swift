@@ -21,6 +21,9 @@ struct BlameRound {
   /// The suspects that have been cleared, and the outcomes without them.
   private var omitted: Set<Int> = []
   private var remaining: Outcomes
+  /// The suspects that mattered once others were omitted. Each is finally omitted alone, to see
+  /// whether it matters beside those too.
+  private var unconfirmed: [Set<Int>] = []
 
   /// Below this share of failures or stale reads, two runs differ too much by chance alone.
   private static let minShare = 0.05
@@ -49,11 +52,12 @@ struct BlameRound {
   }
 
   /// The suspects that the next experiment omits, or nil if the round is over.
-  var nextOmission: Set<Int>? { experiments.first.map(omitted.union) }
+  var nextOmission: Set<Int>? { experiments.first.map(omitted.union) ?? unconfirmed.first }
 
   /// Completes the next experiment, given the outcomes in its fork.
   mutating func judge(_ outcomes: Outcomes) {
     tried.insert(nextOmission!)
+    guard !experiments.isEmpty else { return confirm(unconfirmed.removeFirst(), without: outcomes) }
     let (actual, before, after) = (harm(diagnosis.outcomes), harm(remaining), harm(outcomes))
     let fewerFail =
       diagnosis.outcomes.share(\.unserved) >= Self.minShare
@@ -70,15 +74,24 @@ struct BlameRound {
       experiments.removeAll { $0.isSubset(of: suspects) }
     } else if suspects.count == 1 {
       blame.needed.formUnion(faults)
-      if fewerFail { blame.neededForFailures.formUnion(faults) }
-      // The headline counts late requests too, so it must not be only that waits end sooner.
-      let shares = [diagnosis.outcomes, outcomes].map {
-        $0.share(Studies.Harm.Kind.failedOrWaited.count)
-      }
-      if fewerFail, omitted.isEmpty, shares[1] < 0.9 * shares[0] {
-        blame.aggravating.formUnion(faults)
+      guard fewerFail else { return }
+      blame.neededForFailures.formUnion(faults)
+      if omitted.isEmpty {
+        confirm(suspects, without: outcomes)
+      } else {
+        unconfirmed.append(suspects)
       }
     }
+  }
+
+  /// Counts the suspects as aggravating if clients fare clearly better without them alone.
+  private mutating func confirm(_ suspects: Set<Int>, without outcomes: Outcomes) {
+    // The headline counts late requests too, so it must not be only that waits end sooner.
+    let shares = [diagnosis.outcomes, outcomes].map {
+      $0.share(Studies.Harm.Kind.failedOrWaited.count)
+    }
+    guard shares[1] < 0.85 * shares[0] else { return }
+    blame.aggravating.formUnion(suspects.flatMap(actions.faults))
   }
 
   /// Scales a fork's outcomes to the run's number of requests. Otherwise a burst would be blamed

@@ -36,14 +36,16 @@ extension Diagnosis {
       + (isStale ? outcomes.harms(.stale) : [])
   }
 
-  /// If the diagnosed requests are still waiting, what about as many older ones have just ended in:
-  /// `failed` or `late`.
+  /// If the diagnosed requests are still waiting, what older ones have just ended in: `failed` if many
+  /// have, and `late` if about as many have succeeded and hardly any has failed.
   public var endOfWaits: OutcomeColumn? {
     guard Set(harms.map(\.kind)).subtracting([.stale]) == [.waited],
       2 * outcomes.stalled > outcomes.waited
     else { return nil }
-    let finished = record.finished(in: window)
-    return [.failed, .late].first { 2 * finished.count($0) > outcomes.waited }
+    let finished = record.finished(in: window.lowerBound..<record.current + 1)
+    if 5 * finished.failed > outcomes.waited { return .failed }
+    return 2 * finished.late > outcomes.waited && 100 * finished.failed < finished.late
+      ? .late : nil
   }
 
   /// The number of requests that are stalled now, including those from before the period.
@@ -70,14 +72,14 @@ extension Diagnosis {
     return max(window.lowerBound - lag, min(since, window.lowerBound))..<(window.upperBound - lag)
   }
 
-  /// The share of a location's requests that the replicas of a key served. Nil if there were none, or
+  /// The share of a location's requests that the replicas of a key served in time. Nil if there were none, or
   /// if their traces are gone, as they soon are at a high rate.
   public func servedShare(ofKey key: String, in location: Int, _ simulation: Simulation) -> Double?
   {
     let all = byLocation[location]
-    let isUniform = all.unserved == 0 || all.succeeded == 0
+    let isUniform = all.unserved + all.late == 0 || all.succeeded == all.late
     let outcomes =
       isUniform ? all : simulation.service(ofKey: key, location: location, in: start..<end)
-    return outcomes.flatMap { $0.total == 0 ? nil : $0.share(\.succeeded) }
+    return outcomes.flatMap { $0.total == 0 ? nil : $0.share(\.succeeded) - $0.share(\.late) }
   }
 }

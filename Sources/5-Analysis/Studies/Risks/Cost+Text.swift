@@ -43,6 +43,13 @@ extension Risk.Cost {
     }
   }
 
+  /// Warns of waits whose end was not simulated.
+  public var openWaits: String? {
+    guard let count = worstHarm?.stillWaiting, count > 0 else { return nil }
+    return counted(count, "request was", "requests were")
+      + " still waiting at the end, and may time out"
+  }
+
   /// What clients get and any lost writes, such as `100% fail for 25s, 5 acknowledged writes lost`.
   public func summary(isShort: Bool = false) -> String {
     guard loss.writes > 0 else { return effect + (losesNoWrite ? "" : ", lost writes unknown") }

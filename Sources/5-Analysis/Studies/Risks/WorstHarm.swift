@@ -10,6 +10,8 @@ public struct WorstHarm: Equatable, Sendable {
   /// The time since the failure. `until` is nil if the harm lasts as long as it was observed.
   public let from: SimDuration
   public let until: SimDuration?
+  /// The requests of a harm that has ended which had no response yet when the run did.
+  public let stillWaiting: Int
   /// The time for which the requests were observed.
   private let observed: SimDuration
   /// The smaller share that remains after `until`, if it does.
@@ -131,6 +133,7 @@ extension WorstHarm {
     // have met.
     func firstHalf(_ range: Range<Int>) -> Outcomes { sum(range.prefix((range.count + 1) / 2)) }
     self.kind = kind.narrowed(to: isLasting ? firstHalf(range) : outcomes)
+    stillWaiting = isLasting ? 0 : whole.stalled
     observed = OutcomeRecord.slice * slices.count
     from = OutcomeRecord.slice * range.lowerBound
     until = isLasting ? nil : OutcomeRecord.slice * range.upperBound

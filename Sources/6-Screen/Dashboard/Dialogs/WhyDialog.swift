@@ -30,7 +30,11 @@ struct WhyDialog: Dialog {
     isMeasuring = scene.isMeasuring
     let isJoint = scene.blockingFaults.count > 1
     self.isJoint = isJoint
-    let since = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
+    let repeats = scene.simulation.faults.filter { scene.simulation.fault(repeatedBy: $0) != nil }
+      .map(\.at)
+    let since =
+      simulation.metrics.phases.last { $0.beginsIncident && !repeats.contains($0.from) }?.from
+      ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
     // An incident that has only just begun has none of the requests that the dashboard describes.
@@ -169,9 +173,17 @@ struct WhyDialog: Dialog {
       let detail = details.first {
         !finding.isLate && $0.finding.title(simulation) == finding.title(simulation)
       }
-      return TextWrap.lines(
-        words(finding).1 + (detail.map { " Now: \($0.text)." } ?? ""), width: width - 12)
+      let now = detail.map { " Now: \($0.text)." } ?? ""
+      return TextWrap.lines(words(finding).1 + waiting(in: finding) + now, width: width - 12)
     }
+  }
+
+  /// Counts a row's waiting requests, if it also has failed ones or its cause has ended.
+  private func waiting(in finding: Diagnosis.Finding) -> String {
+    let waiting = finding.count(with: .stalled)
+    let isObvious = waiting == finding.count && present.count(of: finding) > 0
+    guard !finding.isLate, waiting > 0, !isObvious else { return "" }
+    return " \(NumberFormat.count(waiting)) still \(plural(waiting, "waits", "wait"))."
   }
 
   private static let firstRow = 3

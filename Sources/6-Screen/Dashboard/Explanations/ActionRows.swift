@@ -157,7 +157,9 @@ struct ActionRows {
         row.effect = .soft(
           "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
       }
-      guard fault.endedAt != fault.at else { return row }
+      guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
+        return row
+      }
       row.remark = fault.endedAt.map {
         .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")
       }
@@ -349,6 +351,15 @@ extension Action {
     }
   }
 
+  /// Whether both are the same burst or hot key, however long each lasts.
+  fileprivate func isSameLoad(as other: Action) -> Bool {
+    switch (self, other) {
+    case (.burst(let one, _), .burst(let two, _)), (.hotKey(let one, _), .hotKey(let two, _)):
+      one == two
+    default: false
+    }
+  }
+
   var changesMembers: Bool { changesMachines || movesKeys }
 
   /// Whether the action changes ring membership, so that keys move to new replicas.
@@ -372,7 +383,7 @@ extension Simulation {
     let earliest = fault.action.isPartition ? change?.at ?? .zero : .zero
     return faults.last {
       $0.number < fault.number && $0.at >= earliest && $0.endedAt ?? now >= fault.at
-        && ($0.action == fault.action
+        && ($0.action == fault.action || $0.action.isSameLoad(as: fault.action)
           || $0.action.isPartition && $0.action.label(self) == fault.action.label(self))
     }
   }

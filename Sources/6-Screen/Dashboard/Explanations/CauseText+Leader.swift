@@ -63,6 +63,9 @@ extension CauseText {
     let unreplaced = unreplacedLeaderships(of: host)
     if !unreplaced.isEmpty, unreplaced.allSatisfy({ $0.fencedAt != nil && $0.until == nil }) {
       let fenced = "\(host.name) is fenced"
+      if isPartition, unreplaced.allSatisfy({ $0.fencedAt! < fault.at }) {
+        return ["\(host.name) was fenced before the partition began", fenced]
+      }
       let obstacle = unreplaced.compactMap(simulation.failoverObstacle).first
       guard let obstacle, settings.replication.failsOverByItself else {
         return ["\(state), and \(fenced), because it can't reach a majority", fenced]

@@ -110,9 +110,9 @@ extension CauseText {
     }
     if scene.situation.isPartitioned, failing.isEmpty, storage.engine == .leaderless, let needed {
       // The keys have a quorum through other coordinators.
-      let nodes = scene.nodes.filter { $0.state == .up }.map(\.id)
+      let nodes = scene.nodes.filter { $0.state == .up && !$0.gray }.map(\.id)
       let isolated = scene.nodes.filter { node in
-        node.state == .up && nodes.count { simulation.reachable(node.id, $0) } < needed
+        nodes.contains(node.id) && nodes.count { simulation.reachable(node.id, $0) } < needed
       }
       if !isolated.isEmpty {
         let use = "clients still use " + FaultText.list(isolated.map(\.name), of: "node")

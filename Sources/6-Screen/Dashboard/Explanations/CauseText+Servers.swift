@@ -97,6 +97,11 @@ extension CauseText {
       let isReplicated = host?.kind == .storage && settings.storage.engine == .leaderless
       let servers = (isReplicated ? simulation.replicas(ofKey: key) : finding.hosts).sorted()
       let names = FaultText.list(servers.map(scene.name), of: "server")
+      let loads = simulation.faults.filter(\.action.isHotKey)
+      if let end = loads.last?.endedAt, end >= scene.diagnosis.end {
+        let past = "\(key) was hot until \(NumberFormat.clock(wholeSeconds: end))"
+        return ["\(past), and overloaded \(hosts)", past]
+      }
       let holders = "which only \(names) \(plural(servers.count, "serves", "serve"))"
       return [
         "too many requests are for \(key), \(holders); adding servers helps little",

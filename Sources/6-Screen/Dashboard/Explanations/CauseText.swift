@@ -12,7 +12,12 @@ struct CauseText {
 
   init(_ finding: Diagnosis.Finding, _ scene: Scene) {
     self.finding = finding
-    faults = finding.faults.map(scene.simulation.continuation)
+    // A request meets a partition first, but the leader behind it may have died since.
+    let leaders = finding.kind == .noLeader ? finding.hosts.map(scene.name) : []
+    let crashes = scene.disruptions.filter {
+      $0.action.isCrash && leaders.contains($0.host!) && $0.at < scene.diagnosis.end
+    }
+    faults = (finding.faults.map(scene.simulation.continuation) + crashes).uniqued(by: \.number)
     self.scene = scene
   }
 

@@ -64,7 +64,9 @@ enum CostWording {
       let (before, isChanged) = (
         without.share(kind.count), with.differs(from: without, in: kind.count)
       )
-      guard min(without.total, with.total) > 0,
+      // A harm that was rare anyway becomes rarer when other requests fail, which is no gain.
+      let isTrifle = after.share < before && before < kind.threshold
+      guard min(without.total, with.total) > 0, !isTrifle,
         isChanged || max(before, after.share) >= minUnchanged
       else { return nil }
       let whose = kind == .stale ? "" : after.requests.map { $0.plural + " " } ?? ""

@@ -12,6 +12,7 @@ struct Headline {
   private var diagnosis: Diagnosis { scene.diagnosis }
   private var simulation: Simulation { scene.simulation }
 
+  /// From this share on, a second harm matters more than the faults' names.
   private static let minSecondShare = 0.05
 
   init(_ scene: Scene) { self.scene = scene }
@@ -26,7 +27,6 @@ struct Headline {
     func stating(_ states: [String], _ results: [Phrase]) -> [Phrase] {
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } }
     }
-    // A small second harm gives way to the faults' names, because the numbers below have it too.
     let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
     let (names, count) = (states, faultCount)
     let wordings =
@@ -53,7 +53,8 @@ struct Headline {
     if !faults.isEmpty, !scene.isMeasuring, !ended.isEmpty {
       let all = faults + ended
       let named = FaultText.state(of: all, simulation, capitalized: true)
-      return (FaultText.canName(all, simulation) ? [named] : []) + [kinds(of: all)]
+      let active = blamed.contains(where: \.isActive) ? [kinds(of: faults)] : []
+      return (FaultText.canName(all, simulation) ? [named] : []) + [kinds(of: all)] + active
     }
     // Nor must they take it for an overload that experiments have shown to be there without them.
     if !faults.isEmpty, !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
@@ -171,10 +172,8 @@ struct Headline {
         case (.waited, .failed): .bold(subject + " wait or time out", .failed)
         case (.waited, .late) where harms.count == 1:
           .strong(
-            subject
-              + (isShort
-                ? " wait or succeed late"
-                : " have waited over \(Outcomes.stallAfter), but earlier ones succeeded"))
+            "\(subject) \(predicate(.waited, isShort: isShort))\(isShort ? " or" : ", and") succeed late"
+          )
         default: Phrase("\(subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
         }
       }

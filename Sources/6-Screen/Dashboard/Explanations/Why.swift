@@ -42,13 +42,15 @@ struct Why {
   /// While the headline is measuring amid other faults, says what harmed the requests before. The
   /// wordings go from long to short.
   private var beforeTheChange: [Phrase] {
-    let causes = diagnosis.mainFailures
+    let causes = diagnosis.mainFailures + diagnosis.mainStaleReads
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
     return [true, false].map { withFaults in
       let parts = causes.map {
-        Phrase.strong($0.title(simulation)) + Phrase(withFaults ? CauseText($0, scene).because : "")
+        let reason =
+          $0.kind.isStale ? " (stale reads)" : withFaults ? CauseText($0, scene).because : ""
+        return Phrase.strong($0.title(simulation)) + Phrase(reason)
       }
       return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
         + "."
@@ -104,7 +106,7 @@ struct Why {
       without.outcomes.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
       let other = without.mainFailures.first?.title(simulation), other != main.title(simulation)
     {
-      return Phrase(" Just as bad without it (\(other.lowercasedFirst)).")
+      return Phrase(" Another cause is as bad: \(other.lowercasedFirst).")
     }
     let worse = diagnosis.aggravatingFaults
     return worse.isEmpty ? nil : Phrase(" Also: \(FaultText.state(of: worse, simulation)).")

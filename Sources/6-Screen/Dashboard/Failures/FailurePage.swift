@@ -228,7 +228,8 @@ struct FailurePage: Dialog {
     }
     let notes =
       (row.foldedTitles.isEmpty ? [] : ["Tried: " + row.foldedTitles.listed(first: 4)])
-      + [row.evidence?.difference, row.worst.cost?.earlierLoss].compactMap { $0 }
+      + [row.evidence?.difference, row.worst.cost?.earlierLoss, row.worst.cost?.openWaits]
+      .compactMap { $0 }
     for note in notes { lines += wrapped(note.capitalizedFirst + ".", .soft) }
     guard !results.conditions(of: row).isEmpty else { return lines }
     return lines + [

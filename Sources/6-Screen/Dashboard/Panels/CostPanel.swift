@@ -49,7 +49,8 @@ enum CostPanel: Panel {
         shown = drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
       }
       let hasPair = shown.contains { $0.costs.first?.text.contains("→") == true }
-      let isTight = canvas.width < 100 && (!lead.isEmpty || scene.simulation.loss.writes > 0)
+      let others = [!lead.isEmpty, scene.simulation.loss.writes > 0].count { $0 }
+      let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
       drawTitle(title, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
     }

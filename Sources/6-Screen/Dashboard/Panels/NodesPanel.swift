@@ -186,9 +186,13 @@ enum NodesPanel: Panel {
       scene.short(scene.simulation.shortLocationNames[location], 12), .location(location))
     let outcomes = scene.diagnosis.byLocation[location]
     // One location may have too few writes to show that they fare worse.
-    let kind =
+    let worse =
       outcomes.worseKind ?? scene.diagnosis.worseKind
       ?? scene.diagnosis.byLocation.compactMap(\.worseKind).first
+    // The word must not depend on the share or the name, or neighbors would use different ones.
+    let room =
+      width - min(12, scene.simulation.shortLocationNames.map(\.columns).max()!) - " 100%".columns
+    let kind = room >= " writable".columns ? worse : nil
     let requests = kind.map { outcomes[$0] } ?? outcomes
     guard requests.total > 0, !scene.isMeasuring else { return name }
     // Late requests count as available, which would contradict a headline that reports them.
@@ -201,12 +205,9 @@ enum NodesPanel: Panel {
       areLate
       ? (kind.map { " of " + $0.plural } ?? "") + " in time"
       : kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
-    // The word must not depend on the share or the name, or neighbors would use different ones.
-    let longestName = min(12, scene.simulation.shortLocationNames.map(\.columns).max()!)
-    let fits = kind != nil || areLate || longestName + " 100%".columns + word.columns <= width
+    let fits = areLate || word.columns <= room
     var figures = [percent + Phrase(fits ? word : " ok", style)]
-    var shortest =
-      kind.map { Phrase(" " + $0.plural, style) + percent } ?? percent + Phrase(" ok", style)
+    var shortest = percent + Phrase(kind == nil ? " ok" : word, style)
     let stale = outcomes.staleShare ?? 0
     if let staleStyle = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)

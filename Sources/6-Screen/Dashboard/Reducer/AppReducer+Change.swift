@@ -11,7 +11,7 @@ extension AppReducer {
   mutating func act(_ record: FaultDefinition, with choice: String? = nil) {
     guard record.isApplicable(simulation.settings) else {
       say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
-      return state.limitMessage(from: simulation.now)
+      return state.limitRefusal(in: simulation)
     }
     let host = state.target(in: simulation)
     var words = [record.verb]
@@ -26,7 +26,7 @@ extension AppReducer {
       if record.verb == "kill", host.state == .killed { words = ["restart"] }
       if record.verb == "lossy", host.state == .killed {
         say(.note, "\(host.name) is down, so it has no messages to lose.")
-        return state.limitMessage(from: simulation.now)
+        return state.limitRefusal(in: simulation)
       }
       words.append(host.name)
       // The zoom's default is the leader, which this fault may change.

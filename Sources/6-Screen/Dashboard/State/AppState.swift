@@ -96,4 +96,12 @@ extension AppState {
     let until = now + .seconds(6) * max(1, Int(speed))
     message?.until = until
   }
+
+  /// Like `limitMessage`, for a refusal, which the next planned action can make false.
+  public mutating func limitRefusal(in simulation: Simulation) {
+    limitMessage(from: simulation.now)
+    let planned = simulation.configuration.actions.map(\.at).filter { $0 > simulation.now }
+    let until = (planned + [message?.until].compactMap { $0 }).min()
+    message?.until = until
+  }
 }

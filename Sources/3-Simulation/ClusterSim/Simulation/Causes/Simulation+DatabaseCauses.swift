@@ -247,7 +247,13 @@ extension Simulation.State {
     let voters = isRaft ? [] : outsideVoters()
     if !voters.isEmpty {
       let absent = self.troubles(from: leader, to: voters, inquiry).filter(\.isBlocking)
-      if replication.fencing, replication.decider != .members, absent.count * 2 >= voters.count {
+      // A primary without these voters goes on serving until it is fenced.
+      let group = world.shardGroup(of: inquiry.key) + 1
+      let term = groups.servers.leaderships.last { $0.host == leader && $0.group == group }
+      let isServing = term.map { $0.fencedAt == nil && $0.until == nil } ?? false
+      if replication.fencing, replication.decider != .members, !isServing,
+        absent.count * 2 >= voters.count
+      {
         return noQuorum(absent, spare: (voters.count - 1) / 2, inquiry)
       }
     } else if isRaft || replication.fencing, missing.count * 2 > followers.count {

@@ -106,7 +106,9 @@ public struct Counterfactuals {
     let step = Self.step(action, at: now, before)
     for index in entries.indices.dropLast(joinsLast ? 1 : 0) {
       entries[index].baseline?.schedule(step)
-      if !action.isOperation, entries[index].end == nil { entries[index].end = now }
+      // Simultaneous actions share their period.
+      let isLater = !action.isOperation && entries[index].cost.at < now
+      if isLater, entries[index].end == nil { entries[index].end = now }
     }
     if action.endsFault || action.isOperation {
       oppositeCAPFork?.schedule(step)

@@ -28,6 +28,7 @@ extension Simulation {
       } else if trace.outcome == .ok {
         service.fresh += 1
         if trace.isRead { service.reads += 1 }
+        if trace.latency! >= Outcomes.stallAfter { service.late += 1 }
       }
     }
     return isWhole ? service : nil
