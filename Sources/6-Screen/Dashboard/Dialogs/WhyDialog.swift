@@ -178,12 +178,13 @@ struct WhyDialog: Dialog {
     }
   }
 
-  /// Counts a row's waiting requests, if it also has failed ones or its cause has ended.
+  /// Says that a row has waiting requests, if it also has failed ones or its cause has ended. A count
+  /// would lag behind the summary's, because a stall is explained only twice a second.
   private func waiting(in finding: Diagnosis.Finding) -> String {
     let waiting = finding.count(with: .stalled)
     let isObvious = waiting == finding.count && present.count(of: finding) > 0
     guard !finding.isLate, waiting > 0, !isObvious else { return "" }
-    return " \(NumberFormat.count(waiting)) still \(plural(waiting, "waits", "wait"))."
+    return waiting == finding.count ? " These still wait." : " Some still wait."
   }
 
   private static let firstRow = 3
