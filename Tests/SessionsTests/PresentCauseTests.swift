@@ -93,11 +93,6 @@ import Testing
     screen.expect("+18 w", says: ["Stale primary"], not: ["Replica lag"])
   }
 
-  @Test func waitsThatEndInSuccess_areNoOutage() throws {
-    var screen = try ScriptedScreen(product: "mysql", nodes: "3", "workload.rate=600")
-    screen.expect("+8 S +6 L +9", says: ["over 1s, and succeed late."])
-  }
-
   @Test func barWithoutAnEarlierFault_givesItsTime() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+2 K +3 a +3", says: ["Without kill n1 at 00:02"])

@@ -66,7 +66,8 @@ import Testing
         cache: {enabled: false}
         """)
     screen.expect(
-      "+9", says: ["100% of requests have waited over 1s", "  0% fresh"], not: ["Healthy"])
+      "+9", says: ["100% of requests have waited over 1s, and succeed late", "  0% fresh"],
+      not: ["Healthy"])
   }
 
   /// The requests of the side without a majority wait for 7s, and then fail.

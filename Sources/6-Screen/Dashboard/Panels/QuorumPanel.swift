@@ -218,7 +218,8 @@ enum QuorumPanel: Panel {
     let key = scene.state.followedKey
     return scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation).map { share in
       let style = ClientsPanel.style(availability: share)
-      return (Phrase("\(NumberFormat.percent(share)) served", style ?? .text), style != nil)
+      let word = scene.diagnosis.byLocation[location].late > 0 ? "in time" : "served"
+      return (Phrase("\(NumberFormat.percent(share)) \(word)", style ?? .text), style != nil)
     }
   }
 
