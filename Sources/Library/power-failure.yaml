@@ -6,6 +6,7 @@ for: 20s
 cluster:
   nodes: {here: 3}
 workload: {rate: 50}
+cache: {enabled: false}
 path:
   bank: {rate: 100, synchronous: normal}
 actions:

@@ -32,6 +32,13 @@ import Testing
     #expect(object.text == #"{"b": [1, true], "a": {}}"#)
   }
 
+  @Test func report_countsTheTransfersThatTheBankLost() throws {
+    let run = try run("power-failure", seed: 1)
+    let lost = try #require(run.simulation.workLostInTiers.first?.count)
+    #expect(lost > 0)
+    #expect(RunReport.text(run, build: "").contains("  \(lost) acknowledged transfers are lost."))
+  }
+
   /// During the partition, the west has two of five replicas and needs three.
   @Test func report_beginsWithTheCauses_whichAddUpToTheFailures() throws {
     let run = try run("partition", seed: 1, ["workload.rate=100"])

@@ -67,12 +67,14 @@ import Testing
 
   @Test func overloadWithoutRetries_isNotBlamedOnABurstThatEndedLongAgo() throws {
     try Self.expect(
-      "hot-key", "+1 B +11 H +3", says: "One key gets 50%", "Hot key", not: "the burst is over")
+      "hot-key", "+1 B +11 H +3", says: "50% of the traffic is diverted", "Hot key",
+      not: "the burst is over")
   }
 
   @Test func hotKeyOnAnOverloadedCache_isNamed() throws {
     try Self.expect(
-      "bounded-cache", "+3 H +3", says: "One key gets 50%", "Hot key", "only c-east-1 serves")
+      "bounded-cache", "+3 H +3", says: "50% of the traffic is diverted", "Hot key",
+      "only c-east-1 serves")
   }
 
   @Test func staleReadsAfterAFencedFailover_areLostWrites_notASplitBrain() throws {

@@ -227,4 +227,16 @@ import Testing
       of: "partition peers n1", in: Self.cluster("mongodb", nodes: "a=4"))
     #expect(effect.contains(/^(9\d|100)% of writes (fail or )?wait for 1\ds$/), "\(effect)")
   }
+
+  /// The isolated primary's writes time out after 30s, which is later than the study ends.
+  @Test func waitsThatOutlastTheStudy_areNoted() throws {
+    let configuration = try Self.cluster("mongodb", nodes: "a=4")
+    var origin = try Simulation(configuration)
+    origin.run(until: .second(5))
+    let action = try ActionGrammar.parse("partition peers n1")
+    var study = RiskStudy(origin, actions: [action])
+    while study.advance(events: .max) {}
+    #expect(study.risks[0].cost?.openWaits?.hasSuffix("may time out") == true)
+    #expect(try origin.fork(applying: [action], for: .seconds(60)).loss.failed > 0)
+  }
 }

@@ -26,7 +26,7 @@ import Testing
   @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect(
-      "+10 P Enter +10 P Enter +3 w", says: ["across the"], not: ["until nodes learned"])
+      "+10 P Enter +10 P Enter +3 w", says: ["the partition keeps"], not: ["had yet to learn"])
   }
 
   /// Two of three masters are dead, and the masters are the voters.
@@ -100,7 +100,7 @@ import Testing
 
   @Test func repeatedFault_keepsItsFirstFailures() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 L +4 L +3 w", says: ["since 00:0"], not: ["since 00:05", "since 00:06"])
+    screen.expect("+2 L +4 L +3 w", says: ["since 00:02.0"])
   }
 
   @Test func actionsOfOneMoment_eachHaveACost() throws {
@@ -135,7 +135,7 @@ import Testing
   @Test func faultBehindAPartition_hasNoDetectionTime() throws {
     var screen = try ScriptedScreen(builtIn: "dc-outage")
     let text = screen.text(after: "+12 P Enter +10")
-    #expect(text.contains("lose west") && !text.contains(/detected in \d+ms/), "\(text)")
+    #expect(text.contains("outage in west") && !text.contains(/detected in \d+ms/), "\(text)")
   }
 
   /// With LOCAL_ONE, reads are stale without any fault.
@@ -208,7 +208,7 @@ import Testing
   @Test func endlessElections_areNoFinishedFailover() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     screen.expect(
-      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["until nodes learned"])
+      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["had yet to learn"])
   }
 
   /// The scenario restarts n3 at 30s.
@@ -223,5 +223,117 @@ import Testing
     let page = screen.text(after: "+5 x +0")
     let shares = page.matches(of: /master dies(?:,| or is wiped) +(\d+)%/).map { Int($0.1)! }
     #expect(shares.count == 2 && shares[0] == shares[1] && shares[0] > 35, "\(page)")
+  }
+
+  @Test func leadersThatWereNotReplaced_areNotCalledReplaced() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=1,b=1,c=1", "workload.rate=600")
+    screen.expect(
+      "+3 P Enter +4 H +7", says: ["clients in c can't reach it"], not: ["just replaced"])
+  }
+
+  /// The scenario plans a hot key from 10s to 30s.
+  @Test func hotKeyThatReplacesAnother_isComparedWithThat() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect(
+      "+12 H +3", says: ["replaces the one from 00:10", "With the earlier hot key"],
+      not: ["Without hot key"])
+  }
+
+  @Test func hotKeyThatLowersTheFailures_saysWhy() throws {
+    var screen = try ScriptedScreen(builtIn: "dc-outage")
+    screen.expect("+20 H +4", says: ["that key fares better"])
+  }
+
+  @Test func staleReadsOfACache_confineCPToTheDatabase() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
+    screen.expect("+4 K +4 P Enter +2", says: ["DB is CP"])
+  }
+
+  /// The dead n3 is in another group, which still has its majority.
+  @Test func lostQuorum_namesTheFaultsThatMatter() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+2 Down Down K +17", says: ["replicas, but n4 and n5 are down"])
+  }
+
+  @Test func overloadFromBeforeTheFaults_isNotBlamedOnThem() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+5 L +4", says: ["Before any fault, 4"])
+  }
+
+  /// Under the burst, the traces of the diagnosed requests are gone.
+  @Test func keyWithoutAMeasurement_getsNoCheckMark() throws {
+    var screen = try ScriptedScreen(
+      product: "redis-cluster", nodes: "east=2,west=1", "workload.rate=600")
+    screen.expect("+2 L +4 B +7", says: ["east reaches 1/1"], not: ["✓"])
+  }
+
+  @Test func oneWayPartition_namesTheBlockedDirection() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+1 :partition_one-way +1", says: ["n1…n4 → n5…n8 blocked"])
+    let (first, last) = (screen.simulation.storageNodes[0], screen.simulation.storageNodes[7])
+    let links = try #require(screen.simulation.blockedLinks(of: .oneWay).first)
+    #expect(links.from.contains(first) && links.to.contains(last))
+  }
+
+  /// user:2 has half of user:1's traffic, and fills a third of a small sample now and then.
+  @Test func hotKey_isTheMostPopularOne() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+6 P Enter +6 B +9 w", says: ["user:1, which only"], not: ["user:2"])
+  }
+
+  @Test func crashThatNoRequestMeets_staysOutOfTheHeadline() throws {
+    var screen = try ScriptedScreen(builtIn: "rolling-restart")
+    screen.expect("+11 B +6 L +6", says: ["n2 is down."], not: ["n1 was down"])
+  }
+
+  @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "3")
+    screen.expect("+2 P Enter +8 Down Y +11", says: ["gray nodes vote but store nothing"])
+  }
+
+  @Test func groupWithoutAShard_lacksNoPrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+14 P Down Enter +9", says: ["group 2: no primary"], not: ["group 3: no"])
+  }
+
+  /// The lossy cache happens to be out of rotation for the last seconds that are simulated.
+  @Test func pauseOfALastingHarm_isNoEnd() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let page = screen.text(after: "+5 x +30")
+    #expect(page.contains(/cache drops 20% of packets +\d+% of reads fail from then on/), "\(page)")
+  }
+
+  @Test func writesWithoutAQuorum_areNotSaidToSucceed() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "6")
+    screen.expect("+4 K +8 B +3 P Enter +2", says: ["100% of writes"], not: ["succeed late"])
+  }
+
+  /// n1 is fenced at 18s, after the diagnosed requests have begun.
+  @Test func fencing_explainsNoEarlierRequests() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
+    screen.expect("+5 Down K +13", says: ["clients in b can't reach it"], not: ["n1 is fenced"])
+  }
+
+  @Test func deadShardBesideAPartition_isNotTheOnlyCause() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "east=2,west=1")
+    screen.expect(
+      "+2 P Enter +6 Down Down K +9", says: ["unavailable: the network is partitioned and n3"])
+  }
+
+  /// Only a has a gray node, but b's reads are nearly as stale.
+  @Test func staleReads_areShownForEachDataCenterThatHasThem() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=3,b=2", "workload.rate=600")
+    let text = screen.text(after: "+16 Y +8 B +4")
+    #expect(text.contains(/─ a [^╮]*% stale[^\n]* b [^╮]*% stale/), "\(text)")
+  }
+
+  @Test func fewLateRequests_displaceNoLargerCause() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "5", "workload.rate=600")
+    screen.expect("+7 Down Y +8 Down Down K +9", says: ["No response"], not: ["wait for n4"])
+  }
+
+  @Test func usualStaleReads_areNoIncident() throws {
+    var screen = try ScriptedScreen(builtIn: "night-box-office")
+    screen.expect("+3", says: ["of reads are stale"], not: ["Something is wrong"])
   }
 }

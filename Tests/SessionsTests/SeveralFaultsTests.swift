@@ -50,7 +50,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
     let text = screen.text(after: "+2 K +6")
     #expect(text.contains("\(screen.simulation.queryMetrics.failed) of "), "\(text)")
-    screen.expect("w", says: ["queries failed so far"])
+    screen.expect("w", says: ["queries failed since 00:00"])
   }
 
   @Test func nodeThatWasAlreadyDeclaredDead_isNotCalledUndetected() throws {

@@ -74,7 +74,7 @@ import Testing
   @Test func requestsThatWaitForATimeout_areSaidToFail() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=1")
     screen.expect("+3 P Enter +4", says: ["waited over 1s"], not: ["time out"])
-    screen.expect("+12", says: ["wait or time out."])
+    screen.expect("+12", says: ["fail or wait."])
   }
 
   /// A third of the clients wait for a slow link, and another third have lost their only node.

@@ -157,7 +157,7 @@ enum StatusLine {
       guard count == 1 else { return .bold("✂ ", .failed) + .strong("\(count) partitions") }
       let seconds = scene.wholeSeconds(since: since)
       let label = shape.label(scene.simulation)
-      // A label such as `n1 n2 ╱ n3, one way` ends in a remark, which no verb can follow.
+      // A label such as `one way, n1 → n2 blocked` is a remark, which no verb can follow.
       let verb = label.text.contains(",") ? "," : isBrief ? "" : " partitioned"
       return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"
     case .healing, .healed:

@@ -83,7 +83,9 @@ struct RisksText {
         let cost = row.worst.cost!
         let bound =
           cost.areLostWritesExact ? nil : "more may be lost: there were too many writes to track"
-        let notes = [cost.earlierLoss, bound, row.evidence?.difference].compactMap { $0 }
+        let notes = [cost.earlierLoss, cost.openWaits, bound, row.evidence?.difference].compactMap {
+          $0
+        }
         return [line] + (notes + results.conditions(of: row)).map { "  \($0)" }
       }
   }

@@ -156,8 +156,8 @@ struct ScreenClaims {
       }
     }
     let stalled = simulation.metrics.total.stalled
-    return stalled == 0
-      || numbers.contains { $0.contains("\(NumberFormat.count(stalled)) waiting") }
+    let cell = NumberFormat.count(stalled) + (outcomes.stalled == 0 ? " still wait" : " waiting")
+    return stalled == 0 || numbers.contains { $0.contains(cell) }
       ? nil : "no count of the \(stalled) waiting requests"
   }
 

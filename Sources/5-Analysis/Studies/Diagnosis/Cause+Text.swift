@@ -33,7 +33,7 @@ extension Cause.Kind {
     case .shardMove: "the key's shard was being moved"
     case .unresponsive: "the request went to a server that was not responding"
     case .unreachable: "the request went to a server on the other side of a partition"
-    case .noServer: "every server that could take the request had failed its health checks"
+    case .noServer: "the client or load balancer had marked all of its servers as down"
     case .packetLoss: "messages were lost, and requests waited too long for them"
     case .slow: "requests waited too long for a slow server or link"
     case .overloaded: "more requests arrived than the server could handle"
@@ -60,6 +60,7 @@ extension Diagnosis.Finding {
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"
     }
+    if isLate, kind.isLackOfReplicas { return "too few of the key's replicas responded at first" }
     if isHotKey { return "requests for one key overloaded the servers that hold it" }
     return kind == .timeout && isMostly(.stalled)
       ? "no fault or full queue was found on the request's path" : kind.summary

@@ -27,6 +27,9 @@ extension Diagnosis {
     }
   }
 
+  /// Whether an experiment has shown that clients fare no better without the fault.
+  public func isCleared(_ fault: FaultTimeline) -> Bool { blame.cleared.contains(fault.number) }
+
   /// The blamed faults that need no experiment, because many requests ran into them.
   var certainFaults: [FaultTimeline] {
     let met = (mainFailures + mainStaleReads).flatMap { finding in

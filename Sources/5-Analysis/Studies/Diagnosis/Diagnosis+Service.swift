@@ -44,7 +44,12 @@ extension Diagnosis {
     else { return nil }
     let finished = record.finished(in: window.lowerBound..<record.current + 1)
     if 5 * finished.failed > outcomes.waited { return .failed }
-    return 2 * finished.late > outcomes.waited && 100 * finished.failed < finished.late
+    // A request that lacks a quorum or a response may never end like the older ones.
+    let areDelayed = failures.allSatisfy {
+      [.slow, .distance, .overloaded, .timeout].contains($0.kind)
+    }
+    return areDelayed && 2 * finished.late > outcomes.waited
+      && 100 * finished.failed < finished.late
       ? .late : nil
   }
 
@@ -67,7 +72,9 @@ extension Diagnosis {
   /// Nil if they would end before the action that tells the two runs apart.
   public func window(in fork: OutcomeRecord, after action: Instant) -> Range<Int>? {
     let lag = max(0, window.upperBound - fork.settled)
-    let since = Self.slice(at: action) + 1
+    // A short window begins at a change, such as the end of a burst, which the fork's must not span.
+    let isShort = window.count < Self.slice(at: .second(2))
+    let since = max(Self.slice(at: action) + 1, isShort ? window.lowerBound : 0)
     guard window.upperBound - lag > since else { return nil }
     return max(window.lowerBound - lag, min(since, window.lowerBound))..<(window.upperBound - lag)
   }

@@ -21,6 +21,8 @@ public struct Diagnosis: Sendable {
     /// The list is empty if those faults together account for less than half of the requests.
     public internal(set) var faults: [FaultTimeline]
     fileprivate let counts: [CauseCount]
+    /// The name of the overloaded tier, if that is the cause.
+    fileprivate let tier: String?
     /// Whether experiments have shown that the overload is as bad without its hot key.
     public internal(set) var isHotKeyCleared = false
     /// Whether these requests succeeded in the end, after they had stalled.
@@ -35,10 +37,15 @@ public struct Diagnosis: Sendable {
       kind == .write ? count(with: .write) : count - count(with: .write)
     }
 
-    /// Whether a tenth of these requests or more ran into other faults than `faults`.
+    /// Whether 2% of these requests or more ran into other faults than `faults`.
     public var hasOtherFaults: Bool {
       let named = faults.map(\.number)
-      return counts.filter { $0.cause.fault.map(named.contains) == false }.total * 10 >= count
+      return counts.filter { $0.cause.fault.map(named.contains) == false }.total * 50 >= count
+    }
+
+    /// Whether the finding of another period would count these requests.
+    public func hasSameCause(as other: Finding) -> Bool {
+      (kind, tier, isLate) == (other.kind, other.tier, other.isLate)
     }
 
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
@@ -176,22 +183,26 @@ public struct Diagnosis: Sendable {
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
   /// failures, it is the only one listed. Otherwise the two largest are listed. If reads and writes
-  /// fare differently, the second is the main cause of the worse kind.
+  /// fare differently, the main cause of the worse kind follows.
   public var mainFailures: [Finding] {
     guard isDisrupted else { return [] }
-    guard let kind = worseKind,
-      let main = failures.indices.max(by: {
-        failures[$0].count(of: kind) < failures[$1].count(of: kind)
-      }),
-      main > 0
-    else { return Self.leading(failures) }
-    return [failures[0], failures[main]]
+    let leading = Self.leading(failures)
+    let main = worseKind.flatMap { kind in
+      failures.indices.max { failures[$0].count(of: kind) < failures[$1].count(of: kind) }
+    }
+    guard let main, main >= leading.count else { return leading }
+    return leading + [failures[main]]
   }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
-  /// The largest cause of late requests, if they are frequent and no main failure has that cause.
+  /// The largest cause of late requests, if they are frequent, no main failure has that cause, and
+  /// no larger cause of failures goes unnamed.
   public var mainLateRequests: [Finding] {
     guard outcomes.share(in: .late) ?? 0 >= Self.failingThreshold else { return [] }
-    return lateRequests.prefix(1).filter { late in !mainFailures.contains { $0.kind == late.kind } }
+    let named = mainFailures
+    let unnamed = failures.first { !named.contains(where: $0.hasSameCause) }?.count ?? 0
+    return lateRequests.prefix(1).filter { late in
+      late.count > unnamed && !named.contains { $0.kind == late.kind }
+    }
   }
 
   // MARK: Counting
@@ -267,7 +278,7 @@ public struct Diagnosis: Sendable {
       return Finding(
         kind: group.kind, count: count, share: Double(count) / Double(counts.total),
         hosts: hosts.filter { $0.count * 5 >= hosts[0].count }.map(\.key),
-        faults: mainFaults(own, faults), counts: own)
+        faults: mainFaults(own, faults), counts: own, tier: group.tier)
     }
   }
 

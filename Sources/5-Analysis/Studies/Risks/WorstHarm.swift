@@ -117,6 +117,11 @@ extension WorstHarm {
     var range = interval(of: kind == .slow ? nil : worse)
     if sum(range).harms(kind)[0].requests == nil { range = interval(of: nil) }
     guard !range.isEmpty else { return nil }
+    // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
+    let pause = slices.count - range.upperBound
+    if pause < Diagnosis.slice(at: .second(5)), 4 * pause < range.count {
+      range = range.lowerBound..<slices.count
+    }
     // The text leaves out a start in the first second, which matters for the share of a brief harm.
     let isShort = range.upperBound <= Diagnosis.slice(at: .second(2))
     if isShort, range.lowerBound < Diagnosis.slice(at: .second(1)) { range = 0..<range.upperBound }
@@ -140,8 +145,9 @@ extension WorstHarm {
     let before = sum(0..<range.lowerBound)
     let earlier = before.harms(self.kind)[0]
     let isRising =
-      isLasting && from >= .seconds(1) && harms.map(\.requests) == [earlier.requests]
-      && 2 * earlier.share > harms[0].share
+      isLasting && kind != .stale && from >= .seconds(1)
+      && harms.map(\.requests) == [earlier.requests]
+      && extra(self.kind, of: earlier.requests, in: before) > harms[0].share / 5
     prelude = isRising ? earlier : nil
     let after = range.upperBound..<slices.count
     let (rest, end) = (sum(after).harms(kind)[0], sum(after.suffix(after.count / 2)))

@@ -61,12 +61,11 @@ struct WhyDialog: Dialog {
         .first { !stranded.contains($0) && (said.isEmpty || !$0.contains(said)) }
         .map { (finding, $0) }
     }
-    // The causes that Why names come first, then the other present ones, whatever each has cost.
-    let named = scene.diagnosis.mainFailures.map(\.kind)
-    let current = frequent.map(\.kind)
+    // The present causes come first, whatever each has cost.
+    let current = (frequent + present.mainFailures).map(\.kind)
     func rank(_ finding: Diagnosis.Finding) -> (Int, Int) {
-      let unnamed = named.count + (current.contains(finding.kind) ? 0 : 1)
-      return (named.firstIndex(of: finding.kind) ?? unnamed, -finding.count)
+      let now = current.contains(finding.kind) ? scene.diagnosis.count(of: finding) : 0
+      return (-now, -finding.count)
     }
     let ranked = diagnosis.failures.sorted { rank($0) < rank($1) }
     let large = ranked.dropFirst(3).filter { $0.share >= 0.1 || current.contains($0.kind) }
@@ -153,26 +152,30 @@ struct WhyDialog: Dialog {
     return lines + items
   }
 
-  private var harmed: Int {
-    (diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads).reduce(0) { $0 + $1.count }
+  private var all: [Diagnosis.Finding] {
+    diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
   }
+  private var harmed: Int { all.reduce(0) { $0 + $1.count } }
 
   /// What stands below the findings: the count of those without a row, and the losses.
   private func closingLines(width: Int) -> [Phrase] {
     // Panel 1 also counts the requests that have been waiting since before the period.
     let older = present.stalledCount - diagnosis.outcomes.stalled
-    let rest = findings.reduce(harmed) { $0 - $1.count }
-    let counts = [(rest, "Other causes"), (older, "Waiting since before this period")]
-      .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
+    let rest = all.filter { other in !findings.contains { $0.hasSameCause(as: other) } }
+    let largest = hidesCause ? nil : rest.max { $0.count < $1.count }
+    let example = largest.map { ", such as '\(words($0).title)'" } ?? ""
+    let counts = [
+      (rest.reduce(0) { $0 + $1.count }, "Other causes" + example),
+      (older, "Waiting since before this period"),
+    ]
+    .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
     return counts + Why.failedQueries(simulation) + lossLines(width: width)
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
   private func meanings(width: Int) -> [[String]] {
     findings.map { finding in
-      let detail = details.first {
-        !finding.isLate && $0.finding.title(simulation) == finding.title(simulation)
-      }
+      let detail = details.first { $0.finding.hasSameCause(as: finding) }
       let now = detail.map { " Now: \($0.text)." } ?? ""
       return TextWrap.lines(words(finding).1 + waiting(in: finding) + now, width: width - 12)
     }
@@ -184,7 +187,8 @@ struct WhyDialog: Dialog {
     let waiting = finding.count(with: .stalled)
     let isObvious = waiting == finding.count && present.count(of: finding) > 0
     guard !finding.isLate, waiting > 0, !isObvious else { return "" }
-    return waiting == finding.count ? " These still wait." : " Some still wait."
+    return waiting == finding.count
+      ? plural(waiting, " It still waits.", " These still wait.") : " Some still wait."
   }
 
   private static let firstRow = 3
@@ -354,9 +358,11 @@ struct WhyDialog: Dialog {
     let ending =
       isQueued
       ? ", and other requests queued behind those." : isStorm ? ", most of them retries." : "."
+    // A title depends on what most requests have in common, and must be that of the row "Why".
+    let named = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
     return (
       (finding.isLate ? "Late: " : finding.kind.isStale ? "Stale: " : "")
-        + finding.title(simulation),
+        + named.title(simulation),
       cause.capitalizedFirst + ending
     )
   }
@@ -364,14 +370,14 @@ struct WhyDialog: Dialog {
   /// The faults behind most of a finding's requests, and those behind its present ones.
   private func faults(behind finding: Diagnosis.Finding) -> String {
     let main = finding.blamedActions(simulation)
-    let now = present.failures.filter {
-      $0.kind == finding.kind && !finding.isLate && present.count(of: finding) > 0
-    }
-    .flatMap { $0.blamedActions(simulation) }
+    let now = present.failures.filter { $0.hasSameCause(as: finding) }
+      .flatMap { $0.blamedActions(simulation) }
     let isMain = !finding.isLate && present.mainFailures.first?.kind == finding.kind
     let worse = isMain ? present.aggravatingFaults.map(\.action) : []
     let labels = (main + now).map { $0.label(simulation) }.uniqued
-    let others = worse.map { $0.label(simulation) }.filter { !labels.contains($0) }
+    let others = worse.filter { !labels.contains($0.label(simulation)) }.map {
+      $0.isColdCache ? $0.noun(simulation) : $0.label(simulation)
+    }
     guard !labels.isEmpty else { return "" }
     let isPartial = finding.hasOtherFaults && labels.count == main.count
     return labels.joined(separator: ", ")

@@ -144,7 +144,8 @@ struct ActionRows {
     }
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
-      row.effect = detection(fault, scene) ?? hitRatioDrop(fault, simulation)
+      row.effect =
+        detection(fault, scene) ?? hitRatioDrop(fault, simulation) ?? cost.flatMap(hotKeyRelief)
       // If the row combines several faults, don't show a duration, because the faults may end at
       // different times.
       guard pastActions.count == 1 else { return row }
@@ -156,6 +157,8 @@ struct ActionRows {
         if fault.action.record?.group != .load { row.costs = [] }
         row.effect = .soft(
           "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
+      } else if let earlier = simulation.load(replacedBy: fault) {
+        row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
       }
       guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
         return row
@@ -226,6 +229,14 @@ struct ActionRows {
     // After an earlier fault, the nodes may already be marked down.
     let isKnown = scene.nodes.indices.contains { scene.belief($0) == .dead }
     return fault.firstSuspicion == nil && !isKnown ? "not detected yet" : nil
+  }
+
+  /// Explains a hot key that lowers the share of failures, by drawing requests away from other keys.
+  private static func hotKeyRelief(_ cost: ActionCost) -> Phrase? {
+    guard cost.actions[0].isHotKey, cost.actual.differs(from: cost.baseline, in: \.unserved),
+      cost.actual.share(\.unserved) < 0.8 * cost.baseline.share(\.unserved)
+    else { return nil }
+    return "that key fares better"
   }
 
   /// How far the hit ratio fell after the caches were emptied.
@@ -315,7 +326,8 @@ struct ActionRows {
       return .strong("anti-entropy \(value == "true" ? "on" : "off")")
     case .set(let path, let value): return .strong("\(path) = \(value)")
     case .tier(let verb): return .strong(action.record?.name ?? verb)
-    case .outage(let location): return .strong("lose \(simulation.shorteningLocations(location))")
+    case .outage(let location):
+      return .strong("outage in \(simulation.shorteningLocations(location))")
     case .moveShard: return .strong("move a shard")
     case .splitShard: return .strong("split a shard")
     case .split(let key, let replicas):
@@ -367,6 +379,19 @@ extension Action {
     switch self {
     case .join, .decommission, .reshard: true
     default: false
+    }
+  }
+
+  /// A short name that can follow "with" or "without".
+  func noun(_ simulation: Simulation) -> String {
+    switch self {
+    case .partition:
+      simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
+        ? "the last partition" : "partition"
+    case .fault(let verb, let host, _): "\(verb) \(host)"
+    case .outage: verb
+    case .coldCache: "cold caches"
+    default: label(simulation)
     }
   }
 

@@ -61,14 +61,19 @@ extension CauseText {
       ]
     }
     let unreplaced = unreplacedLeaderships(of: host)
-    if !unreplaced.isEmpty, unreplaced.allSatisfy({ $0.fencedAt != nil && $0.until == nil }) {
+    // Fencing that came after these requests explains none of them.
+    let isFenced = unreplaced.allSatisfy { led in
+      led.until == nil && led.fencedAt.map { $0 < scene.diagnosis.end } == true
+    }
+    if !unreplaced.isEmpty, isFenced {
       let fenced = "\(host.name) is fenced"
       if isPartition, unreplaced.allSatisfy({ $0.fencedAt! < fault.at }) {
         return ["\(host.name) was fenced before the partition began", fenced]
       }
       let obstacle = unreplaced.compactMap(simulation.failoverObstacle).first
       guard let obstacle, settings.replication.failsOverByItself else {
-        return ["\(state), and \(fenced), because it can't reach a majority", fenced]
+        let reason = "\(fenced), because it can't reach a majority"
+        return ["\(state), and \(reason)", reason, fenced]
       }
       return ["\(fenced), and \(obstacle.text)", "\(fenced), and can't be replaced"]
     }
@@ -79,10 +84,11 @@ extension CauseText {
     let isNew = simulation.leaderships.contains {
       $0.from > max(fault.at, scene.diagnosis.end - .seconds(2))
     }
-    if isStillApart, isNew {
-      let obstacle = "some clients can't reach it across the partition"
+    if isStillApart, isNew, unreplaced.isEmpty {
+      let replaced = "\(host.name) was just replaced"
       return [
-        "it has just been replaced, and " + obstacle, "it was just replaced, during a partition",
+        "\(replaced), and the partition keeps some clients from the new \(role)",
+        replaced + ", during a partition",
       ]
     }
     if isStillApart
@@ -136,10 +142,11 @@ extension CauseText {
       return ["\(state), and \(obstacle)", obstacle]
     }
     // What keeps one group without a leader says nothing about the others.
-    if scene.leaders.groups > 1, faults.count > 1, settings.storage.n > 1 { return [state] }
+    let areAlike = settings.storage.n == 1 && faults.allSatisfy(\.action.stopsHost)
+    if scene.leaders.groups > 1, faults.count > 1, !areAlike { return [state] }
     if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
       return [
-        "\(host.name) \(grayFailure(of: host, isPlural: false)), so it remains the \(role)",
+        "\(host.name) \(grayFailure(of: host, isPlural: false)) it remains the \(role)",
         "\(host.name) is \(role) but unresponsive",
       ]
     }
@@ -156,7 +163,7 @@ extension CauseText {
       } else if unreplaced.isEmpty {
         isWaiting
           ? "these requests began before the new \(role) took over"
-          : "requests failed until nodes learned of the new \(role)"
+          : "some nodes had yet to learn of the new \(role)"
       } else if scene.settings.storage.n == 1 {
         "there is no replica to take over"
       } else if isRaft {

@@ -30,7 +30,12 @@ extension CauseText {
     scene.blockingFaults.contains { other in !faults.contains { $0.number == other.number } }
   }
 
-  private var shortage: String { isJoint ? "too few respond" : state }
+  /// What has taken the replicas away, in wordings from long to short.
+  private var shortages: [String] {
+    guard isJoint else { return [state] }
+    let blamed = scene.blockingFaults.filter { !scene.diagnosis.isCleared($0) }
+    return (blamed.isEmpty ? [] : [FaultText.state(of: blamed, simulation)]) + ["too few respond"]
+  }
 
   /// The names of the gray voters without which the leader of a single group has no majority.
   func grayVotersNeeded(by leader: NodeID) -> String? {
@@ -45,9 +50,13 @@ extension CauseText {
 
   /// Explains a single group whose gray members vote and confirm reads, but store no writes.
   private var grayVoters: [String]? {
-    guard scene.diagnosis.outcomes.worseKind == .write,
-      let leader = scene.leaders.groupLeaders.first ?? nil, let gray = grayVotersNeeded(by: leader)
+    guard let leader = simulation.leaderships.last?.host, simulation.host(leader).state == .up,
+      let gray = grayVotersNeeded(by: leader)
     else { return nil }
+    guard scene.diagnosis.outcomes.worseKind == .write else {
+      let need = "a majority needs " + gray
+      return [need + ", and gray nodes vote but store nothing", need + " (gray failure)"]
+    }
     let need = "a majority needs \(gray), whose gray failure blocks writes"
     return [need + " but not reads", need]
   }
@@ -61,9 +70,8 @@ extension CauseText {
     let replicas = counted(scene.replicationFactor, "replica")
     let need = "\(kind.plural) need \(max(storage.r, storage.w)) of \(replicas)"
     let other = "\(kind.other.plural) need \(min(storage.r, storage.w))"
-    return [
-      "\(need), but \(shortage); \(other)", "\(need), but \(shortage)", "\(need); \(other)", need,
-    ]
+    return shortages.flatMap { ["\(need), but \($0); \(other)", "\(need), but \($0)"] }
+      + ["\(need); \(other)", need]
   }
 
   var noQuorum: [String]? {
@@ -98,10 +106,10 @@ extension CauseText {
       }
     }
     let general =
-      ["\(rule), but \(shortage)"]
+      shortages.map { "\(rule), but \($0)" }
       + (isPartition
         ? ["\(rule), but too few are reachable", "too few replicas are reachable"]
-        : [shortage, "too few replicas respond"])
+        : [shortages[0], rule, "too few replicas respond"])
     let names = simulation.shortLocationNames
     // Consider only the locations whose requests fail because of this finding. Skip those that fail
     // for another reason, such as having no server at all.
@@ -115,9 +123,11 @@ extension CauseText {
         nodes.contains(node.id) && nodes.count { simulation.reachable(node.id, $0) } < needed
       }
       if !isolated.isEmpty {
-        let use = "clients still use " + FaultText.list(isolated.map(\.name), of: "node")
+        let who = FaultText.list(isolated.map(\.name), of: "node")
+        let lack = "can't reach \(needed) replicas"
         return [
-          use + " as coordinator, which can't reach \(needed) replicas", use + " as coordinator",
+          "clients still use \(who) as coordinator, which \(lack)",
+          "\(plural(isolated.count, "coordinator", "coordinators")) \(who) \(lack)",
         ]
       }
     }
@@ -140,6 +150,10 @@ extension CauseText {
     let keys = best == 0 ? "any key" : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
     let lack = "\(who) can't reach a quorum"
     let short = "(\(needed) of \(replicas))"
+    // A few popular keys can get nearly all requests, so that the share of keys would mislead.
+    guard scene.diagnosis.share(of: finding) ?? 0 < 1 - worst + 0.2 else {
+      return ["\(lack) (\(quorum))", "\(lack) \(short)"]
+    }
     return ["\(lack) (\(quorum)) for \(keys)", "\(lack) \(short) for \(keys)", "\(lack) \(short)"]
   }
 

@@ -47,11 +47,11 @@ extension CauseText {
     if gray == views.count {
       return gray == 1
         ? [
-          "\(hosts) \(grayFailure(of: host, isPlural: false)), so it keeps getting requests",
+          "\(hosts) \(grayFailure(of: host, isPlural: false)) it keeps getting requests",
           "\(hosts) accepts requests but never responds", "\(hosts) never responds",
         ]
         : [
-          "\(hosts) \(grayFailure(of: host, isPlural: true)), so they keep getting requests",
+          "\(hosts) \(grayFailure(of: host, isPlural: true)) they keep getting requests",
           "\(hosts) accept requests but never respond", "\(hosts) never respond",
         ]
     }
@@ -102,6 +102,8 @@ extension CauseText {
         let past = "\(key) was hot until \(NumberFormat.clock(wholeSeconds: end))"
         return ["\(past), and overloaded \(hosts)", past]
       }
+      // With bounded loads, a key spills over to other cache servers.
+      if host?.kind == .cache, settings.cache.bound > 0 { return ["\(key) overloads \(hosts)"] }
       let holders = "which only \(names) \(plural(servers.count, "serves", "serve"))"
       return [
         "too many requests are for \(key), \(holders); adding servers helps little",

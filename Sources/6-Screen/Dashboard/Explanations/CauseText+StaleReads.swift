@@ -8,7 +8,7 @@ extension CauseText {
     if settings.cache.mode == .writeBack {
       return [
         "a write-back cache buffers writes until it flushes them",
-        "writes wait for the next flush",
+        "it holds unflushed writes",
       ]
     }
     if isPartition {

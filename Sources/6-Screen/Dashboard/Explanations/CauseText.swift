@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import Studies
 
 /// Explains one diagnosed cause of failures or stale reads in terms of this cluster's hosts and
@@ -117,6 +118,11 @@ struct CauseText {
   var isLoad: Bool { fault?.action.record?.group == .load }
   var state: String { FaultText.state(of: faults, simulation) }
   var because: String { fault == nil ? "" : " (\(state))" }
+  /// Like `because`, with only the names of the faulty hosts.
+  var whereabouts: String {
+    let names = faults.filter(\.isActive).compactMap(\.host).uniqued
+    return names.isEmpty ? "" : " (\(FaultText.list(names, of: "server")))"
+  }
   var host: HostView? { finding.hosts.first.map(simulation.host) }
   var hosts: String {
     let areDead = finding.hosts.allSatisfy { simulation.host($0).state == .killed }
@@ -133,15 +139,16 @@ struct CauseText {
   var inFlight: [String] {
     [
       "\(state), but these requests were sent earlier", "\(state), but these were sent earlier",
-      "requests began before the fault ended",
+      "these requests began before \(NumberFormat.clock(wholeSeconds: fault?.endedAt ?? scene.now))",
     ]
   }
 
-  /// What a host in gray failure does. Heartbeats matter only if all nodes watch and reach it.
+  /// What a host in gray failure does, and the conjunction that leads to the consequence. Heartbeats
+  /// matter only if all nodes watch and reach it.
   func grayFailure(of host: HostView, isPlural: Bool) -> String {
     let ending = isPlural ? "" : "s"
     return host.kind == .storage && scene.detection.exists && !scene.situation.isPartitioned
-      ? "send\(ending) heartbeats but no responses"
-      : "accept\(ending) requests but never respond\(ending)"
+      ? "send\(ending) heartbeats but no responses, so"
+      : "accept\(ending) requests but never respond\(ending), and"
   }
 }

@@ -15,7 +15,7 @@ struct ChoiceBars {
   /// to fork.
   let isMeasured: Bool
   /// The fault that the other run omits, if that is what it does.
-  private(set) var omitted: FaultTimeline?
+  private var omitted: FaultTimeline?
   /// The key that makes the opposite CAP trade-off, if that is what the other run does.
   let key: Character?
   /// The label of the second bar, which shows either alternative settings or the run without the
@@ -72,9 +72,11 @@ struct ChoiceBars {
       let omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
       self.omitted = omitted
       let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
-      var name = "Without " + Self.name(of: ActionRows.combined(actions), simulation)
+      var name = "Without " + ActionRows.combined(actions).noun(simulation)
       if let omitted, let earlier = simulation.fault(replacedBy: omitted) {
         name = "If \(omitted.host!) stayed \(earlier)"
+      } else if let omitted, simulation.load(replacedBy: omitted) != nil {
+        name = "With the earlier " + (omitted.action.record?.name ?? "load")
       } else if let omitted, omitted.at != action?.at {
         // A small panel lists only the latest action.
         name += " at " + NumberFormat.clock(wholeSeconds: omitted.at)
@@ -106,19 +108,6 @@ struct ChoiceBars {
             && rules.votingMembers.count { scene.simulation.reachable(server.host, $0) }
               < rules.votesNeeded
         }
-    }
-  }
-
-  /// Returns a short name for the action. The baseline's bar is labeled "Without <name>".
-  private static func name(of action: Action, _ simulation: Simulation) -> String {
-    switch action {
-    case .partition:
-      simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
-        ? "the last partition" : "partition"
-    case .fault(let verb, let host, _): "\(verb) \(host)"
-    case .outage: action.verb
-    case .coldCache: "cold caches"
-    default: action.label(simulation)
     }
   }
 
@@ -160,7 +149,8 @@ struct ChoiceBars {
   /// seconds at a time.
   private var isNoisy: Bool {
     let runs = omitted?.action.degradation == .lossy ? [alternative] : [now, alternative]
-    return alternative != nil && runs.contains { $0?.mainFailures.first?.kind == .packetLoss }
+    return hasFork && alternative != nil && !isAlternativeSame
+      && runs.contains { $0?.mainFailures.first?.kind == .packetLoss }
   }
 
   private var kinds: [RequestKind] {
@@ -219,8 +209,10 @@ struct ChoiceBars {
     switch tradeoff {
     case .cp:
       if let cached = diagnosis.staleReads.first(where: { !$0.kind.isStaleInDatabase }) {
-        return .strong("CP")
-          + .soft(isWide ? ", but the \(cached.kind.source) serves stale reads" : "")
+        if isWide {
+          return .strong("CP") + .soft(", but the \(cached.kind.source) serves stale reads")
+        }
+        return .soft(diagnosis.isStale ? "DB is " : "") + .strong("CP")
       }
       let isWaiting = diagnosis.outcomes.stalled > diagnosis.outcomes.failed
       let meaning =

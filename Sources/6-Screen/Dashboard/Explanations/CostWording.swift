@@ -36,7 +36,11 @@ enum CostWording {
       // Lost writes are a cost too, but the two runs aren't compared in those.
       let before = simulation.pastActions.first { $0.at == cost.at }?.loss ?? Loss()
       let hasLost = simulation.loss.since(before).writes > 0
-      parts = [.soft(hasLost ? "no extra errors" : "no measurable cost")]
+      // Nor are they in the requests of a tier beside the database, such as the bank.
+      let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
+      let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
+      let scope = aside.map { " outside the " + $0.name } ?? ""
+      parts = [.soft((hasLost ? "no extra errors" : "no measurable cost") + scope)]
     }
     parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
     return parts

@@ -84,7 +84,7 @@ enum FaultText {
   {
     var (clauses, past) = ([Clause](), [Clause]())
     var (down, gray, locations, slow) = ([String](), [String](), [String](), [Action]())
-    var frozen: [String] = []
+    var (frozen, lossy) = ([String](), [Action]())
     let active = faults.filter(\.isActive)
     let stopped = active.filter(\.action.stopsHost).map(\.host)
     func isInOutage(_ name: String) -> Bool {
@@ -112,6 +112,8 @@ enum FaultText {
       case .fault(_, let host, _) where stopped.contains(host): break
       case .outage(let location): locations.append(simulation.shorteningLocations(location))
       case .fault("slow", let host, _): slow = slow.filter { $0.host != host } + [action]
+      case .fault("lossy", _, _) where active.count(where: { $0.action.degradation == .lossy }) > 1:
+        lossy.append(action)
       case .fault("gray", let host, _)
       where active.count(where: { $0.action.degradation == .gray }) > 1:
         gray.append(host)
@@ -130,6 +132,12 @@ enum FaultText {
       clauses.append(Clause(hosts: inOrder(slow.compactMap(\.host)), "is slow", "are slow"))
     } else {
       clauses += slow.map(state)
+    }
+    if lossy.uniqued(by: \.host).count > 1 {
+      clauses.append(
+        Clause(hosts: inOrder(lossy.compactMap(\.host)), "loses messages", "lose messages"))
+    } else {
+      clauses += lossy.suffix(1).map(state)
     }
     if !gray.isEmpty {
       clauses.append(Clause(hosts: inOrder(gray), "has a gray failure", "have gray failures"))
@@ -155,11 +163,13 @@ enum FaultText {
     switch action {
     case .partition: return Clause("the network", "is partitioned")
     case .resize(let host, _): return Clause(host: host, "is restarting")
-    case .coldCache: return Clause("the caches", "are cold")
+    // The popular keys are back at once, so the hit ratio may have recovered long before the end.
+    case .coldCache: return Clause("the caches", "are refilling")
     case .burst(let factor, _):
       return Clause("traffic", "is \(NumberFormat.compact(factor))x normal")
     case .hotKey(let share, _):
-      return Clause("one key", "gets \(NumberFormat.percent(share)) of the traffic")
+      // The key keeps its usual share of the other requests, so it can get far more than this.
+      return Clause("\(NumberFormat.percent(share)) of the traffic", "is diverted to one key")
     case .fault(_, let host, let amounts):
       guard let state = action.record?.state?(host, amounts.first?.number ?? 0) else {
         return Clause(host: host, "has a \(action.record?.name ?? "fault")")
@@ -216,6 +226,14 @@ extension Simulation {
       $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
     }
     return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
+  }
+
+  /// The burst or hot key that this one ended. The run without the new one still has it.
+  func load(replacedBy fault: FaultTimeline) -> FaultTimeline? {
+    guard fault.action.record?.group == .load else { return nil }
+    return faults.last {
+      $0.at < fault.at && $0.endedAt == fault.at && $0.action.verb == fault.action.verb
+    }
   }
 
   /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has

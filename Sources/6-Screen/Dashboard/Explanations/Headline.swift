@@ -45,11 +45,19 @@ struct Headline {
 
   /// The state of the cluster, in wordings from long to short.
   private var states: [String] {
-    if scene.hidesCause { return diagnosis.harms.isEmpty ? [] : ["Something is wrong"] }
+    if scene.hidesCause {
+      // A cluster can serve some stale reads before anything has happened to it.
+      let isWrong = diagnosis.isDisrupted || !diagnosis.harms.isEmpty && !scene.disruptions.isEmpty
+      return isWrong ? ["Something is wrong"] : []
+    }
     let faults = faults
     let blamed = diagnosis.blamedFaults.map(simulation.continuation)
     // The active faults must not take the blame for one that has just ended.
-    let ended = blamed.filter { !$0.isActive }
+    // Omitting an old crash can change a fork by chance, so a request must have run into it.
+    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
+    let ended = blamed.filter {
+      !$0.isActive && (met.contains($0.number) || $0.action.record?.group == .load)
+    }
     if !faults.isEmpty, !scene.isMeasuring, !ended.isEmpty {
       let all = faults + ended
       let named = FaultText.state(of: all, simulation, capitalized: true)
@@ -57,7 +65,7 @@ struct Headline {
       return (FaultText.canName(all, simulation) ? [named] : []) + [kinds(of: all)] + active
     }
     // Nor must they take it for an overload that experiments have shown to be there without them.
-    if !faults.isEmpty, !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
+    if !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
       diagnosis.mainFailures.first?.kind == .overloaded, let bottleneck = scene.bottleneck
     {
       return [bottleneck.title.capitalizedFirst + " is the bottleneck"]
@@ -97,7 +105,7 @@ struct Headline {
         switch fault.action {
         case .outage: "outage"
         case .resize: "restart"
-        case .coldCache: "cold caches"
+        case .coldCache: "cache refill"
         case .kill(let host), .wipe(let host): "crash of \(host)"
         case .fault(let verb, let host, _) where fault.action.degradation != nil: "\(verb) \(host)"
         default: fault.action.record?.name
@@ -169,7 +177,8 @@ struct Headline {
         let subject =
           isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
         return switch (harm.kind, ending) {
-        case (.waited, .failed): .bold(subject + " wait or time out", .failed)
+        case (.waited, .failed):
+          .bold("\(subject) \(predicate(.failedOrWaited, isShort: isShort))", .failed)
         case (.waited, .late) where harms.count == 1:
           .strong(
             "\(subject) \(predicate(.waited, isShort: isShort))\(isShort ? " or" : ", and") succeed late"

@@ -10,7 +10,8 @@ extension PartitionShape {
       locations.firstIndex(of: side).map { .bold(simulation.shortLocationNames[$0], .location($0)) }
         ?? Phrase.strong(side)
     }
-    return sides[0] + .bold(" ╱ ", .failed) + sides[1]
+    guard self == .oneWay else { return sides[0] + .bold(" ╱ ", .failed) + sides[1] }
+    return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1] + .strong(" blocked")
   }
 
   private func sideNames(_ simulation: Simulation) -> [String] {
@@ -22,14 +23,13 @@ extension PartitionShape {
     // The sides are those of the nodes that there were at the time.
     guard !simulation.pastActions.contains(where: \.action.changesMembers),
       let links = try? simulation.blockedLinks(of: self).first
-    else { return self == .halves ? ["half", "half"] : general }
+    else { return [.halves, .oneWay].contains(self) ? ["half", "half"] : general }
     let sides = [links.from, links.to].map { simulation.storageNodes.filter($0.contains) }
     let byLocation = sides.indices.allSatisfy { side in
       sides[side].allSatisfy { simulation.host($0).location == side }
     }
     if self == .halves, byLocation { return simulation.locationNames }
-    let names = sides.map { Self.name(of: $0, simulation) }
-    return self == .oneWay ? [names[0], names[1] + ", one way"] : names
+    return sides.map { Self.name(of: $0, simulation) }
   }
 
   private static func name(of side: [NodeID], _ simulation: Simulation) -> String {

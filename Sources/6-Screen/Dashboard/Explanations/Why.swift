@@ -48,8 +48,10 @@ struct Why {
     }
     return [true, false].map { withFaults in
       let parts = causes.map {
+        // A request records only one of the faults that took its quorum.
+        let isNamed = withFaults && !$0.kind.isLackOfReplicas
         let reason =
-          $0.kind.isStale ? " (stale reads)" : withFaults ? CauseText($0, scene).because : ""
+          $0.kind.isStale ? " (stale reads)" : isNamed ? CauseText($0, scene).because : ""
         return Phrase.strong($0.title(simulation)) + Phrase(reason)
       }
       return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
@@ -64,52 +66,82 @@ struct Why {
     let share =
       NumberFormat.count(queries.failed) + " of "
       + counted(queries.ok + queries.failed, "query", "queries")
-    return [.strong(share + " failed so far") + ": each needs all of its reads."]
+    return [.strong(share + " failed since 00:00") + ": each needs all of its reads."]
   }
 
   /// Returns one line that explains the first cause in detail and only names the other causes.
   private func line(_ findings: [Diagnosis.Finding], width: Int) -> Phrase {
     let first = findings[0]
     let title = Phrase.strong(first.title(simulation))
-    func others(withFaults: Bool) -> Phrase {
+    func others(_ detail: (CauseText) -> String) -> Phrase {
       findings.dropFirst().reduce(Phrase()) { line, next in
         let text = CauseText(next, scene)
-        let namesFaults =
-          withFaults && text.isActive && !next.kind.isLackOfReplicas && !next.kind.isStale
+        let isDetailed = text.isActive && !next.kind.isLackOfReplicas && !next.kind.isStale
         return line + (next.kind.isStale && !first.kind.isStale ? " Stale reads: " : " Also: ")
-          + .strong(next.title(simulation)) + Phrase(namesFaults ? text.because : "") + "."
+          + .strong(next.title(simulation)) + Phrase(isDetailed ? detail(text) : "") + "."
       }
     }
+    let endings = [others(\.because), others(\.whereabouts), others { _ in "" }]
     let details = CauseText(first, scene).details
-    let wordings = [true, false].flatMap { withFaults in
-      details.map { title + ": \($0)." + others(withFaults: withFaults) }
-    }
+    let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
     let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
-    let remark = isMain && findings.count == 1 ? remark(on: first) : nil
-    let joint = remark.map { remark in wordings.map { $0 + remark } } ?? []
+    var joint: [Phrase] = []
+    if isMain, let hidden = hiddenCause(behind: findings) {
+      // Curing the first cause would help nobody, which matters more than its details.
+      let remark = Phrase(" Another cause is as bad: \(hidden.lowercasedFirst).")
+      joint = (wordings + [title + "."]).map { $0 + remark }
+    } else if isMain, findings.count == 1, let remark = remark(on: first) {
+      joint = wordings.map { $0 + remark }
+    }
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named.
     let more: Phrase = " More: " + .key("w")
     let alone = findings.count > 1 ? details.map { title + ": \($0)." + more } : []
-    return (joint + wordings + alone + [title + "." + others(withFaults: false)]).first {
+    return (joint + wordings + alone + endings.map { title + "." + $0 }).first {
       $0.columns <= width
     }
       ?? .strong(titles + ".")
   }
 
-  /// Keeps the main cause from taking all the blame. Names the faults that make it worse, or the cause
-  /// that does as much harm in the run without its fault.
+  /// The title of a cause that does as much harm in the run without the latest fault, if the first of
+  /// `named` is due to that fault. Requests run into only one of the two.
+  private func hiddenCause(behind named: [Diagnosis.Finding]) -> String? {
+    guard let (cost, fork) = scene.counterfactuals.latestFaultBaseline,
+      let omitted = named[0].faults.first, named[0].faults.count == 1, omitted.isActive,
+      cost.actions.contains(omitted.action), simulation.fault(replacedBy: omitted) == nil,
+      let slices = diagnosis.window(in: fork.simulation.metrics.outcomes, after: omitted.at)
+    else { return nil }
+    let without = Diagnosis(fork.simulation, slices: slices)
+    guard without.outcomes.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
+      let other = without.mainFailures.first, !named.contains(where: other.hasSameCause)
+    else { return nil }
+    return other.title(fork.simulation)
+  }
+
+  /// Keeps the main cause from taking all the blame, by naming what makes it worse.
   private func remark(on main: Diagnosis.Finding) -> Phrase? {
     guard !main.kind.isLackOfReplicas else { return nil }
-    if let bars = scene.choice, let omitted = bars.omitted, let without = bars.alternative,
-      main.faults.map(\.number) == [omitted.number], simulation.fault(replacedBy: omitted) == nil,
-      without.outcomes.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
-      let other = without.mainFailures.first?.title(simulation), other != main.title(simulation)
-    {
-      return Phrase(" Another cause is as bad: \(other.lowercasedFirst).")
+    if let share = failedBeforeTheFaults {
+      return Phrase(" Before any fault, \(NumberFormat.percent(share)) failed.")
     }
     let worse = diagnosis.aggravatingFaults
     return worse.isEmpty ? nil : Phrase(" Also: \(FaultText.state(of: worse, simulation)).")
+  }
+
+  /// The share of requests that an overload made fail before the first fault, if it is much of
+  /// the present share.
+  private var failedBeforeTheFaults: Double? {
+    guard let first = simulation.faults.first, first.isActive else { return nil }
+    // The fault also hit the requests that were in flight when it began.
+    let end = Diagnosis.slice(at: first.at - Outcomes.stallAfter)
+    let start = end - diagnosis.window.count
+    guard start >= max(0, simulation.metrics.outcomes.current - OutcomeRecord.capacity + 1) else {
+      return nil
+    }
+    let before = Diagnosis(simulation, slices: start..<end)
+    let share = before.outcomes.share(\.failed)
+    let isLarge = share > diagnosis.outcomes.share(\.unserved) / 4
+    return isLarge && before.mainFailures.first?.kind == .overloaded ? share : nil
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.

@@ -86,11 +86,13 @@ struct DetectorText {
     guard scene.settings.storage.engine != .raft else {
       let range = "\(all[0].value) to \(all[1].value)"
       let timeout = "  ┊ election timeout, " + range
-      return [
-        "━ its leader's silence" + timeout, "━ its leader's silence  ┊ timeout " + range,
-        "┊ timeout " + range,
-      ]
-      .map(Phrase.soft)
+      guard scene.leaders.groups > 1 else {
+        let bar = "━ its leader's silence"
+        return [bar + timeout, bar + "  ┊ timeout " + range, "┊ timeout " + range].map(Phrase.soft)
+      }
+      // A node that works has a full bar if any one of the leaders that it follows is silent.
+      let bar = "━ its most silent leader"
+      return [bar + timeout, bar + "  ┊ timeout " + range, bar].map(Phrase.soft)
     }
     let marks = all.map { "\($0.name) at \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")

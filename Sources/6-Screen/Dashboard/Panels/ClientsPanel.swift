@@ -109,17 +109,17 @@ enum ClientsPanel: Panel {
       let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
       put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }
-    let isBacklog = diagnosis.stalledCount > 0 && diagnosis.outcomes.stalled == 0
-    let remark =
-      scene.unmeasuredChange.map { "before " + NumberFormat.clock(wholeSeconds: $0) }
-      ?? (isBacklog ? "from earlier" : "")
-    canvas.textRight(numbersWidth, 3, remark, .soft)
-    guard diagnosis.stalledCount > 0 else {
+    if let change = scene.unmeasuredChange, canvas.height >= 4 || diagnosis.stalledCount == 0 {
       // Without a fourth row, the remark takes the place of the waiting requests.
-      if canvas.height < 4 { canvas.textRight(numbersWidth, 2, remark, .soft) }
-      return
+      let remark = "before " + NumberFormat.clock(wholeSeconds: change)
+      canvas.textRight(numbersWidth, canvas.height < 4 ? 2 : 3, remark, .soft)
     }
-    put(NumberFormat.count(diagnosis.stalledCount), "waiting", .strong, end: 22, y: 2)
+    guard diagnosis.stalledCount > 0 else { return }
+    // Requests that are older than the diagnosed ones are not in the percentiles beside them.
+    let older = plural(diagnosis.stalledCount, "still waits", "still wait")
+    let word = diagnosis.outcomes.stalled == 0 ? older : "waiting"
+    let end = numbersWidth - word.columns - 1
+    put(NumberFormat.count(diagnosis.stalledCount), word, .strong, end: end, y: 2)
   }
 
   // MARK: The chart

@@ -27,11 +27,8 @@ enum LeadershipView {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let isSingleGroup = scene.leaders.groups == 1
     let start = scene.now.nanoseconds - Int64(OutcomeChart.span * 1e9)
-    // A group whose shards have all moved away still has a leader, but leads no key.
-    let shards = scene.simulation.shardCounts
-    let leaderships = scene.simulation.leaderships.filter {
+    let leaderships = leadershipsOfKeys(scene).filter {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
-        && (isSingleGroup || shards[$0.group - 1] != nil)
     }
     // Each row shows one node, or one replica group if there are several groups. If the rows don't
     // all fit, keep the nodes that became leader most recently, or the groups that got or lost one
@@ -75,6 +72,14 @@ enum LeadershipView {
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
   }
 
+  /// Leaves out the groups whose shards have all moved away, whose leaders lead no key.
+  private static func leadershipsOfKeys(_ scene: Scene) -> [Leadership] {
+    let shards = scene.simulation.shardCounts
+    return scene.simulation.leaderships.filter {
+      scene.leaders.groups == 1 || shards[$0.group - 1] != nil
+    }
+  }
+
   /// When the leader stopped serving. A frozen one has, although it doesn't know that yet.
   private static func end(of leadership: Leadership, _ scene: Scene) -> Instant? {
     let freeze = Action.freeze(host: scene.name(leadership.host))
@@ -85,7 +90,7 @@ enum LeadershipView {
   /// Says how long a group that lost its leader during the active faults has been without one.
   private static func currentGap(_ scene: Scene) -> [String]? {
     guard scene.diagnosis.isDisrupted, let fault = scene.disruptions.first else { return nil }
-    let groups = Dictionary(grouping: scene.simulation.leaderships, by: \.group)
+    let groups = Dictionary(grouping: leadershipsOfKeys(scene), by: \.group)
     let ends = groups.filter { $0.value.allSatisfy { Self.end(of: $0, scene) != nil } }
       .map { (at: $0.value.compactMap { Self.end(of: $0, scene) }.max()!, group: $0.key) }
     guard let end = ends.filter({ (fault.at..<scene.now).contains($0.at) }).min(by: <) else {
@@ -93,7 +98,9 @@ enum LeadershipView {
     }
     let length = NumberFormat.duration(seconds: (scene.now - end.at).seconds)
     let text = "no \(scene.leaders.word) for \(length)"
-    return scene.leaders.groups == 1 ? [text] : ["group \(end.group): " + text, text]
+    guard scene.leaders.groups > 1 else { return [text] }
+    let brief = "none for \(scene.wholeSeconds(since: end.at))s"
+    return [text, brief].map { "group \(end.group): " + $0 }
   }
 
   /// Names the longest time that passed between two leaders of a group after a fault.

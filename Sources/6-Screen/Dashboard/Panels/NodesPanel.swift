@@ -209,7 +209,12 @@ enum NodesPanel: Panel {
     var figures = [percent + Phrase(fits ? word : " ok", style)]
     var shortest = percent + Phrase(kind == nil ? " ok" : word, style)
     let stale = outcomes.staleShare ?? 0
-    if let staleStyle = ClientsPanel.style(stale: stale) {
+    // Beside a location with many stale reads, one without its share would seem to have none.
+    let isAnyStale = scene.diagnosis.byLocation.contains {
+      ClientsPanel.style(stale: $0.staleShare ?? 0) != nil
+    }
+    if isAnyStale, stale >= 0.01 {
+      let staleStyle = ClientsPanel.style(stale: stale) ?? .soft
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
       let short = percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text
       let isServed = ClientsPanel.style(availability: availability) == nil
@@ -233,10 +238,10 @@ enum NodesPanel: Panel {
       if text.columns <= canvas.width { canvas.phrase((canvas.width - text.columns) / 2, y, text) }
     }
     guard outbound.blocked + inbound.blocked == 0 else {
-      for y in 0..<canvas.height { centered(y, Phrase("┊", Style(.failed))) }
       let isPartial = max(outbound.blocked, inbound.blocked) < outbound.pairs
-      // Without the word, scissors would claim that the two locations are apart.
+      // Without the word, a line would claim that the two locations are apart.
       if isPartial, canvas.width < "partly".columns { return }
+      for y in 0..<canvas.height { centered(y, Phrase("┊", Style(.failed))) }
       // For a one-way partition, draw an arrow in the direction that messages can still travel.
       centered(
         middle, .bold(outbound.blocked == 0 ? "→" : inbound.blocked == 0 ? "←" : "✂", .failed))
@@ -349,7 +354,10 @@ enum NodesPanel: Panel {
       let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
       guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
         if node.state == .up, let fault, !scene.hidesCause { return .strong("≈ " + fault) }
-        return .bold("? silent \(Int(contact.silence.seconds))s", .stale)
+        // A Raft follower's silence can have begun with its leader's.
+        let length =
+          scene.settings.storage.engine == .raft ? "" : " \(Int(contact.silence.seconds))s"
+        return .bold("? silent" + length, .stale)
       }
       // Show how much of the timeout has passed.
       return .bold(

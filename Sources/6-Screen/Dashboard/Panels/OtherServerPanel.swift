@@ -6,6 +6,9 @@ import Formatting
 /// queue. If the cluster has no web tier, this view replaces the cache panel. Otherwise the
 /// counters appear in the server's details dialog.
 enum OtherServerPanel {
+  /// The labels of the metrics whose names don't say what they count.
+  private static let labels = ["bank.vanished": "lost transfers", "bank.unsent": "rejected"]
+
   static func tier(_ simulation: Simulation) -> TierCatalog.Record? {
     simulation.hasWebTier ? nil : TierCatalog.all.first { $0.flow(simulation) != nil }
   }
@@ -18,7 +21,8 @@ enum OtherServerPanel {
     let metrics = tier.definitions.dropLast().map { metric in
       let value = metric.value(simulation)
       return (
-        name: String(metric.name.map { $0 == "_" ? " " : $0 }),
+        name: labels["\(tier.name).\(metric.name)"]
+          ?? String(metric.name.map { $0 == "_" ? " " : $0 }),
         value: metric.isCounter || metric.unit == .count && value ?? 0 >= 1000
           ? NumberFormat.count(Int(value ?? 0)) : metric.unit.text(value)
       )

@@ -219,7 +219,10 @@ enum QuorumPanel: Panel {
     return scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation).map { share in
       let style = ClientsPanel.style(availability: share)
       let word = scene.diagnosis.byLocation[location].late > 0 ? "in time" : "served"
-      return (Phrase("\(NumberFormat.percent(share)) \(word)", style ?? .text), style != nil)
+      let percent = NumberFormat.percent(share)
+      // Cache hits never reach the replicas, and aren't counted.
+      let text = scene.settings.cache.enabled ? "DB serves \(percent)" : "\(percent) \(word)"
+      return (Phrase(text, style ?? .text), style != nil)
     }
   }
 
@@ -270,17 +273,21 @@ enum QuorumPanel: Panel {
       var share: Double {
         scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation) ?? 0
       }
+      let served = served(in: location, scene)
+      let isFailing =
+        scene.diagnosis.byLocation[location].share(\.unserved) >= Diagnosis.failingThreshold
       let verdict: Phrase =
         switch (can.reads, can.writes) {
         case (true, true) where hasNoPrimary: .bold("✗ no \(scene.leaders.word)", .failed)
+        // Where requests fail, a check mark needs a measurement of this key's.
+        case (true, true) where served == nil && isFailing: isQuorum ? .soft("(\(means))") : ""
         case (true, true):
-          served(in: location, scene).flatMap { $0.isLow || !isQuorum ? $0.phrase : nil }
-            ?? Phrase("✓ " + means)
+          served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
         case (false, true): .bold("✗ no reads", .failed)
         // A primary without its peers goes on serving until it notices that.
         case (false, false) where !isQuorum && !scene.isMeasuring && share > 0.5:
-          served(in: location, scene)?.phrase ?? "✓ enough"
+          served?.phrase ?? "✓ enough"
         case (false, false):
           .bold("✗ no " + missing(reached: reached, from: location, scene), .failed)
         }

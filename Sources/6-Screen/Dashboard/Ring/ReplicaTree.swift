@@ -130,14 +130,14 @@ struct ReplicaTree {
     let host = scene.simulation.host(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }
     // A gray replica's own idea of its role, such as a copy that is about to load, leads nowhere.
-    let isStuck = host.gray && host.state == .up && !member.leads && !scene.hidesCause
-    let mark = isStuck ? Words.truth(host, canvas.glyphs) : member.mark
+    let isGray = host.gray && host.state == .up && !scene.hidesCause
+    let mark = isGray && !member.leads ? Words.truth(host, canvas.glyphs) : member.mark
     let name = scene.label(host, width: 8) + Phrase(" ", mark.style)
     // The role gives way to the lag, or the replica that is furthest behind would show none.
     let room = canvas.width - x - 1 - (note.map { $0.columns + 1 } ?? 0)
     let symbol = Phrase(String(mark.phrase.text.prefix(1)), mark.style)
-    let end = canvas.phrase(
-      x + 1, y, .longest([name + mark.phrase, name + symbol, name], within: room))
+    let role = name + mark.phrase + .strong(isGray && member.leads ? ", gray" : "")
+    let end = canvas.phrase(x + 1, y, .longest([role, name + symbol, name], within: room))
     let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))

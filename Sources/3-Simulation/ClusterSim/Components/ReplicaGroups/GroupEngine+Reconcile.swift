@@ -210,7 +210,7 @@ extension GroupEngine {
       world.updatePlacement(after: .join(node))
       world.transition(node, .admit)
       world.sharded!.deliver(node, world.sharded!.directory)
-      world.note(.ring, "\(world.name(node)) accepts requests")
+      world.note(.ring, "\(world.name(node)) has joined the cluster")
       world.chooseCoordinators()
       world.topologyChanged()
     }

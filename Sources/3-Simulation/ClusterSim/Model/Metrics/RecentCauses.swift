@@ -12,8 +12,11 @@ struct RecentCauses {
   var overload: ClosedRange<Instant>?
   /// The keys of the latest requests that ran into an overloaded host, oldest first.
   private var overloadedKeys: [UInt32] = []
-  /// The key that `noteOverload` last found to be hot.
+  /// The key that `noteOverload` has lately found to be hot most often.
   private(set) var hotKey: UInt32?
+  /// How much more often than other keys, as in the Boyer-Moore majority vote. The second most
+  /// popular key fills a third of the sample now and then, and must not take the name.
+  private var lead = 0
 
   private static let keySample = 32
 
@@ -23,7 +26,8 @@ struct RecentCauses {
     if overloadedKeys.count == Self.keySample { overloadedKeys.removeFirst() }
     overloadedKeys.append(key)
     guard overloadedKeys.count(where: { $0 == key }) * 3 >= Self.keySample else { return false }
-    hotKey = key
+    if lead == 0 { hotKey = key }
+    lead = key == hotKey ? min(lead + 1, Self.keySample) : lead - 1
     return true
   }
 }

@@ -379,6 +379,6 @@ extension Simulation.State {
 }
 
 extension Simulation {
-  /// The name of the key that was last found to make up much of an overload.
+  /// The name of the key that has lately made up much of an overload.
   public var overloadingKey: String? { state.recentCauses.hotKey.map { world.keys.names[Int($0)] } }
 }
