@@ -55,8 +55,13 @@ private struct RunCommand {
     do { run = try ScenarioRun(scenario, for: length) } catch {
       throw Failure("\(scenario.name): \(error.message)")
     }
-    var files = try RunFiles(arguments, &run.simulation, limit: Self.recordLimit)
     StopSignal.watch()
+    var files: RunFiles
+    do { files = try RunFiles(arguments, &run.simulation, limit: Self.recordLimit) } catch {
+      // A signal interrupts the opening of a pipe that has no reader yet.
+      try StopSignal.check()
+      throw error
+    }
     var bar = ProgressBar(scenario.name)
     // Hide the progress bar if output streams to the same terminal, because the two would be
     // interleaved.
