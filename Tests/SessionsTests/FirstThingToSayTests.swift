@@ -310,7 +310,7 @@ import Testing
   /// n1 left the in-sync set when the controllers fenced it, so no write waits for it.
   @Test func replicaOutsideTheInSyncSet_isNotBlamed() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=3")
-    screen.expect("+7 K +12 Down L +8", says: ["Packet loss"], not: ["writes wait for n1"])
+    screen.expect("+7 K +12 Down L +8", says: ["Packet loss"], not: ["writes waited for n1"])
   }
 
   @Test func primaryThatStays_isNotSaidToBeReplaced() throws {
@@ -360,7 +360,7 @@ import Testing
   @Test func optionalQuorums_areNotSaidToOverlap() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=2,b=1")
     screen.expect(
-      "+2 P Enter +8", says: ["partial quorum: reads can", "1/3 ✓ partial"],
+      "+2 P Enter +8", says: ["quorum is optional: reads can", "1/3 ✓ partial"],
       not: ["quorums overlap"])
   }
 

@@ -104,7 +104,7 @@ import Testing
     var screen = try ScriptedScreen(
       yaml:
         "cluster: {nodes: 3}\nworkload: {rate: 50}\nstorage: {read_level: all, write_level: all}")
-    screen.expect("+1 D +6", says: ["the ring has only 2 nodes", "2/2 DB serves 0%"])
+    screen.expect("+1 D +6", says: ["the ring has only 2 nodes", "2/2 ✗ no quorum"])
   }
 
   @Test func raftLearners_areNoVoters() throws {

@@ -275,7 +275,7 @@ import Testing
 
   @Test func keysShareOfRequests_isNotThatOfADeadWebServer() throws {
     var screen = try ScriptedScreen(builtIn: "web-tier")
-    screen.expect("+18", says: ["3/3 (quorum)"], not: ["% served", "DB serves"])
+    screen.expect("+18", says: ["3/3 (quorum)"], not: ["% served", "% in time"])
   }
 
   @Test func sloppyQuorums_areNotSaidToBeTooSmall() throws {

@@ -39,7 +39,7 @@ import Testing
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Another cause is as bad: packet loss."])
+    screen.expect("+3 L +4 Y +2", says: ["Without that, as many fail: packet loss."])
   }
 
   /// n1 is partitioned from its peers, but serves until the node timeout fences it.
@@ -54,6 +54,129 @@ import Testing
     screen.expect("+15 :kill_service1 +4", says: ["service1"])
     let causes = Diagnosis(screen.simulation).failures.map(\.kind)
     #expect(causes == [.unresponsive])
+  }
+
+  @Test func readsThatWaitAtTheCDN_blameADeadWebServer() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+8 Down K +6 w", says: ["No response", "web2"], not: ["Timeouts"])
+  }
+
+  @Test func endedFault_isNamedInThePastTense() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+10 Down Down K +3 B +7", says: ["n1 was down)"], not: ["is back"])
+  }
+
+  @Test func faultThatIsNotToBlame_isStillInTheHeadline() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+2 Down K +7 a +3", says: ["n2 down, but the cache is the bottleneck"])
+  }
+
+  @Test func queuesThatCollapse_areNotCalledCP() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    screen.expect("+7 C +6 P Enter +9", says: ["100% failed"], not: ["CP"])
+  }
+
+  @Test func emptiedCaches_haveNoHitRatioBeforeOneIsMeasured() throws {
+    var screen = try ScriptedScreen(builtIn: "cold-cache")
+    screen.expect("+25", says: ["empty the caches"], not: ["hit ratio fell"])
+    screen.expect("+2", says: ["hit ratio fell"])
+  }
+
+  @Test func settingThatMultipliesTheHarmOfAFault_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+2 Y +23", says: ["Worse with cache.bound = 1.25."])
+  }
+
+  @Test func faultThatNoRequestRecords_isNamedByItsCost() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+5 Y +8 L +7 w", says: ["worse with lossy n1"])
+  }
+
+  @Test func burstThatReplacesAnother_beginsNoNewIncident() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+10 B +8 w", says: ["since 00:10"], not: ["since 00:14", "since 00:15"])
+  }
+
+  /// East has three of five replicas, but n1's acknowledgment doesn't count while it leaves.
+  @Test func writesDuringARemoval_needTheReplicasThatStay() throws {
+    var screen = try ScriptedScreen(builtIn: "bridge")
+    screen.expect("+3 P Enter +3 D +4", says: ["keys are moving", "3/5 ✗ no writes"])
+    #expect(screen.simulation.availableKeys(location: 0) == (reads: 1, writes: 0))
+    #expect(Diagnosis(screen.simulation).byLocation[0][.write].succeeded == 0)
+  }
+
+  @Test func leaderAcrossAPartition_isMarked() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+12 P Enter +6", says: ["★ 1 shard ✂"])
+  }
+
+  @Test func removalThatIsStuck_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+15 Down Y +9 Down Down K +7", says: ["not done yet"])
+  }
+
+  @Test func fewWrites_areCounted() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    let text = screen.text(after: "+7 B +4 Down L +7")
+    let writes = Diagnosis(screen.simulation).outcomes[.write]
+    #expect(text.contains("\(writes.succeeded)/\(writes.total) ok"))
+  }
+
+  @Test func burstOnAHotKey_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+9 K +10 H +4", says: ["overloaded: traffic is 4x normal"], not: ["Hot key:"])
+  }
+
+  @Test func sharesOfHarm_sayWhenTheirRequestsBegan() throws {
+    var screen = try ScriptedScreen(builtIn: "gray-failure")
+    screen.expect("+2", says: ["Healthy"], not: ["sent 00:"])
+    screen.expect("Y +6", says: ["sent 00:05-00:07"])
+  }
+
+  /// With R=1 W=1, the dead node can be removed, which ends its fault in that run only.
+  @Test func oppositeTradeoff_isMeasuredAfterARemoval() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+10 Down K +4 P Enter +5 D +7", says: ["With a"], not: ["measuring"])
+  }
+
+  @Test func spikeThatTheBaselineHasToo_isNoHarmOfAFailure() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+5 x +1", says: ["clock skew"], not: ["from 4.5s to 4.6s", "1% fail from"])
+  }
+
+  @Test func repeatedFault_leavesTheHeadline() throws {
+    var screen = try ScriptedScreen(builtIn: "partition")
+    screen.expect("+14 P Enter +6", says: ["repeats the fault", "are failing"], not: ["Measuring"])
+  }
+
+  @Test func warningOfChance_outranksThePlan() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-node")
+    screen.expect("+10 L +6 H +8", says: ["differences may be chance"])
+  }
+
+  @Test func harmfulFault_keepsItsRowAmongHarmlessOnes() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 Y +4 C +2 H +2 Down S +2 Down S +2", says: ["Y n1 gray failure"])
+  }
+
+  @Test func longestGap_coversEveryElectionDuringAFault() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+6 L +5", says: ["longest gap: 267ms"])
+  }
+
+  @Test func earlierOverload_isNotBlamedOnTheKeyThatIsHotNow() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+3 B +15 w", says: ["Database overloaded", "burst x5"])
+  }
+
+  @Test func overloadBeforeAPartition_keepsItsOwnFault() throws {
+    var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=3,b=3")
+    screen.expect("+11 S +6 B +2 P Enter +8 w", says: ["burst x5"], not: ["worse with burst"])
+  }
+
+  @Test func primaryWithoutItsLease_isStillThere() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+5 L +7 Y +6", says: ["✗ primary can't serve"], not: ["✗ no primary"])
   }
 
   @Test func loadThatHasJustEnded_isNamedBesideTheActiveFaults() throws {
@@ -85,7 +208,7 @@ import Testing
 
   @Test func hotKeyUnderABurst_explainsWhichServersAreOverloaded() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+5 B +7 B +7", says: ["the hot key concentrates it on n1, n4 and n8"])
+    screen.expect("+5 B +7 B +7", says: ["one key concentrates it on n1, n4 and n8"])
   }
 
   @Test func staleReadsWithoutReplicaReads_comeFromAStalePrimary() throws {
@@ -123,7 +246,7 @@ import Testing
 
   @Test func hotKeyThatHasJustEnded_isInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 Y +4 H +9 B +2", says: ["user:1 was hot until 00:16"])
+    screen.expect("+2 Y +4 H +10", says: ["user:1 was hot until 00:16"])
   }
 
   @Test func killOfAGrayNode_saysWhatItIsComparedWith() throws {
@@ -264,7 +387,7 @@ import Testing
   @Test func keyWithoutAMeasurement_getsNoCheckMark() throws {
     var screen = try ScriptedScreen(
       product: "redis-cluster", nodes: "east=2,west=1", "workload.rate=600")
-    screen.expect("+2 L +4 B +7", says: ["east reaches 1/1"], not: ["✓"])
+    screen.expect("+2 L +4 B +7", says: ["east reaches 1/1"], not: ["✓", "% served", "% in time"])
   }
 
   @Test func oneWayPartition_namesTheBlockedDirection() throws {

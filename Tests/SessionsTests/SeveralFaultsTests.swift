@@ -1,3 +1,4 @@
+import ClusterSim
 import ScenarioFiles
 import Testing
 
@@ -49,8 +50,20 @@ import Testing
   @Test func failedQueries_areCounted_besideTheirReads() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
     let text = screen.text(after: "+2 K +6")
-    #expect(text.contains("\(screen.simulation.queryMetrics.failed) of "), "\(text)")
-    screen.expect("w", says: ["queries failed since 00:00"])
+    // Repeats the run in small steps, and finds the last 16 queries from the totals.
+    var run = try ScriptedScreen(builtIn: "scatter-gather").simulation
+    run.run(until: .second(2))
+    try run.inject(.kill(host: "n1"))
+    var totals = [run.queryMetrics]
+    while run.now < screen.simulation.now {
+      run.run(until: run.now + .milliseconds(1))
+      totals.append(run.queryMetrics)
+    }
+    let end = run.queryMetrics
+    let start = try #require(totals.last { $0.ok + $0.failed == end.ok + end.failed - 16 })
+    let count = "\(end.failed - start.failed) of the last 16 queries failed"
+    #expect(text.contains(count), "\(text)")
+    screen.expect("w", says: [count])
   }
 
   @Test func nodeThatWasAlreadyDeclaredDead_isNotCalledUndetected() throws {
@@ -202,7 +215,8 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("scatter-gather", folder: nil))
     screen.expect(
       "+2 S +2 P Enter +9",
-      says: ["some keys have no reachable replica", "11 alive, 9 unreachable"])
+      says: ["No replica responds", "11 alive, 9 unreachable"])
+    screen.expect("w", says: ["side of the partition"], not: ["down or"])
   }
 
   @Test func everyPartitionedNode_hasItsMark_andAPlannedKillKeepsTheEarlierCause() throws {

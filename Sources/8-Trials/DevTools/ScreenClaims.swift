@@ -150,7 +150,10 @@ struct ScreenClaims {
   /// that are waiting.
   private var showsTheTable: String? {
     for (kind, word) in [(RequestKind.read, "fresh"), (.write, "ok")] {
-      let cell = " \(NumberFormat.percent(outcomes[kind].share(in: .fresh))) \(word)"
+      let (count, total) = (outcomes[kind].count(.fresh), outcomes[kind].total)
+      let share = NumberFormat.percent(outcomes[kind].share(in: .fresh))
+      let isCounted = total < 20 && 0 < count && count < total
+      let cell = " \(isCounted ? "\(count)/\(total)" : share) \(word)"
       if !numbers.contains(where: { $0.hasPrefix(" \(kind.plural) ") && $0.contains(cell) }) {
         return "\(kind.plural) aren't\(cell)"
       }

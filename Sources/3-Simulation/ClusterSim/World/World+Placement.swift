@@ -117,7 +117,12 @@ extension World {
     switch settings.storage.quorum {
     case .sloppy: return min(side, settings.storage.n) >= needed
     case .strict:
-      if side == ringMemberCount, pendingPlacement == nil { return settings.storage.n >= needed }
+      if side == ringMemberCount, pendingPlacement == nil {
+        return min(side, settings.storage.n) >= needed
+      }
+      if kind == .write, pendingPlacement != nil, settings.storage.writesAreStrict {
+        return lastingReplicas(of: key, among: reach[location]) >= needed
+      }
       let position = position(of: key)
       var found = 0
       for rank in 0..<min(settings.storage.n, ringMemberCount)
@@ -126,5 +131,14 @@ extension World {
       }
       return found >= needed
     }
+  }
+
+  /// How many of these nodes count toward a write's quorum while the key moves. A replica that gives
+  /// the key up counts only if those that take it over get the write too.
+  private func lastingReplicas(of key: UInt32, among nodes: NodeSet) -> Int {
+    let (old, new) = (ringReplicas(of: key), pendingReplicas(of: key))
+    let added = new.filter { !old.contains($0) }
+    let isHandedOver = (added.isEmpty ? new : added).allSatisfy(nodes.contains)
+    return old.count { nodes.contains($0) && (isHandedOver || new.contains($0)) }
   }
 }

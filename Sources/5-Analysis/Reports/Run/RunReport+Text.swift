@@ -130,7 +130,7 @@ extension RunReport {
       ]
       + causes(diagnosis.staleReads)
       + [
-        (lost.isExact && areWritesSettled ? "  " : "  At least ")
+        (lost.isExact && areWritesSettled ? "  " : lost.count == 0 ? "  So far, " : "  At least ")
           + "\(counted(lost.count, "acknowledged write")) lost\(breakdown). "
           + "Linearizable: \(linearizable)."
           + (missed == 0

@@ -90,7 +90,8 @@ struct BlameRound {
     let shares = [diagnosis.outcomes, outcomes].map {
       $0.share(Studies.Harm.Kind.failedOrWaited.count)
     }
-    guard shares[1] < 0.85 * shares[0] else { return }
+    let isLongEnough = diagnosis.window.count > Diagnosis.slice(at: .second(1))
+    guard isLongEnough, shares[1] < 0.85 * shares[0] else { return }
     blame.aggravating.formUnion(suspects.flatMap(actions.faults))
   }
 

@@ -57,13 +57,23 @@ extension Diagnosis.Finding {
   /// Explains the cause in general terms, with what most of its requests have in common.
   public var summary: String {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
+    if isMostly(.moving) { return "the key was moving, so the write also needed its next replicas" }
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"
     }
-    if isLate, kind.isLackOfReplicas { return "too few of the key's replicas responded at first" }
+    if isLate, kind.isLackOfReplicas { return "too few of the key's replicas responded in time" }
+    if isAfterRestart {
+      return "a node was back, but the failure detector still had it marked down"
+    }
     if isHotKey { return "requests for one key overloaded the servers that hold it" }
     return kind == .timeout && isMostly(.stalled)
       ? "no fault or full queue was found on the request's path" : kind.summary
+  }
+
+  /// Whether the suspected node had really been down.
+  private var isAfterRestart: Bool {
+    kind == .falseSuspicion && !faults.isEmpty
+      && faults.allSatisfy { $0.action.isCrash && !$0.isActive }
   }
 
   /// Like `summary`, but with what this cluster adds, such as what keeps a group without a primary.
@@ -124,7 +134,7 @@ extension Diagnosis.Finding {
     case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
     case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
-    case .falseSuspicion: return "False suspicion"
+    case .falseSuspicion: return isAfterRestart ? "Restart not detected" : "False suspicion"
     case .shardMove: return "Shard move"
     case .unresponsive: return "No response"
     case .unreachable: return "Server unreachable"

@@ -31,7 +31,8 @@ extension Diagnosis {
     let judged = byPartition.filter {
       kind == nil || $0.cause.traits.contains(.write) == (kind == .write)
     }
-    let rejected = judged.filter {
+    // A request that was only stuck in a queue behind others wasn't rejected for consistency.
+    let rejected = judged.filter { !$0.cause.traits.contains(.queued) }.filter {
       $0.cause.kind.isRefusal || $0.cause.traits.contains(.stalled)
     }.total
     let diverged = byPartition.filter(\.cause.kind.isStaleInDatabase).total

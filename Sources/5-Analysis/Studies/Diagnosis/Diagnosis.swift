@@ -51,12 +51,10 @@ public struct Diagnosis: Sendable {
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
     /// Whether requests for one key are what overloads the hosts, rather than their having been made
-    /// smaller or a burst that has since ended.
+    /// smaller or a burst.
     public var isHotKey: Bool {
-      let isOutlasted = faults.first.map {
-        $0.isDownsize || !$0.isActive && $0.action.isBurst
-      }
-      return isMostly(.hotKey) && !isHotKeyCleared && isOutlasted != true
+      isMostly(.hotKey) && !isHotKeyCleared && faults.first?.isDownsize != true
+        && faults.first?.action.isBurst != true
     }
 
     /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
@@ -274,7 +272,10 @@ public struct Diagnosis: Sendable {
     let members = Dictionary(grouping: counts) { group($0.cause) }
     return counts.ranked(by: group).map { group, count in
       let own = members[group]!
-      let hosts = own.ranked(by: \.host)
+      // Requests that fail during elections name no leader, and the few others don't explain them.
+      let isHostless =
+        group.kind == .noLeader && own.filter { $0.cause.host != nil }.total * 2 < count
+      let hosts = isHostless ? [] : own.ranked(by: \.host)
       return Finding(
         kind: group.kind, count: count, share: Double(count) / Double(counts.total),
         hosts: hosts.filter { $0.count * 5 >= hosts[0].count }.map(\.key),

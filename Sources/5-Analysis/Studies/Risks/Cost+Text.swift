@@ -18,6 +18,8 @@ extension Risk.Cost {
       let isCertain = clients.failed > 0 && loss.failed == clients.failed
       return isCertain ? counted(loss.failed, "request fails", "requests fail") : unharmed
     }
+    // Some requests fail anyway, and those that the failure added may be chance.
+    guard clients.retries > 0 else { return "errors don't clearly rise" }
     // Requests were disrupted, but their retries succeeded in time.
     let time = recoveryTime.map { "for " + NumberFormat.duration(seconds: $0.seconds) }
     return "clients retry \(time ?? "from then on")"

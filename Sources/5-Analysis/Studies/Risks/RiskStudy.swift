@@ -275,10 +275,24 @@ public struct RiskStudy {
 
   private func worstHarm(in trial: Trial, among kinds: [Harm.Kind]) -> WorstHarm? {
     let cost = trial.cost!
-    let usual = baselineRecord!.outcomes(in: OutcomeRecord.slices(from: cost.start, to: end))
+    var (slices, usual) = (trial.slices, Outcomes())
+    let period = OutcomeRecord.slices(from: cost.start, to: end)
+    let harm = Harm.Kind.failedOrWaited.count
+    let average = baselineRecord!.outcomes(in: period).share(harm)
+    for slice in period where outage == nil {
+      let without = baselineRecord!.outcomes(in: slice..<slice + 1)
+      guard without[keyPath: harm] >= 3, without.share(harm) > 5 * average else {
+        usual = usual + without
+        continue
+      }
+      // A spike that the baseline has too, such as a stampede, is no harm of the failure's.
+      let index = slice - Diagnosis.slice(at: cost.start)
+      if index < slices.count, slices[index].share(harm) <= 1.5 * without.share(harm) {
+        slices[index] = Outcomes()
+      }
+    }
     return WorstHarm(
-      trial.slices, span: cost.span, usual: outage == nil ? usual : Outcomes(),
-      isDisrupted: cost.recoveryTime != .zero, among: kinds)
+      slices, span: cost.span, usual: usual, isDisrupted: cost.recoveryTime != .zero, among: kinds)
   }
 
   private func staleReads(in trial: Trial) -> WorstHarm? {

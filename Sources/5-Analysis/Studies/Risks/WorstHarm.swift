@@ -5,7 +5,7 @@ import Formatting
 public struct WorstHarm: Equatable, Sendable {
   public let kind: Harm.Kind
   /// The shares among the requests that began between `from` and `until`. If reads and writes fare
-  /// differently, the larger share is first, and the other follows only if it is more requests.
+  /// differently, the larger share is first, and the other follows unless it is minor.
   public let harms: [Harm]
   /// The time since the failure. `until` is nil if the harm lasts as long as it was observed.
   public let from: SimDuration
@@ -16,24 +16,26 @@ public struct WorstHarm: Equatable, Sendable {
   private let observed: SimDuration
   /// The smaller share that remains after `until`, if it does.
   public let remainder: Harm?
-  /// The smaller share that comes before a lasting harm, if it is of the same requests.
-  private let prelude: Harm?
+  /// The smaller shares that come before a lasting harm, if they are of the same requests.
+  private let prelude: [Harm]
 
   /// Such as `100% fail from 15s to 26s`, `89% of writes wait for 4.0s` or `55% fail from then on`.
   public var text: String {
-    let first = prelude ?? harms[0]
+    let first = prelude.first ?? harms[0]
     return first.requests == nil ? "\(NumberFormat.percent(first.share)) \(predicate)" : clause
   }
 
   /// Like `text`, as a clause of a sentence.
-  var clause: String { "\(prelude?.subject ?? harms.map(\.subject).listed) \(predicate)" }
+  var clause: String { "\((prelude.isEmpty ? harms : prelude).map(\.subject).listed) \(predicate)" }
 
   private var predicate: String {
     let verb = kind.verb
     let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
     let period = "\(verb) \(start.map { "from \($0) to" } ?? "for") "
-    if let start, prelude != nil {
-      return "\(verb) for \(start), then \(NumberFormat.percent(harms[0].share))"
+    if let start, let earlier = prelude.first {
+      let isOfSame = earlier.requests == harms[0].requests
+      return "\(verb) for \(start), then "
+        + (isOfSame ? NumberFormat.percent(harms[0].share) : harms[0].subject)
     }
     // A remainder that is about as large is no end.
     let goesOn = remainder.map {
@@ -77,6 +79,15 @@ extension Harm.Kind {
   }
 }
 
+extension Outcomes {
+  /// Like `harms`, but without a second share that is under 10% and fewer requests than the first.
+  fileprivate func mainHarms(_ kind: Harm.Kind) -> [Harm] {
+    let shares = harms(kind)
+    let counts = shares.map { of($0.requests)[keyPath: kind.count] }
+    return counts.last! > counts[0] || shares.last!.share >= 0.1 ? shares : [shares[0]]
+  }
+}
+
 extension WorstHarm {
   /// Returns nil if clients don't notice the failure.
   ///
@@ -101,7 +112,13 @@ extension WorstHarm {
         extra(kind, of: kind == .stale ? .read : nil, in: $0) >= kind.threshold
       }
     }
-    let isBrief = isDisrupted && extra(.failedOrWaited, of: nil, in: all) > 0
+    // A few failures must not hide a slowness that a hundred times as many requests have.
+    // And where some requests fail anyway, a few more may be chance.
+    let harmed = Harm.Kind.failedOrWaited.count
+    let isBrief =
+      isDisrupted && (usual[keyPath: harmed] == 0 || all.differs(from: usual, in: harmed))
+      && extra(.failedOrWaited, of: nil, in: all)
+        > (isFrequent(.slow) ? extra(.slow, of: nil, in: all) / 100 : 0)
     guard
       let kind = kinds.first(where: isFrequent)
         ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
@@ -115,11 +132,19 @@ extension WorstHarm {
       extra(kind, of: $0, in: all) < extra(kind, of: $1, in: all)
     }
     var range = interval(of: kind == .slow ? nil : worse)
-    if sum(range).harms(kind)[0].requests == nil { range = interval(of: nil) }
+    // If nearly all writes fail at once and the reads follow, the worst period is that of the reads.
+    if range.upperBound == slices.count, let other = worse?.other, kind != .stale {
+      let later = interval(of: other)
+      let isShared = sum(later).harms(kind)[0].requests == nil
+      if later.upperBound == slices.count, later.count < range.count, isShared { range = later }
+    }
+    if sum(range).harms(kind)[0].requests == nil, range == interval(of: worse) {
+      range = interval(of: nil)
+    }
     guard !range.isEmpty else { return nil }
     // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
-    let pause = slices.count - range.upperBound
-    if pause < Diagnosis.slice(at: .second(5)), 4 * pause < range.count {
+    let series = HarmSeries(slices: slices.map { $0.of(worse) }, count: kind.count)
+    if slices.count - range.upperBound <= series.longestPause(in: range) {
       range = range.lowerBound..<slices.count
     }
     // The text leaves out a start in the first second, which matters for the share of a brief harm.
@@ -130,9 +155,7 @@ extension WorstHarm {
     let (whole, inner) = (sum(range), sum(range.dropFirst().dropLast()))
     let isDiluted = inner.share(kind.count) > max(whole.share(kind.count), isShort ? 0.95 : 0)
     let outcomes = isDiluted ? inner : whole
-    let shares = outcomes.harms(kind)
-    let counts = shares.map { outcomes.of($0.requests)[keyPath: kind.count] }
-    harms = counts.last! > counts[0] ? shares : [shares[0]]
+    harms = outcomes.mainHarms(kind)
     let isLasting = range.upperBound == slices.count
     // The latest requests of a lasting harm are still waiting for the timeout that the earlier ones
     // have met.
@@ -143,12 +166,12 @@ extension WorstHarm {
     from = OutcomeRecord.slice * range.lowerBound
     until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
     let before = sum(0..<range.lowerBound)
-    let earlier = before.harms(self.kind)[0]
+    let earlier = before.mainHarms(self.kind)
     let isRising =
-      isLasting && kind != .stale && from >= .seconds(1)
-      && harms.map(\.requests) == [earlier.requests]
-      && extra(self.kind, of: earlier.requests, in: before) > harms[0].share / 5
-    prelude = isRising ? earlier : nil
+      isLasting && kind != .stale && from >= .seconds(1) && harms.count == 1
+      && (harms[0].requests == nil || earlier.map(\.requests) == [harms[0].requests])
+      && extra(self.kind, of: earlier[0].requests, in: before) > harms[0].share / 5
+    prelude = isRising ? earlier : []
     let after = range.upperBound..<slices.count
     let (rest, end) = (sum(after).harms(kind)[0], sum(after.suffix(after.count / 2)))
     let remains = extra(kind, of: rest.requests, in: end) >= kind.threshold
@@ -183,6 +206,12 @@ private struct HarmSeries {
       }
     }
     return range
+  }
+
+  /// The most consecutive slices of a harm's interval that have less than half of its share.
+  func longestPause(in range: Range<Int>) -> Int {
+    let half = sum(range).share(count) / 2
+    return slices[range].split { $0.share(count) >= half }.map(\.count).max() ?? 0
   }
 
   /// The interval whose slices are nearer to its own share than to `floor`. Its share isn't known

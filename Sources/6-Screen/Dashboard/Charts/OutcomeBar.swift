@@ -13,7 +13,8 @@ enum OutcomeBar {
     // Writes can be too few for a certain difference, but panel 1 shows a large one anyway.
     let differ = all.contains {
       $0.harms(.failed).count > 1 || $0.harms(.waited).count > 1
-        || $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
+        || $0[.write].total >= ClientsPanel.fewestForShare
+          && $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
     }
     return differ ? RequestKind.allCases : [.read]
   }

@@ -20,6 +20,8 @@ struct WhyDialog: Dialog {
   private let isMeasuring: Bool
   /// Whether several faults take replicas away.
   private let isJoint: Bool
+  /// For each kind of cause, the actions that multiplied its harm, by their measured cost.
+  private var costlyActions: [Cause.Kind: [Action]] = [:]
   /// What the row "Why" would say about each frequent cause if it had the room.
   private let details: [(finding: Diagnosis.Finding, text: String)]
 
@@ -30,8 +32,9 @@ struct WhyDialog: Dialog {
     isMeasuring = scene.isMeasuring
     let isJoint = scene.blockingFaults.count > 1
     self.isJoint = isJoint
-    let repeats = scene.simulation.faults.filter { scene.simulation.fault(repeatedBy: $0) != nil }
-      .map(\.at)
+    let repeats = scene.simulation.faults.filter {
+      scene.simulation.fault(repeatedBy: $0) ?? scene.simulation.load(replacedBy: $0) != nil
+    }.map(\.at)
     let since =
       simulation.metrics.phases.last { $0.beginsIncident && !repeats.contains($0.from) }?.from
       ?? .zero
@@ -50,6 +53,9 @@ struct WhyDialog: Dialog {
     }
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame)
     present = scene.diagnosis
+    for kind in diagnosis.failures.map(\.kind) {
+      costlyActions[kind] = scene.costlyActions(behind: kind, in: start..<end)
+    }
     let frequent = present.failures.filter { $0.share >= 0.05 }
     let explained = hidesCause || isMeasuring ? [] : frequent + present.mainStaleReads
     details = explained.compactMap { finding in
@@ -260,7 +266,7 @@ struct WhyDialog: Dialog {
     }
     let whole =
       findings.contains(where: \.kind.isStale)
-      ? "% of requests (stale: of reads)" : "share of the latest requests"
+      ? "share of requests or reads" : "share of the latest requests"
     canvas.text(1, Self.firstRow - 1, "now: " + whole, .soft)
     canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
     var y = Self.firstRow
@@ -359,7 +365,9 @@ struct WhyDialog: Dialog {
       isQueued
       ? ", and other requests queued behind those." : isStorm ? ", most of them retries." : "."
     // A title depends on what most requests have in common, and must be that of the row "Why".
-    let named = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
+    // But a key that is hot now must not get the blame for an earlier overload.
+    let current = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
+    let named = current.isHotKey && !finding.isMostly(.hotKey) ? finding : current
     return (
       (finding.isLate ? "Late: " : finding.kind.isStale ? "Stale: " : "")
         + named.title(simulation),
@@ -373,15 +381,17 @@ struct WhyDialog: Dialog {
     let now = present.failures.filter { $0.hasSameCause(as: finding) }
       .flatMap { $0.blamedActions(simulation) }
     let isMain = !finding.isLate && present.mainFailures.first?.kind == finding.kind
-    let worse = isMain ? present.aggravatingFaults.map(\.action) : []
+    let costly = finding.isLate ? [] : costlyActions[finding.kind] ?? []
+    let worse = (isMain ? present.aggravatingFaults.map(\.action) : []) + costly
     let labels = (main + now).map { $0.label(simulation) }.uniqued
-    let others = worse.filter { !labels.contains($0.label(simulation)) }.map {
-      $0.isColdCache ? $0.noun(simulation) : $0.label(simulation)
+    let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
+    guard !labels.isEmpty else {
+      return costly.map { $0.label(simulation) }.uniqued.joined(separator: ", ")
     }
-    guard !labels.isEmpty else { return "" }
     let isPartial = finding.hasOtherFaults && labels.count == main.count
     return labels.joined(separator: ", ")
-      + (others.isEmpty ? isPartial ? ", among others" : "" : "; worse with " + others.listed)
+      + (others.isEmpty
+        ? isPartial ? ", among others" : "" : "; worse with " + others.uniqued.listed)
   }
 
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among

@@ -19,6 +19,10 @@ struct ActionRows {
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
+    /// Whether clearly more requests went unserved with the action, and it is still in effect.
+    var isCostly = false
+    /// Whether the cost may be chance.
+    var isNoisy = false
 
     /// The styled label for the keyboard key that triggered the action. For a planned action, the
     /// label is the symbol `plannedMark` in a softer style.
@@ -128,6 +132,11 @@ struct ActionRows {
       row.costs =
         CostWording.parts(cost, in: simulation)
         + cost.sideEffects.map { Phrase("sets " + $0) }
+      row.isNoisy = scene.isNoisy(cost)
+      row.isCostly =
+        cost.actual.share(\.unserved) > cost.baseline.share(\.unserved)
+        && cost.actual.differs(from: cost.baseline, in: \.unserved)
+        && scene.disruptions.contains { $0.at == cost.at }
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)
@@ -141,6 +150,11 @@ struct ActionRows {
       let moved = (next?.keysMoved ?? simulation.keysMoved) - first.keysMoved
       let until = next.map { " until \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
       if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(until) }
+      if case .decommission(let node) = first.action, moved == 0,
+        simulation.hostID(named: node).map(simulation.host)?.state != .left
+      {
+        row.effect = "not done yet"
+      }
     }
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
@@ -244,9 +258,11 @@ struct ActionRows {
     guard case .coldCache = fault.action else { return nil }
     let age = Int(
       (simulation.now - fault.at).nanoseconds / Metrics.samplePeriod.nanoseconds)
+    // A sample that ends at the flush, or just after it, is mostly of earlier requests.
+    guard age >= 2 else { return nil }
     let all = simulation.metrics.recent.map(\.hitRatio).filter { $0.count > age + 1 }
     let before = all.map { $0[age + 1] }.filter { !$0.isNaN }
-    let after = all.flatMap { series in (max(0, age - 1)...age).map { series[$0] } }
+    let after = all.flatMap { series in (age - 1...age).map { series[$0] } }
     guard let was = before.max(), let now = after.filter({ !$0.isNaN }).min(), now < was else {
       return nil
     }

@@ -144,9 +144,13 @@ extension CauseText {
     // What keeps one group without a leader says nothing about the others.
     let areAlike = settings.storage.n == 1 && faults.allSatisfy(\.action.stopsHost)
     if scene.leaders.groups > 1, faults.count > 1, !areAlike { return [state] }
-    if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
+    let lateElections = simulation.leaderships.count {
+      $0.from > max(fault.at + .seconds(3), scene.now - .seconds(3))
+    }
+    let isChurning = isRaft && lateElections > scene.leaders.groups
+    if host.gray, host.state == .up, !isChurning, unreplaced.contains(where: { $0.until == nil }) {
       return [
-        "\(host.name) \(grayFailure(of: host, isPlural: false)) it remains the \(role)",
+        grayFailure(of: [host], consequence: "it remains the \(role)"),
         "\(host.name) is \(role) but unresponsive",
       ]
     }
@@ -154,11 +158,8 @@ extension CauseText {
       $0.role == .primary && $0.isRunning && !$0.isReady
     }
     let isUndetected = host.state != .up && simulation.detectionTime(of: fault) == nil
-    let lateElections = simulation.leaderships.count {
-      $0.from > max(fault.at + .seconds(3), scene.now - .seconds(3))
-    }
     let failover: String? =
-      if isRaft, lateElections > scene.leaders.groups {
+      if isChurning {
         "elections keep replacing the leaders"
       } else if unreplaced.isEmpty {
         isWaiting

@@ -42,16 +42,16 @@ extension CauseText {
   var unresponsive: [String]? {
     guard let host, let fault else { return nil }
     guard fault.isActive else { return inFlight }
-    let views = finding.hosts.map(simulation.host)
+    let views = finding.hosts.sorted().map(simulation.host)
     let gray = views.count { $0.gray && $0.state == .up }
     if gray == views.count {
       return gray == 1
         ? [
-          "\(hosts) \(grayFailure(of: host, isPlural: false)) it keeps getting requests",
+          grayFailure(of: views, consequence: "it keeps getting requests"),
           "\(hosts) accepts requests but never responds", "\(hosts) never responds",
         ]
         : [
-          "\(hosts) \(grayFailure(of: host, isPlural: true)) they keep getting requests",
+          grayFailure(of: views, consequence: "they keep getting requests"),
           "\(hosts) accept requests but never respond", "\(hosts) never respond",
         ]
     }
@@ -129,8 +129,8 @@ extension CauseText {
       guard end < scene.diagnosis.end else { return inFlight }
       return ["\(state), but \(hosts) can't catch up yet", "\(hosts) can't catch up yet"]
     }
-    if finding.isHotKeyCleared, finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
-      let focus = "the hot key concentrates it on \(hosts)"
+    if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
+      let focus = "one key concentrates it on \(hosts)"
       return ["\(state), and \(focus)", "\(state), and one key is hot", excess]
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }

@@ -8,7 +8,7 @@ extension CauseText {
     if settings.cache.mode == .writeBack {
       return [
         "a write-back cache buffers writes until it flushes them",
-        "it holds unflushed writes",
+        "the cache has unflushed writes",
       ]
     }
     if isPartition {

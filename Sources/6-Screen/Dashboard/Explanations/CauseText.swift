@@ -24,7 +24,7 @@ struct CauseText {
 
   /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
   var details: [String] {
-    let clauses = specifics ?? [finding.summary(simulation)]
+    let clauses = specifics ?? general
     // Mention queues if at least 20% of the failures were caused by queueing. A request that
     // doesn't need the faulty host can still fail, because it waits behind requests that do.
     let queued = finding.count(with: .queued)
@@ -33,6 +33,15 @@ struct CauseText {
     return clauses.flatMap { clause in
       ["; waiting requests fill the queues", "; queues fill up"].map { clause + $0 }
     } + clauses
+  }
+
+  /// The cause in general terms, with the faults that its requests met if they alone explain it.
+  private var general: [String] {
+    let summary = finding.summary(simulation)
+    guard fault != nil, !finding.kind.isStale, !finding.kind.isLackOfReplicas else {
+      return [summary]
+    }
+    return [summary + because, summary, FaultText.reason(faults, simulation)]
   }
 
   /// The details that are particular to this cluster, if there are any.
@@ -44,10 +53,12 @@ struct CauseText {
 
   private var present: [String]? {
     switch finding.kind {
+    case _ where finding.isMostly(.moving):
+      ["keys are moving, so writes also need \(hosts)\(because)", "moving keys need \(hosts)"]
     case .noQuorum: noQuorum
     case .noReplica: noReplica
     case .noLeader: finding.isMostly(.replaying) ? replaying : noLeader
-    case .syncReplica: ["writes wait for \(hosts)\(because)", "writes wait for \(hosts)"]
+    case .syncReplica: ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
     case .tooFewInSync: nil
     case .falseSuspicion:
       [
@@ -117,7 +128,7 @@ struct CauseText {
   var isWaiting: Bool { finding.isMostly(.stalled) }
   var isLoad: Bool { fault?.action.record?.group == .load }
   var state: String { FaultText.state(of: faults, simulation) }
-  var because: String { fault == nil ? "" : " (\(state))" }
+  var because: String { fault == nil ? "" : " (\(FaultText.reason(faults, simulation)))" }
   /// Like `because`, with only the names of the faulty hosts.
   var whereabouts: String {
     let names = faults.filter(\.isActive).compactMap(\.host).uniqued
@@ -143,12 +154,13 @@ struct CauseText {
     ]
   }
 
-  /// What a host in gray failure does, and the conjunction that leads to the consequence. Heartbeats
-  /// matter only if all nodes watch and reach it.
-  func grayFailure(of host: HostView, isPlural: Bool) -> String {
-    let ending = isPlural ? "" : "s"
-    return host.kind == .storage && scene.detection.exists && !scene.situation.isPartitioned
-      ? "send\(ending) heartbeats but no responses, so"
-      : "accept\(ending) requests but never respond\(ending), and"
+  /// Says what servers do in gray failure, and what follows from it. Heartbeats matter
+  /// only if all nodes watch and reach them.
+  func grayFailure(of servers: [HostView], consequence: String) -> String {
+    let names = FaultText.list(servers.map(\.name), of: "server")
+    let ending = servers.count > 1 ? "" : "s"
+    return servers[0].kind == .storage && scene.detection.exists && !scene.situation.isPartitioned
+      ? "\(names) send\(ending) heartbeats but no responses, so \(consequence)"
+      : "\(names) accept\(ending) requests but never respond\(ending), and \(consequence)"
   }
 }

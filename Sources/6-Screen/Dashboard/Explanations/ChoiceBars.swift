@@ -137,19 +137,18 @@ struct ChoiceBars {
   }
 
   /// The other run has had the key's settings since the latest action. That is worth saying if its
-  /// queues have filled since, which they might not if the key were pressed now.
+  /// requests fail for another reason than the trade-off, as they might not if the key were pressed now.
   private var keyTime: String {
-    guard key != nil, let main = alternative?.failures.first, let latestAction,
-      main.count(with: .queued) * 5 >= main.count
+    guard key != nil, let alternative, alternative.tradeoff == nil, let latestAction,
+      alternative.outcomes.share(\.unserved) > now.outcomes.share(\.unserved) + 0.03
     else { return "" }
     return " at " + NumberFormat.clock(wholeSeconds: latestAction)
   }
 
-  /// Whether a packet loss that both runs have is the main cause in either. Its stalls come and go for
-  /// seconds at a time.
-  private var isNoisy: Bool {
+  /// Whether the bars differ, and a packet loss that both runs have is the main cause in either.
+  var isNoisy: Bool {
     let runs = omitted?.action.degradation == .lossy ? [alternative] : [now, alternative]
-    return hasFork && alternative != nil && !isAlternativeSame
+    return hasFork && alternative != nil && !isAlternativeSame && now.tradeoff == nil
       && runs.contains { $0?.mainFailures.first?.kind == .packetLoss }
   }
 
@@ -162,9 +161,7 @@ struct ChoiceBars {
   private func isWide(_ width: Int) -> Bool { width >= 70 + 40 * kinds.count }
 
   /// Says what the present label means, unless the screen is wide enough to say it beside the bars.
-  /// Without a label, warns if the bars differ by chance.
   func meaning(width: Int) -> Phrase {
-    if now.tradeoff == nil, isNoisy { return .soft("differences may be chance (packet loss)") }
     guard !isWide(width), !isUndecided, !isOutdated else { return "" }
     return Self.note(now, isWide: true)
   }

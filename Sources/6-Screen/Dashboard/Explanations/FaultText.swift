@@ -55,9 +55,16 @@ enum FaultText {
         .map { ended($0, simulation) }.uniqued
       return healed.count > 1 ? "the faults have ended" : healed.first?.text() ?? ""
     }
-    return canName(faults, simulation)
+    return reason(faults, simulation, capitalized: capitalized)
+  }
+
+  /// Like `state`, but an ended fault reads "n1 was down" instead of "n1 is back".
+  static func reason(_ faults: [FaultTimeline], _ simulation: Simulation, capitalized: Bool = false)
+    -> String
+  {
+    canName(faults, simulation)
       ? join(clauses(faults, simulation), capitalized: capitalized)
-      : "\(faults.count) faults are active"
+      : "\(faults.count) faults" + (faults.allSatisfy(\.isActive) ? " are active" : "")
   }
 
   /// Whether one sentence has room for all of these faults.
@@ -164,7 +171,7 @@ enum FaultText {
     case .partition: return Clause("the network", "is partitioned")
     case .resize(let host, _): return Clause(host: host, "is restarting")
     // The popular keys are back at once, so the hit ratio may have recovered long before the end.
-    case .coldCache: return Clause("the caches", "are refilling")
+    case .coldCache: return Clause("the caches", "were emptied")
     case .burst(let factor, _):
       return Clause("traffic", "is \(NumberFormat.compact(factor))x normal")
     case .hotKey(let share, _):

@@ -68,7 +68,9 @@ struct Headline {
     if !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
       diagnosis.mainFailures.first?.kind == .overloaded, let bottleneck = scene.bottleneck
     {
-      return [bottleneck.title.capitalizedFirst + " is the bottleneck"]
+      let limit = bottleneck.title + " is the bottleneck"
+      let both = faults.isEmpty ? [] : ["\(kinds(of: faults)), but \(limit)"]
+      return both + [limit.capitalizedFirst]
     }
     let others = faults.filter { !$0.action.isPartition }
     // A deposed primary that no client reaches does no harm.
@@ -105,7 +107,7 @@ struct Headline {
         switch fault.action {
         case .outage: "outage"
         case .resize: "restart"
-        case .coldCache: "cache refill"
+        case .coldCache: "cache flush"
         case .kill(let host), .wipe(let host): "crash of \(host)"
         case .fault(let verb, let host, _) where fault.action.degradation != nil: "\(verb) \(host)"
         default: fault.action.record?.name

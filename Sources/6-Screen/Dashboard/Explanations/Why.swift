@@ -29,7 +29,13 @@ struct Why {
     guard all.isEmpty else {
       let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]
       let queries = Self.failedQueries(simulation).filter { _ in diagnosis.isDisrupted }
-      return Array((split.map { line($0, width: width) } + queries).prefix(rows))
+      guard split.count == rows, !queries.isEmpty else {
+        return split.map { line($0, width: width) } + queries
+      }
+      // Far more queries fail than the headline's requests, so they keep a place in the last line.
+      let brief = " " + Self.failedQueries(simulation, isBrief: true)[0]
+      return split.dropLast().map { line($0, width: width) }
+        + [line(split.last!, width: width - brief.columns) + brief]
     }
     // The headline reports failed requests even when they are too rare to be colored.
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
@@ -46,12 +52,18 @@ struct Why {
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
-    return [true, false].map { withFaults in
+    // Of one host's faults, only the latest counts.
+    let blocking = simulation.faults.reversed().filter {
+      scene.isBlocking($0) && $0.at < diagnosis.end && $0.endedAt ?? scene.now >= diagnosis.end
+    }.uniqued { $0.host ?? $0.action.text }
+    return [(causes, true), (causes, false), ([causes[0]], false)].map { causes, withFaults in
       let parts = causes.map {
-        // A request records only one of the faults that took its quorum.
-        let isNamed = withFaults && !$0.kind.isLackOfReplicas
-        let reason =
-          $0.kind.isStale ? " (stale reads)" : isNamed ? CauseText($0, scene).because : ""
+        // A request records only one of the faults that took its quorum or its leader.
+        let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && blocking.count > 1
+        let faults = isJoint ? blocking : CauseText($0, scene).faults
+        let named =
+          withFaults && !faults.isEmpty ? " (\(FaultText.reason(faults, simulation)))" : ""
+        let reason = $0.kind.isStale ? " (stale reads)" : named
         return Phrase.strong($0.title(simulation)) + Phrase(reason)
       }
       return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
@@ -59,14 +71,12 @@ struct Why {
     }
   }
 
-  /// A line on the multi-key queries, whose parts count as requests. Empty if none has failed.
-  static func failedQueries(_ simulation: Simulation) -> [Phrase] {
-    let queries = simulation.queryMetrics
-    guard queries.failed > 0 else { return [] }
-    let share =
-      NumberFormat.count(queries.failed) + " of "
-      + counted(queries.ok + queries.failed, "query", "queries")
-    return [.strong(share + " failed since 00:00") + ": each needs all of its reads."]
+  /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
+  static func failedQueries(_ simulation: Simulation, isBrief: Bool = false) -> [Phrase] {
+    let (failed, total) = simulation.latestQueries
+    guard failed > 0 else { return [] }
+    let count = Phrase.strong("\(failed) of the last \(counted(total, "query", "queries")) failed")
+    return [count + (isBrief ? "." : ": each needs all of its reads.")]
   }
 
   /// Returns one line that explains the first cause in detail and only names the other causes.
@@ -88,7 +98,7 @@ struct Why {
     var joint: [Phrase] = []
     if isMain, let hidden = hiddenCause(behind: findings) {
       // Curing the first cause would help nobody, which matters more than its details.
-      let remark = Phrase(" Another cause is as bad: \(hidden.lowercasedFirst).")
+      let remark = Phrase(" Without that, as many fail: \(hidden.lowercasedFirst).")
       joint = (wordings + [title + "."]).map { $0 + remark }
     } else if isMain, findings.count == 1, let remark = remark(on: first) {
       joint = wordings.map { $0 + remark }
@@ -123,6 +133,10 @@ struct Why {
     guard !main.kind.isLackOfReplicas else { return nil }
     if let share = failedBeforeTheFaults {
       return Phrase(" Before any fault, \(NumberFormat.percent(share)) failed.")
+    }
+    let costly = scene.costlyActions(behind: main.kind, in: diagnosis.window)
+    if !main.faults.isEmpty, let setting = costly.last(where: \.isSetting) {
+      return Phrase(" Worse with \(setting.label(simulation)).")
     }
     let worse = diagnosis.aggravatingFaults
     return worse.isEmpty ? nil : Phrase(" Also: \(FaultText.state(of: worse, simulation)).")

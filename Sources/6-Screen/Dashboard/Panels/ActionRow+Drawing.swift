@@ -15,8 +15,10 @@ extension ActionRows.Row {
     let fits = label.columns + needed <= room
     let end = canvas.phrase(1, y, start + (fits ? label : .strong(short)), end: canvas.width - 1)
     // Start the details in the same column in every row, if there is room.
+    let wanted = max(needed, Array(costs.prefix(3)).joined("   ").columns)
     let aligned = min(
-      canvas.width >= 100 ? 34 : 21, canvas.width - 2 - needed)
+      canvas.width >= 100 ? 34 : 21,
+      canvas.width - 2 - (end + 4 + wanted <= canvas.width ? wanted : needed))
     var x = max(end + 2, aligned)
     for (index, detail) in details.enumerated() {
       guard index == 0 || x + detail.columns < canvas.width else { break }

@@ -77,6 +77,23 @@ enum ClientsPanel: Panel {
     stale >= Diagnosis.staleThreshold ? Style(.stale, .bold) : nil
   }
 
+  /// When the requests behind the numbers began. A harm can have changed since, within a second.
+  private static func period(_ scene: Scene) -> String? {
+    if let change = scene.unmeasuredChange {
+      return "before " + NumberFormat.clock(wholeSeconds: change)
+    }
+    // A lesson's figures are those of the step's own period.
+    guard scene.diagnosis.affectsClients, scene.lesson == nil else { return nil }
+    let ends = [scene.diagnosis.start, scene.diagnosis.end].map {
+      $0 == .second($0.second) ? NumberFormat.clock(wholeSeconds: $0) : NumberFormat.clock($0)
+    }
+    let period = ends.joined(separator: "-")
+    return period.columns <= 11 ? "sent " + period : period
+  }
+
+  /// Fewer requests are counted, as in `2/3 ok`, because their share is mostly chance.
+  static let fewestForShare = 20
+
   /// The columns that `drawNumbers` needs.
   static let numbersWidth = 30
 
@@ -90,7 +107,10 @@ enum ClientsPanel: Panel {
       canvas.text(end + 1, y, word, .soft)
     }
     for (y, kind) in RequestKind.allCases.enumerated() {
-      let fresh = NumberFormat.percent(diagnosis.outcomes[kind].share(in: .fresh))
+      let (count, total) = (diagnosis.outcomes[kind].count(.fresh), diagnosis.outcomes[kind].total)
+      let fresh =
+        total < fewestForShare && 0 < count && count < total
+        ? "\(count)/\(total)" : NumberFormat.percent(diagnosis.outcomes[kind].share(in: .fresh))
       canvas.text(0, y, kind.plural, .soft)
       put(fresh, OutcomeColumn.fresh.word(for: kind), nil, end: 12, y: y)
     }
@@ -109,9 +129,8 @@ enum ClientsPanel: Panel {
       let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
       put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }
-    if let change = scene.unmeasuredChange, canvas.height >= 4 || diagnosis.stalledCount == 0 {
+    if let remark = period(scene), canvas.height >= 4 || diagnosis.stalledCount == 0 {
       // Without a fourth row, the remark takes the place of the waiting requests.
-      let remark = "before " + NumberFormat.clock(wholeSeconds: change)
       canvas.textRight(numbersWidth, canvas.height < 4 ? 2 : 3, remark, .soft)
     }
     guard diagnosis.stalledCount > 0 else { return }

@@ -52,7 +52,9 @@ enum CostPanel: Panel {
       let others = [!lead.isEmpty, scene.simulation.loss.writes > 0].count { $0 }
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
-      drawTitle(title, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
+      let isNoisy = choice?.isNoisy == true || shown.contains(where: \.isNoisy)
+      let warning: Phrase = isNoisy ? .soft("differences may be chance (packet loss)") : ""
+      drawTitle(title, notes: [warning, lead, hasPair ? legend : "", undo], scene, &canvas)
     }
   }
 
@@ -102,7 +104,10 @@ enum CostPanel: Panel {
     let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, 3)))
     free -= older
     var y = 1
-    for row in rows.prefix(1 + older) {
+    // Of the older actions, those that cost nothing give way first.
+    let byNeed = rows.indices.filter { $0 == 0 || rows[$0].isCostly } + rows.indices
+    let shown = byNeed.uniqued.prefix(1 + older).sorted().map { rows[$0] }
+    for row in shown {
       row.draw(&canvas, y)
       y += 1
     }
@@ -110,7 +115,7 @@ enum CostPanel: Panel {
     y += why.count + (free > 0 ? 1 : 0)
     bars?.draw(&canvas, y)
     draw(keys, &canvas, min(height, y + (bars == nil ? 0 : 3)))
-    return Array(rows.prefix(1 + older))
+    return shown
   }
 
   /// Draws a chart of the replicas converging after a fault. A line below the chart explains any

@@ -110,7 +110,8 @@ enum LeadershipView {
       guard let fault = scene.simulation.faults.last(where: { $0.at <= leadership.from }),
         let previous = leaderships.last(where: {
           $0.group == leadership.group && $0.from < leadership.from
-        }), previous.from < fault.at, let end = previous.servedUntil
+        }), let end = previous.servedUntil,
+        previous.from < fault.at || end <= fault.endedAt ?? scene.now
       else { continue }
       longest = max(longest, leadership.from - end)
     }

@@ -290,9 +290,9 @@ enum NodesPanel: Panel {
     let rates =
       node.state == .up ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
     var status = hasWords ? mark(scene, index) : symbol(scene, index)
-    // Gossip tells by itself who is across a partition, and a leader's heartbeats don't.
+    // Gossip's verdict tells who is across a partition, unless a leader's mark stands in its place.
     let isAcross =
-      hasWords && !scene.settings.actsOnGossip
+      hasWords && (!scene.settings.actsOnGossip || status == scene.leaders.mark(node.id))
       && !scene.simulation.reachable(scene.simulation.clientHosts[node.location], node.id)
     let scissors = Phrase.bold(isAcross ? " ✂" : "", .failed)
     if status.columns <= 11 { status += scissors }

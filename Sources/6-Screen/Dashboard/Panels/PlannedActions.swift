@@ -19,7 +19,10 @@ struct PlannedActions {
 
   /// A note such as `at 00:40: restart n3`, or an empty phrase if nothing is planned.
   var next: Phrase {
-    actions.first.map { .soft("at \(NumberFormat.clock(wholeSeconds: $0.at)): ") + label($0) } ?? ""
+    guard let first = actions.first else { return "" }
+    let others = actions.count { $0.at == first.at } - 1
+    return .soft("at \(NumberFormat.clock(wholeSeconds: first.at)): ") + label(first)
+      + .soft(others > 0 ? " +\(others)" : "")
   }
 
   /// Draws one row for each action, and counts those that don't fit. Rows that are left over get the

@@ -142,7 +142,7 @@ enum QuorumPanel: Panel {
         } else if simulation.host(leader).gray {
           .bold("✗ no response", .failed)
         } else {
-          "✓ commits"
+          "✓ majority"
         }
       return .longest(
         [
@@ -209,20 +209,19 @@ enum QuorumPanel: Panel {
   /// The share of a location's requests that the followed key's replicas serve, such as `50%
   /// served`. It is red if many are not. Nil if there are no such requests.
   static func served(in location: Int, _ scene: Scene) -> (phrase: Phrase, isLow: Bool)? {
-    // A request that a dead server in front of the database drops says nothing about the replicas.
+    // A request that a cache answers or a dead server drops says nothing about the replicas.
     let simulation = scene.simulation
     let front = simulation.otherServers.map(simulation.host).filter { $0.kind != .voter }
-    guard front.allSatisfy({ $0.state == .left || Situation.hostFault($0) == nil }) else {
+    guard !scene.settings.cache.enabled,
+      front.allSatisfy({ $0.state == .left || Situation.hostFault($0) == nil })
+    else {
       return nil
     }
     let key = scene.state.followedKey
     return scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation).map { share in
       let style = ClientsPanel.style(availability: share)
-      let word = scene.diagnosis.byLocation[location].late > 0 ? "in time" : "served"
-      let percent = NumberFormat.percent(share)
-      // Cache hits never reach the replicas, and aren't counted.
-      let text = scene.settings.cache.enabled ? "DB serves \(percent)" : "\(percent) \(word)"
-      return (Phrase(text, style ?? .text), style != nil)
+      let word = scene.diagnosis.byLocation[location].waited > 0 ? "in time" : "served"
+      return (Phrase("\(NumberFormat.percent(share)) \(word)", style ?? .text), style != nil)
     }
   }
 
@@ -298,7 +297,13 @@ enum QuorumPanel: Panel {
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
       let subject = names == ["here"] ? .soft("clients reach ") : who + .soft(" reaches ")
-      if spare >= label.columns + subject.columns - widest - 1 { return prefix + subject + count }
+      if spare >= label.columns + subject.columns - widest - 1 {
+        let isHeldUp =
+          can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
+        let line = prefix + subject + count
+        return .longest(
+          [line + .soft(isHeldUp ? " (moving)" : ""), line], within: max(width, line.columns))
+      }
       return (spare >= label.columns ? prefix : "") + who + " " + count
     }
   }

@@ -12,6 +12,8 @@ struct ReplicaTree {
     let mark: Mark
     /// Whether the server acts as the leader. In a split brain, several do.
     let leads: Bool
+    /// Whether the server is a running primary, even one that doesn't serve.
+    var isPrimary = false
     /// How many log entries the server lacks, or nil if that is unknown.
     let entries: Int?
     /// The age of the oldest entry that the server lacks, or nil if that is unknown.
@@ -40,7 +42,7 @@ struct ReplicaTree {
         let isFenced = isPrimary && $0.isReady && !$0.isServing
         return Member(
           host: $0.host, mark: Words.server($0, glyphs, leader: scene.leaders.word),
-          leads: isPrimary && $0.isServing,
+          leads: isPrimary && $0.isServing, isPrimary: isPrimary,
           entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
       }
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1
@@ -83,7 +85,9 @@ struct ReplicaTree {
     canvas.frame(rootStyle)
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 2, bottom: 1)) { part in
       if let leader { return drawName(leader, &part, x: 0, y: 0) }
-      let problem = isSplit ? "✗ split brain" : "✗ no \(scene.leaders.word)"
+      let word = scene.leaders.word
+      let lack = members.contains(where: \.isPrimary) ? "✗ \(word) can't serve" : "✗ no \(word)"
+      let problem = isSplit ? "✗ split brain" : lack
       part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }
   }

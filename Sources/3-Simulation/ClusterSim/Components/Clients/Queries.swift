@@ -24,6 +24,8 @@ struct Queries {
   /// The workload's keys, sorted by name. Empty unless queries read ranges.
   var sortedKeys: ContiguousArray<UInt32> = []
   var metrics = QueryMetrics()
+  /// One bit for each of the queries that finished last, which is set if it failed.
+  var latestFailures: UInt16 = 0
   var families = [FamilyMetrics](repeating: FamilyMetrics(), count: KeyFamily.allCases.count)
 
   var greedy = FamilyMetrics()
@@ -205,6 +207,7 @@ extension Clients {
     queries.metrics.parts += 1
     guard queries.inFlight[handle].waiting == 0 else { return }
     let query = queries.inFlight.remove(handle)
+    queries.latestFailures = queries.latestFailures << 1 | (query.failed > 0 ? 1 : 0)
     if query.failed > 0 {
       queries.metrics.failed += 1
     } else {

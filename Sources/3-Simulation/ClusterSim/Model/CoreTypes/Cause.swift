@@ -91,6 +91,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     public static let replaying = Traits(rawValue: 16)
     /// The timeout that the round trips outlast is that of an election or of a lease.
     public static let leadership = Traits(rawValue: 32)
+    /// The write needed the cause's host only because its key is moving.
+    public static let moving = Traits(rawValue: 64)
   }
 
   public private(set) var kind: Kind

@@ -137,9 +137,12 @@ extension Simulation.State {
   ) -> Cause {
     let inquiry = Inquiry(operation)
     // Don't blame a fault that began after the request was already overdue, because something else
-    // must have delayed the request.
+    // must have delayed the request. A coordinator gives up much sooner than a client.
     var early = inquiry
-    if operation.attempt == 0 { early.until = operation.invoked + Outcomes.slowAfter.nanoseconds }
+    let overdue = min(Outcomes.stallAfter, world.settings.client.timeout).nanoseconds / 2
+    if operation.attempt == 0 {
+      early.until = operation.invoked + (site == nil ? overdue : Outcomes.slowAfter.nanoseconds)
+    }
     let location = Int(operation.location)
     switch (reason, site) {
     case (.overloaded, let site?):
@@ -227,15 +230,25 @@ extension Simulation.State {
     }
     if let cause = likeliest(of: obstacles, inquiry) ?? behind { return cause }
     // A tier such as the CDN fetches from the web servers with a request of its own.
-    if world.hosts[last.index].kind == .tier { return sharedCause(inquiry) ?? webBacklog(inquiry) }
+    if world.hosts[last.index].kind == .tier {
+      return sharedCause(inquiry) ?? webCause(inquiry, at: last)
+    }
     let isCoalescing = route.contains { world.hosts[$0.index].kind == .cache }
     return isCoalescing ? sharedCause(inquiry) : nil
   }
 
-  private mutating func webBacklog(_ inquiry: Inquiry) -> Cause? {
+  /// Finds a web server that has a backlog, or that was silent while it still got requests.
+  private mutating func webCause(_ inquiry: Inquiry, at tier: NodeID) -> Cause? {
     let servers = webTier.balancers.flatMap(\.servers).map(\.host)
-    return inquiry.pick(
-      servers.compactMap { world.hosts[$0.index].isRunning ? backlog(at: $0) : nil })
+    let backlogs = servers.compactMap { world.hosts[$0.index].isRunning ? backlog(at: $0) : nil }
+    let start = inquiry.since - world.settings.client.timeout.nanoseconds
+    let inUse = faults(since: start).map(\.timeline).filter {
+      $0.trafficMoved?.nanoseconds ?? .max >= start
+    }
+    let silent = servers.compactMap { obstacle(from: tier, to: $0, inquiry) }.filter { cause in
+      cause.isBlocking && inUse.contains { $0.number == cause.fault }
+    }
+    return inquiry.pick(backlogs) ?? inquiry.pick(silent)
   }
 
   /// Returns the cause of the key's last failure, for a request that may have waited for that one.

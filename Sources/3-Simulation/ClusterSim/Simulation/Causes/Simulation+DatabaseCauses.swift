@@ -82,11 +82,18 @@ extension Simulation.State {
       return falseSuspicion(of: working, by: coordinator)
         ?? noQuorum(missing, spare: spare, inquiry)
     }
-    guard reason != nil || troubles.count > spare else { return nil }
     // While a key moves, a write may also have to wait for the key's next replicas.
-    let incoming = reason == nil ? [] : world.pendingReplicas(of: inquiry.key)
+    let next = inquiry.kind == .write ? world.pendingReplicas(of: inquiry.key) : []
+    let incoming = self.troubles(from: coordinator, to: next, inquiry)
+    if var cause = inquiry.pick(incoming.filter(\.isBlocking)),
+      !world.isAvailableOnRing(.write, key: inquiry.key, location: Int(location))
+    {
+      cause.traits.insert(.moving)
+      return cause
+    }
+    guard reason != nil || troubles.count > spare else { return nil }
     return likeliest(of: troubles.filter { !$0.isBlocking }, inquiry) ?? inquiry.pick(missing)
-      ?? inquiry.pick(self.troubles(from: coordinator, to: incoming, inquiry))
+      ?? (reason == nil ? nil : inquiry.pick(incoming))
   }
 
   // MARK: Replica groups

@@ -249,7 +249,9 @@ extension Simulation.State {
           guard factor > 1, fault.timeline.endedAt != fault.timeline.at else { continue }
           if isActive { current.append(cause) } else if isTrigger { burst = cause }
         } else if isTrigger, kind == .storage || kind == .cache {
-          if isActive { current.append(cause) } else { triggering.append(cause) }
+          // The popular keys are back in a cold cache long before it counts as refilled.
+          let isCurrent = isActive && !fault.timeline.action.isColdCache
+          if isCurrent { current.append(cause) } else { triggering.append(cause) }
         } else if isActive, case .hotKey = fault.timeline.action, servesHotKey(host) {
           hotKey = cause
         }

@@ -67,11 +67,18 @@ public struct Counterfactuals {
     _ simulation: Simulation, minAge: SimDuration = .milliseconds(500)
   ) -> Simulation? {
     // Lists a run's active faults, to check that both runs have the same ones. Cold-cache faults
-    // are left out, because the caches refill at different times in the two runs.
+    // are left out, because the caches refill at different times in the two runs. So are those of
+    // a node whose removal has finished in either run.
+    guard let fork = oppositeCAPFork else { return nil }
     func faults(_ run: Simulation) -> [Action] {
-      run.activeFaultTimelines.map(\.action).filter { !$0.isColdCache }
+      run.activeFaultTimelines.map(\.action).filter { action in
+        let hasLeft = [simulation, fork.simulation].contains {
+          action.host.flatMap($0.hostID).map($0.host)?.state == .left
+        }
+        return !action.isColdCache && !hasLeft
+      }
     }
-    guard let fork = oppositeCAPFork, !simulation.injected.activeFaults.isEmpty,
+    guard !simulation.injected.activeFaults.isEmpty,
       fork.simulation.now - fork.start.now >= minAge,
       faults(fork.simulation) == faults(simulation)
     else { return nil }
