@@ -105,8 +105,8 @@ enum CostPanel: Panel {
     free -= older
     var y = 1
     // Of the older actions, those that cost nothing give way first.
-    let byNeed = rows.indices.filter { $0 == 0 || rows[$0].isCostly } + rows.indices
-    let shown = byNeed.uniqued.prefix(1 + older).sorted().map { rows[$0] }
+    let needed = rows.indices.filter { rows[$0].at == rows[0].at || rows[$0].isCostly }
+    let shown = (needed + rows.indices).uniqued.prefix(1 + older).sorted().map { rows[$0] }
     for row in shown {
       row.draw(&canvas, y)
       y += 1
