@@ -123,30 +123,8 @@ extension WorstHarm {
       let kind = kinds.first(where: isFrequent)
         ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
     else { return nil }
-    func interval(of requests: RequestKind?) -> Range<Int> {
-      HarmSeries(slices: slices.map { $0.of(requests) }, count: kind.count)
-        .worstInterval(above: usual.of(requests).share(kind.count))
-    }
-    // Writes are so few that their outage would vanish among all requests.
-    let worse = RequestKind.allCases.max {
-      extra(kind, of: $0, in: all) < extra(kind, of: $1, in: all)
-    }
-    var range = interval(of: kind == .slow ? nil : worse)
-    // If nearly all writes fail at once and the reads follow, the worst period is that of the reads.
-    if range.upperBound == slices.count, let other = worse?.other, kind != .stale {
-      let later = interval(of: other)
-      let isShared = sum(later).harms(kind)[0].requests == nil
-      if later.upperBound == slices.count, later.count < range.count, isShared { range = later }
-    }
-    if sum(range).harms(kind)[0].requests == nil, range == interval(of: worse) {
-      range = interval(of: nil)
-    }
+    var range = HarmSeries(slices: slices, usual: usual, kind: kind).period
     guard !range.isEmpty else { return nil }
-    // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
-    let series = HarmSeries(slices: slices.map { $0.of(worse) }, count: kind.count)
-    if slices.count - range.upperBound <= series.longestPause(in: range) {
-      range = range.lowerBound..<slices.count
-    }
     // The text leaves out a start in the first second, which matters for the share of a brief harm.
     let isShort = range.upperBound <= Diagnosis.slice(at: .second(2))
     if isShort, range.lowerBound < Diagnosis.slice(at: .second(1)) { range = 0..<range.upperBound }
@@ -178,69 +156,5 @@ extension WorstHarm {
     remainder =
       remains && end.differs(from: usual, in: kind.count)
       ? Harm(kind.narrowed(to: firstHalf(after)), rest) : nil
-  }
-}
-
-/// One harm of one kind of request, slice by slice.
-private struct HarmSeries {
-  let slices: [Outcomes]
-  let count: KeyPath<Outcomes, Int>
-
-  private func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
-
-  /// The interval in which the share is above its `usual` value, and about even.
-  ///
-  /// If 100% fail for 26s and 33% from then on, the average of 55% describes no moment. The interval
-  /// is then that of the higher share.
-  func worstInterval(above usual: Double) -> Range<Int> {
-    let range = interval(above: usual)
-    guard range.upperBound == slices.count else { return range }
-    let (whole, end) = (sum(range), sum(range.suffix(range.count / 4)))
-    // Stale reads grow slowly for as long as replicas stay apart, which is one harm from its start.
-    if count == \.stale, end.share(count) > whole.share(count) { return range }
-    // A lower start vanishes in the average of a long observation, so it is compared too.
-    for part in [whole, sum(range.prefix(range.count / 4))] {
-      let shares = [part, end].map { $0.share(count) }.sorted()
-      if shares[1] > 1.15 * shares[0], part.differs(from: end, in: count) {
-        return interval(above: shares[0])
-      }
-    }
-    return range
-  }
-
-  /// The most consecutive slices of a harm's interval that have less than half of its share.
-  func longestPause(in range: Range<Int>) -> Int {
-    let half = sum(range).share(count) / 2
-    return slices[range].split { $0.share(count) >= half }.map(\.count).max() ?? 0
-  }
-
-  /// The interval whose slices are nearer to its own share than to `floor`. Its share isn't known
-  /// beforehand, so each round of the search takes that of the round before.
-  private func interval(above floor: Double) -> Range<Int> {
-    var range = slices.indices
-    for _ in 1...3 { range = heaviestRun(above: (sum(range).share(count) + floor) / 2) }
-    guard !range.isEmpty else { return range }
-    // A rare harm leaves gaps and clusters by chance, which are neither its beginning nor its end.
-    let inside = sum(range)
-    func continues(through other: Range<Int>, to farHalf: Range<Int>) -> Bool {
-      !inside.differs(from: sum(other), in: count)
-        || 4 * (sum(farHalf).share(count) - floor) >= inside.share(count) - floor
-    }
-    let (before, after) = (0..<range.lowerBound, range.upperBound..<slices.count)
-    let isFromStart = continues(through: before, to: before.prefix(before.count / 2))
-    let isToEnd = continues(through: after, to: after.suffix(after.count / 2))
-    return (isFromStart ? 0 : range.lowerBound)..<(isToEnd ? slices.count : range.upperBound)
-  }
-
-  /// The consecutive slices with the most harmed requests beyond this share, by Kadane's algorithm.
-  private func heaviestRun(above share: Double) -> Range<Int> {
-    var (best, bestExcess) = (0..<0, 0.0)
-    var (start, excess) = (0, 0.0)
-    for (index, slice) in slices.enumerated() {
-      if excess <= 0 { (start, excess) = (index, 0) }
-      excess += Double(slice[keyPath: count]) - share * Double(slice.total)
-      if excess > bestExcess { (best, bestExcess) = (start..<index + 1, excess) }
-    }
-    return best
   }
 }
