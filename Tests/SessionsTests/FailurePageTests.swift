@@ -91,4 +91,30 @@ import Testing
     live.play("Down Right")
     #expect(live.state.own.cluster.product.id == "postgresql-plain")
   }
+
+  @Test func spikeThatTheBaselineHasToo_isNoHarmOfAFailure() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    let page = screen.text(after: "+5 x +1")
+    // The values that were cached at the start expire together, with or without a fault.
+    var usual = try Simulation(screen.simulation.configuration)
+    usual.run(until: .second(30))
+    #expect(Diagnosis(wholeRun: usual).outcomes.failed > 0)
+    for fault in ["clock skew", "is 10x slower", "50% of requests"] {
+      #expect(page.contains(try Regex(fault + " +errors don't clearly rise")), "\(page)")
+    }
+  }
+
+  @Test func pageOfFailures_showsTheMasterWithTheMostRequests() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "6", "workload.rate=100")
+    let page = screen.text(after: "+5 x +0")
+    let shares = page.matches(of: /master dies(?:,| or is wiped) +(\d+)%/).map { Int($0.1)! }
+    #expect(shares.count == 2 && shares[0] == shares[1] && shares[0] > 35, "\(page)")
+  }
+
+  /// The lossy cache happens to be out of rotation for the last seconds that are simulated.
+  @Test func pauseOfALastingHarm_isNoEnd() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let page = screen.text(after: "+5 x +30")
+    #expect(page.contains(/cache drops 20% of packets +\d+% of reads fail from then on/), "\(page)")
+  }
 }

@@ -189,6 +189,15 @@ import Testing
     #expect(effect.contains(/are stale (for|from \d\.\ds to) at least/), "\(effect)")
   }
 
+  /// Writes fail at once, and reads only as the cached values expire.
+  @Test func harmThatRises_hasTwoPeriods() throws {
+    let cluster = try Catalog.find("default", folder: nil)
+      .applying(overrides: ["workload.rate=200", "workload.keys=100", "cache.ttl=10s"])
+      .configuration
+    let effect = try Self.checkRow(of: "partition data-center west", in: cluster)
+    #expect(effect.contains(/fail for [\d.]+s, then \d+%/), "\(effect)")
+  }
+
   /// The failover comes after 31s, and only the writes of the first 20s are counted.
   @Test func lossThatGoesOn_isALowerBound() throws {
     var origin = try Simulation(Self.cluster("redis", nodes: "a=2,b=1"))

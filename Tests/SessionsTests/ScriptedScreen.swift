@@ -25,8 +25,9 @@ struct ScriptedScreen {
     dashboard = try HeadlessDashboard(scenario, size: Size(width: 80, height: 24))
   }
 
-  init(lesson id: String) throws {
-    try self.init(builtIn: "default")
+  init(lesson id: String, isSmall: Bool = false) throws {
+    self =
+      try isSmall ? Self(small: Catalog.find("default", folder: nil)) : Self(builtIn: "default")
     dashboard.startLesson(id)
   }
 

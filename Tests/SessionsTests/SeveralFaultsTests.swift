@@ -186,7 +186,8 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
     #expect(text.contains(/am\S* \d+% stale +eu\S* \d+% \w+ +asia \d+% stale/), "\(text)")
-    screen.expect("w", says: ["Now: every local"])
+    screen.expect(
+      "w", says: ["Now: the network is partitioned, so some keys", "working local replica"])
   }
 
   @Test func promotedLeader_saysWhomItWaitsFor() throws {

@@ -57,7 +57,7 @@ extension Diagnosis.Finding {
   /// Explains the cause in general terms, with what most of its requests have in common.
   public var summary: String {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
-    if isMostly(.moving) { return "the key was moving, so the write also needed its next replicas" }
+    if isMostly(.moving) { return "the key was moving, so the write also needed its new replicas" }
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"
     }
@@ -80,6 +80,10 @@ extension Diagnosis.Finding {
   public func summary(_ simulation: Simulation) -> String {
     if kind == .cache, simulation.settings.cache.mode == .writeBack {
       return "the latest write was still in a write-back cache, or a cache had an older value"
+    }
+    if kind == .replica, simulation.areStaleReadsFromDeposedLeaders {
+      let leader = simulation.settings.leaderWord
+      return "two nodes acted as \(leader), and the one that answered lacked the other's write"
     }
     if kind == .noReplica, simulation.settings.storage.countsLocalReplicas {
       return "none of the key's replicas in the client's data center could respond"

@@ -188,7 +188,8 @@ struct SystemDiagram {
     guard let server else { return [] }
     let count = "\(server.probes)/\(server.threshold)"
     let result = server.isUsed ? "failed" : "passed"
-    return [Phrase("\(count) health checks \(result)"), Phrase("\(count) \(result)")]
+    let checks = counted(Int(server.probes), "check")
+    return ["\(count) health checks \(result)", "\(checks) \(result)"].map { Phrase($0) }
   }
 
   /// A note that says why the web servers have no free workers although their bars aren't full. A

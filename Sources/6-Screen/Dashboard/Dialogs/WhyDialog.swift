@@ -266,7 +266,7 @@ struct WhyDialog: Dialog {
     }
     let whole =
       findings.contains(where: \.kind.isStale)
-      ? "share of requests or reads" : "share of the latest requests"
+      ? "% of requests (stale: of reads)" : "% of the latest requests"
     canvas.text(1, Self.firstRow - 1, "now: " + whole, .soft)
     canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
     var y = Self.firstRow
@@ -368,10 +368,10 @@ struct WhyDialog: Dialog {
     // But a key that is hot now must not get the blame for an earlier overload.
     let current = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
     let named = current.isHotKey && !finding.isMostly(.hotKey) ? finding : current
+    let title = named.title(simulation)
+    let outcome = finding.isLate ? "Late" : finding.kind.isStale ? "Stale" : ""
     return (
-      (finding.isLate ? "Late: " : finding.kind.isStale ? "Stale: " : "")
-        + named.title(simulation),
-      cause.capitalizedFirst + ending
+      title.hasPrefix(outcome) ? title : "\(outcome): \(title)", cause.capitalizedFirst + ending
     )
   }
 
@@ -382,7 +382,12 @@ struct WhyDialog: Dialog {
       .flatMap { $0.blamedActions(simulation) }
     let isMain = !finding.isLate && present.mainFailures.first?.kind == finding.kind
     let costly = finding.isLate ? [] : costlyActions[finding.kind] ?? []
-    let worse = (isMain ? present.aggravatingFaults.map(\.action) : []) + costly
+    // A fault with a sizable row of its own adds that row's requests, and needn't worsen these.
+    let apart = (diagnosis.failures + present.failures)
+      .filter { $0.share >= 0.1 && !$0.hasSameCause(as: finding) }
+      .flatMap { $0.blamedActions(simulation) }
+    let worse = ((isMain ? present.aggravatingFaults.map(\.action) : []) + costly)
+      .filter { !apart.contains($0) }
     let labels = (main + now).map { $0.label(simulation) }.uniqued
     let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
     guard !labels.isEmpty else {

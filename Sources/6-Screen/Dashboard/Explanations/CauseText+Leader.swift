@@ -179,7 +179,8 @@ extension CauseText {
       }
     let brief = unreplaced.isEmpty ? "requests went to the old \(role)" : state
     // What blocks the failover makes no sense without what happened to the leader.
-    let own = FaultText.state(of: faults.filter { $0.host == host.name }, simulation)
+    let own = FaultText.state(
+      of: faults.filter { $0.host == host.name && !$0.action.isPartition }, simulation)
     return failover.map { reason in
       ["\(state), and \(reason)"] + (own.isEmpty ? [] : ["\(own); \(reason)"]) + [reason, brief]
     } ?? [brief]

@@ -131,20 +131,32 @@ extension CauseText {
         ]
       }
     }
-    guard isPartition, let needed, let worst = failing.map({ scene.usable[$0] }).min() else {
-      return general
+    guard isPartition, let needed, !failing.isEmpty else { return general }
+    let wordings = reach(of: failing, needed: needed, replicas: replicas)
+    // The reach is that under all faults, so the partition must not seem to be the only one.
+    let others = scene.blockingFaults.filter {
+      !$0.action.isPartition && !scene.diagnosis.isCleared($0)
     }
+    guard !others.isEmpty else { return wordings }
+    let state = FaultText.state(of: others, simulation)
+    return wordings.map { "\(state), and \($0)" } + wordings
+  }
+
+  /// Says for how many keys the clients of the `failing` locations reach a quorum during a partition.
+  private func reach(of failing: [Int], needed: Int, replicas: Int) -> [String] {
+    let names = simulation.shortLocationNames
     let quorum = "\(needed) of \(counted(replicas, "replica"))"
     if names.count == 2, failing.count == 2, scene.usable.contains(where: { $0 > 0 }) {
       let shares = scene.usable.map { NumberFormat.percent($0) }
       return [
         "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "\(rule), but too few are reachable", "too few replicas are reachable",
+        "a quorum is \(quorum), but too few are reachable", "too few replicas are reachable",
       ]
     }
     let who =
       failing.count == names.count || failing.count > 3
       ? "clients" : FaultText.list(failing.map { names[$0] }, of: "data center")
+    let worst = failing.map { scene.usable[$0] }.min()!
     let best = failing.map { scene.usable[$0] }.max()!
     let least = best == worst ? "" : NumberFormat.percent(1 - best) + " to "
     let keys = best == 0 ? "any key" : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
@@ -160,17 +172,14 @@ extension CauseText {
   var noReplica: [String]? {
     guard isActive else { return fault == nil ? nil : inFlight }
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
-    if isJoint {
-      let trouble = scene.situation.isPartitioned ? "down or unreachable" : "down or silent"
-      return [
-        "every \(replica) of some keys is \(trouble)", "some keys have no working \(replica)",
-      ]
+    guard isPartition, faults.count == 1, !isJoint else {
+      let lack = "some keys have no working \(replica)"
+      let named = isJoint ? shortages.dropLast() : [state]
+      return named.flatMap { ["\($0), so \(lack)", $0] } + [lack]
     }
-    return isPartition
-      ? [
-        "some requests find no working replica on their side of the partition",
-        "some keys have no reachable replica",
-      ]
-      : ["\(state), which leaves some keys without a working \(replica)", state]
+    return [
+      "some requests find no working replica on their side of the partition",
+      "some keys have no reachable replica",
+    ]
   }
 }

@@ -6,13 +6,18 @@ import Studies
 extension CauseText {
   var delayed: [String] {
     guard finding.kind == .packetLoss, settings.network.transport == .tcp, isWaiting else {
-      let (all, led) = (scene.leaders.groups, scene.leaders.groupLeaders.count { $0 != nil })
-      guard settings.storage.engine == .raft, led < all else {
+      let groups = scene.leaders.groupLeaders.indices.filter {
+        scene.leaders.groups == 1 || simulation.shardCounts[$0] != nil
+      }
+      let unled = groups.count { scene.leaders.groupLeaders[$0] == nil }
+      guard unled > 0, settings.storage.engine != .multiPrimary else {
         return ["\(state), and requests wait too long", state]
       }
-      let vacant =
-        all == 1 ? "there is" : "\(all - led) of \(all) groups \(plural(all - led, "has", "have"))"
-      return ["\(state), and \(vacant) no leader", "\(state); \(vacant) no leader", state]
+      let subject =
+        groups.count == 1
+        ? "there is" : "\(unled) of \(groups.count) groups \(plural(unled, "has", "have"))"
+      let vacant = "\(subject) no \(scene.leaders.word)"
+      return ["\(state), and \(vacant)", "\(state); \(vacant)", state]
     }
     return [
       "\(state), and each TCP retransmission holds up the messages behind it",

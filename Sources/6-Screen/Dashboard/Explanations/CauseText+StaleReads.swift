@@ -25,7 +25,10 @@ extension CauseText {
       return ["a write invalidates only its own data center's cache", "invalidation is only local"]
     default:
       // A stale value can also come from the database, so a race is certain only if that is fresh.
-      guard scene.promises.database.freshReads.holdsInModel else { return nil }
+      guard scene.promises.database.freshReads.holdsInModel else {
+        let race = "more reads race with a recent write"
+        return isActive ? ["\(state), so \(race)", race] : nil
+      }
       return [
         "reads race with invalidations, and can put a stale value back in the cache",
         "reads race with invalidations",

@@ -14,8 +14,8 @@ struct ChoiceBars {
   /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
   /// to fork.
   let isMeasured: Bool
-  /// The fault that the other run omits, if that is what it does.
-  private var omitted: FaultTimeline?
+  /// Whether a packet loss that both runs have causes much of the harm in either.
+  private var sharesPacketLoss = false
   /// The key that makes the opposite CAP trade-off, if that is what the other run does.
   let key: Character?
   /// The label of the second bar, which shows either alternative settings or the run without the
@@ -65,12 +65,12 @@ struct ChoiceBars {
     let latest = changed == settings ? costs.last { !$0.actions[0].isSetting } : costs.last
     isMeasured = latest?.isCompared != false
     let fork: (record: OutcomeRecord, faults: [FaultTimeline])?
+    var omitted: FaultTimeline?
     if changed == settings {
       let baseline = scene.counterfactuals.latestFaultBaseline
       (key, currentLabel, alternativeLabel) = (nil, "", "")
       let actions = baseline?.cost.actions ?? [fault.action]
-      let omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
-      self.omitted = omitted
+      omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
       let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
       var name = "Without " + ActionRows.combined(actions).noun(simulation)
       if let omitted, let earlier = simulation.fault(replacedBy: omitted) {
@@ -96,6 +96,10 @@ struct ChoiceBars {
         Diagnosis(record, slices: $0, faults: faults)
       }
     }
+    guard let fork, let alternative else { return }
+    sharesPacketLoss =
+      alternative.isDisrupted && fork.record.isNoisy(in: alternative.window)
+      || simulation.metrics.outcomes.isNoisy(in: now.window, besides: omitted.map { [$0] } ?? [])
   }
 
   /// Whether a primary that can't reach a majority still acknowledges writes on its own.
@@ -145,12 +149,8 @@ struct ChoiceBars {
     return " at " + NumberFormat.clock(wholeSeconds: latestAction)
   }
 
-  /// Whether the bars differ, and a packet loss that both runs have is the main cause in either.
-  var isNoisy: Bool {
-    let runs = omitted?.action.degradation == .lossy ? [alternative] : [now, alternative]
-    return hasFork && alternative != nil && !isAlternativeSame && now.tradeoff == nil
-      && runs.contains { $0?.mainFailures.first?.kind == .packetLoss }
-  }
+  /// Whether the bars differ, and that may be chance.
+  var isNoisy: Bool { hasFork && sharesPacketLoss && !isAlternativeSame && now.tradeoff == nil }
 
   private var kinds: [RequestKind] {
     let other = alternativeName == nil ? nil : alternative

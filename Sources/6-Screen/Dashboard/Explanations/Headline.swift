@@ -20,10 +20,13 @@ struct Headline {
   /// The longest wording that fits, or else the shortest.
   func phrase(width: Int = .max) -> Phrase {
     let results = results
-    let largest = harms.max { $0.share < $1.share }.flatMap { harm in
-      scene.isMeasuring ? nil : Self.sentences([harm], ending: diagnosis.endOfWaits).last
+    let largest = scene.isMeasuring ? [] : harms.max { $0.share < $1.share }.map { [$0] } ?? []
+    let brief = largest.map { Self.sentences([$0], ending: diagnosis.endOfWaits).last! }
+    // Beside a lesson, there may be no room to tell reads from writes: `29% fail or wait.`
+    let bare = largest.filter { $0.kind != .stale }.map {
+      let all = Harm($0.kind, of: nil, in: diagnosis.outcomes)
+      return Self.sentence([all], isShort: true, isBare: true, ending: diagnosis.endOfWaits)
     }
-    let brief = largest.map { [$0] } ?? []
     func stating(_ states: [String], _ results: [Phrase]) -> [Phrase] {
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } }
     }
@@ -31,8 +34,7 @@ struct Headline {
     let (names, count) = (states, faultCount)
     let wordings =
       stating(names, results) + stating(names, isSecondSmall ? brief : []) + stating(count, results)
-      + results
-      + brief
+      + results + brief + bare
     return wordings.first { $0.columns <= width } ?? wordings.last!
   }
 
@@ -55,8 +57,12 @@ struct Headline {
     // The active faults must not take the blame for one that has just ended.
     // Omitting an old crash can change a fork by chance, so a request must have run into it.
     let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
-    let ended = blamed.filter {
-      !$0.isActive && (met.contains($0.number) || $0.action.record?.group == .load)
+    let isOverloaded = diagnosis.mainFailures.contains { $0.kind == .overloaded }
+    let ended = blamed.filter { fault in
+      guard let end = fault.endedAt else { return false }
+      // No request runs into a load, which matters while it lasts and in the overload that it leaves.
+      let isLoad = fault.action.record?.group == .load
+      return met.contains(fault.number) || isLoad && (isOverloaded || end > diagnosis.start)
     }
     if !faults.isEmpty, !scene.isMeasuring, !ended.isEmpty {
       let all = faults + ended
@@ -174,29 +180,31 @@ struct Headline {
   /// Words one or two shares, from long to short. Only two different harms need the shortest wording,
   /// `16% fail, 35% of reads stale`, to leave room for the faults.
   private static func sentences(_ harms: [Harm], ending: OutcomeColumn? = nil) -> [Phrase] {
-    func sentence(isShort: Bool, isBare: Bool = false) -> Phrase {
-      func clause(_ harm: Harm) -> Phrase {
-        let subject =
-          isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
-        return switch (harm.kind, ending) {
-        case (.waited, .failed):
-          .bold("\(subject) \(predicate(.failedOrWaited, isShort: isShort))", .failed)
-        case (.waited, .late) where harms.count == 1:
-          .strong(
-            "\(subject) \(predicate(.waited, isShort: isShort))\(isShort ? " or" : ", and") succeed late"
-          )
-        default: Phrase("\(subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
-        }
+    [false, true].map { sentence(harms, isShort: $0, ending: ending) }
+      + (harms.count > 1 ? [sentence(harms, isShort: true, isBare: true, ending: ending)] : [])
+  }
+
+  private static func sentence(
+    _ harms: [Harm], isShort: Bool, isBare: Bool = false, ending: OutcomeColumn?
+  ) -> Phrase {
+    func clause(_ harm: Harm) -> Phrase {
+      let subject = isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
+      return switch (harm.kind, ending) {
+      case (.waited, .failed):
+        .bold("\(subject) \(predicate(.failedOrWaited, isShort: isShort))", .failed)
+      case (.waited, .late) where harms.count == 1:
+        .strong(
+          "\(subject) \(predicate(.waited, isShort: isShort))\(isShort ? " or" : ", and") succeed late"
+        )
+      default: Phrase("\(subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
       }
-      let last = harms.last!
-      let end = clause(last) + "."
-      guard harms.count > 1, let first = harms.first else { return end }
-      return first.kind == last.kind
-        ? Phrase(first.subject + " and ", first.kind.style) + end
-        : clause(first) + (isShort ? ", " : ", and ") + end
     }
-    let bare = harms.count > 1 ? [sentence(isShort: true, isBare: true)] : []
-    return [sentence(isShort: false), sentence(isShort: true)] + bare
+    let last = harms.last!
+    let end = clause(last) + "."
+    guard harms.count > 1, let first = harms.first else { return end }
+    return first.kind == last.kind
+      ? Phrase(first.subject + " and ", first.kind.style) + end
+      : clause(first) + (isShort ? ", " : ", and ") + end
   }
 
   private static func predicate(_ kind: Harm.Kind, isShort: Bool) -> String {

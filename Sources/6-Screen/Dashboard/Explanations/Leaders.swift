@@ -53,13 +53,19 @@ struct Leaders {
     }
     let all = simulation.replicaGroups
     (word, groups) = (simulation.settings.leaderWord, all.count)
-    let isSingleGroup = simulation.replicationMetrics != nil
+    let hasOnePrimary = simulation.settings.storage.engine == .primaryReplica
+    let leaderships = simulation.leaderships
     for (index, servers) in all.enumerated() {
       let serving = servers.filter { $0.role == .primary && $0.isServing }
-      let latest = serving.map(\.timeline).max() ?? 0
-      groupLeaders.append(isSingleGroup ? serving.first { $0.timeline == latest }?.host : nil)
+      // Both sides of a partition can promote a replica, and give its timeline the same number.
+      func rank(_ server: ReplicaServerView) -> (Int, Int) {
+        let promotion = leaderships.lastIndex { $0.group == index + 1 && $0.host == server.host }
+        return (server.timeline, promotion ?? -1)
+      }
+      let latest = hasOnePrimary ? serving.max { rank($0) < rank($1) }?.host : nil
+      groupLeaders.append(latest)
       for server in serving {
-        if isSingleGroup, server.timeline < latest {
+        if hasOnePrimary, server.host != latest {
           leads[server.host, default: Lead()].claims += 1
         } else {
           leads[server.host, default: Lead()].addGroup(shards: counts[index] ?? 0)

@@ -22,34 +22,6 @@ extension Scene {
     }
   }
 
-  /// The actions that at least doubled the harm during these slices, by their measured cost, if most
-  /// of that harm has this kind of cause. The requests may have recorded another fault: a lossy link
-  /// can fill the queues with requests that wait for a gray node.
-  func costlyActions(behind kind: Cause.Kind, in slices: Range<Int>) -> [Action] {
-    counterfactuals.costs.filter { cost in
-      let (with, without) = (cost.actual.share(\.unserved), cost.baseline.share(\.unserved))
-      return cost.period.overlaps(slices) && with >= 0.05 && with > 2 * without
-        && share(ofHarmIn: cost.period) { $0.kind == kind } > 0.5
-    }.flatMap(\.actions)
-  }
-
-  /// Whether both runs of this comparison have a packet loss that causes much of the harm. Its stalls
-  /// come and go for seconds at a time.
-  func isNoisy(_ cost: ActionCost) -> Bool {
-    let earlier = simulation.faults.filter { $0.at < cost.at }.map(\.number)
-    return cost.actual.differs(from: cost.baseline, in: \.unserved)
-      && share(ofHarmIn: cost.period) {
-        $0.kind == .packetLoss && $0.fault.map(earlier.contains) == true
-      } > 1.0 / 3
-  }
-
-  /// The share of the failed and waiting requests of these slices that have such a cause.
-  private func share(ofHarmIn slices: Range<Int>, where matches: (Cause) -> Bool) -> Double {
-    let all = simulation.metrics.outcomes.causes(in: slices).filter { !$0.cause.kind.isStale }
-    let counts = [all.filter { matches($0.cause) }, all].map { $0.reduce(0) { $0 + $1.count } }
-    return Double(counts[0]) / Double(max(1, counts[1]))
-  }
-
   var isMeasuring: Bool { unmeasuredChange != nil }
 
   /// When a fault has begun or ended since the diagnosed requests, so that they say nothing about the

@@ -87,8 +87,9 @@ enum ClientsPanel: Panel {
     let ends = [scene.diagnosis.start, scene.diagnosis.end].map {
       $0 == .second($0.second) ? NumberFormat.clock(wholeSeconds: $0) : NumberFormat.clock($0)
     }
-    let period = ends.joined(separator: "-")
-    return period.columns <= 11 ? "sent " + period : period
+    // With tenths, only the first time has room for the minutes: `sent 00:35.1-36.6`.
+    let hasTenths = ends.contains { $0.contains(".") }
+    return "sent \(ends[0])-\(hasTenths ? String(ends[1].split(separator: ":").last!) : ends[1])"
   }
 
   /// Fewer requests are counted, as in `2/3 ok`, because their share is mostly chance.

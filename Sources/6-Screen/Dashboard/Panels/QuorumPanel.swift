@@ -302,7 +302,7 @@ enum QuorumPanel: Panel {
           can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
         let line = prefix + subject + count
         return .longest(
-          [line + .soft(isHeldUp ? " (moving)" : ""), line], within: max(width, line.columns))
+          [line + .soft(isHeldUp ? " while it moves" : ""), line], within: max(width, line.columns))
       }
       return (spare >= label.columns ? prefix : "") + who + " " + count
     }

@@ -82,7 +82,7 @@ extension Simulation.State {
       return falseSuspicion(of: working, by: coordinator)
         ?? noQuorum(missing, spare: spare, inquiry)
     }
-    // While a key moves, a write may also have to wait for the key's next replicas.
+    // While a key moves, a write may also have to wait for the key's new replicas.
     let next = inquiry.kind == .write ? world.pendingReplicas(of: inquiry.key) : []
     let incoming = self.troubles(from: coordinator, to: next, inquiry)
     if var cause = inquiry.pick(incoming.filter(\.isBlocking)),
@@ -175,13 +175,14 @@ extension Simulation.State {
       guard reason == .notEnoughReplicas else {
         // A coordinator that has a replica serves the request itself.
         if servers.contains(coordinator) { return troubles.first { $0.host == coordinator } }
-        if troubles.count == servers.count { return inquiry.pick(troubles) }
         // A coordinator that has no replica of its own forwards the request to a nearby one, even
         // if that replica has died and the coordinator has not detected it yet.
+        let table = world.members[coordinator.index]?.table
+        let usable = troubles.filter { !$0.isBlocking || table?.isNotDead($0.host!) ?? false }
+        if troubles.count == servers.count { return inquiry.pick(usable) }
         let location = world.hosts[coordinator.index].location
-        let unnoticed = missing.filter {
-          world.hosts[$0.host!.index].location == location
-            && world.members[coordinator.index]?.table.isNotDead($0.host!) ?? false
+        let unnoticed = usable.filter {
+          $0.isBlocking && world.hosts[$0.host!.index].location == location
         }
         // A request that is overdue may have been forwarded before the detection.
         return inquiry.pick(unnoticed) ?? (reason == .timeout ? inquiry.pick(missing) : nil)

@@ -1,0 +1,125 @@
+import ClusterSim
+import Products
+import ScenarioFiles
+import Testing
+
+@testable import Dashboard
+
+/// Panel 6 says what each action cost, and what it is compared with.
+@Suite struct CostPanelTests {
+  @Test func queuesThatCollapse_areNotCalledCP() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    screen.expect("+7 C +6 P Enter +9", says: ["100% failed"], not: ["CP"])
+  }
+
+  @Test func emptiedCaches_haveNoHitRatioBeforeOneIsMeasured() throws {
+    var screen = try ScriptedScreen(builtIn: "cold-cache")
+    screen.expect("+25", says: ["empty the caches"], not: ["hit ratio fell"])
+    screen.expect("+2", says: ["hit ratio fell"])
+  }
+
+  @Test func removalThatIsStuck_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+15 Down Y +9 Down Down K +7", says: ["not done yet"])
+  }
+
+  /// With R=1 W=1, the dead node can be removed, which ends its fault in that run only.
+  @Test func oppositeTradeoff_isMeasuredAfterARemoval() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+10 Down K +4 P Enter +5 D +7", says: ["With a"], not: ["measuring"])
+  }
+
+  @Test func warningOfChance_outranksThePlan() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-node")
+    screen.expect("+10 L +6 H +8", says: ["differences may be chance"])
+  }
+
+  @Test func harmfulFault_keepsItsRowAmongHarmlessOnes() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 Y +4 C +2 H +2 Down S +2 Down S +2", says: ["Y n1 gray failure"])
+  }
+
+  /// A slow node makes some of a retry storm's requests fail that would otherwise still wait.
+  @Test func waitsThatTurnIntoFailures_areOneCost() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    screen.expect("+10 Y +12 Down S +6", says: ["failed or waited 100% → 100%"])
+  }
+
+  @Test func noteOnTheModel_leavesTheCostOnASmallScreen() throws {
+    var cluster = UserCluster()
+    try cluster.apply(product: "riak")
+    var screen = try ScriptedScreen(small: cluster.scenario())
+    screen.expect("+2 Y +4", says: ["Generic model", "first 3.0s", "Why", "Without gray n1"])
+  }
+
+  @Test func shortestWordingOfLosses_hasTheirTotal() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    _ = screen.text(after: "+15")
+    let lost = screen.simulation.lostWrites
+    let wording = Losses.wordings(screen.simulation).last?.text ?? ""
+    #expect(lost.count(.failover) < lost.count)
+    #expect(wording.hasPrefix("\(lost.count(.failover)) of \(lost.count) lost in "), "\(wording)")
+  }
+
+  @Test func barWithoutAnEarlierFault_givesItsTime() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 K +3 a +3", says: ["Without kill n1 at 00:02"])
+  }
+
+  @Test func actionsOfOneMoment_eachHaveACost() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.text(after: "+2 Y Down S +4")
+    #expect(text.contains(/gray failure +first 3.0s: failed 0% → \d+%/), "\(text)")
+  }
+
+  @Test func killOfAGrayNode_saysWhatItIsComparedWith() throws {
+    var screen = try ScriptedScreen(builtIn: "join-under-load")
+    screen.expect("+2 Y +8 K +6", says: ["kill n1 (was gray)", "If n1 stayed gray"])
+  }
+
+  /// The partition had silenced the west's nodes already.
+  @Test func faultBehindAPartition_hasNoDetectionTime() throws {
+    var screen = try ScriptedScreen(builtIn: "dc-outage")
+    let text = screen.text(after: "+12 P Enter +10")
+    #expect(text.contains("outage in west") && !text.contains(/detected in \d+ms/), "\(text)")
+  }
+
+  @Test func partOfTheLostWrites_isGivenWithTheirTotal() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("split-brain", folder: nil))
+    let text = screen.text(after: "+4 Down Down K +11 Down K +6 H +6")
+    let lost = screen.simulation.lostWrites.count
+    #expect(
+      text.contains("of \(lost) lost writes are stranded"), "\(text)")
+  }
+
+  @Test func runsSideBySide_areThoseOfTheBars() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+5 K +5", says: ["Without kill n1"])
+    screen.expect("V +0", says: ["no changes"], not: ["R=1 W=1"])
+  }
+
+  /// The scenario restarts n3 at 30s.
+  @Test func refusal_goesBeforeItBecomesFalse() throws {
+    var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
+    screen.expect("+28 Down Down Y +1", says: ["n3 is already dead"])
+    screen.expect("+2", says: ["restart n3"], not: ["already dead"])
+  }
+
+  /// The scenario plans a hot key from 10s to 30s.
+  @Test func hotKeyThatReplacesAnother_isComparedWithThat() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect(
+      "+12 H +3", says: ["replaces the one from 00:10", "With the earlier hot key"],
+      not: ["Without hot key"])
+  }
+
+  @Test func hotKeyThatLowersTheFailures_saysWhy() throws {
+    var screen = try ScriptedScreen(builtIn: "dc-outage")
+    screen.expect("+20 H +4", says: ["that key fares better"])
+  }
+
+  @Test func staleReadsOfACache_confineCPToTheDatabase() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
+    screen.expect("+4 K +4 P Enter +2", says: ["DB is CP"])
+  }
+}

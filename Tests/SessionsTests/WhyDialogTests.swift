@@ -1,0 +1,96 @@
+import ClusterSim
+import ScenarioFiles
+import Testing
+
+/// `w` gives each cause its own requests, period and faults.
+@Suite struct WhyDialogTests {
+  @Test func readsThatWaitAtTheCDN_blameADeadWebServer() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+8 Down K +6 w", says: ["No response", "web2"], not: ["Timeouts"])
+  }
+
+  @Test func faultThatNoRequestRecords_isNamedByItsCost() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+5 Y +8 L +7 w", says: ["worse with lossy n1"])
+  }
+
+  @Test func burstThatReplacesAnother_beginsNoNewIncident() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+10 B +8 w", says: ["since 00:10"], not: ["since 00:14", "since 00:15"])
+  }
+
+  @Test func earlierOverload_isNotBlamedOnTheKeyThatIsHotNow() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+3 B +15 w", says: ["Database overloaded", "burst x5"])
+  }
+
+  @Test func overloadBeforeAPartition_keepsItsOwnFault() throws {
+    var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=3,b=3")
+    screen.expect("+11 S +6 B +2 P Enter +8 w", says: ["burst x5"], not: ["worse with burst"])
+    // The partition strands the requests that were queued at n1, and only those of b.
+    let text = screen.text(after: "+0")
+    let row = try #require(
+      text.firstMatch(of: /([\d,]+) +Server unreachable +0 +([\d,]+)/), "\(text)")
+    #expect(row.1 == row.2 && text.contains("\(row.1) requests are waiting"), "\(text)")
+  }
+
+  @Test func staleReadsWithoutReplicaReads_comeFromAStalePrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect("+18 w", says: ["Stale primary"], not: ["Replica lag"])
+  }
+
+  @Test func repeatedFault_keepsItsFirstFailures() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 L +4 L +3 w", says: ["since 00:02.0"])
+  }
+
+  /// With LOCAL_ONE, reads are stale without any fault.
+  @Test func staleReads_areNotAllBlamedOnAKill() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "east=2,west=1")
+    screen.expect("+7 Down K +7 w", says: ["Stale: Replica lag"], not: ["latest write (kill n2"])
+  }
+
+  @Test func overloadDuringABurst_namesTheBurst() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+8 L +3 Down K +8 w", says: ["(burst x4"])
+  }
+
+  /// The hot key has ended, and retries keep the burst's overload going.
+  @Test func retryStorm_hasOneTitle() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    screen.expect("+4 S +3 H +7 K +4 w", says: ["Database overloaded"], not: ["Hot key"])
+  }
+
+  /// Clients in b can't reach the lossy n1 at all.
+  @Test func waitsBehindAPartition_areNotBlamedOnPacketLossBeyondIt() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=3,b=2", "workload.rate=200")
+    let text = screen.text(after: "+2 L +6 P Enter +4 w")
+    #expect(text.contains(/\d\s+Packet loss +[\d,]+ +0\s/), "\(text)")
+  }
+
+  /// user:2 has half of user:1's traffic, and fills a third of a small sample now and then.
+  @Test func hotKey_isTheMostPopularOne() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+6 P Enter +6 B +9 w", says: ["user:1, which only"], not: ["user:2"])
+  }
+
+  @Test func nodeThatIsBackButStillMarkedDown_isNoFalseSuspicion() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect(
+      "+6 Down Down K +6 B +8 D +6 w", says: ["Restart not detected"], not: ["False suspicion"])
+  }
+
+  /// The coordinators in a have long known that b is gone, and send nothing there.
+  @Test func waitsAtALossyReplica_areNotBlamedOnItsUnreachablePeers() throws {
+    var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3", "workload.rate=600")
+    screen.expect("+2 P Enter +10 L +8 w", says: ["Packet loss"], not: ["Server unreachable"])
+  }
+
+  /// With N=1, the dead node's keys have their own row.
+  @Test func faultWithItsOwnRow_isNotSaidToWorsenAnother() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    screen.expect(
+      "+5 Down L +12 Down K +16 w", says: ["No replica responds", "Packet loss"],
+      not: ["worse with"])
+  }
+}
