@@ -117,4 +117,15 @@ import Testing
     let page = screen.text(after: "+5 x +30")
     #expect(page.contains(/cache drops 20% of packets +\d+% of reads fail from then on/), "\(page)")
   }
+
+  @Test func outage_namesAGrayNodeBesideADeadOne() throws {
+    var screen = try ScriptedScreen(builtIn: "default", "workload.rate=60")
+    screen.expect("+2 K +4 Down Y +8 x +0", says: ["Already down", "(gray n2)"])
+  }
+
+  @Test func nodeWithoutData_isNoReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async", "workload.rate=30")
+    let page = screen.text(after: "+2 x +0")
+    #expect(page.contains(/spare node is delayed/), "\(page)")
+  }
 }

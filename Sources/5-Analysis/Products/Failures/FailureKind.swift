@@ -7,12 +7,12 @@ struct FailureKind: Equatable, Sendable {
   /// What fails. A `node` is neither leader nor follower, because the database is leaderless or every
   /// node leads some shards.
   enum Subject: Equatable, Sendable {
-    case leader, follower, node, voter, zone, dataCenter
+    case leader, follower, spare, node, voter, zone, dataCenter
     case server(tier: String)
     /// The failure has no target of its own, as a burst of traffic has none.
     case cluster
 
-    var isDatabaseNode: Bool { [.leader, .follower, .node].contains(self) }
+    var isDatabaseNode: Bool { [.leader, .follower, .spare, .node].contains(self) }
   }
 
   let subject: Subject
@@ -48,7 +48,8 @@ struct FailureKind: Equatable, Sendable {
         [.raft, .primaryReplica].contains(settings.storage.engine)
         && (simulation.replicaGroups.count == 1 || settings.replication.decider == .masters)
       guard hasRoles else { return .node }
-      return simulation.leaders.contains(host.id) ? .leader : .follower
+      if simulation.leaders.contains(host.id) { return .leader }
+      return simulation.replicaGroups.joined().contains { $0.host == host.id } ? .follower : .spare
     }
   }
 
@@ -60,6 +61,7 @@ struct FailureKind: Equatable, Sendable {
     switch subject {
     case .leader: return isRaft ? "leader" : decider.leaderWord
     case .follower: return isRaft || decider == .controllers ? "follower" : "replica"
+    case .spare: return "spare node"
     case .node: return "node"
     case .voter: return product?.voters?.name ?? "voter"
     case .zone where simulation.zoneNames.allSatisfy { $0.lowercased().contains("rack") }:

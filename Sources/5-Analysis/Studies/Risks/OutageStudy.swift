@@ -75,9 +75,13 @@ public struct OutageStudy {
     let lagging = simulation.configuration.nodes.filter {
       finding.kind == .tooFewInSync && $0.properties.lag > .zero && !dead.contains($0.name)
     }
+    // The dead hosts are listed anyway, and must not get the blame for a gray one.
+    let others = finding.faults.filter { !$0.action.isCrash && !dead.isEmpty }.map(\.action.text)
+    let faults = others.isEmpty ? "" : " (\(others.joined(separator: ", ")))"
     outage = Outage(
       extent: Self.extent(simulation.metrics.outcomes.recent(.seconds(10))),
-      reason: finding.summary(simulation), deadHosts: dead, laggingHosts: lagging.map(\.name))
+      reason: finding.summary(simulation) + faults, deadHosts: dead,
+      laggingHosts: lagging.map(\.name))
     // If no host is enough by itself, ever more of them are tried together.
     let singles = dead.prefix(Self.maxTries).map { [$0] }
     let counts = dead.indices.dropFirst().map { $0 + 1 }.filter { $0 <= 3 || $0 == dead.count }

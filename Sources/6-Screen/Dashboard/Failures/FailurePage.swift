@@ -35,10 +35,11 @@ struct FailurePage: Dialog {
     guard results.isMeasured else { return .strong("\(done) of \(total)") + .soft(" tried") }
     let simulation = scene.simulation
     let time = "tried at " + NumberFormat.clock(wholeSeconds: page.start)
-    if !isProposal, page.start > simulation.now { return .soft(time + ", once settled") }
+    let isLater = page.start > simulation.now
     if !isProposal, simulation.plannedDone < simulation.configuration.actions.count {
-      return .soft("omits scheduled actions")
+      return .soft((isLater ? time + "; " : "") + "omits scheduled actions")
     }
+    if !isProposal, isLater { return .soft(time + ", once settled") }
     let all =
       isProposal || page.start == simulation.now ? "\(total) failures tried" : "\(total) \(time)"
     return .soft(results.isSampled ? "on a sample of nodes" : all)
