@@ -122,4 +122,27 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
     screen.expect("+4 K +4 P Enter +2", says: ["DB is CP"])
   }
+
+  /// The scenario's packet loss begins with the kill, which makes as many requests fail in both runs.
+  @Test func slowness_isACostBesideAnotherFaultsFailures() throws {
+    var screen = try ScriptedScreen(builtIn: "lossy-links")
+    screen.expect("+10 K +7", says: ["over 100ms 0% → "], not: ["no measurable cost"])
+  }
+
+  @Test func overloadThatPacketLossCauses_isNoisyToo() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+4 Down L +2 Down S +6", says: ["differences may be chance"])
+  }
+
+  @Test func planForANodeThatHasLeft_isNotAnnounced() throws {
+    var screen = try ScriptedScreen(builtIn: "read-repair-only")
+    screen.expect("+4 Down Down K +12", says: ["restart n3"])
+    screen.expect("D +4", says: ["remove n3"], not: ["restart n3"])
+  }
+
+  @Test func barThatIsTooNarrowForTwoHarms_keepsTheLarger() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("cold-cache", folder: nil))
+    let text = screen.text(after: "+4 P Enter +8 Down K +5")
+    #expect(text.matches(of: /reads +\d+% \w+ +writes/).count == 2, "\(text)")
+  }
 }

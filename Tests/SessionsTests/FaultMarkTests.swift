@@ -101,4 +101,20 @@ import Testing
     let led = text.matches(of: /★ (\d) shard/).map { Int($0.1)! }
     #expect(led.reduce(0, +) == screen.simulation.shardCounts.values.reduce(0, +), "\(text)")
   }
+
+  @Test func followedKey_isOneOfTheWorkloads() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+3 Down K Down K +3", says: ["users:1", "1/3 ✗ no quorum"], not: ["user:1"])
+    screen.expect("/ u s e r :1 +0", says: ["user:1", "1/3 ✗ no quorum"])
+  }
+
+  @Test func secondPartition_isDetectedWithoutATime() throws {
+    var screen = try ScriptedScreen(builtIn: "one-way-cut")
+    screen.expect("+4 P Enter +3 P Enter +6", says: ["00:10  detected: partition n1"])
+  }
+
+  @Test func deadNodeThatLooksAlive_hasItsOwnSymbol() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+2 K +1", says: ["◐ looks alive"])
+  }
 }

@@ -65,4 +65,20 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     screen.expect("+12 B +11 Y +6", says: ["n1 has a gray failure. "], not: ["traffic burst"])
   }
+
+  /// The failover ends in the middle of the period that panel 1 describes.
+  @Test func failuresThatHaveStopped_areInThePast() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    let text = screen.text(after: "+3 L +12")
+    let end = try #require(text.firstMatch(of: /failed, but none since 00:([\d.]+\d)/), "\(text)")
+    let run = screen.simulation
+    let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)
+    let last = history.requests("requests", in: 0..<15).last(where: \.hasFailed)?.began ?? 0
+    #expect((0..<0.25).contains(Double(end.1)! - last), "\(last)")
+  }
+
+  @Test func slownessFromBeforeTheFaults_isNotPairedWithThem() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
+    screen.expect("+9 Down K +6", says: ["n2 down, but distance is the bottleneck"])
+  }
 }

@@ -28,7 +28,7 @@ import Testing
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Without that, as many fail: packet loss."])
+    screen.expect("+3 L +4 Y +2", says: ["Without gray n1, as many fail: packet loss."])
   }
 
   /// n1 is partitioned from its peers, but serves until the node timeout fences it.
@@ -142,11 +142,39 @@ import Testing
 
   @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+10 L +3 C +8", says: ["no primary."])
+    let text = screen.text(after: "+10 L +3 C +8")
+    #expect(text.contains(/Why +Packet loss: [^\n]*(no primary|is fenced)/), "\(text)")
   }
 
   @Test func quorumLostToAPartitionAndAKill_namesTheKill() throws {
     var screen = try ScriptedScreen(builtIn: "partition")
-    screen.expect("+22 K +4", says: ["No quorum: n1 is down, and clients can't reach"])
+    screen.expect("+22 K +4", says: ["partitioned and n1 is down, so clients can't reach a quorum"])
+  }
+
+  @Test func faultThatDidMostOfTheHarmBeforeAKill_isNamedToo() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-split")
+    screen.expect("+10 L +3 S +6 Down K +8", says: ["n2 is down", "Also: n1 loses 20%"])
+  }
+
+  @Test func primaryThatPacketLossFences_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+10 Down L +2 Down L +4", says: ["n1 is fenced until it can renew its lease"])
+  }
+
+  @Test func grayNodeThatRequestsRunInto_isNamedBesideAPartition() throws {
+    var screen = try ScriptedScreen(builtIn: "skewed-clocks")
+    let text = screen.text(after: "+9 K +2 Down Y +3 P Enter +4")
+    #expect(text.contains(/Why [^\n]*n2 has a gray failure/), "\(text)")
+  }
+
+  @Test func failoverWithoutAMajority_namesEveryMissingVoter() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+6 B +8 K +6 S +7", says: ["n1 and n2 are down, and no replica can get"])
+  }
+
+  /// Each dead node lowers the shares of keys that the sentence gives.
+  @Test func sharesOfKeysWithAQuorum_nameAllFaultsBehindThem() throws {
+    var screen = try ScriptedScreen(builtIn: "read-repair-only")
+    screen.expect("+9 K +3 P Enter +9", says: ["partitioned, and n1 and n3 are down"])
   }
 }

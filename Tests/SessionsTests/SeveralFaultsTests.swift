@@ -15,7 +15,7 @@ import Testing
   /// The dead node's clients move to the gray one.
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
-    screen.expect("+2 Y +8 Down K +4", says: ["Also: n2 is down.", "● looks alive"])
+    screen.expect("+2 Y +8 Down K +4", says: ["Also: n2 is down.", "◐ looks alive"])
     screen.expect("w", says: ["(n1 gray failure; worse with kill n2)"])
   }
 

@@ -1,5 +1,6 @@
 import ClusterSim
 import ScenarioFiles
+import Studies
 import Testing
 
 /// `w` gives each cause its own requests, period and faults.
@@ -92,5 +93,22 @@ import Testing
     screen.expect(
       "+5 Down L +12 Down K +16 w", says: ["No replica responds", "Packet loss"],
       not: ["worse with"])
+  }
+
+  /// The node is lossy and then gray, which the exercise must not give away.
+  @Test func hiddenCauses_shareOneRow() throws {
+    var screen = try ScriptedScreen(lesson: "night-box-office")
+    let text = screen.text(after: "+4 L +5 Y +5 w")
+    let shown = try #require(text.firstMatch(of: /([\d,]+) +Timeouts/), "\(text)").1
+    let causes = Diagnosis(wholeRun: screen.simulation).failures.filter {
+      [.packetLoss, .unresponsive, .slow].contains($0.kind)
+    }
+    #expect(causes.count > 1)
+    #expect(Int(shown.filter(\.isNumber)) == causes.map(\.count).reduce(0, +), "\(text)")
+  }
+
+  @Test func overloadUnderPacketLoss_isNoLackOfCapacity() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "5", "workload.rate=600")
+    screen.expect("+9 L +13 w", says: ["released them in bursts"], not: ["More requests arrived"])
   }
 }

@@ -12,7 +12,7 @@ extension Option {
   static let length = Option("for", value: "TIME", "simulated time to run, such as 60s or 5m")
   static let history = Option(
     "history", value: "FILE",
-    "write every operation as a line of JSON, or EDN if FILE ends in .edn")
+    "write every operation on a key as a line of JSON, or EDN if FILE ends in .edn")
   static let events = Option("events", value: "FILE", "write the event log as JSON Lines")
   public static let metrics = Option(
     "metrics", value: "FILE", "write the final metrics in OpenMetrics format")

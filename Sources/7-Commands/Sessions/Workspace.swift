@@ -16,7 +16,7 @@ final class Workspace {
   /// Counts the session's workspaces in the order in which they were opened, from 0.
   var number = 0
   var timeline: Timeline
-  var state = AppState()
+  var state: AppState
   var lesson: ActiveLesson?
   /// Whether the user has injected an action. Those of a scenario, a replay or a lesson don't count.
   var hasUserActed = false
@@ -36,6 +36,7 @@ final class Workspace {
   /// other tiers, such as a CDN, before they reach the web servers.
   init(_ name: String, _ timeline: Timeline) {
     (self.name, self.timeline, measured) = (name, timeline, timeline.moment)
+    state = AppState(home: .clients, of: timeline.simulation)
     clusterName = ClusterName(timeline.simulation, scenario: name)
     if !timeline.simulation.tierMembers.before.isEmpty { state.focus = .path }
   }
@@ -43,7 +44,7 @@ final class Workspace {
   convenience init(_ lesson: ActiveLesson) {
     self.init(lesson.start.simulation.configuration.name, lesson.start)
     self.lesson = lesson
-    state = AppState(home: .home(of: lesson.runner))
+    state = AppState(home: .home(of: lesson.runner), of: lesson.start.simulation)
   }
 
   /// Runs to the point at which the scenario asks to be opened, and shows its screen.

@@ -81,6 +81,10 @@ extension Diagnosis.Finding {
     if kind == .cache, simulation.settings.cache.mode == .writeBack {
       return "the latest write was still in a write-back cache, or a cache had an older value"
     }
+    if isRetransmissionBurst(simulation.settings) {
+      return
+        "TCP held requests back, and released them in bursts that overflowed the server's queue"
+    }
     if kind == .replica, simulation.areStaleReadsFromDeposedLeaders {
       let leader = simulation.settings.leaderWord
       return "two nodes acted as \(leader), and the one that answered lacked the other's write"
@@ -93,6 +97,13 @@ extension Diagnosis.Finding {
       return "no response came in time, on a network that loses \(loss) of its packets"
     }
     return obstacle(simulation)?.text ?? lostLease(simulation.settings) ?? summary
+  }
+
+  /// Whether packet loss alone overloads a server. No client retries, so no more requests arrive.
+  public func isRetransmissionBurst(_ settings: Settings) -> Bool {
+    kind == .overloaded && !isHotKey && settings.network.transport == .tcp
+      && settings.client.retries == 0 && !faults.isEmpty
+      && faults.allSatisfy { $0.action.degradation == .lossy }
   }
 
   /// With a lease store, the only quorum that a request can lack is that store's.

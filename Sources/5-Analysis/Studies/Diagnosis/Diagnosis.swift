@@ -177,6 +177,23 @@ public struct Diagnosis: Sendable {
     return whole * own / Double(harmed(all))
   }
 
+  /// The same diagnosis with one finding for all of these kinds of cause, which gets the first kind.
+  public func merging(_ kinds: [Cause.Kind]) -> Diagnosis {
+    func merged(_ findings: [Finding]) -> [Finding] {
+      let alike = findings.filter { kinds.contains($0.kind) }
+      guard !alike.isEmpty else { return findings }
+      let counts = alike.flatMap(\.counts)
+      let sum = Finding(
+        kind: kinds[0], count: counts.total, share: alike.reduce(0) { $0 + $1.share }, hosts: [],
+        faults: [], counts: counts, tier: nil, isLate: alike[0].isLate)
+      return ([sum] + findings.filter { !kinds.contains($0.kind) }).sorted { $0.count > $1.count }
+    }
+    var result = self
+    result.failures = merged(failures)
+    result.lateRequests = merged(lateRequests)
+    return result
+  }
+
   // MARK: Why
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
@@ -245,6 +262,17 @@ public struct Diagnosis: Sendable {
   public var end: Instant { Self.start(of: window.upperBound) }
 
   public var start: Instant { Self.start(of: window.lowerBound) }
+
+  /// The time since which no request has failed or stalled, if that is well within the period, and
+  /// many would have at the period's share.
+  public var endOfFailures: Instant? {
+    let slices = window.lowerBound..<record.current + 1
+    guard let last = slices.last(where: { record.outcomes(in: $0..<$0 + 1).unserved > 0 }),
+      window.upperBound - last > Self.slicesPerSecond / 2
+    else { return nil }
+    let since = record.outcomes(in: last + 1..<window.upperBound).total
+    return Double(since) * outcomes.share(\.failed) >= 10 ? Self.start(of: last + 1) : nil
+  }
 
   /// The last whole second, up to which the diagnosis has followed its requests.
   var observedUntil: Instant {

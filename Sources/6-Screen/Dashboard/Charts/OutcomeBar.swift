@@ -58,7 +58,10 @@ enum OutcomeBar {
     guard let labels = labels(named) else {
       // The words matter more than a bar that is too narrow for them.
       let harms = named.filter { $0.column != .fresh }
-      let lists = [named, harms].flatMap { [phrase($0, ", "), phrase($0, " ", isShort: true)] }
+      let largest = Array(harms.sorted { $0.share > $1.share }.prefix(1))
+      let lists = [named, harms, largest].flatMap {
+        [phrase($0, ", "), phrase($0, " ", isShort: true)]
+      }
       canvas.phrase(x, y, .longest(lists, within: width), end: x + width)
       return
     }

@@ -51,8 +51,10 @@ struct WhyDialog: Dialog {
         earlier.first { record.causes(in: $0..<$0 + 1).contains { $0.cause.fault == number } }
         ?? start
     }
-    diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame)
-    present = scene.diagnosis
+    let hidden = hidesCause ? Self.revealingKinds : []
+    diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame).merging(
+      hidden)
+    present = scene.diagnosis.merging(hidden)
     for kind in diagnosis.failures.map(\.kind) {
       costlyActions[kind] = scene.costlyActions(behind: kind, in: start..<end)
     }
@@ -81,12 +83,7 @@ struct WhyDialog: Dialog {
       isShort || $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
     }
     let stale = Array(diagnosis.staleReads.prefix(2))
-    let all = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
-    // Causes that would give the fault away have one title, which gets one row.
-    var symptoms: Set<String> = []
-    findings = all.filter { finding in
-      !scene.hidesCause || Self.symptom(finding).map { symptoms.insert($0.title).inserted } ?? true
-    }
+    findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
   }
 
   var title: String {
@@ -161,7 +158,6 @@ struct WhyDialog: Dialog {
   private var all: [Diagnosis.Finding] {
     diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
   }
-  private var harmed: Int { all.reduce(0) { $0 + $1.count } }
 
   /// What stands below the findings: the count of those without a row, and the losses.
   private func closingLines(width: Int) -> [Phrase] {
@@ -328,17 +324,22 @@ struct WhyDialog: Dialog {
     let share = isMeasuring ? nil : present.share(of: finding)
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
-    Bar(Double(finding.count) / Double(harmed), look: .solid, style: Style(role, on: .track))
+    Bar(share ?? 0, look: .solid, style: Style(role, on: .track))
       .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)
     guard isChosen else { return }
     canvas.pointer(0, y, "▶")
     canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count), .chip)
   }
 
+  /// The causes that would give away the fault that a lesson asks for. They then share one row.
+  private static let revealingKinds: [Cause.Kind] = [
+    .unresponsive, .unreachable, .packetLoss, .slow,
+  ]
+
   /// Describes only the symptom of a cause that would give away the fault that a lesson asks for.
   private static func symptom(_ finding: Diagnosis.Finding) -> (title: String, meaning: String)? {
     switch finding.kind {
-    case .packetLoss, .slow, .unreachable, .unresponsive:
+    case let kind where revealingKinds.contains(kind):
       if finding.isLate { return ("Late", "The responses took over \(Outcomes.stallAfter).") }
       return finding.isMostly(.stalled)
         ? ("No response", "The requests are still waiting.")

@@ -148,8 +148,8 @@ struct ActionRows {
         $0.action.movesKeys || $0.action.changesMachines
       }
       let moved = (next?.keysMoved ?? simulation.keysMoved) - first.keysMoved
-      let until = next.map { " until \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
-      if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(until) }
+      let limit = next.map { " by \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
+      if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(limit) }
       if case .decommission(let node) = first.action, moved == 0,
         simulation.hostID(named: node).map(simulation.host)?.state != .left
       {

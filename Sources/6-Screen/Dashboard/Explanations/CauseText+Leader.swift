@@ -141,6 +141,19 @@ extension CauseText {
       let obstacle = FailoverObstacle.noMajority.text
       return ["\(state), and \(obstacle)", obstacle]
     }
+    // One dead leader leaves a majority, so the other missing voters are part of the reason.
+    let voters = unreplaced.flatMap { simulation.replicaGroups[$0.group - 1] }.map {
+      scene.name($0.host)
+    }
+    let missing = blamedShortages.filter { $0.host.map(voters.contains) == true }
+    if missing.count > 1, settings.replication.failsOverByItself,
+      case .noMajority? = unreplaced.compactMap(simulation.failoverObstacle).first
+    {
+      let (state, obstacle) = (
+        FaultText.state(of: missing, simulation), FailoverObstacle.noMajority
+      )
+      return ["\(state), and \(obstacle.text)", state + ", so no failover", obstacle.text]
+    }
     // What keeps one group without a leader says nothing about the others.
     let areAlike = settings.storage.n == 1 && faults.allSatisfy(\.action.stopsHost)
     if scene.leaders.groups > 1, faults.count > 1, !areAlike { return [state] }

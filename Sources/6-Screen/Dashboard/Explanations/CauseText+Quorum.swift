@@ -30,10 +30,16 @@ extension CauseText {
     scene.blockingFaults.contains { other in !faults.contains { $0.number == other.number } }
   }
 
+  /// The faults that take replicas away, but for those that no request ran into and no experiment needs.
+  var blamedShortages: [FaultTimeline] {
+    let met = scene.diagnosis.failures.flatMap(\.faults).map(\.number)
+    return scene.blockingFaults.filter { met.contains($0.number) || !scene.diagnosis.isCleared($0) }
+  }
+
   /// What has taken the replicas away, in wordings from long to short.
   private var shortages: [String] {
     guard isJoint else { return [state] }
-    let blamed = scene.blockingFaults.filter { !scene.diagnosis.isCleared($0) }
+    let blamed = blamedShortages
     return (blamed.isEmpty ? [] : [FaultText.state(of: blamed, simulation)]) + ["too few respond"]
   }
 
@@ -134,12 +140,11 @@ extension CauseText {
     guard isPartition, let needed, !failing.isEmpty else { return general }
     let wordings = reach(of: failing, needed: needed, replicas: replicas)
     // The reach is that under all faults, so the partition must not seem to be the only one.
-    let others = scene.blockingFaults.filter {
-      !$0.action.isPartition && !scene.diagnosis.isCleared($0)
-    }
-    guard !others.isEmpty else { return wordings }
-    let state = FaultText.state(of: others, simulation)
-    return wordings.map { "\(state), and \($0)" } + wordings
+    let blamed = storage.engine == .leaderless ? scene.blockingFaults : blamedShortages
+    let alone = wordings + ["too few replicas are reachable"]
+    guard !blamed.allSatisfy(\.action.isPartition) else { return alone }
+    let state = FaultText.state(of: blamed, simulation)
+    return wordings.map { "\(state), so \($0)" } + ["\(rule), but \(state)", state] + alone
   }
 
   /// Says for how many keys the clients of the `failing` locations reach a quorum during a partition.
@@ -150,7 +155,7 @@ extension CauseText {
       let shares = scene.usable.map { NumberFormat.percent($0) }
       return [
         "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "a quorum is \(quorum), but too few are reachable", "too few replicas are reachable",
+        "both sides lack a quorum for some keys",
       ]
     }
     let who =

@@ -17,7 +17,15 @@ extension CauseText {
         groups.count == 1
         ? "there is" : "\(unled) of \(groups.count) groups \(plural(unled, "has", "have"))"
       let vacant = "\(subject) no \(scene.leaders.word)"
-      return ["\(state), and \(vacant)", "\(state); \(vacant)", state]
+      let fenced = simulation.leaderships.filter { $0.until == nil && $0.fencedAt != nil }
+      let names = fenced.map { scene.name($0.host) }.uniqued
+      let leases =
+        names.count == 1
+        ? ["and \(names[0]) is fenced until it can renew its lease", "and \(names[0]) is fenced"]
+        : []
+      return (leases + ["and " + vacant]).map { "\(state), \($0)" } + [
+        "\(state); \(vacant)", state,
+      ]
     }
     return [
       "\(state), and each TCP retransmission holds up the messages behind it",
@@ -95,7 +103,7 @@ extension CauseText {
 
   var overloaded: [String] {
     let outcomes = scene.diagnosis.outcomes
-    let some = finding.hosts.count > 3 ? "\(finding.hosts.count) of the servers" : hosts
+    let some = finding.hosts.count > 3 ? counted(finding.hosts.count, "server") : hosts
     let excess = "more requests arrive than \(some) can handle"
     if finding.isHotKey, let key = simulation.overloadingKey {
       // Every replica of a leaderless database serves the key, whether or not it is overloaded.
@@ -133,6 +141,10 @@ extension CauseText {
     if let end = fault.endedAt {
       guard end < scene.diagnosis.end else { return inFlight }
       return ["\(state), but \(hosts) can't catch up yet", "\(hosts) can't catch up yet"]
+    }
+    if finding.isRetransmissionBurst(settings) {
+      let bursts = "TCP releases delayed requests in bursts"
+      return ["\(state), and \(bursts) that overflow the queue", "\(state), and \(bursts)", bursts]
     }
     if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
       let focus = "one key concentrates it on \(hosts)"

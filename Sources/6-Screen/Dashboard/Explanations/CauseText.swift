@@ -41,7 +41,7 @@ struct CauseText {
     guard fault != nil, !finding.kind.isStale, !finding.kind.isLackOfReplicas else {
       return [summary]
     }
-    return [summary + because, summary, FaultText.reason(faults, simulation)]
+    return [summary + because, FaultText.reason(faults, simulation), summary]
   }
 
   /// The details that are particular to this cluster, if there are any.

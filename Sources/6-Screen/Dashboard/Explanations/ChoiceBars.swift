@@ -64,7 +64,7 @@ struct ChoiceBars {
     let costs = scene.counterfactuals.costs
     let latest = changed == settings ? costs.last { !$0.actions[0].isSetting } : costs.last
     isMeasured = latest?.isCompared != false
-    let fork: (record: OutcomeRecord, faults: [FaultTimeline])?
+    let fork: Simulation?
     var omitted: FaultTimeline?
     if changed == settings {
       let baseline = scene.counterfactuals.latestFaultBaseline
@@ -83,23 +83,24 @@ struct ChoiceBars {
       }
       alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil
       extraLosses = 0
-      fork = baseline.map { ($0.fork.simulation.metrics.outcomes, []) }
+      fork = baseline?.fork.simulation
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
       alternativeName = .strong("With ") + .key("a")
-      let opposite = scene.counterfactuals.oppositeCAPRun(simulation)
-      extraLosses = opposite.map { $0.lostWrites.destroyed - simulation.lostWrites.destroyed } ?? 0
-      fork = opposite.map { ($0.metrics.outcomes, $0.faultsAndRestarts) }
+      fork = scene.counterfactuals.oppositeCAPRun(simulation)
+      extraLosses = fork.map { $0.lostWrites.destroyed - simulation.lostWrites.destroyed } ?? 0
     }
-    alternative = fork.flatMap { record, faults in
+    // Only the opposite trade-off is labeled CP or AP, for which its faults must be known.
+    let faults = changed == settings ? [] : fork?.faultsAndRestarts ?? []
+    alternative = (fork?.metrics.outcomes).flatMap { record in
       scene.diagnosis.window(in: record, after: fault.at).map {
         Diagnosis(record, slices: $0, faults: faults)
       }
     }
     guard let fork, let alternative else { return }
     sharesPacketLoss =
-      alternative.isDisrupted && fork.record.isNoisy(in: alternative.window)
-      || simulation.metrics.outcomes.isNoisy(in: now.window, besides: omitted.map { [$0] } ?? [])
+      alternative.isDisrupted && fork.isNoisy(in: alternative.window)
+      || simulation.isNoisy(in: now.window, besides: omitted.map { [$0] } ?? [])
   }
 
   /// Whether a primary that can't reach a majority still acknowledges writes on its own.

@@ -9,15 +9,15 @@ enum CostWording {
   /// The parts of the cost, with those that the action changed first. Empty if it is too early to tell.
   static func parts(_ cost: ActionCost, in simulation: Simulation) -> [Phrase] {
     guard cost.isCompared else { return [.soft(ActionRows.tooLarge)] }
-    // A request that fails or still waits has no latency, so the others would look faster.
-    let areServed = [cost.baseline, cost.actual].allSatisfy {
-      $0.share(\.unserved) < Diagnosis.failingThreshold
-    }
+    // A request that fails or still waits has no latency, so the run with more would look faster.
+    let unserved = [cost.baseline, cost.actual].map { $0.share(\.unserved) }
+    let areServed = unserved.allSatisfy { $0 < Diagnosis.failingThreshold }
+    let areComparable = areServed || abs(unserved[0] - unserved[1]) < Diagnosis.failingThreshold
     var kinds: [(Harm.Kind, String)] =
       tradesWaitsForFailures(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
     kinds.append((.stale, "stale"))
-    if areServed { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
+    if areComparable { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
     // Beside the label CP, stale reads must say that they are not the database's.
     let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
     let isCached = !causes.isEmpty && causes.allSatisfy { $0.cause.kind == .cache }

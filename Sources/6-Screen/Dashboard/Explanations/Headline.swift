@@ -71,9 +71,10 @@ struct Headline {
       return (FaultText.canName(all, simulation) ? [named] : []) + [kinds(of: all)] + active
     }
     // Nor must they take it for an overload that experiments have shown to be there without them.
-    if !scene.isMeasuring, blamed.isEmpty, diagnosis.blame != Blame(),
-      diagnosis.mainFailures.first?.kind == .overloaded, let bottleneck = scene.bottleneck
-    {
+    let isOwnOverload =
+      blamed.isEmpty && diagnosis.blame != Blame()
+      && diagnosis.mainFailures.first?.kind == .overloaded
+    if !scene.isMeasuring, isOwnOverload || wasAsSlowBefore, let bottleneck = scene.bottleneck {
       let limit = bottleneck.title + " is the bottleneck"
       let both = faults.isEmpty ? [] : ["\(kinds(of: faults)), but \(limit)"]
       return both + [limit.capitalizedFirst]
@@ -102,6 +103,19 @@ struct Headline {
       let bottleneck = scene.bottleneck
     else { return [state] }
     return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
+  }
+
+  /// Whether slowness is all that clients suffer, and they had about as much just before the faults.
+  private var wasAsSlowBefore: Bool {
+    guard harms.isEmpty, scene.lesson == nil, let first = faults.first else { return false }
+    let record = simulation.metrics.outcomes
+    let end = Diagnosis.slice(at: first.at)
+    let start = end - diagnosis.window.count
+    guard start >= max(0, record.current - OutcomeRecord.capacity + 1) else { return false }
+    let (before, now) = (
+      record.outcomes(in: start..<end).share(\.slow), diagnosis.outcomes.share(\.slow)
+    )
+    return now >= Harm.Kind.slow.threshold && before > 0.8 * now
   }
 
   /// Names several faults in few words, such as `Partition, gray n1, earlier burst; n2 down`.
@@ -143,6 +157,14 @@ struct Headline {
     }
     if scene.isMeasuring { return ["Measuring."] }
     let harms = harms
+    if let harm = harms.first, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil,
+      let end = diagnosis.endOfFailures
+    {
+      let past = Phrase("\(harm.subject) failed", harm.kind.style)
+      // The clock rounds down to tenths, which would make it too early.
+      let since = NumberFormat.clock(end + .milliseconds(99))
+      return [past + ", but none since \(since).", past + "."]
+    }
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
       return Self.sentences(harms.filter(largest.contains), ending: diagnosis.endOfWaits)

@@ -46,7 +46,7 @@ enum RecentEvents {
         $0.at <= entry.at && $0.endedAt ?? simulation.now > entry.at
       }
     }
-    if case .detected(_, let time)? = entry.milestone,
+    if case .detected(let fault, let time)? = entry.milestone, !fault.isPartition,
       simulation.hasHeadStart(at: entry.at - time)
     {
       return false
@@ -59,6 +59,8 @@ enum RecentEvents {
   /// uses the label from the list of actions.
   private static func text(_ entry: LogEntry, _ simulation: Simulation) -> String {
     switch entry.milestone {
+    case .detected(let fault, let time)? where simulation.hasHeadStart(at: entry.at - time):
+      "detected: \(fault.label(simulation))"
     case .detected(let fault, let time)?:
       "detected in \(NumberFormat.duration(seconds: time.seconds)): \(fault.label(simulation))"
     case .recovered(let fault, let time)?:

@@ -82,8 +82,11 @@ struct ResilienceText {
     }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
-      needed < scene.replicationFactor, !isSlow
-    else { return [busy + " and still responds within the timeout."] }
+      needed < scene.replicationFactor, !isSlow, scene.blockingFaults.isEmpty
+    else {
+      let slow = "\(host.name) is slow and \(NumberFormat.percent(host.utilization)) busy"
+      return [slow + ", but responds within the timeout."]
+    }
     let rule = "Requests wait only for the fastest \(needed) of \(scene.replicationFactor) replicas"
     return ["\(rule). \(busy).", rule + "."]
   }

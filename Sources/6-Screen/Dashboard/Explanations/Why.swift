@@ -35,7 +35,7 @@ struct Why {
       // Far more queries fail than the headline's requests, so they keep a place in the last line.
       let brief = " " + Self.failedQueries(simulation, isBrief: true)[0]
       return split.dropLast().map { line($0, width: width) }
-        + [line(split.last!, width: width - brief.columns) + brief]
+        + [line(split.last!, width: width, adding: brief)]
     }
     // The headline reports failed requests even when they are too rare to be colored.
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
@@ -80,7 +80,11 @@ struct Why {
   }
 
   /// Returns one line that explains the first cause in detail and only names the other causes.
-  private func line(_ findings: [Diagnosis.Finding], width: Int) -> Phrase {
+  ///
+  /// - Parameter sentence: What follows the causes in every wording.
+  private func line(_ findings: [Diagnosis.Finding], width: Int, adding sentence: Phrase = "")
+    -> Phrase
+  {
     let first = findings[0]
     let title = Phrase.strong(first.title(simulation))
     func others(_ detail: (CauseText) -> String) -> Phrase {
@@ -96,9 +100,8 @@ struct Why {
     let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
     let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
     var joint: [Phrase] = []
-    if isMain, let hidden = hiddenCause(behind: findings) {
-      // Curing the first cause would help nobody, which matters more than its details.
-      let remark = Phrase(" Without that, as many fail: \(hidden.lowercasedFirst).")
+    if isMain, let remark = hiddenCause(behind: findings) {
+      // Curing the first cause would help few, which matters more than its details.
       joint = (wordings + [title + "."]).map { $0 + remark }
     } else if isMain, findings.count == 1, let remark = remark(on: first) {
       joint = wordings.map { $0 + remark }
@@ -106,26 +109,33 @@ struct Why {
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named.
     let more: Phrase = " More: " + .key("w")
-    let alone = findings.count > 1 ? details.map { title + ": \($0)." + more } : []
-    return (joint + wordings + alone + endings.map { title + "." + $0 }).first {
-      $0.columns <= width
-    }
-      ?? .strong(titles + ".")
+    let alone = findings.count > 1 ? details.map { title + ": \($0)." + sentence + more } : []
+    let all =
+      (joint + wordings).map { $0 + sentence } + alone + endings.map { title + "." + $0 + sentence }
+    return all.first { $0.columns <= width } ?? .strong(titles + ".") + sentence
   }
 
-  /// The title of a cause that does as much harm in the run without the latest fault, if the first of
+  /// Names a cause that does most of the harm in the run without the latest fault too, if the first of
   /// `named` is due to that fault. Requests run into only one of the two.
-  private func hiddenCause(behind named: [Diagnosis.Finding]) -> String? {
+  private func hiddenCause(behind named: [Diagnosis.Finding]) -> Phrase? {
     guard let (cost, fork) = scene.counterfactuals.latestFaultBaseline,
       let omitted = named[0].faults.first, named[0].faults.count == 1, omitted.isActive,
       cost.actions.contains(omitted.action), simulation.fault(replacedBy: omitted) == nil,
       let slices = diagnosis.window(in: fork.simulation.metrics.outcomes, after: omitted.at)
     else { return nil }
     let without = Diagnosis(fork.simulation, slices: slices)
-    guard without.outcomes.share(\.unserved) > 0.9 * diagnosis.outcomes.share(\.unserved),
-      let other = without.mainFailures.first, !named.contains(where: other.hasSameCause)
-    else { return nil }
-    return other.title(fork.simulation)
+    let remaining = without.outcomes.share(\.unserved) / diagnosis.outcomes.share(\.unserved)
+    guard remaining > 0.5, let other = without.mainFailures.first else { return nil }
+    let known = named.flatMap(\.faults).map(\.action)
+    let faults = other.faults.filter { $0.isActive && !known.contains($0.action) }
+    let isNamed = named.contains(where: other.hasSameCause)
+    if remaining > 0.9, !isNamed {
+      let cause = other.title(fork.simulation).lowercasedFirst
+      return Phrase(" Without \(omitted.action.noun(simulation)), as many fail: \(cause).")
+    }
+    // The text of a lost quorum has all of its faults.
+    guard !faults.isEmpty, !named[0].kind.isLackOfReplicas else { return nil }
+    return Phrase(" Also: \(FaultText.state(of: faults, fork.simulation)).")
   }
 
   /// Keeps the main cause from taking all the blame, by naming what makes it worse.

@@ -99,7 +99,9 @@ enum LeadershipView {
     let length = NumberFormat.duration(seconds: (scene.now - end.at).seconds)
     let text = "no \(scene.leaders.word) for \(length)"
     guard scene.leaders.groups > 1 else { return [text] }
-    let brief = "none for \(scene.wholeSeconds(since: end.at))s"
+    let brief =
+      "none for "
+      + (scene.now - end.at < .seconds(1) ? length : "\(scene.wholeSeconds(since: end.at))s")
     return [text, brief].map { "group \(end.group): " + $0 }
   }
 

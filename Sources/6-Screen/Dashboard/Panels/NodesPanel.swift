@@ -200,11 +200,17 @@ enum NodesPanel: Panel {
     let areLate = all.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
     let availability = requests.share(\.succeeded) - (areLate ? requests.share(in: .late)! : 0)
     let style = ClientsPanel.style(availability: availability) ?? .soft
-    let percent = Phrase(" \(NumberFormat.percent(availability))", style)
+    let isCounted =
+      kind == .write && !areLate && requests.total < ClientsPanel.fewestForShare
+      && 0 < availability && availability < 1
+    let share =
+      isCounted ? "\(requests.succeeded)/\(requests.total)" : NumberFormat.percent(availability)
+    let percent = Phrase(" " + share, style)
     let word =
       areLate
       ? (kind.map { " of " + $0.plural } ?? "") + " in time"
-      : kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
+      : kind.map { $0 == .read ? " readable" : isCounted ? " written" : " writable" }
+        ?? " available"
     let fits = areLate || word.columns <= room
     var figures = [percent + Phrase(fits ? word : " ok", style)]
     var shortest = percent + Phrase(kind == nil ? " ok" : word, style)
@@ -336,14 +342,16 @@ enum NodesPanel: Panel {
     case .alive?:
       if node.state == .up, let fault { return .strong("≈ " + fault) }
       if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
+      let isUnnoticed = node.state != .up && !scene.hidesCause
       let isDraining = scene.simulation.movement == nil
       let word =
         switch node.ringRole {
         case .joining: "joining"
         case .leaving: isDraining ? "draining" : "leaving"
-        default: node.state == .up || scene.hidesCause ? "alive" : "looks alive"
+        default: isUnnoticed ? "looks alive" : "alive"
         }
-      return Phrase("●", scene.colors[node]) + " \(word)"
+      // A narrow column has only the symbol.
+      return Phrase(isUnnoticed ? "◐" : "●", scene.colors[node]) + " \(word)"
     case .suspect? where lacksMajority, .dead? where lacksMajority:
       return .bold("● no majority", .stale)
     case .suspect?:

@@ -12,7 +12,13 @@ struct PlannedActions {
   init(_ scene: Scene) {
     self.scene = scene
     let all = scene.lesson == nil ? scene.simulation.configuration.actions : []
-    actions = all.filter { $0.at > scene.now && !$0.action.isOperation }.sorted { $0.at < $1.at }
+    // A node that has been removed can't be restarted.
+    func isVoid(_ action: Action) -> Bool {
+      guard case .restart(let name) = action else { return false }
+      return scene.simulation.hostID(named: name).map(scene.simulation.host)?.state == .left
+    }
+    actions = all.filter { $0.at > scene.now && !$0.action.isOperation && !isVoid($0.action) }
+      .sorted { $0.at < $1.at }
   }
 
   var isEmpty: Bool { actions.isEmpty }

@@ -258,10 +258,13 @@ enum QuorumPanel: Panel {
     return names.enumerated().map { location, name in
       let side = scene.simulation.side(ofLocation: location)
       let reached = scene.replicas.count { side.contains($0) }
-      let can =
-        scene.simulation.availability(key: key, location: location) ?? (reads: true, writes: true)
       let needed =
         storage.engine == .raft ? scene.rules.votesNeeded : quorumSizes(scene).map(max) ?? 0
+      // Of a key that no request has used, only the replicas are known.
+      let isEnough = reached >= needed || storage.engine == .leaderless && storage.quorum == .sloppy
+      let can =
+        scene.simulation.availability(key: key, location: location)
+        ?? (reads: isEnough, writes: isEnough)
       let means =
         switch storage.engine {
         case _ where reached >= needed: isQuorum && !scene.needsOneReplica ? "quorum" : "enough"

@@ -43,6 +43,12 @@ public struct AppState: Equatable, Sendable {
   public var isQuitting = false
 
   public init(home panel: PanelID = .clients) { stack = [.panel(PanelScreen(panel: panel))] }
+
+  /// Follows the workload's most popular key, which has another name if there are several kinds.
+  public init(home panel: PanelID, of simulation: Simulation) {
+    self.init(home: panel)
+    followedKey = simulation.mostPopularKey ?? followedKey
+  }
 }
 
 /// The key press that triggered an action.

@@ -227,7 +227,7 @@ extension World {
       note(
         .storage,
         "shard \(move.shard + 1): group \(move.source + 1) stopped accepting writes")
-    case .undoSource: note(.storage, "the move of shard \(move.shard + 1) was canceled")
+    case .undoSource: note(.storage, "canceling the move of shard \(move.shard + 1)")
     case .receive, .copy, .freeze, .release, .own, .undoTarget, .done, .undone: break
     }
   }

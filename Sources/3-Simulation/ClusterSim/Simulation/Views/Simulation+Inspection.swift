@@ -55,6 +55,9 @@ extension Simulation {
   /// Returns the name of the key with this number.
   public func keyName(_ key: UInt32) -> String { world.keyName(key) }
 
+  /// Nil if the workload has no keys.
+  public var mostPopularKey: String? { world.settings.workload.keys > 0 ? keyName(0) : nil }
+
   /// The node that owns the shard directory, which is the first node that has not left.
   public var directoryOwner: NodeID? { world.directoryOwner }
 
