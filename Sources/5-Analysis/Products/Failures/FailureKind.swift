@@ -49,7 +49,10 @@ struct FailureKind: Equatable, Sendable {
         && (simulation.replicaGroups.count == 1 || settings.replication.decider == .masters)
       guard hasRoles else { return .node }
       if simulation.leaders.contains(host.id) { return .leader }
-      return simulation.replicaGroups.joined().contains { $0.host == host.id } ? .follower : .spare
+      let members =
+        simulation.replicaGroups.joined().map(\.host)
+        + simulation.raftGroups.flatMap(\.servers).map(\.host)
+      return members.contains(host.id) ? .follower : .spare
     }
   }
 
