@@ -145,7 +145,7 @@ import Testing
     #expect(
       headline.phrase().text.hasPrefix(
         "n1 has a gray failure, n2 loses 20% of its messages, and west is down. "))
-    #expect(headline.phrase(width: 64).text.hasPrefix("Gray n1, lossy n2, outage. "))
+    #expect(headline.phrase(width: 64).text.hasPrefix("Outage, n1 gray, n2 lossy. "))
     #expect(headline.phrase(width: 44).text.hasPrefix("3 faults. "))
   }
 

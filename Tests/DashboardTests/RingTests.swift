@@ -349,7 +349,7 @@ import Testing
     cluster.run(until: .zero + .seconds(6))
     let lag = try #require(cluster.replicaGroups[0].first { $0.host == replica }?.lag)
     let text = Self.screen(cluster, AppState(), 80, 24).text
-    #expect(text.contains("n1 ★ primary") && text.contains("✗ stopped"))
+    #expect(text.contains("n1 ★ primary") && text.contains("✗ down"))
     #expect(text.contains("lag " + NumberFormat.duration(seconds: lag.seconds)))
   }
 

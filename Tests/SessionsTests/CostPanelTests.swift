@@ -39,6 +39,21 @@ import Testing
     screen.expect("+2 Y +4 C +2 H +2 Down S +2 Down S +2", says: ["Y n1 gray failure"])
   }
 
+  @Test func harmlessFault_givesItsBarsRowToTheHarmfulOne() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
+    screen.expect("+2 P Enter +4 Down S +5", says: ["S n2", "P partition"], not: ["Without slow"])
+  }
+
+  @Test func lostWrites_areThoseOfARunWithTheActionAndOneWithout() throws {
+    let lost = try ["+2 +5", "+2 a +5"].map { keys in
+      var screen = try ScriptedScreen(builtIn: "default")
+      return (text: screen.text(after: keys), count: screen.simulation.loss.writes)
+    }
+    #expect(lost[1].count > lost[0].count)
+    #expect(
+      lost[1].text.contains("writes lost \(lost[0].count) → \(lost[1].count)"), "\(lost[1].text)")
+  }
+
   /// A slow node makes some of a retry storm's requests fail that would otherwise still wait.
   @Test func waitsThatTurnIntoFailures_areOneCost() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")

@@ -238,7 +238,7 @@ import Testing
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=3")
     screen.expect(
       "+1 :partition_peers_n2 :partition_peers_n1 +16",
-      says: ["✗ no primary", "▲ fenced", "no primary for"])
+      says: ["✗ no primary", "▲ fenced", "fenced for"])
   }
 
   @Test func repeatedPartition_countsOnce() throws {

@@ -5,6 +5,40 @@ import Testing
 
 /// The row "Why" blames what harms clients now, and nothing that merely happened nearby.
 @Suite struct PresentCauseTests {
+  @Test func evenSplit_needsNoDeadVoter_butAMajorityNeedsThemAll() throws {
+    var even = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
+    even.expect("+2 K +2 P Enter +8 w", says: ["No quorum"], not: ["n1 is down, so", "but n1"])
+    var shards = try ScriptedScreen(builtIn: "shard-split")
+    shards.expect(
+      "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
+  }
+
+  @Test func grayPrimary_isNamedBesideAPartition() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+6 P Enter +11 Down Y +8", says: ["unavailable: n2 has a gray failure, and the"])
+  }
+
+  @Test func leadersThatAPartitionKeepsDeposing_areNotSaidToBeUnreachable() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect("+14 w", says: ["elections keep"], not: ["from the new leader"])
+  }
+
+  @Test func changeOfPrimaryAtAHeal_isNotBlamedOnAnEarlierKill() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect(
+      "+7 Down Down K +14", says: ["the network was partitioned"], not: ["(n3 is down)"])
+  }
+
+  @Test func isolatedCoordinator_isNamedBesideADeadNode() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+1 :partition_peers_n1 +4 Down Down K +5", says: ["use n1 as coordinator"])
+  }
+
+  @Test func writesLostWithACache_areNotBlamedOnANode() throws {
+    var screen = try ScriptedScreen(builtIn: "write-back-loss")
+    screen.expect("+9 Down Down K +4 B +12 w", says: ["had been lost (kill c-east)."])
+  }
+
   @Test func restartedNodeWithAnOldShardMap_isNotCalledAChangeOfPrimary() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
     screen.expect("+31", says: ["n2 is back, but"], not: ["a change of primary"])
@@ -62,7 +96,7 @@ import Testing
 
   @Test func hotKeyUnderABurst_explainsWhichServersAreOverloaded() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+5 B +7 B +7", says: ["one key concentrates it on n1, n4 and n8"])
+    screen.expect("+5 B +7 B +7", says: ["user:1 concentrates the load on n1, n4 and n8"])
   }
 
   /// The hot key is cleared first, so the kill is at first tried only together with it.

@@ -223,7 +223,7 @@ import Testing
   @Test func everyPartitionedNode_hasItsMark_andAPlannedKillKeepsTheEarlierCause() throws {
     var screen = try ScriptedScreen(small: Catalog.find("federation", folder: nil))
     let text = screen.text(after: "+6 Down K +7 P Enter +3")
-    #expect(text.matches(of: /n[6-9] [^n\n]*✂/).count == 4, "\(text)")
+    #expect(text.matches(of: /n[6-9] (?:(?!n\d).)*✂/).count == 4, "\(text)")
     #expect(text.contains("Before 00:15: No quorum"), "\(text)")
   }
 

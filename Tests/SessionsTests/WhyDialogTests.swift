@@ -72,7 +72,8 @@ import Testing
   /// user:2 has half of user:1's traffic, and fills a third of a small sample now and then.
   @Test func hotKey_isTheMostPopularOne() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+6 P Enter +6 B +9 w", says: ["user:1, which only"], not: ["user:2"])
+    screen.expect(
+      "+6 P Enter +6 B +9 w", says: ["(burst x5)", "user:1 concentrates"], not: ["user:2"])
   }
 
   @Test func nodeThatIsBackButStillMarkedDown_isNoFalseSuspicion() throws {

@@ -51,7 +51,7 @@ enum Words {
     case .candidate: Mark(glyph: glyphs.suspect, word: "candidate", style: Style(.strong, .bold))
     case .leaderless: Mark(glyph: glyphs.left, word: "no leader", style: Style(.failed, .bold))
     case .learner: Mark(glyph: glyphs.joining, word: "learner", style: Style(.soft))
-    case .stopped: Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed))
+    case .stopped: Mark(glyph: glyphs.dead, word: "down", style: Style(.failed))
     }
   }
 
@@ -60,7 +60,7 @@ enum Words {
   }
 
   static func server(_ server: ReplicaServerView, _ glyphs: Glyphs, leader: String) -> Mark {
-    if !server.isRunning { return Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed)) }
+    if !server.isRunning { return Mark(glyph: glyphs.dead, word: "down", style: Style(.failed)) }
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     if server.role == .primary, !server.isBlank, server.counts {
       if server.isServing { return Mark(glyph: "★", word: leader, style: .strong) }

@@ -56,7 +56,12 @@ extension Diagnosis {
     self.blame = blame
     func confirmed(_ finding: Finding) -> Finding {
       var confirmed = finding
-      confirmed.faults.removeAll { finding.infers($0) && blame.cleared.contains($0.number) }
+      // An experiment counts all failures, so it can't tell that a burst adds a small overload.
+      let isTooSmall = finding.kind == .overloaded && finding.share < 0.25
+      confirmed.faults.removeAll {
+        finding.infers($0) && blame.cleared.contains($0.number)
+          && !(isTooSmall && $0.action.isBurst)
+      }
       confirmed.isHotKeyCleared =
         !confirmed.faults.isEmpty
         && faults.contains {

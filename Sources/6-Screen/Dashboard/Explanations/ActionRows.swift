@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import Studies
 
 /// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its
 /// cost to clients.
@@ -19,8 +20,10 @@ struct ActionRows {
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
-    /// Whether clearly more requests went unserved with the action, and it is still in effect.
+    /// Whether clearly more requests went unserved or stale with the action, and it is still in effect.
     var isCostly = false
+    /// Whether the cost has been measured, and is no such harm.
+    var isHarmless = false
     /// Whether the cost may be chance.
     var isNoisy = false
 
@@ -133,10 +136,13 @@ struct ActionRows {
         CostWording.parts(cost, in: simulation)
         + cost.sideEffects.map { Phrase("sets " + $0) }
       row.isNoisy = scene.isNoisy(cost)
-      row.isCostly =
-        cost.actual.share(\.unserved) > cost.baseline.share(\.unserved)
-        && cost.actual.differs(from: cost.baseline, in: \.unserved)
-        && scene.disruptions.contains { $0.at == cost.at }
+      func raises(_ count: KeyPath<Outcomes, Int>, by least: Double) -> Bool {
+        cost.actual.share(count) > cost.baseline.share(count) + least
+          && cost.actual.differs(from: cost.baseline, in: count)
+      }
+      let harms = raises(\.unserved, by: 0) || raises(\.stale, by: Diagnosis.staleThreshold)
+      row.isCostly = harms && scene.disruptions.contains { $0.at == cost.at }
+      row.isHarmless = !harms && cost.period.count >= Diagnosis.slice(at: .second(2))
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)

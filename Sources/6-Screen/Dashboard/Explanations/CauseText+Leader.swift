@@ -54,7 +54,10 @@ extension CauseText {
     let role = settings.leaderWord
     let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
     let isReplaced = simulation.leaderships.contains { $0.from > fault.at && $0.host != host.id }
-    if isPartition, isReplaced, scene.usable.allSatisfy({ $0 == 1 }) {
+    let apart = lackingLocations
+    let areMostApart =
+      2 * apart.reduce(0) { $0 + scene.diagnosis.count(of: finding, in: $1) } > finding.count
+    if isPartition, isReplaced, !areMostApart {
       return [
         "requests went to \(hosts), across the partition, until a new \(role) took over",
         "these requests began before the new \(role) took over", "it has just been replaced",
@@ -79,8 +82,7 @@ extension CauseText {
     }
     // After a failover, the new leader can be across a partition as well.
     let isStillApart =
-      scene.situation.isPartitioned && scene.usable.contains { $0 < 1 }
-      && !scene.leaders.groupLeaders.contains(nil)
+      scene.situation.isPartitioned && areMostApart && !scene.leaders.groupLeaders.contains(nil)
     let isNew = simulation.leaderships.contains {
       $0.from > max(fault.at, scene.diagnosis.end - .seconds(2))
     }
@@ -94,11 +96,36 @@ extension CauseText {
     if isStillApart
       || isPartition && (unreplaced.isEmpty || unreplaced.contains { $0.until == nil })
     {
+      let leaders = scene.leaders.groupLeaders.compactMap { $0.map(scene.name) }
+      let own = faults.filter { $0.isActive && $0.host.map(leaders.contains) == true }
+      if !own.isEmpty {
+        let ownState = FaultText.state(of: own, simulation)
+        return [
+          "\(ownState), and the partition keeps some clients from the \(role)",
+          state, FaultText.brief(faults),
+        ]
+      }
       let who = affectedLocations.map { "clients in " + $0 } ?? "clients"
       let obstacle = "\(who) can't reach it across the partition"
       return ["a key has one \(role), and \(obstacle)", obstacle, "\(who) can't reach it"]
     }
     return nil
+  }
+
+  /// Explains a failover that several faults prevent together. One dead leader leaves a majority.
+  private func lackOfMajority(_ unreplaced: [Leadership]) -> [String]? {
+    guard settings.replication.failsOverByItself,
+      case .noMajority? = unreplaced.compactMap(simulation.failoverObstacle).first
+    else { return nil }
+    let voters = unreplaced.flatMap { simulation.replicaGroups[$0.group - 1] }.map {
+      scene.name($0.host)
+    }
+    let missing = blamedShortages.filter { $0.host.map(voters.contains) == true }
+    let named = (faults + missing).uniqued(by: \.number)
+    guard named.count > 1 else { return nil }
+    let state = FaultText.state(of: named, simulation)
+    let obstacle = FailoverObstacle.noMajority.text
+    return ["\(state), and \(obstacle)", state + ", so no failover", obstacle]
   }
 
   var noLeader: [String]? {
@@ -132,36 +159,23 @@ extension CauseText {
         : "all shards just stopped, as one has no \(role)"
       return ["\(state), and \(rule)", rule, state]
     }
+    let lateElections = simulation.leaderships.count {
+      $0.from > max(fault.at + .seconds(1), scene.now - .seconds(3))
+    }
+    if isRaft, lateElections > scene.leaders.groups + 1 {
+      let churn = "elections keep replacing the " + plural(scene.leaders.groups, role, role + "s")
+      return ["\(state), and \(churn)", churn]
+    }
     if let wordings = acrossPartition(host, fault) { return wordings }
     let unreplaced = unreplacedLeaderships(of: host)
     if let waiting = promotedBehindGrayReplica { return [state + ", and " + waiting, waiting] }
-    if scene.leaders.groups > 1, scene.votersLackMajority, !scene.situation.isPartitioned,
-      settings.replication.failsOverByItself, settings.storage.n > 1
-    {
-      let obstacle = FailoverObstacle.noMajority.text
-      return ["\(state), and \(obstacle)", obstacle]
-    }
-    // One dead leader leaves a majority, so the other missing voters are part of the reason.
-    let voters = unreplaced.flatMap { simulation.replicaGroups[$0.group - 1] }.map {
-      scene.name($0.host)
-    }
-    let missing = blamedShortages.filter { $0.host.map(voters.contains) == true }
-    if missing.count > 1, settings.replication.failsOverByItself,
-      case .noMajority? = unreplaced.compactMap(simulation.failoverObstacle).first
-    {
-      let (state, obstacle) = (
-        FaultText.state(of: missing, simulation), FailoverObstacle.noMajority
-      )
-      return ["\(state), and \(obstacle.text)", state + ", so no failover", obstacle.text]
-    }
+    if let wordings = lackOfMajority(unreplaced) { return wordings }
     // What keeps one group without a leader says nothing about the others.
     let areAlike = settings.storage.n == 1 && faults.allSatisfy(\.action.stopsHost)
-    if scene.leaders.groups > 1, faults.count > 1, !areAlike { return [state] }
-    let lateElections = simulation.leaderships.count {
-      $0.from > max(fault.at + .seconds(3), scene.now - .seconds(3))
+    if scene.leaders.groups > 1, faults.count > 1, !areAlike {
+      return [state, FaultText.brief(faults)]
     }
-    let isChurning = isRaft && lateElections > scene.leaders.groups
-    if host.gray, host.state == .up, !isChurning, unreplaced.contains(where: { $0.until == nil }) {
+    if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
       return [
         grayFailure(of: [host], consequence: "it remains the \(role)"),
         "\(host.name) is \(role) but unresponsive",
@@ -172,9 +186,7 @@ extension CauseText {
     }
     let isUndetected = host.state != .up && simulation.detectionTime(of: fault) == nil
     let failover: String? =
-      if isChurning {
-        "elections keep replacing the leaders"
-      } else if unreplaced.isEmpty {
+      if unreplaced.isEmpty {
         isWaiting
           ? "these requests began before the new \(role) took over"
           : "some nodes had yet to learn of the new \(role)"

@@ -30,17 +30,44 @@ extension CauseText {
     scene.blockingFaults.contains { other in !faults.contains { $0.number == other.number } }
   }
 
-  /// The faults that take replicas away, but for those that no request ran into and no experiment needs.
+  /// The faults that take replicas away, but for those that these requests could have survived.
   var blamedShortages: [FaultTimeline] {
+    // Without leaders, each fault takes a quorum from some of the keys that a partition has left one.
+    if settings.storage.engine == .leaderless, isPartition { return scene.blockingFaults }
     let met = scene.diagnosis.failures.flatMap(\.faults).map(\.number)
-    return scene.blockingFaults.filter { met.contains($0.number) || !scene.diagnosis.isCleared($0) }
+    let decisive = decisiveVoters?.map(scene.name)
+    return scene.blockingFaults.filter { fault in
+      if let decisive, let host = fault.host { return decisive.contains(host) }
+      return met.contains(fault.number) || !scene.diagnosis.isCleared(fault)
+    }
   }
 
-  /// What has taken the replicas away, in wordings from long to short.
-  private var shortages: [String] {
-    guard isJoint else { return [state] }
+  /// The dead or gray voters with which some side of their group would have a majority. An even split
+  /// has none, whoever has died. Nil if the replicas don't vote.
+  private var decisiveVoters: [NodeID]? {
+    let groups = scene.leaders.groupLeaders.indices
+      .filter { scene.leaders.groups == 1 || simulation.shardCounts[$0] != nil }
+      .map(scene.promises.rules(ofGroup:)).filter { !$0.votingMembers.isEmpty }
+    guard !groups.isEmpty else { return nil }
+    let recorded = faults.map(\.host)
+    return groups.flatMap { rules in
+      let arbiters = rules.voters - rules.votingMembers.count
+      return rules.votingMembers.flatMap { member -> [NodeID] in
+        let side = rules.votingMembers.filter { simulation.reachable(member, $0) }
+        let spare = side.count + arbiters - rules.votesNeeded
+        guard spare >= 0 else { return [] }
+        let broken = side.map(simulation.host).filter { $0.state != .up || $0.gray }
+        // A slow or lossy voter can be the other one that is missing.
+        return broken.filter { broken.count > spare || recorded.contains($0.name) }.map(\.id)
+      }
+    }
+  }
+
+  /// What has taken the replicas away, in full and in short.
+  private var shortage: (full: String, brief: String) {
     let blamed = blamedShortages
-    return (blamed.isEmpty ? [] : [FaultText.state(of: blamed, simulation)]) + ["too few respond"]
+    let named = blamed.isEmpty || !faults.allSatisfy(scene.isBlocking) && !isJoint ? faults : blamed
+    return (FaultText.state(of: named, simulation), FaultText.brief(named))
   }
 
   /// The names of the gray voters without which the leader of a single group has no majority.
@@ -64,7 +91,7 @@ extension CauseText {
       return [need + ", and gray nodes vote but store nothing", need + " (gray failure)"]
     }
     let need = "a majority needs \(gray), whose gray failure blocks writes"
-    return [need + " but not reads", need]
+    return (scene.diagnosis.onlyAffected == .write ? [need + " but not reads"] : []) + [need]
   }
 
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
@@ -76,8 +103,8 @@ extension CauseText {
     let replicas = counted(scene.replicationFactor, "replica")
     let need = "\(kind.plural) need \(max(storage.r, storage.w)) of \(replicas)"
     let other = "\(kind.other.plural) need \(min(storage.r, storage.w))"
-    return shortages.flatMap { ["\(need), but \($0); \(other)", "\(need), but \($0)"] }
-      + ["\(need); \(other)", need]
+    let lack = "\(need), but \(shortage.full)"
+    return ["\(lack); \(other)", lack, "\(need) (\(shortage.brief))", need]
   }
 
   var noQuorum: [String]? {
@@ -111,40 +138,36 @@ extension CauseText {
         rule = "a primary needs a majority of votes"
       }
     }
-    let general =
-      shortages.map { "\(rule), but \($0)" }
-      + (isPartition
-        ? ["\(rule), but too few are reachable", "too few replicas are reachable"]
-        : [shortages[0], rule, "too few replicas respond"])
-    let names = simulation.shortLocationNames
-    // Consider only the locations whose requests fail because of this finding. Skip those that fail
-    // for another reason, such as having no server at all.
-    let failing = names.indices.filter {
-      scene.usable[$0] < 1 && scene.diagnosis.count(of: finding, in: $0) > 0
-    }
-    if scene.situation.isPartitioned, failing.isEmpty, storage.engine == .leaderless, let needed {
-      // The keys have a quorum through other coordinators.
-      let nodes = scene.nodes.filter { $0.state == .up && !$0.gray }.map(\.id)
-      let isolated = scene.nodes.filter { node in
-        nodes.contains(node.id) && nodes.count { simulation.reachable(node.id, $0) } < needed
-      }
-      if !isolated.isEmpty {
-        let who = FaultText.list(isolated.map(\.name), of: "node")
-        let lack = "can't reach \(needed) replicas"
-        return [
-          "clients still use \(who) as coordinator, which \(lack)",
-          "\(plural(isolated.count, "coordinator", "coordinators")) \(who) \(lack)",
-        ]
-      }
-    }
+    let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief]
+    let failing = lackingLocations
+    if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
     guard isPartition, let needed, !failing.isEmpty else { return general }
     let wordings = reach(of: failing, needed: needed, replicas: replicas)
     // The reach is that under all faults, so the partition must not seem to be the only one.
-    let blamed = storage.engine == .leaderless ? scene.blockingFaults : blamedShortages
     let alone = wordings + ["too few replicas are reachable"]
-    guard !blamed.allSatisfy(\.action.isPartition) else { return alone }
-    let state = FaultText.state(of: blamed, simulation)
-    return wordings.map { "\(state), so \($0)" } + ["\(rule), but \(state)", state] + alone
+    guard !blamedShortages.allSatisfy(\.action.isPartition) else { return alone }
+    return wordings.map { "\(shortage.full), so \($0)" } + general
+  }
+
+  /// Explains coordinators that a partition separates from the replicas but not from their clients,
+  /// who have a quorum for most keys through other coordinators.
+  private func isolatedCoordinators(needing needed: Int) -> [String]? {
+    guard scene.situation.isPartitioned, settings.storage.engine == .leaderless else { return nil }
+    let working = scene.nodes.filter { $0.state == .up && !$0.gray }
+    let isolated = working.filter { node in
+      scene.usable[node.location] > 0.8
+        && simulation.reachable(simulation.clientHosts[node.location], node.id)
+        && working.count { simulation.reachable(node.id, $0.id) } < needed
+    }
+    guard !isolated.isEmpty else { return nil }
+    let who = FaultText.list(isolated.map(\.name), of: "node")
+    let lack = "can't reach \(needed) replicas"
+    let wordings = [
+      "clients still use \(who) as coordinator, which \(lack)",
+      "\(plural(isolated.count, "coordinator", "coordinators")) \(who) \(lack)",
+    ]
+    let rest = "; some keys have no quorum at all"
+    return (lackingLocations.isEmpty ? [] : wordings.map { $0 + rest }) + wordings
   }
 
   /// Says for how many keys the clients of the `failing` locations reach a quorum during a partition.
@@ -155,6 +178,7 @@ extension CauseText {
       let shares = scene.usable.map { NumberFormat.percent($0) }
       return [
         "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
+        "\(names[0]) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
         "both sides lack a quorum for some keys",
       ]
     }
@@ -179,8 +203,7 @@ extension CauseText {
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {
       let lack = "some keys have no working \(replica)"
-      let named = isJoint ? shortages.dropLast() : [state]
-      return named.flatMap { ["\($0), so \(lack)", $0] } + [lack]
+      return ["\(shortage.full), so \(lack)", shortage.full, shortage.brief]
     }
     return [
       "some requests find no working replica on their side of the partition",

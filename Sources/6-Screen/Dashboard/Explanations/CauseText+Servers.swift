@@ -147,8 +147,8 @@ extension CauseText {
       return ["\(state), and \(bursts) that overflow the queue", "\(state), and \(bursts)", bursts]
     }
     if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
-      let focus = "one key concentrates it on \(hosts)"
-      return ["\(state), and \(focus)", "\(state), and one key is hot", excess]
+      let focus = "\(simulation.overloadingKey ?? "one key") concentrates the load on \(hosts)"
+      return ["\(state), and \(focus)", focus, "\(state), and one key is hot", excess]
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
     if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {

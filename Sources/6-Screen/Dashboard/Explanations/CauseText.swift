@@ -147,6 +147,13 @@ struct CauseText {
     return affected.count < names.count
       ? FaultText.list(affected.map { names[$0] }, of: "data center") : nil
   }
+  /// The locations that lack the servers for some keys, and whose clients have this finding's requests.
+  /// That leaves out those that fail for another reason, such as having no server at all.
+  var lackingLocations: [Int] {
+    scene.usable.indices.filter {
+      scene.usable[$0] < 1 && scene.diagnosis.count(of: finding, in: $0) > 0
+    }
+  }
   var inFlight: [String] {
     [
       "\(state), but these requests were sent earlier", "\(state), but these were sent earlier",

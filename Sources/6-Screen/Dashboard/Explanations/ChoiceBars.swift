@@ -21,7 +21,9 @@ struct ChoiceBars {
   /// The label of the second bar, which shows either alternative settings or the run without the
   /// latest fault ("Without kill n1"). In the second case, the label is nil if the fault has ended
   /// or only repeats an earlier fault.
-  private let alternativeName: Phrase?
+  private var alternativeName: Phrase?
+  /// When the fault began that the other run lacks.
+  private(set) var omittedAt: Instant?
   /// Whether the partition began so recently that a failover may still happen.
   private let isEarly: Bool
   /// Whether requests will be served without a quorum once the nodes have detected the partition.
@@ -82,6 +84,7 @@ struct ChoiceBars {
         name += " at " + NumberFormat.clock(wholeSeconds: omitted.at)
       }
       alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil
+      omittedAt = omitted?.at
       extraLosses = 0
       fork = baseline?.fork.simulation
     } else {
@@ -121,6 +124,10 @@ struct ChoiceBars {
       ? "R=\(settings.storage.r) W=\(settings.storage.w)"
       : "fencing \(settings.replication.fencing ? "on" : "off")"
   }
+
+  var height: Int { alternativeName == nil ? 1 : 2 }
+
+  mutating func removeAlternative() { alternativeName = nil }
 
   /// Whether there is a second run to compare with.
   var hasFork: Bool { isMeasured && alternativeName != nil }
@@ -167,7 +174,7 @@ struct ChoiceBars {
     return Self.note(now, isWide: true)
   }
 
-  /// Draws the bars in rows `y` and `y + 1`.
+  /// Draws the bars in `height` rows from `y` on.
   func draw(_ canvas: inout Canvas, _ y: Int) {
     let isWide = isWide(canvas.width)
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]

@@ -27,20 +27,21 @@ enum CostWording {
       }
     }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
+    if let lost = cost.lostWrites {
+      let count = Phrase.bold(NumberFormat.count(lost.actual), .failed)
+      parts.append(Phrase("writes lost \(NumberFormat.count(lost.baseline)) → ") + count)
+    }
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
     let length = OutcomeRecord.slice * cost.period.count
     if parts.isEmpty {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
       guard length >= .seconds(2) else { return [] }
-      // Lost writes are a cost too, but the two runs aren't compared in those.
-      let before = simulation.pastActions.first { $0.at == cost.at }?.loss ?? Loss()
-      let hasLost = simulation.loss.since(before).writes > 0
-      // Nor are they in the requests of a tier beside the database, such as the bank.
+      // The two runs aren't compared in the requests of a tier beside the database, such as the bank.
       let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
       let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
       let scope = aside.map { " outside the " + $0.name } ?? ""
-      parts = [.soft((hasLost ? "no extra errors" : "no measurable cost") + scope)]
+      parts = [.soft("no measurable cost" + scope)]
     }
     parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
     return parts

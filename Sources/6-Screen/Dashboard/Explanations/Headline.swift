@@ -31,114 +31,12 @@ struct Headline {
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } }
     }
     let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
-    let (names, count) = (states, faultCount)
+    let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
+    let names = state.wordings
     let wordings =
-      stating(names, results) + stating(names, isSecondSmall ? brief : []) + stating(count, results)
-      + results + brief + bare
+      stating(names, results) + stating(names, isSecondSmall ? brief : [])
+      + stating(state.counts, results) + results + brief + bare
     return wordings.first { $0.columns <= width } ?? wordings.last!
-  }
-
-  /// Such as `3 faults`, for several that have no room for their names.
-  private var faultCount: [String] {
-    faults.count > 1 && !scene.hidesCause ? [counted(faults.count, "fault")] : []
-  }
-
-  private var faults: [FaultTimeline] { scene.disruptions.uniqued { $0.action.label(simulation) } }
-
-  /// The state of the cluster, in wordings from long to short.
-  private var states: [String] {
-    if scene.hidesCause {
-      // A cluster can serve some stale reads before anything has happened to it.
-      let isWrong = diagnosis.isDisrupted || !diagnosis.harms.isEmpty && !scene.disruptions.isEmpty
-      return isWrong ? ["Something is wrong"] : []
-    }
-    let faults = faults
-    let blamed = diagnosis.blamedFaults.map(simulation.continuation)
-    // The active faults must not take the blame for one that has just ended.
-    // Omitting an old crash can change a fork by chance, so a request must have run into it.
-    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
-    let isOverloaded = diagnosis.mainFailures.contains { $0.kind == .overloaded }
-    let ended = blamed.filter { fault in
-      guard let end = fault.endedAt else { return false }
-      // No request runs into a load, which matters while it lasts and in the overload that it leaves.
-      let isLoad = fault.action.record?.group == .load
-      return met.contains(fault.number) || isLoad && (isOverloaded || end > diagnosis.start)
-    }
-    if !faults.isEmpty, !scene.isMeasuring, !ended.isEmpty {
-      let all = faults + ended
-      let named = FaultText.state(of: all, simulation, capitalized: true)
-      let active = blamed.contains(where: \.isActive) ? [kinds(of: faults)] : []
-      return (FaultText.canName(all, simulation) ? [named] : []) + [kinds(of: all)] + active
-    }
-    // Nor must they take it for an overload that experiments have shown to be there without them.
-    let isOwnOverload =
-      blamed.isEmpty && diagnosis.blame != Blame()
-      && diagnosis.mainFailures.first?.kind == .overloaded
-    if !scene.isMeasuring, isOwnOverload || wasAsSlowBefore, let bottleneck = scene.bottleneck {
-      let limit = bottleneck.title + " is the bottleneck"
-      let both = faults.isEmpty ? [] : ["\(kinds(of: faults)), but \(limit)"]
-      return both + [limit.capitalizedFirst]
-    }
-    let others = faults.filter { !$0.action.isPartition }
-    // A deposed primary that no client reaches does no harm.
-    let isSplitBrain =
-      scene.settings.storage.engine == .primaryReplica
-      && scene.leaders.nodes(claims: true).contains { simulation.host($0).servedPerSecond > 0 }
-    let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
-    guard others.isEmpty else {
-      let named =
-        others.count == 1 && faults.count > 1
-        ? "\(partitioned), and \(FaultText.state(of: others, simulation))"
-        : FaultText.state(of: faults, simulation, capitalized: true)
-      return (FaultText.canName(faults, simulation) ? [named] : []) + [kinds(of: faults)]
-    }
-    if !faults.isEmpty { return [partitioned] }
-    if scene.situation.isRepaired { return ["Healed"] }
-    if diagnosis.outcomes.total == 0 { return [simulation.isQuiet ? "No traffic" : "Starting"] }
-    let isHealthy = diagnosis.harms.isEmpty && !diagnosis.hasBacklog && delay == nil
-    let loss = scene.settings.network.loss
-    if loss > 0 { return [NumberFormat.percent(loss) + " packet loss"] }
-    let state = isHealthy && !scene.hasLostWork ? "Healthy" : "No faults"
-    guard scene.state.focus == .path || !isHealthy, scene.marksBottleneck,
-      let bottleneck = scene.bottleneck
-    else { return [state] }
-    return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
-  }
-
-  /// Whether slowness is all that clients suffer, and they had about as much just before the faults.
-  private var wasAsSlowBefore: Bool {
-    guard harms.isEmpty, scene.lesson == nil, let first = faults.first else { return false }
-    let record = simulation.metrics.outcomes
-    let end = Diagnosis.slice(at: first.at)
-    let start = end - diagnosis.window.count
-    guard start >= max(0, record.current - OutcomeRecord.capacity + 1) else { return false }
-    let (before, now) = (
-      record.outcomes(in: start..<end).share(\.slow), diagnosis.outcomes.share(\.slow)
-    )
-    return now >= Harm.Kind.slow.threshold && before > 0.8 * now
-  }
-
-  /// Names several faults in few words, such as `Partition, gray n1, earlier burst; n2 down`.
-  private func kinds(of faults: [FaultTimeline]) -> String {
-    let down = faults.filter { $0.isActive && $0.action.isCrash }.compactMap(\.host).uniqued
-      .sorted { ($0.count, $0) < ($1.count, $1) }
-    let others = faults.filter { $0.host.map(down.contains) != true }.compactMap { fault in
-      let name: String? =
-        switch fault.action {
-        case .outage: "outage"
-        case .resize: "restart"
-        case .coldCache: "cache flush"
-        case .kill(let host), .wipe(let host): "crash of \(host)"
-        case .fault(let verb, let host, _) where fault.action.degradation != nil: "\(verb) \(host)"
-        default: fault.action.record?.name
-        }
-      return name.map { fault.isActive ? $0 : "earlier " + $0 }
-    }
-    let dead = down.count <= 2 ? down.listed : counted(down.count, "server")
-    return [
-      others.uniqued.joined(separator: ", ").capitalizedFirst, down.isEmpty ? "" : dead + " down",
-    ]
-    .filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
   /// Whether a request that will time out counts as failed or as waiting depends only on its age, so

@@ -21,7 +21,8 @@ extension PartitionShape {
     case .halves, .majorityMinority, .bridge, .oneWay: break
     }
     // The sides are those of the nodes that there were at the time.
-    guard !simulation.pastActions.contains(where: \.action.changesMembers),
+    let later = simulation.pastActions.drop { $0.action != .partition(self) }
+    guard !later.contains(where: \.action.changesMembers),
       let links = try? simulation.blockedLinks(of: self).first
     else { return [.halves, .oneWay].contains(self) ? ["half", "half"] : general }
     let sides = [links.from, links.to].map { simulation.storageNodes.filter($0.contains) }

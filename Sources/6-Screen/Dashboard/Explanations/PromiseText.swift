@@ -37,7 +37,7 @@ enum PromiseText {
     let hazards = promises.database.freshReads.hazards
     if hazards.contains(.skewedClock), !hidesFaults { return (.stale, labels(.skewedClock)) }
     // A cluster with fewer than N nodes has fewer than N replicas of each key.
-    let replicas = promises.n == settings.storage.n ? "N" : counted(promises.n, "node")
+    let replicas = promises.n == settings.storage.n ? "N" : counted(promises.n, "replica")
     guard promises.isQuorumPossible else {
       let excess = "\(promises.r ?? 0 > promises.n ? "R" : "W") > \(replicas)"
       return (.failed, ["\(excess): no quorum is possible", "\(excess): impossible"])
@@ -87,7 +87,7 @@ enum PromiseText {
     case .cache: ["a cache can return a stale value", "cache may be stale"]
     case .disjointQuorums, .multiPrimary, .replicaReads, .highWatermark, .changedSetting:
       ["reads can miss the latest write", "reads can be stale"]
-    case .partialQuorum: ["serves without a quorum: can be stale", "partial: may be stale"]
+    case .partialQuorum: ["partial quorum: reads can be stale", "partial: may be stale"]
     case .sloppyQuorum: ["sloppy quorum: reads can still be stale", "sloppy: may be stale"]
     case .conflicts: ["concurrent writes overwrite each other", "conflicts lose writes"]
     case .skewedClock: ["clock skew can cause lost writes", "clock skew: data loss"]

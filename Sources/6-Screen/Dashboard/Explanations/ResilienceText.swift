@@ -20,7 +20,10 @@ struct ResilienceText {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
-    return wordings(for: faults.last { $0.action.degradation == .lossy && isSlow } ?? latest)
+    let lossy = faults.last { $0.action.degradation == .lossy && isSlow }
+    // So does any other fault, beside a load that no server notices.
+    let other = faults.last { $0.action.record?.group != .load && scene.bottleneck == nil }
+    return wordings(for: lossy ?? other ?? latest)
   }
 
   private var isSlow: Bool { diagnosis.outcomes.share(\.slow) >= Harm.Kind.slow.threshold }

@@ -22,6 +22,16 @@ extension Scene {
     }
   }
 
+  /// The requests of a period as long as the present one, just before a fault. Nil if they are no
+  /// longer on record.
+  func diagnosis(before fault: FaultTimeline) -> Diagnosis? {
+    // The fault also hit the requests that were in flight when it began.
+    let end = Diagnosis.slice(at: fault.at - Outcomes.stallAfter)
+    let start = end - diagnosis.window.count
+    let oldest = max(0, simulation.metrics.outcomes.current - OutcomeRecord.capacity + 1)
+    return start >= oldest ? Diagnosis(simulation, slices: start..<end) : nil
+  }
+
   var isMeasuring: Bool { unmeasuredChange != nil }
 
   /// When a fault has begun or ended since the diagnosed requests, so that they say nothing about the

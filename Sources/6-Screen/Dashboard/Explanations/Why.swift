@@ -56,19 +56,23 @@ struct Why {
     let blocking = simulation.faults.reversed().filter {
       scene.isBlocking($0) && $0.at < diagnosis.end && $0.endedAt ?? scene.now >= diagnosis.end
     }.uniqued { $0.host ?? $0.action.text }
-    return [(causes, true), (causes, false), ([causes[0]], false)].map { causes, withFaults in
+    func sentence(_ causes: [Diagnosis.Finding], naming: ([FaultTimeline]) -> String) -> Phrase {
       let parts = causes.map {
         // A request records only one of the faults that took its quorum or its leader.
         let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && blocking.count > 1
         let faults = isJoint ? blocking : CauseText($0, scene).faults
-        let named =
-          withFaults && !faults.isEmpty ? " (\(FaultText.reason(faults, simulation)))" : ""
-        let reason = $0.kind.isStale ? " (stale reads)" : named
-        return Phrase.strong($0.title(simulation)) + Phrase(reason)
+        let reason = $0.kind.isStale ? "stale reads" : faults.isEmpty ? "" : naming(faults)
+        return Phrase.strong($0.title(simulation)) + Phrase(reason.isEmpty ? "" : " (\(reason))")
       }
       return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
         + "."
     }
+    return [causes, [causes[0]]].flatMap { causes in
+      [
+        sentence(causes) { FaultText.reason($0, simulation) },
+        sentence(causes) { FaultText.brief($0) },
+      ]
+    } + [sentence([causes[0]]) { _ in "" }]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
@@ -91,7 +95,10 @@ struct Why {
       findings.dropFirst().reduce(Phrase()) { line, next in
         let text = CauseText(next, scene)
         let isDetailed = text.isActive && !next.kind.isLackOfReplicas && !next.kind.isStale
-        return line + (next.kind.isStale && !first.kind.isStale ? " Stale reads: " : " Also: ")
+        let lead =
+          next.kind.isStale == first.kind.isStale
+          ? "Also" : next.kind.isStale ? "Stale reads" : next.isLate ? "Late" : "Errors"
+        return line + Phrase(" \(lead): ")
           + .strong(next.title(simulation)) + Phrase(isDetailed ? detail(text) : "") + "."
       }
     }
@@ -155,14 +162,9 @@ struct Why {
   /// The share of requests that an overload made fail before the first fault, if it is much of
   /// the present share.
   private var failedBeforeTheFaults: Double? {
-    guard let first = simulation.faults.first, first.isActive else { return nil }
-    // The fault also hit the requests that were in flight when it began.
-    let end = Diagnosis.slice(at: first.at - Outcomes.stallAfter)
-    let start = end - diagnosis.window.count
-    guard start >= max(0, simulation.metrics.outcomes.current - OutcomeRecord.capacity + 1) else {
-      return nil
-    }
-    let before = Diagnosis(simulation, slices: start..<end)
+    guard let first = simulation.faults.first, first.isActive,
+      let before = scene.diagnosis(before: first)
+    else { return nil }
     let share = before.outcomes.share(\.failed)
     let isLarge = share > diagnosis.outcomes.share(\.unserved) / 4
     return isLarge && before.mainFailures.first?.kind == .overloaded ? share : nil

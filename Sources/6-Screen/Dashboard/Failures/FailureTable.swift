@@ -85,6 +85,8 @@ struct FailureTable {
 
   func draw(_ canvas: inout Canvas, chosen: Int) {
     canvas.hline(0, 0, canvas.width)
+    canvas.phrase(
+      2, 0, .longest([.soft(" failure, where it hurts most "), ""], within: ends.title - 2))
     canvas.phrase(ends.title + Self.gap - 1, 0, .soft(" clients get "))
     canvas.phraseRight(ends.lost + 1, 0, .soft(" writes lost "))
     let (lines, height) = (lines, canvas.height - 1)

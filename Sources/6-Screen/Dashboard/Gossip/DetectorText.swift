@@ -91,7 +91,7 @@ struct DetectorText {
         return [bar + timeout, bar + "  ┊ timeout " + range, "┊ timeout " + range].map(Phrase.soft)
       }
       // A node that works has a full bar if any one of the leaders that it follows is silent.
-      let bar = "━ longest silence of a leader it follows"
+      let bar = "━ longest silence among a node's leaders"
       return [bar + timeout, bar + "  ┊ timeout " + range, bar].map(Phrase.soft)
     }
     let marks = all.map { "\($0.name) at \($0.value)" }

@@ -20,7 +20,13 @@ enum CostPanel: Panel {
       return NodeGridView.drawGossipSpread(scene, &canvas)
     }
     let rows = ActionRows.rows(scene, limit: max(1, canvas.height))
-    let choice = scene.choice
+    var choice = scene.choice
+    // The row of a harmless fault says as much as its bar, which a small panel needs for the harmful one.
+    if canvas.height <= 6, rows.contains(where: \.isCostly),
+      rows.contains(where: { $0.at == choice?.omittedAt && $0.isHarmless })
+    {
+      choice?.removeAlternative()
+    }
     let planned = PlannedActions(scene)
     if rows.isEmpty, choice == nil, !scene.diagnosis.affectsClients, !scene.hasLostWork {
       if planned.isEmpty {
@@ -92,11 +98,11 @@ enum CostPanel: Panel {
   ) -> [ActionRows.Row] {
     let height = canvas.height - (hasMessage ? 2 : 1)
     let bars = canvas.height >= 5 ? choice : nil
-    let isTight = height - (bars == nil ? 0 : 2) < 2
+    let isTight = height - (bars?.height ?? 0) < 2
     let needsWhy =
       !scene.isMeasuring && (scene.diagnosis.affectsClients || scene.diagnosis.hasBacklog)
     let rows = hasMessage && isTight && needsWhy ? [] : rows
-    var free = height - min(1, rows.count) - (bars == nil ? 0 : 2)
+    var free = height - min(1, rows.count) - (bars?.height ?? 0)
     let keys = free >= 3 && !hasMessage ? SuggestedKeys.keys(scene, choice: choice) : []
     if !keys.isEmpty { free -= 1 }
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: min(3, free))
@@ -114,7 +120,7 @@ enum CostPanel: Panel {
     drawWhy(why, &canvas, y)
     y += why.count + (free > 0 ? 1 : 0)
     bars?.draw(&canvas, y)
-    draw(keys, &canvas, min(height, y + (bars == nil ? 0 : 3)))
+    draw(keys, &canvas, min(height, y + (bars.map { $0.height + 1 } ?? 0)))
     return shown
   }
 

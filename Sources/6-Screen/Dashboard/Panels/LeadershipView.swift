@@ -97,7 +97,9 @@ enum LeadershipView {
       return nil
     }
     let length = NumberFormat.duration(seconds: (scene.now - end.at).seconds)
-    let text = "no \(scene.leaders.word) for \(length)"
+    // A fenced primary can still serve reads.
+    let isFenced = groups[end.group]!.contains { $0.until == nil && $0.fencedAt != nil }
+    let text = (isFenced ? "fenced" : "no " + scene.leaders.word) + " for " + length
     guard scene.leaders.groups > 1 else { return [text] }
     let brief =
       "none for "

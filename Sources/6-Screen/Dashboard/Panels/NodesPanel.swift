@@ -152,8 +152,14 @@ enum NodesPanel: Panel {
   {
     let width = columns.rows[0].frame.width - scene.nameWidth
     // Show the load only if there is room for its label, either in the box's bottom border or in
-    // the heading.
-    let showsLoad = columns.isBoxed || columns.frames.allSatisfy { $0.width >= 28 } && width >= 21
+    // the heading, and for the words of a status.
+    var hasRoom: Bool {
+      width >= 28
+        || columns.rows.allSatisfy { index, _ in
+          scene.nodes[index].state != .up || max(7, mark(scene, index).columns) + 14 <= width
+        }
+    }
+    let showsLoad = columns.isBoxed || columns.frames.allSatisfy { $0.width >= 28 } && hasRoom
     let showsHints = columns.isBoxed && width >= 36 && scene.settings.storage.engine == .leaderless
     for (location, frame) in columns.frames.enumerated() {
       canvas.inside(frame) { part in
@@ -209,7 +215,7 @@ enum NodesPanel: Panel {
     let word =
       areLate
       ? (kind.map { " of " + $0.plural } ?? "") + " in time"
-      : kind.map { $0 == .read ? " readable" : isCounted ? " written" : " writable" }
+      : kind.map { $0 == .read ? " readable" : isCounted ? " writes ok" : " writable" }
         ?? " available"
     let fits = areLate || word.columns <= room
     var figures = [percent + Phrase(fits ? word : " ok", style)]
@@ -382,6 +388,7 @@ enum NodesPanel: Panel {
     case .left?: return .soft("○ left")
     case nil:
       guard case .heartbeats = scene.detection else { return .soft("· unknown") }
+      if node.state == .up, let fault, !scene.hidesCause { return .strong("≈ " + fault) }
       return .soft(scene.contacts[node.id.index] == nil ? "· no replica" : "· no leader")
     }
   }

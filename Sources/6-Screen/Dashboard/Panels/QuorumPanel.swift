@@ -300,14 +300,13 @@ enum QuorumPanel: Panel {
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
       let subject = names == ["here"] ? .soft("clients reach ") : who + .soft(" reaches ")
-      if spare >= label.columns + subject.columns - widest - 1 {
-        let isHeldUp =
-          can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
-        let line = prefix + subject + count
-        return .longest(
-          [line + .soft(isHeldUp ? " while it moves" : ""), line], within: max(width, line.columns))
-      }
-      return (spare >= label.columns ? prefix : "") + who + " " + count
+      let line =
+        spare >= label.columns + subject.columns - widest - 1
+        ? prefix + subject + count : (spare >= label.columns ? prefix : "") + who + " " + count
+      let isHeldUp =
+        can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
+      let reasons = isHeldUp ? [" while it moves", " (moving)", ""] : [""]
+      return .longest(reasons.map { line + .soft($0) }, within: max(width, line.columns))
     }
   }
 }

@@ -86,7 +86,7 @@ struct ReplicaTree {
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 2, bottom: 1)) { part in
       if let leader { return drawName(leader, &part, x: 0, y: 0) }
       let word = scene.leaders.word
-      let lack = members.contains(where: \.isPrimary) ? "✗ \(word) can't serve" : "✗ no \(word)"
+      let lack = members.contains(where: \.isPrimary) ? "✗ \(word) takes no writes" : "✗ no \(word)"
       let problem = isSplit ? "✗ split brain" : lack
       part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }

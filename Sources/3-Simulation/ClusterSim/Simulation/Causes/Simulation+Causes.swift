@@ -36,7 +36,7 @@ extension Cause {
 // The methods are `mutating` so that calling them doesn't copy the simulation.
 extension Simulation.State {
   /// How long after a fault has ended it can still be blamed for a failed request or a stale read.
-  private static var aftermath: SimDuration { .seconds(10) }
+  static var aftermath: SimDuration { .seconds(10) }
 
   @inline(never)
   mutating func explainSymptoms() {

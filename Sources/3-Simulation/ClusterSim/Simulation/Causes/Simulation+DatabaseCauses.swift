@@ -229,9 +229,14 @@ extension Simulation.State {
     // requests fail in two ways. In Raft, a follower that misses heartbeats can depose the leader.
     // And with any engine, the affected follower may be a former leader to which some nodes still
     // send requests. A leader that has lasted has done without the followers that are down.
-    for follower in followers
-    where (!isSteady || isRaft && world.hosts[follower.index].isRunning) && fault == nil {
-      fault = recentObstacle(from: leader, to: follower)?.fault
+    // Of several such faults, the last to begin or end is the likeliest to have changed the leader.
+    if fault == nil {
+      let suspects = followers.filter { !isSteady || isRaft && world.hosts[$0.index].isRunning }
+        .compactMap { recentObstacle(from: leader, to: $0)?.fault }
+      fault =
+        faults(since: (world.now - Self.aftermath).nanoseconds).map(\.timeline)
+        .filter { suspects.contains($0.number) }
+        .max { $0.endedAt ?? $0.at < $1.endedAt ?? $1.at }?.number
     }
     // A coordinator that has just come back can have missed a failover or the move of a shard.
     if !isSteady, fault == nil { fault = recentObstacle(from: leader, to: coordinator)?.fault }

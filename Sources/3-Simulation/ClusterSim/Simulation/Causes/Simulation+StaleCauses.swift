@@ -57,10 +57,11 @@ extension Simulation.State {
     if !isFromTier, isLost(operation, read) {
       // A cache loses its writes only by dying, whatever else separates it from the reader.
       let isCached = world.hosts[read.writer.index].kind == .cache
-      let fault =
-        faults.oldest {
-          isCached ? $0.down?.contains(read.writer) == true : $0.hides(read.writer, from: last)
-        } ?? faults.oldest(where: \.isDetectable)
+      let own = faults.oldest {
+        isCached ? $0.down?.contains(read.writer) == true : $0.hides(read.writer, from: last)
+      }
+      let areAllCached = world.ledger.lost.count(.cache) == world.ledger.lost.destroyed
+      let fault = own ?? faults.oldest { $0.isDetectable && !areAllCached }
       return Cause(.lostWrite, host: read.writer, fault: fault?.timeline.number)
     }
     guard read.isFromCache || isFromTier else { return replicaCause(of: operation, read, faults) }

@@ -11,13 +11,15 @@ public struct Counterfactuals {
     /// True for a setting change, and for any action that is taken during a fault but is not itself
     /// a fault.
     let isAdjustment: Bool
+    /// What had been lost before the action.
+    let earlierLoss: Loss
     var actualTally: Tally
     var baselineTally: Tally
     /// The end of the action's period, or nil while it lasts.
     var end: Instant?
     /// The main run's sums that the baseline has yet to reach: the one that it is running to, and
     /// the latest. A baseline can lag by hours, so those in between are dropped.
-    var pending: [(at: Instant, sum: Tally.Sum, isFinal: Bool)] = []
+    var pending: [(at: Instant, sum: Tally.Sum, loss: Loss, isFinal: Bool)] = []
     /// Whether the cost can't change any more.
     var isFinal = false
 
@@ -136,7 +138,7 @@ public struct Counterfactuals {
       Entry(
         cost: cost, baseline: fits ? fork(applying: earlier) : nil,
         isAdjustment: action.isSetting || !isFault && !after.injected.activeFaults.isEmpty,
-        actualTally: Tally(from: now), baselineTally: Tally(from: now)))
+        earlierLoss: before.loss, actualTally: Tally(from: now), baselineTally: Tally(from: now)))
     if entries.count > Self.maxEntries { entries.removeFirst() }
   }
 
@@ -158,7 +160,7 @@ public struct Counterfactuals {
     }
     let sum = entry.actualTally.sum(until: entry.end, in: simulation)
     if entry.pending.count > 1 { entry.pending.removeLast() }
-    entry.pending.append((simulation.now, sum, entry.isClosed(entry.actualTally)))
+    entry.pending.append((simulation.now, sum, simulation.loss, entry.isClosed(entry.actualTally)))
   }
 
   /// Performs the once-a-second updates if the main run has entered a new second.
@@ -229,6 +231,9 @@ public struct Counterfactuals {
     entry.cost.actual = actual.sum.outcomes
     entry.cost.baseline = baseline.outcomes
     entry.cost.latency = LatencyChange(baseline: baseline.latencies, actual: actual.sum.latencies)
+    entry.cost.compareLosses(
+      baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
+      actual: actual.loss.since(entry.earlierLoss))
     entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
     if entry.isFinal { entry.pending = [] }
   }

@@ -1,0 +1,115 @@
+import ClusterSim
+import Formatting
+import Studies
+
+/// The headline's first sentence, which gives the state of the cluster.
+struct HeadlineState {
+  private let scene: Scene
+  /// Whether every request succeeds, but something is slow or behind.
+  private let isDelayed: Bool
+  private let faults: [FaultTimeline]
+  private var diagnosis: Diagnosis { scene.diagnosis }
+  private var simulation: Simulation { scene.simulation }
+
+  init(_ scene: Scene, isDelayed: Bool) {
+    self.scene = scene
+    self.isDelayed = isDelayed
+    faults = scene.disruptions.uniqued { $0.action.label(scene.simulation) }
+  }
+
+  /// The wordings, from long to short.
+  var wordings: [String] {
+    if scene.hidesCause {
+      // A cluster can serve some stale reads before anything has happened to it.
+      let isWrong = diagnosis.isDisrupted || !diagnosis.harms.isEmpty && !faults.isEmpty
+      return isWrong ? ["Something is wrong"] : []
+    }
+    if !scene.isMeasuring, let wordings = withEndedFaults ?? ownBottleneck { return wordings }
+    return faults.isEmpty ? withoutFaults : activeFaults
+  }
+
+  /// Wordings for several faults that have no room for all of their names, such as `3 faults`.
+  var counts: [String] {
+    guard faults.count > 1, !scene.hidesCause else { return [] }
+    let count = counted(faults.count, "fault")
+    let blamed = faults.filter { fault in
+      diagnosis.blamedFaults.contains { $0.number == fault.number }
+    }
+    guard !scene.isMeasuring, (1..<faults.count).contains(blamed.count) else { return [count] }
+    return [
+      "\(FaultText.brief(blamed, capitalized: true)), \(faults.count - blamed.count) more", count,
+    ]
+  }
+
+  private var activeFaults: [String] {
+    // A deposed primary that no client reaches does no harm.
+    let isSplitBrain =
+      scene.settings.storage.engine == .primaryReplica
+      && scene.leaders.nodes(claims: true).contains { simulation.host($0).servedPerSecond > 0 }
+    let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
+    let others = faults.filter { !$0.action.isPartition }
+    guard !others.isEmpty else { return [partitioned] }
+    guard others.count == 1, faults.count > 1 else { return naming(faults) }
+    return [
+      "\(partitioned), and \(FaultText.state(of: others, simulation))",
+      FaultText.brief(faults, capitalized: true),
+    ]
+  }
+
+  /// The active faults must not take the blame for one that has just ended.
+  private var withEndedFaults: [String]? {
+    let blamed = diagnosis.blamedFaults.map(simulation.continuation)
+    // Omitting an old crash can change a fork by chance, so a request must have run into it.
+    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
+    let isOverloaded = diagnosis.mainFailures.contains { $0.kind == .overloaded }
+    let ended = blamed.filter { fault in
+      guard let end = fault.endedAt else { return false }
+      // No request runs into a load, which matters while it lasts and in the overload that it leaves.
+      let isLoad = fault.action.record?.group == .load
+      return met.contains(fault.number) || isLoad && (isOverloaded || end > diagnosis.start)
+    }
+    guard !faults.isEmpty, !ended.isEmpty else { return nil }
+    return naming(faults + ended)
+      + (blamed.contains(where: \.isActive) ? [FaultText.brief(faults, capitalized: true)] : [])
+  }
+
+  /// Nor must they take the blame for an overload or a slowness that is there without them.
+  private var ownBottleneck: [String]? {
+    let isOwnOverload =
+      diagnosis.blamedFaults.isEmpty && diagnosis.blame != Blame()
+      && diagnosis.mainFailures.first?.kind == .overloaded
+    guard isOwnOverload || wasAsSlowBefore, let bottleneck = scene.bottleneck else { return nil }
+    let limit = bottleneck.title + " is the bottleneck"
+    return (faults.isEmpty ? [] : ["\(FaultText.brief(faults, capitalized: true)), but \(limit)"])
+      + [limit.capitalizedFirst]
+  }
+
+  /// Whether slowness is all that clients suffer, and they had about as much just before the faults.
+  private var wasAsSlowBefore: Bool {
+    guard diagnosis.harms.isEmpty, scene.lesson == nil,
+      let before = faults.first.flatMap(scene.diagnosis(before:))
+    else { return false }
+    let share = diagnosis.outcomes.share(\.slow)
+    return share >= Harm.Kind.slow.threshold && before.outcomes.share(\.slow) > 0.8 * share
+  }
+
+  private var withoutFaults: [String] {
+    if scene.situation.isRepaired { return ["Healed"] }
+    if diagnosis.outcomes.total == 0 { return [simulation.isQuiet ? "No traffic" : "Starting"] }
+    let loss = scene.settings.network.loss
+    if loss > 0 { return [NumberFormat.percent(loss) + " packet loss"] }
+    let isHealthy = diagnosis.harms.isEmpty && !diagnosis.hasBacklog && !isDelayed
+    let state = isHealthy && !scene.hasLostWork ? "Healthy" : "No faults"
+    guard scene.state.focus == .path || !isHealthy, scene.marksBottleneck,
+      let bottleneck = scene.bottleneck
+    else { return [state] }
+    return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
+  }
+
+  private func naming(_ faults: [FaultTimeline]) -> [String] {
+    let full = FaultText.state(of: faults, simulation, capitalized: true)
+    return (FaultText.canName(faults, simulation) ? [full] : []) + [
+      FaultText.brief(faults, capitalized: true)
+    ]
+  }
+}
