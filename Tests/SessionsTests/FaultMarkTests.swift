@@ -7,6 +7,11 @@ import Testing
 /// The ring, the nodes, the quorum and the leaders follow the faults.
 @Suite struct FaultMarkTests {
   /// Two of three masters are dead, and the masters are the voters.
+  @Test func groupOfAFaultyPrimary_staysInASmallPanel() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("shard-move", folder: nil))
+    screen.expect("+5 Y +2", says: ["group 1 "])
+  }
+
   @Test func failoverThatCannotCome_hasNoCountdown() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "6")
     screen.expect(

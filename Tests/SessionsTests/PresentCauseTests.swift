@@ -13,6 +13,11 @@ import Testing
       "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
   }
 
+  @Test func primaryWhoseShardHasMoved_isNotWaitedFor() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+11 Down Down K +2", says: ["requests", "to n3"], not: ["failover timeout"])
+  }
+
   @Test func grayPrimary_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect("+6 P Enter +11 Down Y +8", says: ["unavailable: n2 has a gray failure, and the"])

@@ -13,6 +13,10 @@ struct HarmSeries {
     let worse = RequestKind.allCases.max { of($0).excess < of($1).excess }!
     let range = worstInterval(following: worse)
     guard !range.isEmpty else { return range }
+    // Where the share swings widely, a late peak is a small part of a harm that is there all along.
+    if range.upperBound < slices.count, extra(in: 0..<range.lowerBound) > extra(in: range) {
+      return slices.indices
+    }
     // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
     let isPause = slices.count - range.upperBound <= of(worse).longestPause(in: range)
     return isPause ? range.lowerBound..<slices.count : range
@@ -22,6 +26,11 @@ struct HarmSeries {
   private var excess: Double { sum(slices.indices).share(count) - usual.share(count) }
 
   private func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
+
+  /// How many more requests of these slices are harmed than would be without the failure.
+  private func extra(in range: Range<Int>) -> Double {
+    Double(sum(range)[keyPath: count]) - usual.share(count) * Double(sum(range).total)
+  }
 
   private func of(_ requests: RequestKind) -> Self {
     Self(slices: slices.map { $0[requests] }, usual: usual[requests], kind: kind)

@@ -63,10 +63,11 @@ struct WhyDialog: Dialog {
     details = explained.compactMap { finding in
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
-      let said = Self.namesFaults(finding, isJoint: isJoint) ? text.state : ""
+      let isNamed = Self.namesFaults(finding, isJoint: isJoint) && !text.faults.isEmpty
+      let said = isNamed ? [text.state, FaultText.brief(text.faults)] : []
       let stranded = scene.simulation.strandedWritesClauses
       return text.specifics?
-        .first { !stranded.contains($0) && (said.isEmpty || !$0.contains(said)) }
+        .first { !stranded.contains($0) && !said.contains(where: $0.contains) }
         .map { (finding, $0) }
     }
     // The present causes come first, whatever each has cost.

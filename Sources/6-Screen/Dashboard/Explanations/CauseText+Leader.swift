@@ -45,7 +45,8 @@ extension CauseText {
   func unreplacedLeaderships(of host: HostView) -> [Leadership] {
     let leaderships = simulation.leaderships
     return leaderships.filter { led in
-      led.host == host.id && leaderships.last { $0.group == led.group }?.host == host.id
+      led.host == host.id && scene.leaders.groupsWithKeys.contains(led.group - 1)
+        && leaderships.last { $0.group == led.group }?.host == host.id
     }
   }
 

@@ -45,9 +45,8 @@ extension CauseText {
   /// The dead or gray voters with which some side of their group would have a majority. An even split
   /// has none, whoever has died. Nil if the replicas don't vote.
   private var decisiveVoters: [NodeID]? {
-    let groups = scene.leaders.groupLeaders.indices
-      .filter { scene.leaders.groups == 1 || simulation.shardCounts[$0] != nil }
-      .map(scene.promises.rules(ofGroup:)).filter { !$0.votingMembers.isEmpty }
+    let groups = scene.leaders.groupsWithKeys.map(scene.promises.rules(ofGroup:))
+      .filter { !$0.votingMembers.isEmpty }
     guard !groups.isEmpty else { return nil }
     let recorded = faults.map(\.host)
     return groups.flatMap { rules in
@@ -138,7 +137,7 @@ extension CauseText {
         rule = "a primary needs a majority of votes"
       }
     }
-    let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief]
+    let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief, rule]
     let failing = lackingLocations
     if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
     guard isPartition, let needed, !failing.isEmpty else { return general }
@@ -203,7 +202,7 @@ extension CauseText {
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {
       let lack = "some keys have no working \(replica)"
-      return ["\(shortage.full), so \(lack)", shortage.full, shortage.brief]
+      return ["\(shortage.full), so \(lack)", shortage.full, shortage.brief, lack]
     }
     return [
       "some requests find no working replica on their side of the partition",

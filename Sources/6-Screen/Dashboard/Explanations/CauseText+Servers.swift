@@ -6,9 +6,7 @@ import Studies
 extension CauseText {
   var delayed: [String] {
     guard finding.kind == .packetLoss, settings.network.transport == .tcp, isWaiting else {
-      let groups = scene.leaders.groupLeaders.indices.filter {
-        scene.leaders.groups == 1 || simulation.shardCounts[$0] != nil
-      }
+      let groups = scene.leaders.groupsWithKeys
       let unled = groups.count { scene.leaders.groupLeaders[$0] == nil }
       guard unled > 0, settings.storage.engine != .multiPrimary else {
         return ["\(state), and requests wait too long", state]
@@ -71,7 +69,9 @@ extension CauseText {
     if gray > 0 || views.contains(where: { $0.kind != host.kind })
       || !faults.allSatisfy(\.isActive)
     {
-      return ["requests went to \(hosts)\(because)", "requests went to \(hosts)"]
+      return [
+        "requests went to \(hosts)\(because)", FaultText.brief(faults), "requests went to \(hosts)",
+      ]
     }
     if case .resize = fault.action {
       return ["requests still go to \(hosts) during the restart", "requests still go to \(hosts)"]

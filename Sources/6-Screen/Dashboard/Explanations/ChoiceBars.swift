@@ -220,8 +220,10 @@ struct ChoiceBars {
         return .soft(diagnosis.isStale ? "DB is " : "") + .strong("CP")
       }
       let isWaiting = diagnosis.outcomes.stalled > diagnosis.outcomes.failed
-      let meaning =
-        isWaiting ? ": consistent, but not available" : ": fails rather than answer stale"
+      let refusal =
+        diagnosis.onlyAffected == .write
+        ? ": fails writes rather than diverge" : ": fails rather than answer stale"
+      let meaning = isWaiting ? ": consistent, but not available" : refusal
       return .strong("CP") + .soft(isWide ? meaning : "")
     case .ap:
       return .strong("AP") + .soft(isWide ? ": answers, even if it is stale" : "")

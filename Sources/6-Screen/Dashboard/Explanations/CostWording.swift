@@ -14,7 +14,7 @@ enum CostWording {
     let areServed = unserved.allSatisfy { $0 < Diagnosis.failingThreshold }
     let areComparable = areServed || abs(unserved[0] - unserved[1]) < Diagnosis.failingThreshold
     var kinds: [(Harm.Kind, String)] =
-      tradesWaitsForFailures(cost)
+      tradesWaitsForFailures(cost) || waitsForNextFault(cost, simulation)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
     kinds.append((.stale, "stale"))
     if areComparable { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
@@ -55,6 +55,15 @@ enum CostWording {
     }
     return !cost.actions[0].isSetting && changes[0] * changes[1] < 0
       && changes.allSatisfy { abs($0) >= Diagnosis.failingThreshold }
+  }
+
+  /// Whether requests were waiting when the next fault began, which may be what turned some of them
+  /// into failures.
+  private static func waitsForNextFault(_ cost: ActionCost, _ simulation: Simulation) -> Bool {
+    let timeout = simulation.settings.client.timeout
+    return [\Outcomes.failed, \.waited].allSatisfy {
+      cost.actual.share($0) >= Diagnosis.failingThreshold
+    } && simulation.faults.contains { $0.at > cost.at && $0.at < cost.at + timeout }
   }
 
   /// A smaller share that is alike in both runs is mostly of requests that the next action hit.

@@ -53,8 +53,11 @@ struct Headline {
     if outcomes.total == 0, waiting == 0, simulation.isQuiet {
       return [Phrase("The key ") + .key(".") + " lets you send requests by hand.", "No requests."]
     }
-    if scene.isMeasuring { return ["Measuring."] }
     let harms = harms
+    if scene.isMeasuring {
+      let earlier = harms.prefix(1).filter { $0.kind == .failed }
+      return earlier.map { Phrase("Measuring. Before, \($0.subject) failed.") } + ["Measuring."]
+    }
     if let harm = harms.first, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil,
       let end = diagnosis.endOfFailures
     {

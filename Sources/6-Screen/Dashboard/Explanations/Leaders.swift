@@ -27,6 +27,9 @@ struct Leaders {
   /// The leader of each group.
   private(set) var groupLeaders: [NodeID?] = []
 
+  /// The groups that have keys, counted from 0. All shards of the others have moved away.
+  private(set) var groupsWithKeys: [Int] = []
+
   /// How long a deposed leader is still shown as a leader after it steps down. Without this delay,
   /// the period with two leaders would be too brief to see.
   static let lingerTime = SimDuration.seconds(2)
@@ -37,6 +40,8 @@ struct Leaders {
       return
     }
     let (raft, counts) = (simulation.raftGroups, simulation.shardCounts)
+    let count = raft.isEmpty ? simulation.replicaGroups.count : raft.count
+    groupsWithKeys = (0..<count).filter { count == 1 || counts[$0] != nil }
     guard raft.isEmpty else {
       (word, groups) = ("leader", raft.count)
       groupLeaders = raft.map(\.leader)

@@ -95,10 +95,7 @@ struct Why {
       findings.dropFirst().reduce(Phrase()) { line, next in
         let text = CauseText(next, scene)
         let isDetailed = text.isActive && !next.kind.isLackOfReplicas && !next.kind.isStale
-        let lead =
-          next.kind.isStale == first.kind.isStale
-          ? "Also" : next.kind.isStale ? "Stale reads" : next.isLate ? "Late" : "Errors"
-        return line + Phrase(" \(lead): ")
+        return line + (next.kind.isStale && !first.kind.isStale ? " Stale reads: " : " Also: ")
           + .strong(next.title(simulation)) + Phrase(isDetailed ? detail(text) : "") + "."
       }
     }

@@ -79,7 +79,8 @@ struct DetectorText {
   var legend: [Phrase] {
     let all = thresholds
     guard !all.isEmpty else { return [] }
-    guard !scene.votersLackMajority || !scene.settings.replication.failsOverByItself else {
+    let canFailOver = scene.settings.replication.failsOverByItself && scene.settings.storage.n > 1
+    guard !scene.votersLackMajority || !canFailOver else {
       let state = "no node reaches a majority of the voters"
       return [state + ", so no failover", "no majority of voters, so no failover"].map(Phrase.soft)
     }

@@ -59,8 +59,10 @@ enum CostPanel: Panel {
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
       let isNoisy = choice?.isNoisy == true || shown.contains(where: \.isNoisy)
-      let warning: Phrase = isNoisy ? .soft("differences may be chance (packet loss)") : ""
-      drawTitle(title, notes: [warning, lead, hasPair ? legend : "", undo], scene, &canvas)
+      let subject = scene.simulation.loss.writes > 0 && canvas.width < 100 ? "" : "differences "
+      let warning: Phrase = isNoisy ? .soft(subject + "may be chance (packet loss)") : ""
+      drawTitle(
+        title, warning: warning, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
     }
   }
 
@@ -71,14 +73,16 @@ enum CostPanel: Panel {
     return height <= 5 && message.until != nil && !scene.simulation.faults.isEmpty ? nil : message
   }
 
-  /// Draws the title with the run's losses, and with those of the other notes that fit beside them.
+  /// Draws the title with the run's losses and the warning, and with those of the other notes that fit.
   private static func drawTitle(
-    _ title: String, notes: [Phrase], _ scene: Scene, _ canvas: inout Canvas
+    _ title: String, warning: Phrase = "", notes: [Phrase], _ scene: Scene, _ canvas: inout Canvas
   ) {
     let room = canvas.width - title.columns - 9
-    let losses = Phrase.longest(
-      scene.hidesCause ? [] : Losses.wordings(scene.simulation), within: room)
-    let note = notes.filter { !$0.isEmpty }.reduce(losses) { line, next in
+    let wordings = scene.hidesCause ? [] : Losses.wordings(scene.simulation)
+    let left = room - (warning.isEmpty ? 0 : warning.columns + 3)
+    // Panel 1 has the total of the losses, but nothing else warns.
+    let losses = wordings.first { $0.columns <= left } ?? (warning.isEmpty ? wordings.last : nil)
+    let note = ([warning] + notes).filter { !$0.isEmpty }.reduce(losses ?? "") { line, next in
       .longest([line + (line.isEmpty ? "" : "   ") + next, line], within: room)
     }
     drawTitle(title, note: note, scene, &canvas)

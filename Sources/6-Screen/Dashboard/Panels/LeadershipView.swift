@@ -31,13 +31,20 @@ enum LeadershipView {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
     }
     // Each row shows one node, or one replica group if there are several groups. If the rows don't
-    // all fit, keep the nodes that became leader most recently, or the groups that got or lost one
-    // most recently. Group rows are sorted by group number.
+    // all fit, keep the nodes that became leader most recently, or the groups without a sound
+    // leader and then those that got or lost one most recently. Group rows are sorted by group number.
     var rows: [Int] = []
     let byChange = leaderships.sorted { $0.until ?? $0.from < $1.until ?? $1.from }
     for leadership in isSingleGroup ? leaderships : byChange {
       let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group
       rows = rows.filter { $0 != row } + [row]
+    }
+    if !isSingleGroup {
+      let faulty = scene.disruptions.compactMap(\.host)
+      let troubled = rows.filter { group in
+        scene.leaders.groupLeaders[group - 1].map { faulty.contains(scene.name($0)) } ?? true
+      }
+      rows = rows.filter { !troubled.contains($0) } + troubled
     }
     let height = max(0, canvas.height - 2)
     rows = isSingleGroup ? rows.suffix(height) : rows.suffix(height).sorted()
@@ -74,10 +81,7 @@ enum LeadershipView {
 
   /// Leaves out the groups whose shards have all moved away, whose leaders lead no key.
   private static func leadershipsOfKeys(_ scene: Scene) -> [Leadership] {
-    let shards = scene.simulation.shardCounts
-    return scene.simulation.leaderships.filter {
-      scene.leaders.groups == 1 || shards[$0.group - 1] != nil
-    }
+    scene.simulation.leaderships.filter { scene.leaders.groupsWithKeys.contains($0.group - 1) }
   }
 
   /// When the leader stopped serving. A frozen one has, although it doesn't know that yet.

@@ -17,7 +17,7 @@ public struct ActionCost: Sendable {
   public internal(set) var baseline = Outcomes()
   /// How the action changed the latency of those that succeeded, or nil if that could be chance.
   public internal(set) var latency: LatencyChange?
-  /// The acknowledged writes that each run lost until the requests of `period` had their outcomes, or
+  /// The acknowledged writes that each run lost during `period` or within 2s of it, or
   /// nil unless the action clearly adds some.
   public internal(set) var lostWrites: (baseline: Int, actual: Int)?
   /// The switches and modes that the action changed on the side, each as `path=value`.

@@ -231,9 +231,12 @@ public struct Counterfactuals {
     entry.cost.actual = actual.sum.outcomes
     entry.cost.baseline = baseline.outcomes
     entry.cost.latency = LatencyChange(baseline: baseline.latencies, actual: actual.sum.latencies)
-    entry.cost.compareLosses(
-      baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
-      actual: actual.loss.since(entry.earlierLoss))
+    // Some losses come to light only just after a server has restarted or a partition has healed.
+    if time - (entry.end ?? time) <= .seconds(2) {
+      entry.cost.compareLosses(
+        baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
+        actual: actual.loss.since(entry.earlierLoss))
+    }
     entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
     if entry.isFinal { entry.pending = [] }
   }
