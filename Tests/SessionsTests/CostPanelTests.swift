@@ -54,6 +54,13 @@ import Testing
       lost[1].text.contains("writes lost \(lost[0].count) → \(lost[1].count)"), "\(lost[1].text)")
   }
 
+  @Test func plannedRestarts_shareARow_andASecondPartitionSaysThatItIsOne() throws {
+    var outage = try ScriptedScreen(builtIn: "dc-outage")
+    outage.expect("+36", says: ["restart 5 servers (planned)"])
+    var conflict = try ScriptedScreen(builtIn: "multi-primary-conflict")
+    conflict.expect("+10 P Enter +4", says: ["P another partition"])
+  }
+
   /// A slow node makes some of a retry storm's requests fail that would otherwise still wait.
   @Test func waitsThatTurnIntoFailures_areOneCost() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")

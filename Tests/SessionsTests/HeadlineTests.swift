@@ -5,6 +5,13 @@ import Testing
 
 /// Panel 1 says which faults are active and what clients get.
 @Suite struct HeadlineTests {
+  @Test func whileMeasuring_earlierFailuresAreDated_butNotThoseOfRequestsInFlight() throws {
+    var healed = try ScriptedScreen(builtIn: "default")
+    healed.expect("+2 P Enter +6 K", says: ["Measuring. Before, "])
+    var outage = try ScriptedScreen(builtIn: "raft-dc-outage")
+    outage.expect("+21", says: ["Measuring."], not: ["Before"])
+  }
+
   @Test func faultThatIsNotToBlame_isStillInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
     screen.expect("+2 Down K +7 a +3", says: ["n2 down, but the cache is the bottleneck"])

@@ -67,7 +67,7 @@ import Testing
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Without gray n1, as many fail: packet loss."])
+    screen.expect("+3 L +4 Y +2", says: ["Even without gray n1, as many fail: packet loss."])
   }
 
   /// n1 is partitioned from its peers, but serves until the node timeout fences it.

@@ -64,10 +64,11 @@ struct WhyDialog: Dialog {
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
       let isNamed = Self.namesFaults(finding, isJoint: isJoint) && !text.faults.isEmpty
-      let said = isNamed ? [text.state, FaultText.brief(text.faults)] : []
       let stranded = scene.simulation.strandedWritesClauses
-      return text.specifics?
-        .first { !stranded.contains($0) && !said.contains(where: $0.contains) }
+      func repeatsFaults(_ wording: String) -> Bool {
+        isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
+      }
+      return text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
         .map { (finding, $0) }
     }
     // The present causes come first, whatever each has cost.

@@ -60,7 +60,9 @@ struct ActionRows {
   private static func sharesRow(_ one: PastAction, _ two: PastAction) -> Bool {
     one.at == two.at && one.isPlanned == two.isPlanned && key(one.action) == key(two.action)
       && (one.action.isSetting || one.action.endsFault && key(one.action) != "K"
-        || one.isPlanned && one.action.isSameFault(as: two.action))
+        || one.isPlanned
+          && (one.action.isSameFault(as: two.action)
+            || [one, two].allSatisfy { $0.action.restartedHost != nil }))
   }
 
   /// Returns a single action that summarizes `actions`, for use in a label. The same fault on
@@ -70,6 +72,8 @@ struct ActionRows {
     let hosts = FaultText.list(actions.compactMap(\.host), of: "server")
     return switch actions.last! {
     case .kill: .kill(host: hosts)
+    case .restart where actions.allSatisfy({ $0.restartedHost != nil }):
+      .restart(host: FaultText.list(actions.compactMap(\.restartedHost), of: "server"))
     case .thaw where actions.allSatisfy({ $0.thawedHost != nil }):
       .thaw(host: FaultText.list(actions.compactMap(\.thawedHost), of: "server"))
     case let action where action.endsFault && actions.count > 1: .heal(fault: nil)
@@ -141,7 +145,8 @@ struct ActionRows {
           && cost.actual.differs(from: cost.baseline, in: count)
       }
       let harms = raises(\.unserved, by: 0) || raises(\.stale, by: Diagnosis.staleThreshold)
-      row.isCostly = harms && scene.disruptions.contains { $0.at == cost.at }
+      row.isCostly =
+        harms && scene.disruptions.contains { $0.at == cost.at || $0.action.isSameLoad(as: action) }
       row.isHarmless = !harms && cost.period.count >= Diagnosis.slice(at: .second(2))
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
@@ -171,6 +176,13 @@ struct ActionRows {
       guard pastActions.count == 1 else { return row }
       if let earlier = simulation.fault(replacedBy: fault) {
         row.label += .soft(" (was \(earlier))")
+      }
+      let isAdded = simulation.faults.contains {
+        $0.action.isPartition && $0.number < fault.number && $0.endedAt ?? scene.now >= fault.at
+      }
+      if fault.action.isPartition, isAdded, simulation.fault(repeatedBy: fault) == nil {
+        row.short = "another partition"
+        row.label = .strong("another ") + row.label
       }
       if let original = simulation.fault(repeatedBy: fault) {
         // Only a load lasts longer for being repeated.
@@ -362,7 +374,7 @@ struct ActionRows {
 
   private static func short(_ action: Action) -> String {
     switch action {
-    case .coldCache: "empty"
+    case .coldCache: "cold caches"
     case .ramp: "traffic"
     case .kill(let host): "kill \(host)"
     case .fault: action.record?.name ?? action.verb
@@ -376,6 +388,7 @@ struct ActionRows {
 }
 
 extension Action {
+  fileprivate var restartedHost: String? { if case .restart(let host) = self { host } else { nil } }
   fileprivate var thawedHost: String? { if case .thaw(let host) = self { host } else { nil } }
 
   fileprivate var changesMachines: Bool {

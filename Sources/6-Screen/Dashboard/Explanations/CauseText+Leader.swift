@@ -129,6 +129,16 @@ extension CauseText {
     return ["\(state), and \(obstacle)", state + ", so no failover", obstacle]
   }
 
+  /// Names the faults of the groups' running voters, which can keep an election from succeeding.
+  private func hamperedVoters(_ unreplaced: [Leadership]) -> String {
+    let voters = unreplaced.flatMap { scene.promises.rules(ofGroup: $0.group - 1).votingMembers }
+      .map(simulation.host).filter { $0.state == .up }.map(\.name)
+    let others = scene.disruptions.filter { fault in
+      fault.host.map(voters.contains) == true && !faults.contains { $0.number == fault.number }
+    }
+    return others.isEmpty ? "" : " (\(FaultText.state(of: others, simulation)))"
+  }
+
   var noLeader: [String]? {
     let isRaft = settings.storage.engine == .raft
     let role = settings.leaderWord
@@ -194,7 +204,7 @@ extension CauseText {
       } else if scene.settings.storage.n == 1 {
         "there is no replica to take over"
       } else if isRaft {
-        "no new leader has been elected"
+        "no new leader has been elected" + hamperedVoters(unreplaced)
       } else if let promoted {
         "the promoted \(scene.name(promoted.host)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

@@ -30,9 +30,9 @@ extension CauseText {
     scene.blockingFaults.contains { other in !faults.contains { $0.number == other.number } }
   }
 
-  /// The faults that take replicas away, but for those that these requests could have survived.
+  /// The faults that take replicas away, except those without which these requests would fail too.
   var blamedShortages: [FaultTimeline] {
-    // Without leaders, each fault takes a quorum from some of the keys that a partition has left one.
+    // Without leaders, every dead or gray node costs more keys their quorum during a partition.
     if settings.storage.engine == .leaderless, isPartition { return scene.blockingFaults }
     let met = scene.diagnosis.failures.flatMap(\.faults).map(\.number)
     let decisive = decisiveVoters?.map(scene.name)

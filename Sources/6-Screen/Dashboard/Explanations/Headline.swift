@@ -33,8 +33,10 @@ struct Headline {
     let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
     let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
     let names = state.wordings
+    // Figures from before a change must not look current, which matters more than the state's details.
+    let dated = scene.isMeasuring ? stating(names, [results[0]]) : []
     let wordings =
-      stating(names, results) + stating(names, isSecondSmall ? brief : [])
+      dated + stating(names, results) + stating(names, isSecondSmall ? brief : [])
       + stating(state.counts, results) + results + brief + bare
     return wordings.first { $0.columns <= width } ?? wordings.last!
   }
@@ -55,8 +57,11 @@ struct Headline {
     }
     let harms = harms
     if scene.isMeasuring {
-      let earlier = harms.prefix(1).filter { $0.kind == .failed }
-      return earlier.map { Phrase("Measuring. Before, \($0.subject) failed.") } + ["Measuring."]
+      guard let harm = harms.first, harm.kind == .failed,
+        scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
+      else { return ["Measuring."] }
+      let share = harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
+      return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
     }
     if let harm = harms.first, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil,
       let end = diagnosis.endOfFailures

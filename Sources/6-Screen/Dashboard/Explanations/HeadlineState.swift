@@ -73,7 +73,7 @@ struct HeadlineState {
       + (blamed.contains(where: \.isActive) ? [FaultText.brief(faults, capitalized: true)] : [])
   }
 
-  /// Nor must they take the blame for an overload or a slowness that is there without them.
+  /// The faults must not take the blame for an overload or a slowness that is there without them.
   private var ownBottleneck: [String]? {
     let isOwnOverload =
       diagnosis.blamedFaults.isEmpty && diagnosis.blame != Blame()

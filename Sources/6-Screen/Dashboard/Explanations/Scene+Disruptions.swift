@@ -32,6 +32,12 @@ extension Scene {
     return start >= oldest ? Diagnosis(simulation, slices: start..<end) : nil
   }
 
+  /// The main causes of the failures before an unmeasured change. A new fault also hits the requests in
+  /// flight, which were sent before it, but didn't fail before it.
+  var failuresBeforeTheChange: [Diagnosis.Finding] {
+    diagnosis.mainFailures.filter { !$0.faults.contains { $0.at >= diagnosis.end } }
+  }
+
   var isMeasuring: Bool { unmeasuredChange != nil }
 
   /// When a fault has begun or ended since the diagnosed requests, so that they say nothing about the

@@ -48,7 +48,7 @@ struct Why {
   /// While the headline is measuring amid other faults, says what harmed the requests before. The
   /// wordings go from long to short.
   private var beforeTheChange: [Phrase] {
-    let causes = diagnosis.mainFailures + diagnosis.mainStaleReads
+    let causes = scene.failuresBeforeTheChange + diagnosis.mainStaleReads
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
@@ -135,7 +135,7 @@ struct Why {
     let isNamed = named.contains(where: other.hasSameCause)
     if remaining > 0.9, !isNamed {
       let cause = other.title(fork.simulation).lowercasedFirst
-      return Phrase(" Without \(omitted.action.noun(simulation)), as many fail: \(cause).")
+      return Phrase(" Even without \(omitted.action.noun(simulation)), as many fail: \(cause).")
     }
     // The text of a lost quorum has all of its faults.
     guard !faults.isEmpty, !named[0].kind.isLackOfReplicas else { return nil }

@@ -123,9 +123,7 @@ struct ReplicaTree {
     }
     // A former primary lacks only the new one's first writes, which says nothing about its own.
     guard isRunning || member.age ?? .seconds(1) >= .seconds(1) else { return "lag -" }
-    // A dead member can lack just the writes that were on their way, whose age says little.
-    let age = isRunning || entries >= 10 ? member.age : nil
-    return age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
+    return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
       ?? "\(NumberFormat.compact(entries)) behind"
   }
 
