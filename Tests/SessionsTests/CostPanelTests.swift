@@ -61,6 +61,14 @@ import Testing
     conflict.expect("+10 P Enter +4", says: ["P another partition"])
   }
 
+  @Test func lostWrites_stayWhenTheBaselineFallsBehind() throws {
+    let pairs = try ["+3 B +12", "+3 B +16"].map { keys in
+      var screen = try ScriptedScreen(builtIn: "global-write")
+      return screen.text(after: keys).firstMatch(of: /writes lost \d+ → \d+/).map { String($0.0) }
+    }
+    #expect(pairs[0] != nil && pairs[0] == pairs[1], "\(pairs)")
+  }
+
   /// A slow node makes some of a retry storm's requests fail that would otherwise still wait.
   @Test func waitsThatTurnIntoFailures_areOneCost() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")

@@ -85,8 +85,11 @@ struct FailureTable {
 
   func draw(_ canvas: inout Canvas, chosen: Int) {
     canvas.hline(0, 0, canvas.width)
-    canvas.phrase(
-      2, 0, .longest([.soft(" failure, where it hurts most "), ""], within: ends.title - 2))
+    // Otherwise the legend of the marks stands here.
+    if namesBasis || rows.allSatisfy({ $0.evidence == nil }) {
+      let heading = Phrase.soft(" failure, where it hurts most ")
+      canvas.phrase(2, 0, .longest([heading, ""], within: ends.title - 2))
+    }
     canvas.phrase(ends.title + Self.gap - 1, 0, .soft(" clients get "))
     canvas.phraseRight(ends.lost + 1, 0, .soft(" writes lost "))
     let (lines, height) = (lines, canvas.height - 1)

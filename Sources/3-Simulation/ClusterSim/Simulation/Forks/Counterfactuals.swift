@@ -18,10 +18,15 @@ public struct Counterfactuals {
     /// The end of the action's period, or nil while it lasts.
     var end: Instant?
     /// The main run's sums that the baseline has yet to reach: the one that it is running to, and
-    /// the latest. A baseline can lag by hours, so those in between are dropped.
+    /// the latest. A baseline can lag by hours, so those in between are dropped, except for the last
+    /// one whose losses count.
     var pending: [(at: Instant, sum: Tally.Sum, loss: Loss, isFinal: Bool)] = []
     /// Whether the cost can't change any more.
     var isFinal = false
+
+    /// Whether the losses until this time count as the action's. Some come to light only just after a
+    /// server has restarted or a partition has healed.
+    func countsLosses(at time: Instant) -> Bool { time - (end ?? time) <= .seconds(2) }
 
     /// Whether the period is over, and none of its requests is still waiting in this tally's run.
     func isClosed(_ tally: Tally) -> Bool {
@@ -159,7 +164,11 @@ public struct Counterfactuals {
       entry.end = min(entry.end ?? ended, ended)
     }
     let sum = entry.actualTally.sum(until: entry.end, in: simulation)
-    if entry.pending.count > 1 { entry.pending.removeLast() }
+    if entry.pending.count > 1,
+      entry.countsLosses(at: entry.pending.last!.at) == entry.countsLosses(at: simulation.now)
+    {
+      entry.pending.removeLast()
+    }
     entry.pending.append((simulation.now, sum, simulation.loss, entry.isClosed(entry.actualTally)))
   }
 
@@ -231,8 +240,7 @@ public struct Counterfactuals {
     entry.cost.actual = actual.sum.outcomes
     entry.cost.baseline = baseline.outcomes
     entry.cost.latency = LatencyChange(baseline: baseline.latencies, actual: actual.sum.latencies)
-    // Some losses come to light only just after a server has restarted or a partition has healed.
-    if time - (entry.end ?? time) <= .seconds(2) {
+    if entry.countsLosses(at: time) {
       entry.cost.compareLosses(
         baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
         actual: actual.loss.since(entry.earlierLoss))
