@@ -25,8 +25,9 @@ import Testing
     return study
   }
 
-  private static let down = "100% fail from then on"
-  private static let writesDown = "100% of writes fail from then on"
+  private static let down = "100% fail from then on, after a wait"
+  private static let refused = "100% fail from then on"
+  private static let writesDown = "100% of writes fail from then on, after a wait"
   private static let hourOld = "stateStr: 'SECONDARY', optimeDate: ISODate('2026-02-28T23:00:05Z')"
   private static let quorum = Paste.standbys(
     "s1 | streaming | quorum |", "s2 | streaming | quorum |", "s3 | streaming | quorum |")
@@ -36,9 +37,9 @@ import Testing
   }
 
   @Test(arguments: [
-    (Paste.patroni("Replica | running | 3 | 20480 |"), "kill db1", down),
+    (Paste.patroni("Replica | running | 3 | 20480 |"), "kill db1", refused),
     (
-      Paste.patroni("Sync Standby | streaming | 3 | 0 | nofailover: true"), "kill db1", down
+      Paste.patroni("Sync Standby | streaming | 3 | 0 | nofailover: true"), "kill db1", refused
     ),
     (Paste.replicaSet(hourOld), "kill db2", writesDown),
     (Paste.replicaSet(hourOld), "kill db3", "no errors"),
@@ -155,7 +156,7 @@ import Testing
     (
       quorum, "kill s1,kill s2",
       [
-        "assuming ANY 1 (with ANY 2: 100% of writes fail from then on)",
+        "assuming ANY 1 (with ANY 2: 100% of writes fail from then on, after a wait)",
         "assuming no member is missing (the paste can't show dead ones)",
       ]
     ),

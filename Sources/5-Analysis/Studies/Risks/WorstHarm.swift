@@ -12,6 +12,8 @@ public struct WorstHarm: Equatable, Sendable {
   public let until: SimDuration?
   /// The requests of a harm that has ended which had no response yet when the run did.
   public let stillWaiting: Int
+  /// Whether the requests of a lasting harm wait for several seconds before they fail.
+  private let failsAfterWait: Bool
   /// The time for which the requests were observed.
   private let observed: SimDuration
   /// The smaller share that remains after `until`, if it does.
@@ -45,7 +47,7 @@ public struct WorstHarm: Equatable, Sendable {
       // Replicas that can't reach each other differ on ever more keys, so that share doesn't hold.
       return kind == .stale
         ? period + "at least " + NumberFormat.duration(seconds: observed.seconds)
-        : "\(verb) from \(start ?? "then") on"
+        : "\(verb) from \(start ?? "then") on" + (failsAfterWait ? ", after a wait" : "")
     }
     let rest = remainder.map {
       ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
@@ -139,6 +141,8 @@ extension WorstHarm {
     // have met.
     func firstHalf(_ range: Range<Int>) -> Outcomes { sum(range.prefix((range.count + 1) / 2)) }
     self.kind = kind.narrowed(to: isLasting ? firstHalf(range) : outcomes)
+    let latest = sum(range.suffix(Diagnosis.slice(at: .second(6))))
+    failsAfterWait = isLasting && self.kind == .failed && latest.stalled > latest.failed
     stillWaiting = isLasting ? 0 : whole.stalled
     observed = OutcomeRecord.slice * slices.count
     from = OutcomeRecord.slice * range.lowerBound

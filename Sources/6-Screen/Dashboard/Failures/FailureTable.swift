@@ -87,7 +87,7 @@ struct FailureTable {
     canvas.hline(0, 0, canvas.width)
     // Otherwise the legend of the marks stands here.
     if namesBasis || rows.allSatisfy({ $0.evidence == nil }) {
-      let heading = Phrase.soft(" failure, where it hurts most ")
+      let heading = Phrase.soft(" worst case of each failure ")
       canvas.phrase(2, 0, .longest([heading, ""], within: ends.title - 2))
     }
     canvas.phrase(ends.title + Self.gap - 1, 0, .soft(" clients get "))
