@@ -8,7 +8,7 @@ import Testing
 @Suite struct ActionRowTextTests {
   @Test func fencingToggle_hasAKeyAndALabel() {
     let action = Action.set(path: "replication.fencing", value: "false")
-    #expect(ActionRows.key(action) == "a")
-    #expect(ActionRows.label(action, Fixture.running).text == "fencing off")
+    #expect(action.shortcut == "a")
+    #expect(action.label(Fixture.running) == "fencing off")
   }
 }

@@ -69,6 +69,33 @@ import Testing
     #expect(pairs[0] != nil && pairs[0] == pairs[1], "\(pairs)")
   }
 
+  @Test func lostWrites_haveTheirOwnPeriod() throws {
+    var screen = try ScriptedScreen(builtIn: "skewed-clocks")
+    screen.expect("+2 C +2 B +7", says: ["→ 779 in 1.0s"], not: ["first 0ms"])
+  }
+
+  @Test func barsThatShowNoDifference_giveWayToEachCause() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
+    screen.expect(
+      "+4 Y +10 L +4 P Enter +8",
+      says: ["Y gray n1", "No response: n1", "Primary unavailable: n1"], not: ["With a"])
+  }
+
+  @Test func kill_outranksTheFaultThatItReplaced() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    screen.expect("+7 L +2 K +5 B +2", says: ["kill n1 (was lossy)"])
+  }
+
+  @Test func totalOutage_isNotChance() throws {
+    var screen = try ScriptedScreen(builtIn: "one-way-cut")
+    screen.expect("+8 B +5 L +5 H +9", says: ["→ 100%"], not: ["chance"])
+  }
+
+  @Test func requestsThatWaitForTheirTimeout_areOneCostWithTheFailed() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3")
+    screen.expect("+9 Y +10 Down L +6", says: ["first 10s: failed or waited 0% → 100%"])
+  }
+
   /// A slow node makes some of a retry storm's requests fail that would otherwise still wait.
   @Test func waitsThatTurnIntoFailures_areOneCost() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")

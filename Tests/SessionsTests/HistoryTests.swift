@@ -119,7 +119,8 @@ import Testing
     while study.advance(events: .max) {}
     let cost = try #require(study.risks[0].cost)
     let parts = cost.effect.split(separator: "; ").map(String.init)
-    let effect = parts[0].replacing(", in the first ", with: " for ")
+    let effect = parts[0].replacing(", in the first ", with: " for ").replacing(
+      ", after a wait", with: "")
     // The run goes on until the requests of the observed period have timed out.
     let end = 5 + max(45, configuration.settings.settleLimit.seconds)
     let history = try ExportedHistory(

@@ -7,10 +7,56 @@ import Testing
 @Suite struct PresentCauseTests {
   @Test func evenSplit_needsNoDeadVoter_butAMajorityNeedsThemAll() throws {
     var even = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
-    even.expect("+2 K +2 P Enter +8 w", says: ["No quorum"], not: ["n1 is down, so", "but n1"])
+    even.expect(
+      "+2 K +2 P Enter +8 w", says: ["No quorum: clients can't reach a quorum"],
+      not: ["n1 is down, so", "but n1"])
     var shards = try ScriptedScreen(builtIn: "shard-split")
     shards.expect(
       "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
+  }
+
+  @Test func replacedBurst_isNotBlamed() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+16 B +8", says: ["traffic is 5x normal"], not: ["4x normal"])
+  }
+
+  @Test func partitionAroundADeadNode_takesNoReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "kill-one")
+    screen.expect("+6 P Down Enter +5 K +14", says: ["but n1 and n3 are down"])
+  }
+
+  @Test func remotePartition_takesNoLocalReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "global-write")
+    screen.expect("+20 Down Y +5 w", says: ["No local replica"], not: ["partitioned and n2"])
+  }
+
+  @Test func slowNode_isNamedBesideTheBurstThatOverloadsIt() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=2,c=2", "workload.rate=600")
+    screen.expect("+2 S +3 B +5", says: ["traffic is 5x normal and n1 is 10 times slower"])
+  }
+
+  /// The scenario adds a node at 15s, after the diagnosed requests.
+  @Test func lostQuorum_keepsItsFaultsAfterAChange() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+5 Down K +4 P Enter +6", says: ["(the network is partitioned and n2 is down)"])
+    screen.expect("w", says: ["could respond (", "kill n2"])
+  }
+
+  @Test func hotKeyWithoutAQuorum_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+2 Down Down K +4 Down K +4 Down Down K +2", says: ["blocks the hot key user:1"])
+  }
+
+  @Test func bottleneck_isNamedBesideAKill_butNotForItsFailedWrites() throws {
+    var service = try ScriptedScreen(builtIn: "bigger-server")
+    service.expect("+2 H +5 Down Down K +2", says: ["Also: Service overloaded"])
+    var cache = try ScriptedScreen(builtIn: "bounded-cache")
+    cache.expect("+12 P Enter +3 Down K +4", says: ["n2", "of writes"], not: ["is the bottleneck"])
+  }
+
+  @Test func severalPartitions_areNamedByTheirSides() throws {
+    var screen = try ScriptedScreen(builtIn: "one-way-cut")
+    screen.expect("+2 P Enter +3 P Enter +3", says: ["2 partitions: n1 ╱ n2 n3 ╱ n4 n5"])
   }
 
   @Test func primaryWhoseShardHasMoved_isNotWaitedFor() throws {
@@ -67,7 +113,7 @@ import Testing
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Even without gray n1, as many fail: packet loss."])
+    screen.expect("+3 L +4 Y +2", says: ["Even without gray n1, as many wait: packet loss."])
   }
 
   /// n1 is partitioned from its peers, but serves until the node timeout fences it.
@@ -192,7 +238,7 @@ import Testing
 
   @Test func faultThatDidMostOfTheHarmBeforeAKill_isNamedToo() throws {
     var screen = try ScriptedScreen(builtIn: "shard-split")
-    screen.expect("+10 L +3 S +6 Down K +8", says: ["n2 is down", "Also: n1 loses 20%"])
+    screen.expect("+10 L +3 S +6 Down K +8", says: ["n2 is down", "Packet loss: n1 loses 20%"])
   }
 
   @Test func primaryThatPacketLossFences_isNamed() throws {

@@ -154,7 +154,11 @@ enum StatusLine {
       let count = scene.simulation.activeFaultTimelines.count {
         $0.action.isPartition && scene.simulation.fault(repeatedBy: $0)?.isActive != true
       }
-      guard count == 1 else { return .bold("✂ ", .failed) + .strong("\(count) partitions") }
+      guard count == 1 else {
+        let sides = isBrief ? nil : PartitionShape.sides(of: scene.simulation)
+        return .bold("✂ ", .failed) + .strong("\(count) partitions")
+          + (sides.map { ": " + $0 } ?? "")
+      }
       let seconds = scene.wholeSeconds(since: since)
       let label = shape.label(scene.simulation)
       // A label such as `one way, n1 → n2 blocked` is a remark, which no verb can follow.

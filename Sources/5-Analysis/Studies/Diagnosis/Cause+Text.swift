@@ -57,7 +57,10 @@ extension Diagnosis.Finding {
   /// Explains the cause in general terms, with what most of its requests have in common.
   public var summary: String {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
-    if isMostly(.moving) { return "the key was moving, so the write also needed its new replicas" }
+    if isMostly(.moving) {
+      let which = count(with: .moving) == count ? "these" : NumberFormat.count(count(with: .moving))
+      return "\(which) were writes to moving keys, which also need their new replicas"
+    }
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"
     }
@@ -68,6 +71,17 @@ extension Diagnosis.Finding {
     if isHotKey { return "requests for one key overloaded the servers that hold it" }
     return kind == .timeout && isMostly(.stalled)
       ? "no fault or full queue was found on the request's path" : kind.summary
+  }
+
+  /// Whether a fifth of these requests or more didn't need the faulty host, but met queues that were
+  /// full of requests that do.
+  public var fillsQueues: Bool { kind != .overloaded && count(with: .queued) * 5 >= count }
+
+  /// What follows the summary if many of the requests suffered only indirectly. Otherwise empty.
+  public var sideEffect: String {
+    guard fillsQueues else { return "" }
+    let queued = NumberFormat.count(count(with: .queued))
+    return ". That filled the queues, which held up or rejected \(queued) of these"
   }
 
   /// Whether the suspected node had really been down.
@@ -84,6 +98,12 @@ extension Diagnosis.Finding {
     if isRetransmissionBurst(simulation.settings) {
       return
         "TCP held requests back, and released them in bursts that overflowed the server's queue"
+    }
+    if kind == .lostWrite, !simulation.hasLostWrites {
+      return "the latest acknowledged write was only on a server that had died or been replaced"
+    }
+    if kind == .packetLoss, simulation.settings.network.transport == .tcp {
+      return "messages were lost, and TCP held up the later ones until it had resent them"
     }
     if kind == .replica, simulation.areStaleReadsFromDeposedLeaders {
       let leader = simulation.settings.leaderWord
@@ -172,7 +192,7 @@ extension Diagnosis.Finding {
       return simulation.areStaleReadsFromDeposedLeaders
         ? "Stale " + leader.lowercased() : "Replica lag"
     case .clockSkew: return "Clock skew"
-    case .lostWrite: return "Lost writes"
+    case .lostWrite: return simulation.hasLostWrites ? "Lost writes" : "Missing writes"
     }
   }
 }
@@ -192,6 +212,9 @@ extension Settings {
 }
 
 extension Simulation {
+  /// Whether any write counts as lost. One on the disk of a dead primary may yet come back.
+  fileprivate var hasLostWrites: Bool { lostWrites.count > 0 }
+
   /// Whether all reads go to a leader, so that only a deposed one can lack a write.
   fileprivate var areStaleReadsFromDeposedLeaders: Bool {
     let hazards = Set(promisesOfRun.database.freshReads.hazards)

@@ -51,10 +51,12 @@ public struct Diagnosis: Sendable {
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
     /// Whether requests for one key are what overloads the hosts, rather than their having been made
-    /// smaller or a burst.
+    /// smaller or slower, or a burst.
     public var isHotKey: Bool {
-      isMostly(.hotKey) && !isHotKeyCleared && faults.first?.isDownsize != true
-        && faults.first?.action.isBurst != true
+      let isOtherFault = faults.first.map {
+        $0.isDownsize || $0.action.isBurst || $0.action.degradation == .slow
+      }
+      return isMostly(.hotKey) && !isHotKeyCleared && isOtherFault != true
     }
 
     /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
@@ -197,11 +199,12 @@ public struct Diagnosis: Sendable {
   // MARK: Why
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
-  /// failures, it is the only one listed. Otherwise the two largest are listed. If reads and writes
-  /// fare differently, the main cause of the worse kind follows.
+  /// failures, it is the only one listed, unless the second one harms a tenth of all requests. If reads
+  /// and writes fare differently, the main cause of the worse kind follows.
   public var mainFailures: [Finding] {
     guard isDisrupted else { return [] }
-    let leading = Self.leading(failures)
+    let isSecondLarge = failures.count > 1 && failures[1].share * outcomes.share(\.unserved) >= 0.1
+    let leading = isSecondLarge ? Array(failures.prefix(2)) : Self.leading(failures)
     let main = worseKind.flatMap { kind in
       failures.indices.max { failures[$0].count(of: kind) < failures[$1].count(of: kind) }
     }

@@ -22,6 +22,8 @@ struct WhyDialog: Dialog {
   private let isJoint: Bool
   /// For each kind of cause, the actions that multiplied its harm, by their measured cost.
   private var costlyActions: [Cause.Kind: [Action]] = [:]
+  /// For each lack of replicas, the faults that had taken some away when the last of its own began.
+  private var jointFaults: [Cause.Kind: [FaultTimeline]] = [:]
   /// What the row "Why" would say about each frequent cause if it had the room.
   private let details: [(finding: Diagnosis.Finding, text: String)]
 
@@ -58,12 +60,19 @@ struct WhyDialog: Dialog {
     for kind in diagnosis.failures.map(\.kind) {
       costlyActions[kind] = scene.costlyActions(behind: kind, in: start..<end)
     }
+    for finding in diagnosis.failures where finding.kind.isLackOfReplicas {
+      guard let last = finding.faults.map(\.at).max() else { continue }
+      let blocking = scene.blockingFaults(at: last + .milliseconds(1))
+      jointFaults[finding.kind] = finding.faults + blocking
+    }
     let frequent = present.failures.filter { $0.share >= 0.05 }
     let explained = hidesCause || isMeasuring ? [] : frequent + present.mainStaleReads
     details = explained.compactMap { finding in
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
-      let isNamed = Self.namesFaults(finding, isJoint: isJoint) && !text.faults.isEmpty
+      let isNamed =
+        Self.namesFaults(finding, isJoint: isJoint) && !text.faults.isEmpty
+        && text.faults.count == finding.faults.count
       let stranded = scene.simulation.strandedWritesClauses
       func repeatsFaults(_ wording: String) -> Bool {
         isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
@@ -232,7 +241,10 @@ struct WhyDialog: Dialog {
       // A tier beside the database, such as the bank, has requests of its own.
       let aside = OtherServerPanel.tier(simulation).map { "Outside the \($0.name), no" } ?? "No"
       canvas.phrase(1, 1, .strong("\(aside) requests failed, and no reads were stale."))
-      let note = lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
+      let earlier = simulation.metrics.outcomes.total.failed
+      let before = earlier == 0 ? "" : "Before this period, \(counted(earlier, "request")) failed."
+      let note =
+        lostWrite == nil ? .soft(before) : Phrase.key("Enter") + " shows how a write was lost."
       canvas.lines(1, 3, closingLines(width: canvas.width))
       canvas.phrase(
         1, 2,
@@ -335,7 +347,7 @@ struct WhyDialog: Dialog {
 
   /// The causes that would give away the fault that a lesson asks for. They then share one row.
   private static let revealingKinds: [Cause.Kind] = [
-    .unresponsive, .unreachable, .packetLoss, .slow,
+    .unresponsive, .unreachable, .packetLoss, .slow, .timeout,
   ]
 
   /// Describes only the symptom of a cause that would give away the fault that a lesson asks for.
@@ -355,18 +367,14 @@ struct WhyDialog: Dialog {
   private func words(_ finding: Diagnosis.Finding) -> (title: String, meaning: String) {
     if hidesCause, let symptom = Self.symptom(finding) { return symptom }
     let isNamed = !hidesCause && Self.namesFaults(finding, isJoint: isJoint)
-    let faults = isNamed ? faults(behind: finding) : ""
+    let faults = isNamed ? faults(behind: finding) : jointFaults(behind: finding)
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
     let cause =
       (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
       + (faults.isEmpty ? "" : " (\(faults))")
-    let isQueued =
-      finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
     let isStorm =
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
-    let ending =
-      isQueued
-      ? ", and other requests queued behind those." : isStorm ? ", most of them retries." : "."
+    let ending = isStorm ? ", most of them retries." : finding.sideEffect + "."
     // A title depends on what most requests have in common, and must be that of the row "Why".
     // But a key that is hot now must not get the blame for an earlier overload.
     let current = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
@@ -389,17 +397,24 @@ struct WhyDialog: Dialog {
     let apart = (diagnosis.failures + present.failures)
       .filter { $0.share >= 0.1 && !$0.hasSameCause(as: finding) }
       .flatMap { $0.blamedActions(simulation) }
-    let worse = ((isMain ? present.aggravatingFaults.map(\.action) : []) + costly)
-      .filter { !apart.contains($0) }
+    let aggravating = isMain ? present.aggravatingFaults.map(\.action) : []
+    let worse = aggravating.filter { !apart.contains($0) } + costly
     let labels = (main + now).map { $0.label(simulation) }.uniqued
     let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
     guard !labels.isEmpty else {
       return costly.map { $0.label(simulation) }.uniqued.joined(separator: ", ")
     }
-    let isPartial = finding.hasOtherFaults && labels.count == main.count
-    return labels.joined(separator: ", ")
-      + (others.isEmpty
-        ? isPartial ? ", among others" : "" : "; worse with " + others.uniqued.listed)
+    let list = labels.joined(separator: ", ")
+    guard others.isEmpty else { return list + "; worse with " + others.uniqued.listed }
+    return finding.hasOtherFaults && labels.count == main.count ? "mostly " + list : list
+  }
+
+  /// The faults that took replicas away together, unless the sentence after "Now" has them all.
+  private func jointFaults(behind finding: Diagnosis.Finding) -> String {
+    guard !hidesCause, let faults = jointFaults[finding.kind] else { return "" }
+    let isExplained = details.contains { $0.finding.hasSameCause(as: finding) }
+    guard !isExplained || !faults.allSatisfy(\.isActive) else { return "" }
+    return faults.map { $0.action.label(simulation) }.uniqued.joined(separator: ", ")
   }
 
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among

@@ -20,7 +20,9 @@ struct ActionRows {
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
-    /// Whether clearly more requests went unserved or stale with the action, and it is still in effect.
+    /// Whether the action's fault is active, and its host hasn't been killed since.
+    var isInEffect = false
+    /// Whether clearly more requests failed, waited or were stale with the action, and it is still in effect.
     var isCostly = false
     /// Whether the cost has been measured, and is no such harm.
     var isHarmless = false
@@ -58,8 +60,8 @@ struct ActionRows {
   }
 
   private static func sharesRow(_ one: PastAction, _ two: PastAction) -> Bool {
-    one.at == two.at && one.isPlanned == two.isPlanned && key(one.action) == key(two.action)
-      && (one.action.isSetting || one.action.endsFault && key(one.action) != "K"
+    one.at == two.at && one.isPlanned == two.isPlanned && one.action.shortcut == two.action.shortcut
+      && (one.action.isSetting || one.action.endsFault && one.action.shortcut != "K"
         || one.isPlanned
           && (one.action.isSameFault(as: two.action)
             || [one, two].allSatisfy { $0.action.restartedHost != nil }))
@@ -88,10 +90,10 @@ struct ActionRows {
     let last = simulation.pastActions[pastActions.upperBound - 1]
     let action = combined(simulation.pastActions[pastActions].map(\.action))
     var row = Row(
-      at: first.at, key: pressed(first, scene), label: label(action, simulation),
-      short: short(action))
+      at: first.at, key: pressed(first, scene), label: action.styledLabel(simulation),
+      short: action.shortLabel)
     if last.action.isSetting, pastActions.count > 1 {
-      let labels = simulation.pastActions[pastActions].map { short($0.action) }
+      let labels = simulation.pastActions[pastActions].map { $0.action.shortLabel }
       row.label = .strong(labels.uniqued.joined(separator: ", "))
     }
     if case .set(let path, _) = last.action, ["storage.r", "storage.w"].contains(path) {
@@ -135,6 +137,12 @@ struct ActionRows {
     let cost = scene.counterfactuals.costs.last {
       $0.at == first.at && $0.actions.contains(first.action)
     }
+    row.isInEffect = scene.disruptions.contains { fault in
+      let isKilled = scene.disruptions.contains {
+        $0.action.isCrash && $0.host == fault.host && $0.at > fault.at
+      }
+      return (fault.at == first.at || fault.action.isSameLoad(as: action)) && !isKilled
+    }
     if let cost {
       row.costs =
         CostWording.parts(cost, in: simulation)
@@ -144,9 +152,10 @@ struct ActionRows {
         cost.actual.share(count) > cost.baseline.share(count) + least
           && cost.actual.differs(from: cost.baseline, in: count)
       }
-      let harms = raises(\.unserved, by: 0) || raises(\.stale, by: Diagnosis.staleThreshold)
-      row.isCostly =
-        harms && scene.disruptions.contains { $0.at == cost.at || $0.action.isSameLoad(as: action) }
+      let harmed = Harm.Kind.failedOrWaited.count
+      let margin = min(Diagnosis.failingThreshold, cost.baseline.share(harmed))
+      let harms = raises(harmed, by: margin) || raises(\.stale, by: Diagnosis.staleThreshold)
+      row.isCostly = harms && row.isInEffect
       row.isHarmless = !harms && cost.period.count >= Diagnosis.slice(at: .second(2))
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
@@ -288,7 +297,7 @@ struct ActionRows {
       "hit ratio fell from \(NumberFormat.percent(was)) to \(NumberFormat.percent(now))")
   }
 
-  // MARK: Labels
+  // MARK: Keys
 
   /// Returns the key that the user pressed to trigger the action. If the action was triggered
   /// another way, returns its keyboard shortcut.
@@ -296,95 +305,15 @@ struct ActionRows {
     guard !pastAction.isPlanned else { return plannedMark }
     return scene.state.pressed.last { $0.at == pastAction.at && $0.action == pastAction.action }?
       .key
-      ?? key(pastAction.action)
+      ?? pastAction.action.shortcut
   }
 
   /// Returns a label that shows which keyboard shortcut started this fault.
   static func mark(of fault: FaultTimeline, _ scene: Scene) -> Phrase {
     let cause = scene.simulation.pastActions.last { $0.at == fault.at && $0.action == fault.action }
-    return mark(cause.map { pressed($0, scene) } ?? key(fault.action))
+    return mark(cause.map { pressed($0, scene) } ?? fault.action.shortcut)
   }
 
-  /// Returns the keyboard shortcut for an action, or `x` (the fault menu) if the action has no
-  /// shortcut of its own.
-  static func key(_ action: Action) -> String {
-    switch action {
-    case .restart: return "K"
-    case .add: return "A"
-    case .remove: return "D"
-    case .resize: return ">"
-    case .ramp: return ")"
-    case .heal, .recover, .thaw: return "U"
-    case .set(let path, _):
-      return ["storage.r", "storage.w", "replication.fencing"].contains(path) ? "a" : ","
-    default: return action.record?.key.map { "\($0)" } ?? "x"
-    }
-  }
-
-  static func label(_ action: Action, _ simulation: Simulation) -> Phrase {
-    switch action {
-    case .partition(let shape): return .strong("partition ") + shape.label(simulation)
-    case .restart(let host): return .strong("restart \(host)")
-    case .heal(let number):
-      let fault = simulation.faults.first { $0.number == number }
-      switch fault?.action {
-      case .burst?: return .strong("end the burst")
-      case .hotKey?: return .strong("end hot-key load")
-      case .partition?:
-        let remains = simulation.activeFaultTimelines.contains {
-          $0.action.isPartition && $0.at < fault?.endedAt ?? .zero
-        }
-        return .strong(remains ? "heal a partition" : "heal the partition")
-      case let healed: return .strong(healed?.host.map { "heal \($0)" } ?? "heal")
-      }
-    case .recover(let host): return .strong("heal \(host)")
-    case .fault(_, let host, let amounts):
-      return .strong(action.record?.label?(host, amounts.first?.number ?? 0) ?? action.text)
-    case .burst(let factor, _):
-      return .strong("burst x\(NumberFormat.compact(factor))")
-    case .hotKey: return .strong("hot key")
-    case .coldCache: return .strong("empty the caches")
-    case .join(let node, _, _, let position):
-      return .strong("add \(node)" + (position.map { " at \($0)" } ?? ""))
-    case .decommission(let node): return .strong("remove \(node)")
-    case .add(let kind, let count, let location):
-      let machines = kind.phrase(count: count, simulation.settings)
-      return .strong("add " + machines + (location.map { " in \($0)" } ?? ""))
-    case .ramp(let rate, _): return .strong("traffic to \(NumberFormat.rate(rate))")
-    case .resize(let host, let size): return .strong("resize \(host) to \(size.rawValue)")
-    case .set(let path, let value) where path == "storage.r" || path == "storage.w":
-      return .strong("\(path == "storage.r" ? "R" : "W")=\(value)")
-    case .set("replication.fencing", let value):
-      return .strong("fencing \(value == "true" ? "on" : "off")")
-    case .set("storage.anti_entropy", let value):
-      return .strong("anti-entropy \(value == "true" ? "on" : "off")")
-    case .set(let path, let value): return .strong("\(path) = \(value)")
-    case .tier(let verb): return .strong(action.record?.name ?? verb)
-    case .outage(let location):
-      return .strong("outage in \(simulation.shorteningLocations(location))")
-    case .moveShard: return .strong("move a shard")
-    case .splitShard: return .strong("split a shard")
-    case .split(let key, let replicas):
-      return .strong("split \(key) into \(counted(replicas, "key"))")
-    case .transfer(let node, _): return .strong("\(node) becomes leader")
-    case .promote(let node, _): return .strong("\(node) becomes the primary")
-    default: return .strong(action.text)
-    }
-  }
-
-  private static func short(_ action: Action) -> String {
-    switch action {
-    case .coldCache: "cold caches"
-    case .ramp: "traffic"
-    case .kill(let host): "kill \(host)"
-    case .fault: action.record?.name ?? action.verb
-    case .set(let path, let value):
-      // A word such as `sync` tells which setting it belongs to, but a number doesn't.
-      (["true": "on", "false": "off"][value] ?? (value.first?.isLetter == true ? nil : value))
-        .map { "\(path.split(separator: ".").last!) \($0)" } ?? value
-    default: action.verb
-    }
-  }
 }
 
 extension Action {
@@ -399,7 +328,7 @@ extension Action {
   }
 
   /// Whether both are the same burst or hot key, however long each lasts.
-  fileprivate func isSameLoad(as other: Action) -> Bool {
+  func isSameLoad(as other: Action) -> Bool {
     switch (self, other) {
     case (.burst(let one, _), .burst(let two, _)), (.hotKey(let one, _), .hotKey(let two, _)):
       one == two
@@ -417,36 +346,6 @@ extension Action {
     }
   }
 
-  /// A short name that can follow "with" or "without".
-  func noun(_ simulation: Simulation) -> String {
-    switch self {
-    case .partition:
-      simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
-        ? "the last partition" : "partition"
-    case .fault(let verb, let host, _): "\(verb) \(host)"
-    case .outage: verb
-    case .coldCache: "cold caches"
-    default: label(simulation)
-    }
-  }
-
-  /// The action's label in the dashboard's list of actions.
-  public func label(_ simulation: Simulation) -> String { ActionRows.label(self, simulation).text }
-}
-
-extension Simulation {
-  /// Returns an earlier, identical fault that was still active when `fault` began, or nil if there
-  /// is none.
-  func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
-    // After a change of members, the same shape of partition cuts other links.
-    let change = pastActions.last { $0.at <= fault.at && $0.action.changesMembers }
-    let earliest = fault.action.isPartition ? change?.at ?? .zero : .zero
-    return faults.last {
-      $0.number < fault.number && $0.at >= earliest && $0.endedAt ?? now >= fault.at
-        && ($0.action == fault.action || $0.action.isSameLoad(as: fault.action)
-          || $0.action.isPartition && $0.action.label(self) == fault.action.label(self))
-    }
-  }
 }
 
 extension Scene {

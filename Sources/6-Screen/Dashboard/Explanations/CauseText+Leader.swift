@@ -72,7 +72,11 @@ extension CauseText {
     if !unreplaced.isEmpty, isFenced {
       let fenced = "\(host.name) is fenced"
       if isPartition, unreplaced.allSatisfy({ $0.fencedAt! < fault.at }) {
-        return ["\(host.name) was fenced before the partition began", fenced]
+        let time = NumberFormat.clock(wholeSeconds: unreplaced[0].fencedAt!)
+        let past = "\(host.name) was fenced at \(time)"
+        return [
+          "\(past), before the partition of \(NumberFormat.clock(wholeSeconds: fault.at))", past,
+        ]
       }
       let obstacle = unreplaced.compactMap(simulation.failoverObstacle).first
       guard let obstacle, settings.replication.failsOverByItself else {
@@ -98,7 +102,9 @@ extension CauseText {
       || isPartition && (unreplaced.isEmpty || unreplaced.contains { $0.until == nil })
     {
       let leaders = scene.leaders.groupLeaders.compactMap { $0.map(scene.name) }
-      let own = faults.filter { $0.isActive && $0.host.map(leaders.contains) == true }
+      let own = faults.filter {
+        $0.isActive && !$0.action.isPartition && $0.host.map(leaders.contains) == true
+      }
       if !own.isEmpty {
         let ownState = FaultText.state(of: own, simulation)
         return [
@@ -136,7 +142,7 @@ extension CauseText {
     let others = scene.disruptions.filter { fault in
       fault.host.map(voters.contains) == true && !faults.contains { $0.number == fault.number }
     }
-    return others.isEmpty ? "" : " (\(FaultText.state(of: others, simulation)))"
+    return others.isEmpty ? "" : " (\(FaultText.brief(others)))"
   }
 
   var noLeader: [String]? {

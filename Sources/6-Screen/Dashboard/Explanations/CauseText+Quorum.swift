@@ -35,6 +35,13 @@ extension CauseText {
     // Without leaders, every dead or gray node costs more keys their quorum during a partition.
     if settings.storage.engine == .leaderless, isPartition { return scene.blockingFaults }
     let met = scene.diagnosis.failures.flatMap(\.faults).map(\.number)
+    if finding.kind == .noReplica, settings.storage.countsLocalReplicas {
+      // Only the faults of the failing clients' own data centers take their local replicas away.
+      let local = scene.nodes.filter { scene.diagnosis.count(of: finding, in: $0.location) > 0 }
+      return scene.blockingFaults.filter { fault in
+        local.contains { $0.name == fault.host } || faults.contains { $0.number == fault.number }
+      }
+    }
     let decisive = decisiveVoters?.map(scene.name)
     return scene.blockingFaults.filter { fault in
       if let decisive, let host = fault.host { return decisive.contains(host) }
@@ -140,12 +147,25 @@ extension CauseText {
     let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief, rule]
     let failing = lackingLocations
     if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
-    guard isPartition, let needed, !failing.isEmpty else { return general }
+    guard isPartition, let needed, !failing.isEmpty else {
+      let hot = blockedHotKey.map { key in
+        [shortage.full, shortage.brief].map { "\($0), and that blocks the hot key \(key)" }
+      }
+      return (hot ?? []) + general
+    }
     let wordings = reach(of: failing, needed: needed, replicas: replicas)
     // The reach is that under all faults, so the partition must not seem to be the only one.
     let alone = wordings + ["too few replicas are reachable"]
     guard !blamedShortages.allSatisfy(\.action.isPartition) else { return alone }
     return wordings.map { "\(shortage.full), so \($0)" } + general
+  }
+
+  /// The most popular key, if it lacks a quorum and gets so many requests that the share of keys misleads.
+  private var blockedHotKey: String? {
+    guard let key = simulation.mostPopularKey,
+      simulation.availability(key: key, location: 0)?.reads == false, simulation.hottestShare > 0.3
+    else { return nil }
+    return key
   }
 
   /// Explains coordinators that a partition separates from the replicas but not from their clients,
@@ -175,15 +195,17 @@ extension CauseText {
     let quorum = "\(needed) of \(counted(replicas, "replica"))"
     if names.count == 2, failing.count == 2, scene.usable.contains(where: { $0 > 0 }) {
       let shares = scene.usable.map { NumberFormat.percent($0) }
+      let first = FaultText.subject(location: names[0])
       return [
-        "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "\(names[0]) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
+        "\(first) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
+        "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
         "both sides lack a quorum for some keys",
       ]
     }
     let who =
       failing.count == names.count || failing.count > 3
-      ? "clients" : FaultText.list(failing.map { names[$0] }, of: "data center")
+      ? "clients"
+      : FaultText.subject(location: FaultText.list(failing.map { names[$0] }, of: "data center"))
     let worst = failing.map { scene.usable[$0] }.min()!
     let best = failing.map { scene.usable[$0] }.max()!
     let least = best == worst ? "" : NumberFormat.percent(1 - best) + " to "

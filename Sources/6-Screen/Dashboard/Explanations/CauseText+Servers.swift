@@ -147,8 +147,9 @@ extension CauseText {
       return ["\(state), and \(bursts) that overflow the queue", "\(state), and \(bursts)", bursts]
     }
     if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
-      let focus = "\(simulation.overloadingKey ?? "one key") concentrates the load on \(hosts)"
-      return ["\(state), and \(focus)", focus, "\(state), and one key is hot", excess]
+      let key = simulation.overloadingKey ?? "one key"
+      let focus = "\(key) concentrates the load on \(hosts)"
+      return ["\(state), and \(focus)", "\(state), and \(key) is hot", state, focus]
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
     if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {
@@ -158,7 +159,8 @@ extension CauseText {
       ]
     }
     return [
-      "\(state), so \(excess)", "\(state), which overloads \(hosts)", excess,
+      "\(state), so \(excess)", "\(state), which overloads \(hosts)", state,
+      FaultText.brief(faults), excess,
       "too much load on \(hosts)",
     ]
   }

@@ -108,7 +108,14 @@ extension CauseText {
         "only replicated writes are readable"
       )
     case .splitBrain where isPartition:
-      return ("the unfenced old primary still serves requests", "two primaries are active")
+      let deposed = scene.leaders.nodes(claims: true).map(scene.name)
+      guard deposed.count == 1 else {
+        return ("the unfenced old primary still serves requests", "two primaries are active")
+      }
+      return (
+        "the unfenced old primary \(deposed[0]) still serves requests",
+        "the deposed \(deposed[0]) still serves"
+      )
     case .lateFencing where isPartition:
       return ("the old primary was replaced before it stepped down", "two primaries served")
     case .localReads:

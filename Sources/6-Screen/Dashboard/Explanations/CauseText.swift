@@ -18,30 +18,36 @@ struct CauseText {
     let crashes = scene.disruptions.filter {
       $0.action.isCrash && leaders.contains($0.host!) && $0.at < scene.diagnosis.end
     }
-    faults = (finding.faults.map(scene.simulation.continuation) + crashes).uniqued(by: \.number)
+    // An overload is due to a server's slowness as much as to its load.
+    let overloaded =
+      finding.kind == .overloaded && !finding.faults.isEmpty ? finding.hosts.map(scene.name) : []
+    let slowdowns = scene.disruptions.filter {
+      $0.action.degradation == .slow && overloaded.contains($0.host!) && $0.at < scene.diagnosis.end
+    }
+    faults = (finding.faults.map(scene.simulation.continuation) + crashes + slowdowns).uniqued(
+      by: \.number)
     self.scene = scene
   }
 
   /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
   var details: [String] {
     let clauses = specifics ?? general
-    // Mention queues if at least 20% of the failures were caused by queueing. A request that
-    // doesn't need the faulty host can still fail, because it waits behind requests that do.
-    let queued = finding.count(with: .queued)
-    guard queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
+    guard finding.fillsQueues else { return clauses }
     // The queues matter more than the details of the longest clause.
     return clauses.flatMap { clause in
-      ["; waiting requests fill the queues", "; queues fill up"].map { clause + $0 }
+      ["; full queues delay or reject other requests", "; queues fill up"].map { clause + $0 }
     } + clauses
   }
 
-  /// The cause in general terms, with the faults that its requests met if they alone explain it.
+  /// The cause in general terms, with the faults that explain it.
   private var general: [String] {
     let summary = finding.summary(simulation)
-    guard fault != nil, !finding.kind.isStale, !finding.kind.isLackOfReplicas else {
-      return [summary]
-    }
-    return [summary + because, FaultText.reason(faults, simulation), summary]
+    // A request records only one of the faults that took its quorum.
+    let named =
+      finding.kind.isLackOfReplicas ? scene.blockingFaults(at: scene.diagnosis.end) : faults
+    guard fault != nil, !finding.kind.isStale, !named.isEmpty else { return [summary] }
+    let reason = FaultText.reason(named, simulation)
+    return ["\(summary) (\(reason))", reason, summary]
   }
 
   /// The details that are particular to this cluster, if there are any.
@@ -73,6 +79,7 @@ struct CauseText {
         "requests are sent across the partition until it is detected",
         "nodes have yet to detect the partition",
       ]
+    case .unreachable where isActive && finding.hosts.count > 3: ["requests crossed the partition"]
     case .unreachable:
       isActive
         ? ["requests went to \(hosts), across the partition", "requests crossed the partition"]

@@ -100,7 +100,8 @@ struct ChoiceBars {
         Diagnosis(record, slices: $0, faults: faults)
       }
     }
-    guard let fork, let alternative else { return }
+    guard let fork, let alternative, now.outcomes.isWithinNoise(of: alternative.outcomes)
+    else { return }
     sharesPacketLoss =
       alternative.isDisrupted && fork.isNoisy(in: alternative.window)
       || simulation.isNoisy(in: now.window, besides: omitted.map { [$0] } ?? [])
@@ -127,16 +128,19 @@ struct ChoiceBars {
 
   var height: Int { alternativeName == nil ? 1 : 2 }
 
-  mutating func removeAlternative() { alternativeName = nil }
-
   /// Whether there is a second run to compare with.
   var hasFork: Bool { isMeasured && alternativeName != nil }
 
   /// Whether the alternative settings were measured to make no visible difference.
-  var isAlternativeSame: Bool {
+  var isAlternativeSame: Bool { isAlternative(within: 0.03) }
+
+  /// Whether the other run is so alike that chance plays no part, and loses no more writes.
+  var isAlternativeIdentical: Bool { isAlternative(within: 0.005) && extraLosses <= 0 }
+
+  private func isAlternative(within margin: Double) -> Bool {
     alternative.map {
-      abs($0.outcomes.worst.share(\.unserved) - now.outcomes.worst.share(\.unserved)) < 0.03
-        && abs($0.staleShare - now.staleShare) < 0.03
+      abs($0.outcomes.worst.share(\.unserved) - now.outcomes.worst.share(\.unserved)) < margin
+        && abs($0.staleShare - now.staleShare) < margin
     } ?? false
   }
 
@@ -148,11 +152,13 @@ struct ChoiceBars {
       && (discardsWrites || isEarly && key != nil && alternative?.tradeoff == .cp)
   }
 
-  /// The other run has had the key's settings since the latest action. That is worth saying if its
-  /// requests fail for another reason than the trade-off, as they might not if the key were pressed now.
+  /// The other run has had the key's settings since the latest action. That is worth saying if it
+  /// has lost writes, or fails for another reason than the trade-off, as it might not if the key were
+  /// pressed now.
   private var keyTime: String {
     guard key != nil, let alternative, alternative.tradeoff == nil, let latestAction,
-      alternative.outcomes.share(\.unserved) > now.outcomes.share(\.unserved) + 0.03
+      extraLosses > 0
+        || alternative.outcomes.share(\.unserved) > now.outcomes.share(\.unserved) + 0.03
     else { return "" }
     return " at " + NumberFormat.clock(wholeSeconds: latestAction)
   }
@@ -222,7 +228,7 @@ struct ChoiceBars {
       let isWaiting = diagnosis.outcomes.stalled > diagnosis.outcomes.failed
       let refusal =
         diagnosis.onlyAffected == .write
-        ? ": fails writes rather than diverge" : ": fails rather than answer stale"
+        ? ": rejects writes to stay consistent" : ": fails rather than answer stale"
       let meaning = isWaiting ? ": consistent, but not available" : refusal
       return .strong("CP") + .soft(isWide ? meaning : "")
     case .ap:

@@ -14,27 +14,31 @@ enum CostWording {
     let areServed = unserved.allSatisfy { $0 < Diagnosis.failingThreshold }
     let areComparable = areServed || abs(unserved[0] - unserved[1]) < Diagnosis.failingThreshold
     var kinds: [(Harm.Kind, String)] =
-      tradesWaitsForFailures(cost) || waitsForNextFault(cost, simulation)
+      tradesWaitsForFailures(cost) || waitsForTimeouts(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
     kinds.append((.stale, "stale"))
     if areComparable { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
     // Beside the label CP, stale reads must say that they are not the database's.
     let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
-    let isCached = !causes.isEmpty && causes.allSatisfy { $0.cause.kind == .cache }
+    // If only the baseline has any, a database that promises fresh reads didn't serve them.
+    let isCached =
+      causes.isEmpty
+      ? simulation.promisesOfRun.clients.freshReads.hazards == [.cache]
+      : causes.allSatisfy { $0.cause.kind == .cache }
     let pairs = kinds.flatMap { kind, word in
       Self.pairs(kind, word, cost).map { phrase, isChanged in
         (phrase: phrase + .soft(kind == .stale && isCached ? " (cache)" : ""), isChanged: isChanged)
       }
     }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
-    if let lost = cost.lostWrites {
-      let count = Phrase.bold(NumberFormat.count(lost.actual), .failed)
-      parts.append(Phrase("writes lost \(NumberFormat.count(lost.baseline)) → ") + count)
-    }
+    let changed = parts.count
+    // A few conflicts happen by chance in either run, unless a setting is what allows them.
+    let canBeChance = !cost.actions[0].isSetting && simulation.lostWrites.destroyed == 0
+    let lost = cost.lostWrites.flatMap { canBeChance && $0.actual < 5 ? nil : $0 }
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
     let length = OutcomeRecord.slice * cost.period.count
-    if parts.isEmpty {
+    if parts.isEmpty, lost == nil {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
       guard length >= .seconds(2) else { return [] }
       // The two runs aren't compared in the requests of a tier beside the database, such as the bank.
@@ -43,7 +47,17 @@ enum CostWording {
       let scope = aside.map { " outside the " + $0.name } ?? ""
       parts = [.soft("no measurable cost" + scope)]
     }
-    parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
+    if !parts.isEmpty {
+      parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
+    }
+    // A loss can show long after its write, so the losses have a period of their own.
+    if let lost {
+      let span = NumberFormat.duration(seconds: (lost.until - cost.at).seconds)
+      let pair =
+        Phrase("writes lost \(NumberFormat.count(lost.baseline)) → ")
+        + .bold(NumberFormat.count(lost.actual), .failed)
+      parts.insert(pair + .soft(" in \(span)"), at: changed)
+    }
     return parts
   }
 
@@ -57,13 +71,12 @@ enum CostWording {
       && changes.allSatisfy { abs($0) >= Diagnosis.failingThreshold }
   }
 
-  /// Whether requests were waiting when the next fault began, which may be what turned some of them
-  /// into failures.
-  private static func waitsForNextFault(_ cost: ActionCost, _ simulation: Simulation) -> Bool {
-    let timeout = simulation.settings.client.timeout
-    return [\Outcomes.failed, \.waited].allSatisfy {
-      cost.actual.share($0) >= Diagnosis.failingThreshold
-    } && simulation.faults.contains { $0.at > cost.at && $0.at < cost.at + timeout }
+  /// Whether some requests have failed and others still wait, which may differ only in their age.
+  private static func waitsForTimeouts(_ cost: ActionCost) -> Bool {
+    !cost.actions[0].isSetting
+      && [\Outcomes.failed, \.stalled].allSatisfy {
+        cost.actual.share($0) >= Diagnosis.failingThreshold
+      }
   }
 
   /// A smaller share that is alike in both runs is mostly of requests that the next action hit.

@@ -29,11 +29,8 @@ enum FaultText {
         count > maxNames && names.count > 1 ? [counted(names.count, noun)] : names
       }
       // Beside a server's name, a data center's would read like another server.
-      // On its own, a name such as "a" or "here" would read like a word.
       let places = part(locations, "data center").map {
-        hosts.isEmpty
-          ? ($0.count == 1 || $0 == "here") && count == 1 ? "data center " + $0 : $0
-          : "all of " + $0
+        !hosts.isEmpty ? "all of " + $0 : count == 1 ? FaultText.subject(location: $0) : $0
       }
       let parts = part(hosts, "server") + places
       self.init(list(parts, of: "server"), count == 1 ? one : several)
@@ -73,11 +70,11 @@ enum FaultText {
   }
 
   private static func join(_ clauses: [Clause], capitalized: Bool) -> String {
-    let texts = [clauses[0].text(capitalized: capitalized)] + clauses.dropFirst().map { $0.text() }
-    guard clauses.count > 1 else { return texts[0] }
-    if clauses.count == 2, clauses[0].subject == clauses[1].subject {
-      return texts[0] + " and " + clauses[1].predicate
+    let texts = clauses.uniqued(by: \.subject).enumerated().map { index, first in
+      let others = clauses.filter { $0.subject == first.subject }.dropFirst()
+      return ([first.text(capitalized: capitalized && index == 0)] + others.map(\.predicate)).listed
     }
+    guard texts.count > 1 else { return texts[0] }
     // A subject that is itself a list needs a comma to set it apart.
     let needsComma = clauses.count > 2 || clauses.contains(where: \.isList)
     return texts.dropLast().joined(separator: ", ") + (needsComma ? ", and " : " and ") + texts
@@ -157,6 +154,11 @@ enum FaultText {
     return (clauses + past).uniqued
   }
 
+  /// A data center as the subject of a sentence, where a name such as "a" would read like a word.
+  static func subject(location name: String) -> String {
+    name.count == 1 || name == "here" ? "data center " + name : name
+  }
+
   /// The largest number of names that a phrase lists.
   private static let maxNames = 3
 
@@ -221,34 +223,6 @@ enum FaultText {
     case .fault(_, let host, _): Clause(host: "\(host)'s fault", "has ended")
     default: Clause(host: fault.host ?? "the server", "is back")
     }
-  }
-}
-
-extension Simulation {
-  /// The gravest fault that a host had when it was killed. The run without the kill still has it, and
-  /// can be the worse one.
-  func fault(replacedBy kill: FaultTimeline) -> Degradation? {
-    guard case .kill(let host) = kill.action else { return nil }
-    let earlier = faults.filter {
-      $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
-    }
-    return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
-  }
-
-  /// The burst or hot key that this one ended. The run without the new one still has it.
-  func load(replacedBy fault: FaultTimeline) -> FaultTimeline? {
-    guard fault.action.record?.group == .load else { return nil }
-    return faults.last {
-      $0.at < fault.at && $0.endedAt == fault.at && $0.action.verb == fault.action.verb
-    }
-  }
-
-  /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has
-  /// replaced must not be described as over.
-  func continuation(of fault: FaultTimeline) -> FaultTimeline {
-    activeFaultTimelines.first {
-      $0.at == fault.endedAt && $0.action.verb == fault.action.verb && $0.host == fault.host
-    } ?? fault
   }
 }
 

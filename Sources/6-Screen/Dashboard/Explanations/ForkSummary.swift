@@ -58,8 +58,8 @@ public struct ForkSummary: Equatable, Sendable {
       {
         continue
       }
-      let label = ActionRows.label(pastAction.action, simulation).text
-      let key = pastAction.isPlanned ? ActionRows.plannedMark : ActionRows.key(pastAction.action)
+      let label = pastAction.action.label(simulation)
+      let key = pastAction.isPlanned ? ActionRows.plannedMark : pastAction.action.shortcut
       let change = Change(at: pastAction.at, key: key, label: label)
       // Merge changes made at the same time, because one key press may change both quorum sizes, R
       // and W.

@@ -77,7 +77,7 @@ struct HeadlineState {
   private var ownBottleneck: [String]? {
     let isOwnOverload =
       diagnosis.blamedFaults.isEmpty && diagnosis.blame != Blame()
-      && diagnosis.mainFailures.first?.kind == .overloaded
+      && diagnosis.isDisrupted && diagnosis.mainFailures.allSatisfy { $0.kind == .overloaded }
     guard isOwnOverload || wasAsSlowBefore, let bottleneck = scene.bottleneck else { return nil }
     let limit = bottleneck.title + " is the bottleneck"
     return (faults.isEmpty ? [] : ["\(FaultText.brief(faults, capitalized: true)), but \(limit)"])

@@ -14,6 +14,17 @@ extension PartitionShape {
     return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1] + .strong(" blocked")
   }
 
+  /// Names the sides that all active partitions together leave, such as `n1 ╱ n2 n3 ╱ n4 n5`. Nil
+  /// if some messages still pass between them, or if there are too many nodes to name.
+  static func sides(of simulation: Simulation) -> Phrase? {
+    let nodes = simulation.storageNodes.filter { simulation.host($0).state != .left }
+    guard nodes.count <= 16 else { return nil }
+    let sides = nodes.map { node in nodes.filter { $0 == node || simulation.reachable(node, $0) } }
+      .uniqued
+    guard sides.count > 1, sides.joined().count == nodes.count else { return nil }
+    return sides.map { Phrase.strong(name(of: $0, simulation)) }.joined(.bold(" ╱ ", .failed))
+  }
+
   private func sideNames(_ simulation: Simulation) -> [String] {
     let general = labels(simulation.storageNodes.count, simulation.locationNames).sides
     switch self {

@@ -3,20 +3,23 @@ import Studies
 
 // Judges the measured costs of actions against the causes that the requests recorded.
 extension Scene {
-  /// The actions that at least doubled the harm during these slices, by their measured cost, if most
-  /// of that harm has this kind of cause. The requests may have recorded another fault: a lossy link
+  /// The actions after which this kind of cause did most of the harm, and twice as much as all causes
+  /// did without the action. The requests may have recorded another fault: a lossy link
   /// can fill the queues with requests that wait for a gray node.
   func costlyActions(behind kind: Cause.Kind, in slices: Range<Int>) -> [Action] {
     counterfactuals.costs.filter { cost in
-      let (with, without) = (cost.actual.share(\.unserved), cost.baseline.share(\.unserved))
-      return cost.period.overlaps(slices) && with >= 0.05 && with > 2 * without
-        && simulation.share(ofHarmIn: cost.period) { $0.kind == kind } > 0.5
+      guard cost.period.overlaps(slices) else { return false }
+      let part = simulation.share(ofHarmIn: cost.period) { $0.kind == kind }
+      let count = Harm.Kind.failedOrWaited.count
+      let harm = part * cost.actual.share(count)
+      return part > 0.5 && harm >= 0.05 && harm > 2 * cost.baseline.share(count)
     }.flatMap(\.actions)
   }
 
   /// Whether the two shares of a cost differ, and that may be chance.
   func isNoisy(_ cost: ActionCost) -> Bool {
     cost.actual.differs(from: cost.baseline, in: \.unserved)
+      && cost.actual.isWithinNoise(of: cost.baseline)
       && simulation.isNoisy(
         in: cost.period, besides: simulation.faults.filter { $0.at >= cost.at })
   }
@@ -41,5 +44,15 @@ extension Simulation {
     let all = metrics.outcomes.causes(in: slices).filter { !$0.cause.kind.isStale }
     let counts = [all.filter { matches($0.cause) }, all].map { $0.reduce(0) { $0 + $1.count } }
     return Double(counts[0]) / Double(max(1, counts[1]))
+  }
+}
+
+extension Outcomes {
+  /// Whether two runs differ visibly, but by no more than packet loss can make them. Only stalls can
+  /// hold up most requests by chance.
+  func isWithinNoise(of other: Outcomes) -> Bool {
+    let difference = abs(share(\.unserved) - other.share(\.unserved))
+    return difference >= Diagnosis.failingThreshold
+      && (difference < 0.5 || waited + other.waited > 0)
   }
 }

@@ -12,9 +12,19 @@ extension Scene {
   /// The disruptions that take replicas away, as opposed to slowing them down.
   var blockingFaults: [FaultTimeline] { disruptions.filter(isBlocking) }
 
+  /// The faults that were taking replicas away just before `time`. Of one host's, only the latest counts.
+  func blockingFaults(at time: Instant) -> [FaultTimeline] {
+    simulation.faults.reversed().filter {
+      isBlocking($0) && $0.at < time && $0.endedAt ?? now >= time
+    }
+    .uniqued { $0.host ?? $0.action.text }
+  }
+
   func isBlocking(_ fault: FaultTimeline) -> Bool {
     switch fault.action {
-    case .partition, .outage: true
+    case .outage: true
+    // A partition around a dead node separates nothing.
+    case .partition: !nodes.contains { $0.name == fault.host && $0.state == .killed }
     case .fault("gray", let host, _): nodes.contains { $0.name == host && $0.state == .up }
     case .kill(let host), .wipe(let host), .freeze(let host), .resize(let host, _):
       simulation.hostID(named: host).map(simulation.storageNodes.contains) ?? false

@@ -52,16 +52,15 @@ struct Why {
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
-    // Of one host's faults, only the latest counts.
-    let blocking = simulation.faults.reversed().filter {
-      scene.isBlocking($0) && $0.at < diagnosis.end && $0.endedAt ?? scene.now >= diagnosis.end
-    }.uniqued { $0.host ?? $0.action.text }
+    let blocking = scene.blockingFaults(at: diagnosis.end)
     func sentence(_ causes: [Diagnosis.Finding], naming: ([FaultTimeline]) -> String) -> Phrase {
       let parts = causes.map {
         // A request records only one of the faults that took its quorum or its leader.
         let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && blocking.count > 1
         let faults = isJoint ? blocking : CauseText($0, scene).faults
-        let reason = $0.kind.isStale ? "stale reads" : faults.isEmpty ? "" : naming(faults)
+        let named =
+          faults.isEmpty || $0.kind.isStale && !faults[0].action.isPartition ? [] : [naming(faults)]
+        let reason = (($0.kind.isStale ? ["stale reads"] : []) + named).joined(separator: "; ")
         return Phrase.strong($0.title(simulation)) + Phrase(reason.isEmpty ? "" : " (\(reason))")
       }
       return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
@@ -104,7 +103,8 @@ struct Why {
     let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
     let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
     var joint: [Phrase] = []
-    if isMain, let remark = hiddenCause(behind: findings) {
+    if isMain, let remark = hiddenCause(behind: diagnosis.mainFailures + diagnosis.mainLateRequests)
+    {
       // Curing the first cause would help few, which matters more than its details.
       joint = (wordings + [title + "."]).map { $0 + remark }
     } else if isMain, findings.count == 1, let remark = remark(on: first) {
@@ -125,6 +125,7 @@ struct Why {
     guard let (cost, fork) = scene.counterfactuals.latestFaultBaseline,
       let omitted = named[0].faults.first, named[0].faults.count == 1, omitted.isActive,
       cost.actions.contains(omitted.action), simulation.fault(replacedBy: omitted) == nil,
+      simulation.load(replacedBy: omitted) == nil,
       let slices = diagnosis.window(in: fork.simulation.metrics.outcomes, after: omitted.at)
     else { return nil }
     let without = Diagnosis(fork.simulation, slices: slices)
@@ -134,8 +135,12 @@ struct Why {
     let faults = other.faults.filter { $0.isActive && !known.contains($0.action) }
     let isNamed = named.contains(where: other.hasSameCause)
     if remaining > 0.9, !isNamed {
+      let verb = other.isMostly(.stalled) ? "wait" : "fail"
       let cause = other.title(fork.simulation).lowercasedFirst
-      return Phrase(" Even without \(omitted.action.noun(simulation)), as many fail: \(cause).")
+      return Phrase(" Even without \(omitted.action.noun(simulation)), as many \(verb): \(cause).")
+    }
+    if other.faults.isEmpty, !isNamed, failedBeforeTheFaults == nil {
+      return " Also: " + .strong(other.title(fork.simulation)) + "."
     }
     // The text of a lost quorum has all of its faults.
     guard !faults.isEmpty, !named[0].kind.isLackOfReplicas else { return nil }
@@ -146,7 +151,7 @@ struct Why {
   private func remark(on main: Diagnosis.Finding) -> Phrase? {
     guard !main.kind.isLackOfReplicas else { return nil }
     if let share = failedBeforeTheFaults {
-      return Phrase(" Before any fault, \(NumberFormat.percent(share)) failed.")
+      return Phrase(" Before any fault, \(NumberFormat.percent(share)) of requests failed.")
     }
     let costly = scene.costlyActions(behind: main.kind, in: diagnosis.window)
     if !main.faults.isEmpty, let setting = costly.last(where: \.isSetting) {

@@ -92,7 +92,7 @@ struct DetectorText {
         return [bar + timeout, bar + "  ┊ timeout " + range, "┊ timeout " + range].map(Phrase.soft)
       }
       // A node that works has a full bar if any one of the leaders that it follows is silent.
-      let bar = "━ longest silence among a node's leaders"
+      let bar = "━ longest wait for a leader's heartbeat"
       return [bar + timeout, bar + "  ┊ timeout " + range, bar].map(Phrase.soft)
     }
     let marks = all.map { "\($0.name) at \($0.value)" }

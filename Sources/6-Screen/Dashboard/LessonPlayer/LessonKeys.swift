@@ -104,7 +104,7 @@ enum LessonKeys {
       }
     }
     return step.unofferedActions.filter { !$0.isOperation }.compactMap { action in
-      let key = ActionRows.key(action)
+      let key = action.shortcut
       switch action {
       case .set(let path, _) where path == step.control?.path: return nil
       case .set where key == "a": return PanelKeys.quorum(scene, .high)

@@ -243,7 +243,7 @@ struct LessonLines {
     switch action {
     case .set(let path, _) where path == control?.path: return nil
     case .set:
-      let key = ActionRows.key(action)
+      let key = action.shortcut
       return (key, key == "a" ? "ONE/QUORUM" : "settings")
     case .restart: return ("K", "restart")
     case .heal, .recover: return ("U", "heal")
@@ -253,9 +253,9 @@ struct LessonLines {
     let name = action.record?.name ?? words[0]
     let others = scene.simulation.otherServers.map { scene.simulation.host($0).name }
     if let host = words.dropFirst().first, others.contains(host) {
-      return (ActionRows.key(action), "\(name) \(host)")
+      return (action.shortcut, "\(name) \(host)")
     }
-    return (ActionRows.key(action), name)
+    return (action.shortcut, name)
   }
 
   /// Adds the status of an on-call exercise. Before the incident begins, the status says that all

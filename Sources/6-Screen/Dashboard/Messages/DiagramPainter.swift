@@ -233,7 +233,7 @@ struct DiagramPainter {
   private func drawActions(_ line: DiagramLine, _ y: Int, _ canvas: inout Canvas) {
     let actions = line.rows.compactMap(\.action)
     let role: Role = actions[0].endsFault ? .fresh : actions[0].isSetting ? .strong : .failed
-    let text = actions.map { ActionRows.label($0, simulation).text }.joined(separator: ", ")
+    let text = actions.map { $0.label(simulation) }.joined(separator: ", ")
     let width = canvas.width - DiagramColumns.margin - 1
     canvas.hline(DiagramColumns.margin, y, width, Style(.rule), "╌")
     let x = DiagramColumns.margin + max(0, width - text.columns - 2) / 2

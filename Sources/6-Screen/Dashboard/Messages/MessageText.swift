@@ -100,7 +100,7 @@ public enum MessageText {
         switch row.event {
         case .message(let from, let to): "\(name(from)) to \(name(to)): \(row.label)"
         case .local(let host): name(host) + (row.label.isEmpty ? "" : ": \(row.label)")
-        case .action(let action): ActionRows.label(action, simulation).text
+        case .action(let action): action.label(simulation)
         case .note: row.label
         }
       text = row.counting(text)

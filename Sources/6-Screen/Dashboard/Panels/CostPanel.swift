@@ -20,13 +20,8 @@ enum CostPanel: Panel {
       return NodeGridView.drawGossipSpread(scene, &canvas)
     }
     let rows = ActionRows.rows(scene, limit: max(1, canvas.height))
-    var choice = scene.choice
-    // The row of a harmless fault says as much as its bar, which a small panel needs for the harmful one.
-    if canvas.height <= 6, rows.contains(where: \.isCostly),
-      rows.contains(where: { $0.at == choice?.omittedAt && $0.isHarmless })
-    {
-      choice?.removeAlternative()
-    }
+    let choice = scene.choice
+    let isCrowded = canvas.height <= 6 && barsGiveWay(to: rows, scene, canvas)
     let planned = PlannedActions(scene)
     if rows.isEmpty, choice == nil, !scene.diagnosis.affectsClients, !scene.hasLostWork {
       if planned.isEmpty {
@@ -52,18 +47,30 @@ enum CostPanel: Panel {
       {
         drawRecovery(rows, scene, &canvas, hasMessage: message != nil)
       } else {
-        shown = drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
+        shown = drawExplanation(
+          rows, scene, &canvas, isCrowded: isCrowded, hasMessage: message != nil)
       }
       let hasPair = shown.contains { $0.costs.first?.text.contains("→") == true }
       let others = [!lead.isEmpty, scene.simulation.loss.writes > 0].count { $0 }
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
-      let isNoisy = choice?.isNoisy == true || shown.contains(where: \.isNoisy)
-      let subject = scene.simulation.loss.writes > 0 && canvas.width < 100 ? "" : "differences "
-      let warning: Phrase = isNoisy ? .soft(subject + "may be chance (packet loss)") : ""
+      let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
+      let warning: Phrase = isNoisy ? .soft("differences may be chance (packet loss)") : ""
       drawTitle(
         title, warning: warning, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
     }
+  }
+
+  /// Whether the bars would only repeat panel 1 or a row, and leave no room for an action or a cause.
+  private static func barsGiveWay(to rows: [ActionRows.Row], _ scene: Scene, _ canvas: Canvas)
+    -> Bool
+  {
+    guard let choice = scene.choice, rows.count > 1, scene.diagnosis.affectsClients,
+      choice.height == 1 || choice.isAlternativeIdentical && scene.disruptions.count > 1
+        || rows.contains(where: { $0.at == choice.omittedAt && $0.isHarmless })
+    else { return false }
+    let causes = Why(scene).lines(width: canvas.width, rows: 3).count
+    return rows.count + causes + choice.height >= canvas.height
   }
 
   /// The status message, if it belongs in a panel of this height. One that ends by itself goes over
@@ -96,27 +103,33 @@ enum CostPanel: Panel {
   ///
   /// If the panel is too short, older actions are dropped first, then the hints, then the bars. A
   /// status message takes the last row, but never displaces the bars. Returns the rows that fit.
+  ///
+  /// - Parameter isCrowded: Whether the actions and the causes get all of the rows.
   private static func drawExplanation(
-    _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas,
+    _ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, isCrowded: Bool,
     hasMessage: Bool
   ) -> [ActionRows.Row] {
     let height = canvas.height - (hasMessage ? 2 : 1)
-    let bars = canvas.height >= 5 ? choice : nil
+    let bars = canvas.height >= 5 && !isCrowded ? scene.choice : nil
     let isTight = height - (bars?.height ?? 0) < 2
     let needsWhy =
       !scene.isMeasuring && (scene.diagnosis.affectsClients || scene.diagnosis.hasBacklog)
     let rows = hasMessage && isTight && needsWhy ? [] : rows
     var free = height - min(1, rows.count) - (bars?.height ?? 0)
-    let keys = free >= 3 && !hasMessage ? SuggestedKeys.keys(scene, choice: choice) : []
+    let hasHints = free >= 3 && !hasMessage && !isCrowded
+    let keys = hasHints ? SuggestedKeys.keys(scene, choice: scene.choice) : []
     if !keys.isEmpty { free -= 1 }
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: min(3, free))
     free -= why.count
     let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, 3)))
     free -= older
     var y = 1
-    // Of the older actions, those that cost nothing give way first.
+    // Of the older actions, those that have ended give way first, and then those that cost nothing.
     let needed = rows.indices.filter { rows[$0].at == rows[0].at || rows[$0].isCostly }
-    let shown = (needed + rows.indices).uniqued.prefix(1 + older).sorted().map { rows[$0] }
+    let inEffect = rows.indices.filter { rows[$0].isInEffect }
+    let shown = (needed + inEffect + rows.indices).uniqued.prefix(1 + older).sorted().map {
+      rows[$0]
+    }
     for row in shown {
       row.draw(&canvas, y)
       y += 1

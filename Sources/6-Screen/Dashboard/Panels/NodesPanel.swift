@@ -148,18 +148,25 @@ enum NodesPanel: Panel {
 
   // MARK: Locations
 
+  /// The columns that the pointer, the shortest bar, the load and the gaps take in a node's row.
+  private static let besideStatus = 14
+  /// The width, without the name, in which a row has room for any status too.
+  private static let fullRow = besideStatus + "✗ unreachable ".columns
+
   private static func drawLocations(_ scene: Scene, _ columns: NodeColumns, _ canvas: inout Canvas)
   {
     let width = columns.rows[0].frame.width - scene.nameWidth
     // Show the load only if there is room for its label, either in the box's bottom border or in
-    // the heading, and for the words of a status.
+    // the heading, and beside the words of every running node's status.
     var hasRoom: Bool {
-      width >= 28
-        || columns.rows.allSatisfy { index, _ in
-          scene.nodes[index].state != .up || max(7, mark(scene, index).columns) + 14 <= width
-        }
+      columns.rows.allSatisfy { index, _ in
+        scene.nodes[index].state != .up
+          || max("● alive".columns, mark(scene, index).columns) + besideStatus <= width
+      }
     }
-    let showsLoad = columns.isBoxed || columns.frames.allSatisfy { $0.width >= 28 } && hasRoom
+    let showsLoad =
+      columns.isBoxed
+      || columns.frames.allSatisfy { $0.width >= fullRow } && (width >= fullRow || hasRoom)
     let showsHints = columns.isBoxed && width >= 36 && scene.settings.storage.engine == .leaderless
     for (location, frame) in columns.frames.enumerated() {
       canvas.inside(frame) { part in
@@ -231,7 +238,10 @@ enum NodesPanel: Panel {
       let short = percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text
       let isServed = ClientsPanel.style(availability: availability) == nil
       figures = [figures[0] + .soft(",") + text] + (isServed ? [] : [short, figures[0]])
-      if isServed { shortest = text }
+      // Beside a neighbor's stale share, a share of successes would read like a smaller harm.
+      let verb = requests.failed > requests.waited ? "fail" : "wait"
+      let harm = Phrase(" \(NumberFormat.percent(1 - availability)) \(verb)", style)
+      if isServed || kind == nil { shortest = isServed ? text : harm }
     }
     // The name gives way to the word, because neighbors may show different shares.
     let initials = Phrase.bold(
@@ -289,7 +299,7 @@ enum NodesPanel: Panel {
     let loadEnd = canvas.width - (hints ? 8 : 1)
     // The longest node status, `✗ unreachable`, takes 13 columns. If there isn't that much room,
     // show only the status symbol.
-    let words = canvas.width - name >= 28 && load ? 14 + 5 + (hints ? 7 : 0) : 14
+    let words = canvas.width - name >= fullRow && load ? 14 + 5 + (hints ? 7 : 0) : 14
     let hasWords = canvas.width - x - words >= 4
     let bar = SilenceBar(scene, width: min(30, canvas.width - x - (hasWords ? words : 3)))
     if let silence = scene.silence(index) {

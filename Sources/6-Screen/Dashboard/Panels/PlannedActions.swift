@@ -52,6 +52,6 @@ struct PlannedActions {
   }
 
   private func label(_ planned: TimedAction) -> Phrase {
-    ActionRows.label(planned.action, scene.simulation)
+    planned.action.styledLabel(scene.simulation)
   }
 }

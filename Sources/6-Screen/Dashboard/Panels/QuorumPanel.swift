@@ -212,7 +212,7 @@ enum QuorumPanel: Panel {
     // A request that a cache answers or a dead server drops says nothing about the replicas.
     let simulation = scene.simulation
     let front = simulation.otherServers.map(simulation.host).filter { $0.kind != .voter }
-    guard !scene.settings.cache.enabled,
+    guard !scene.settings.cache.enabled, !scene.isMeasuring,
       front.allSatisfy({ $0.state == .left || Situation.hostFault($0) == nil })
     else {
       return nil
@@ -252,9 +252,14 @@ enum QuorumPanel: Panel {
     let names = scene.simulation.shortLocationNames
     let widest = names.map(\.columns).max() ?? 0
     let isQuorum = storage.engine == .leaderless || storage.engine == .raft
+    // At local levels, the replicas of other data centers don't help.
+    let isLocal =
+      names.count > 1 && storage.engine == .leaderless && storage.readLevel.isLocal
+      && storage.writeLevel.isLocal && width >= 40
     let label = "◆ \(key)  "
-    let hasNoPrimary =
-      storage.engine == .primaryReplica && scene.leaders.leader(ofKey: key, scene.simulation) == nil
+    let leader = scene.leaders.leader(ofKey: key, scene.simulation)
+    let hasNoPrimary = storage.engine == .primaryReplica && leader == nil
+    let isLeaderGray = !scene.hidesCause && leader.map(scene.simulation.host)?.gray == true
     return names.enumerated().map { location, name in
       let side = scene.simulation.side(ofLocation: location)
       let reached = scene.replicas.count { side.contains($0) }
@@ -281,6 +286,8 @@ enum QuorumPanel: Panel {
       let verdict: Phrase =
         switch (can.reads, can.writes) {
         case (true, true) where hasNoPrimary: .bold("✗ no \(scene.leaders.word)", .failed)
+        case (true, true) where served == nil && isFailing && isLeaderGray:
+          .bold("≈ gray \(scene.leaders.word)", .failed)
         // Where requests fail, a check mark needs a measurement of this key's.
         case (true, true) where served == nil && isFailing: isQuorum ? .soft("(\(means))") : ""
         case (true, true):
@@ -294,18 +301,26 @@ enum QuorumPanel: Panel {
           .bold("✗ no " + missing(reached: reached, from: location, scene), .failed)
         }
       let who = Phrase.bold(name.leftAligned(widest), .location(location))
-      let count = Phrase("\(reached)/\(scene.replicas.count) ") + verdict
+      let local = scene.replicas.filter { scene.simulation.host($0).location == location }
+      let fraction =
+        isLocal
+        ? "\(local.count(where: side.contains))/\(local.count) local"
+        : "\(reached)/\(scene.replicas.count)"
+      let count = Phrase(fraction + " ") + verdict
       // Choose the long or short wording by the available width alone, so that every location's row
       // uses the same wording. `spare` is the width left over beside the longest possible status.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
-      let spare = width - widest - 17
+      let spare = width - widest - (isLocal ? 23 : 17)
       let subject = names == ["here"] ? .soft("clients reach ") : who + .soft(" reaches ")
       let line =
         spare >= label.columns + subject.columns - widest - 1
         ? prefix + subject + count : (spare >= label.columns ? prefix : "") + who + " " + count
       let isHeldUp =
         can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
-      let reasons = isHeldUp ? [" while it moves", " (moving)", ""] : [""]
+      let lacksLocalOnes = can.reads && !can.writes && storage.writeLevel.isLocal && !isLocal
+      let reasons =
+        isHeldUp
+        ? [" while it moves", " (moving)", ""] : lacksLocalOnes ? [" (too few local)", ""] : [""]
       return .longest(reasons.map { line + .soft($0) }, within: max(width, line.columns))
     }
   }

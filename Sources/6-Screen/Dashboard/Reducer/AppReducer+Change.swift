@@ -124,7 +124,7 @@ extension AppReducer {
       guard !ways.isEmpty, let oldest = records.last else { continue }
       guard !ways.contains(.rewind) else { return commands.append(.revert(oldest)) }
       for case .actions(let inverse) in ways { commands += inverse.map { .inject($0) } }
-      return say(.done, "Undone: \(ActionRows.label(oldest.action, simulation).text)")
+      return say(.done, "Undone: \(oldest.action.label(simulation))")
     }
     say(.note, "nothing to undo")
   }

@@ -17,9 +17,9 @@ public struct ActionCost: Sendable {
   public internal(set) var baseline = Outcomes()
   /// How the action changed the latency of those that succeeded, or nil if that could be chance.
   public internal(set) var latency: LatencyChange?
-  /// The acknowledged writes that each run lost during `period` or within 2s of it, or
+  /// The acknowledged writes that each run lost from the action until up to 2s after `period`, or
   /// nil unless the action clearly adds some.
-  public internal(set) var lostWrites: (baseline: Int, actual: Int)?
+  public internal(set) var lostWrites: (baseline: Int, actual: Int, until: Instant)?
   /// The switches and modes that the action changed on the side, each as `path=value`.
   public internal(set) var sideEffects: [String] = []
 }
@@ -28,11 +28,11 @@ extension ActionCost {
   /// Notes the losses of both runs if the action clearly adds some: the baseline has lost or destroyed
   /// none, or the counts are three standard deviations apart. Fewer losses may only be conflicts that
   /// a partition keeps undecided.
-  mutating func compareLosses(baseline: Loss, actual: Loss) {
+  mutating func compareLosses(baseline: Loss, actual: Loss, until: Instant) {
     let (without, with) = (max(0, baseline.writes), actual.writes)
     let isFirstToDestroy = baseline.writes <= baseline.conflicts && actual.writes > actual.conflicts
     let chance = without == 0 || isFirstToDestroy ? 0 : 3 * Double(2 * without).squareRoot()
-    lostWrites = Double(with - without) > chance ? (without, with) : nil
+    lostWrites = Double(with - without) > chance ? (without, with, until) : nil
   }
 }
 

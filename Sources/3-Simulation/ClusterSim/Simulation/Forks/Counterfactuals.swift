@@ -243,7 +243,7 @@ public struct Counterfactuals {
     if entry.countsLosses(at: time) {
       entry.cost.compareLosses(
         baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
-        actual: actual.loss.since(entry.earlierLoss))
+        actual: actual.loss.since(entry.earlierLoss), until: time)
     }
     entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
     if entry.isFinal { entry.pending = [] }

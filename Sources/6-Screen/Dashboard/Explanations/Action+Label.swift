@@ -1,0 +1,105 @@
+import CellUI
+import ClusterSim
+import Formatting
+
+// Names an action, and the key that triggers it.
+extension Action {
+  /// The keyboard shortcut for the action, or `x` (the fault menu) if it has none of its own.
+  var shortcut: String {
+    switch self {
+    case .restart: return "K"
+    case .add: return "A"
+    case .remove: return "D"
+    case .resize: return ">"
+    case .ramp: return ")"
+    case .heal, .recover, .thaw: return "U"
+    case .set(let path, _):
+      return ["storage.r", "storage.w", "replication.fencing"].contains(path) ? "a" : ","
+    default: return record?.key.map { "\($0)" } ?? "x"
+    }
+  }
+
+  func styledLabel(_ simulation: Simulation) -> Phrase {
+    switch self {
+    case .partition(let shape): return .strong("partition ") + shape.label(simulation)
+    case .restart(let host): return .strong("restart \(host)")
+    case .heal(let number):
+      let fault = simulation.faults.first { $0.number == number }
+      switch fault?.action {
+      case .burst?: return .strong("end the burst")
+      case .hotKey?: return .strong("end hot-key load")
+      case .partition?:
+        let remains = simulation.activeFaultTimelines.contains {
+          $0.action.isPartition && $0.at < fault?.endedAt ?? .zero
+        }
+        return .strong(remains ? "heal a partition" : "heal the partition")
+      case let healed: return .strong(healed?.host.map { "heal \($0)" } ?? "heal")
+      }
+    case .recover(let host): return .strong("heal \(host)")
+    case .fault(_, let host, let amounts):
+      return .strong(record?.label?(host, amounts.first?.number ?? 0) ?? text)
+    case .burst(let factor, _):
+      return .strong("burst x\(NumberFormat.compact(factor))")
+    case .hotKey: return .strong("hot key")
+    case .coldCache: return .strong("empty the caches")
+    case .join(let node, _, _, let position):
+      return .strong("add \(node)" + (position.map { " at \($0)" } ?? ""))
+    case .decommission(let node): return .strong("remove \(node)")
+    case .add(let kind, let count, let location):
+      let machines = kind.phrase(count: count, simulation.settings)
+      return .strong("add " + machines + (location.map { " in \($0)" } ?? ""))
+    case .ramp(let rate, _): return .strong("traffic to \(NumberFormat.rate(rate))")
+    case .resize(let host, let size): return .strong("resize \(host) to \(size.rawValue)")
+    case .set(let path, let value) where path == "storage.r" || path == "storage.w":
+      return .strong("\(path == "storage.r" ? "R" : "W")=\(value)")
+    case .set("replication.fencing", let value):
+      return .strong("fencing \(value == "true" ? "on" : "off")")
+    case .set("storage.anti_entropy", let value):
+      return .strong("anti-entropy \(value == "true" ? "on" : "off")")
+    case .set(let path, let value): return .strong("\(path) = \(value)")
+    case .tier(let verb): return .strong(record?.name ?? verb)
+    case .outage(let location):
+      return .strong("outage in \(simulation.shorteningLocations(location))")
+    case .moveShard: return .strong("move a shard")
+    case .splitShard: return .strong("split a shard")
+    case .split(let key, let replicas):
+      return .strong("split \(key) into \(counted(replicas, "key"))")
+    case .transfer(let node, _): return .strong("\(node) becomes leader")
+    case .promote(let node, _): return .strong("\(node) becomes the primary")
+    default: return .strong(text)
+    }
+  }
+
+  /// A word or two that replaces the label in narrow panels.
+  var shortLabel: String {
+    switch self {
+    case .coldCache: "cold caches"
+    case .ramp: "traffic"
+    case .kill(let host): "kill \(host)"
+    case .fault(let verb, let host, _) where degradation != nil:
+      verb + " " + (host.contains(" ") ? "servers" : host)
+    case .fault: record?.name ?? verb
+    case .set(let path, let value):
+      // A word such as `sync` tells which setting it belongs to, but a number doesn't.
+      (["true": "on", "false": "off"][value] ?? (value.first?.isLetter == true ? nil : value))
+        .map { "\(path.split(separator: ".").last!) \($0)" } ?? value
+    default: verb
+    }
+  }
+
+  /// A short name that can follow "with" or "without".
+  func noun(_ simulation: Simulation) -> String {
+    switch self {
+    case .partition:
+      simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
+        ? "the last partition" : "partition"
+    case .fault(let verb, let host, _): "\(verb) \(host)"
+    case .outage: verb
+    case .coldCache: "cold caches"
+    default: label(simulation)
+    }
+  }
+
+  /// The action's label in the dashboard's list of actions.
+  public func label(_ simulation: Simulation) -> String { styledLabel(simulation).text }
+}

@@ -1,0 +1,43 @@
+import ClusterSim
+
+// Finds the faults that repeat or replace an earlier one.
+extension Simulation {
+  /// Returns an earlier, identical fault that was still active when `fault` began, or nil if there
+  /// is none.
+  func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
+    // After a change of members, the same shape of partition cuts other links.
+    let change = pastActions.last { $0.at <= fault.at && $0.action.changesMembers }
+    let earliest = fault.action.isPartition ? change?.at ?? .zero : .zero
+    return faults.last {
+      $0.number < fault.number && $0.at >= earliest && $0.endedAt ?? now >= fault.at
+        && ($0.action == fault.action || $0.action.isSameLoad(as: fault.action)
+          || $0.action.isPartition && $0.action.label(self) == fault.action.label(self))
+    }
+  }
+
+  /// The gravest fault that a host had when it was killed. The run without the kill still has it, and
+  /// can be the worse one.
+  func fault(replacedBy kill: FaultTimeline) -> Degradation? {
+    guard case .kill(let host) = kill.action else { return nil }
+    let earlier = faults.filter {
+      $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
+    }
+    return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
+  }
+
+  /// The burst or hot key that this one ended. The run without the new one still has it.
+  func load(replacedBy fault: FaultTimeline) -> FaultTimeline? {
+    guard fault.action.record?.group == .load else { return nil }
+    return faults.last {
+      $0.at < fault.at && $0.endedAt == fault.at && $0.action.verb == fault.action.verb
+    }
+  }
+
+  /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has
+  /// replaced must not be described as over.
+  func continuation(of fault: FaultTimeline) -> FaultTimeline {
+    activeFaultTimelines.first {
+      $0.at == fault.endedAt && $0.action.verb == fault.action.verb && $0.host == fault.host
+    } ?? fault
+  }
+}
