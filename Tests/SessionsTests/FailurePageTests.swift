@@ -123,6 +123,12 @@ import Testing
     screen.expect("+2 K +4 Down Y +8 x +0", says: ["Already down", "(gray n2)"])
   }
 
+  @Test func outageThatGrowsAsCachesExpire_hasBothShares() throws {
+    var screen = try ScriptedScreen(builtIn: "cold-cache")
+    screen.expect("+5 P Enter +5 L +8 Down K +5", says: ["west 0/4 writes ok"])
+    screen.expect("x +0", says: ["fail, and later 66% of requests fail"])
+  }
+
   @Test func nodeWithoutData_isNoReplica() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async", "workload.rate=30")
     let page = screen.text(after: "+2 x +0")

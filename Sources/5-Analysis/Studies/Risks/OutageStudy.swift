@@ -62,6 +62,13 @@ public struct OutageStudy {
     return worst.requests.map { "\($0.plural) are down" } ?? "reads and writes fail"
   }
 
+  /// What clients get in the end, after what they get now if that is far less, as before caches expire.
+  private func extent(settlingAt end: Outcomes) -> String {
+    let (now, harmed) = (Diagnosis(cluster).outcomes, Harm.Kind.failedOrWaited.count)
+    let isRising = now.share(harmed) >= 0.05 && end.share(harmed) > now.share(harmed) + 0.2
+    return (isRising ? Self.extent(now) + ", and later " : "") + Self.extent(end)
+  }
+
   /// Returns false once `outage` is known, apart from its cures.
   public mutating func advance(events: Int) -> Bool {
     guard untouched != nil else { return false }
@@ -79,7 +86,7 @@ public struct OutageStudy {
     let others = finding.faults.filter { !$0.action.isCrash && !dead.isEmpty }.map(\.action.text)
     let faults = others.isEmpty ? "" : " (\(others.joined(separator: ", ")))"
     outage = Outage(
-      extent: Self.extent(simulation.metrics.outcomes.recent(.seconds(10))),
+      extent: extent(settlingAt: simulation.metrics.outcomes.recent(.seconds(10))),
       reason: finding.summary(simulation) + faults, deadHosts: dead,
       laggingHosts: lagging.map(\.name))
     // If no host is enough by itself, ever more of them are tried together.

@@ -215,7 +215,7 @@ enum NodesPanel: Panel {
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let isCounted =
       kind == .write && !areLate && requests.total < ClientsPanel.fewestForShare
-      && 0 < availability && availability < 1
+      && availability < 1
     let share =
       isCounted ? "\(requests.succeeded)/\(requests.total)" : NumberFormat.percent(availability)
     let percent = Phrase(" " + share, style)
