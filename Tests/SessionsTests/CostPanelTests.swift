@@ -31,7 +31,7 @@ import Testing
 
   @Test func warningOfChance_outranksThePlan() throws {
     var screen = try ScriptedScreen(builtIn: "slow-node")
-    screen.expect("+10 L +6 H +8", says: ["differences may be chance"])
+    screen.expect("+10 L +6 H +8", says: ["differences may be noise"])
   }
 
   @Test func harmfulFault_keepsItsRowAmongHarmlessOnes() throws {
@@ -188,7 +188,7 @@ import Testing
 
   @Test func overloadThatPacketLossCauses_isNoisyToo() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+4 Down L +2 Down S +6", says: ["differences may be chance"])
+    screen.expect("+4 Down L +2 Down S +6", says: ["differences may be noise"])
   }
 
   @Test func planForANodeThatHasLeft_isNotAnnounced() throws {
@@ -201,5 +201,19 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("cold-cache", folder: nil))
     let text = screen.text(after: "+4 P Enter +8 Down K +5")
     #expect(text.matches(of: /reads +\d+% \w+ +writes/).count == 2, "\(text)")
+  }
+
+  /// The hot key causes most of the conflicts, which the burst's row must not count.
+  @Test func lostWrites_areCountedUntilTheNextFault() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    let before = screen.text(after: "+5 B +3")
+    let losses = try #require(
+      before.firstMatch(of: /writes lost [\d,]+ → [\d,]+ in 3.0s/), "\(before)")
+    screen.expect("H +5", says: [String(losses.0)])
+  }
+
+  @Test func partitionAfterARemoval_leavesOutTheRemovedNode() throws {
+    var screen = try ScriptedScreen(builtIn: "gray-failure")
+    screen.expect("+8 D +8 P Enter +9 P Enter +5", says: ["n6…n8"], not: ["╱ 4 nodes"])
   }
 }

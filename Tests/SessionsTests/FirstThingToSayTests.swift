@@ -360,7 +360,7 @@ import Testing
   @Test func optionalQuorums_areNotSaidToOverlap() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=2,b=1")
     screen.expect(
-      "+2 P Enter +8", says: ["R and W can shrink: reads", "1/3 ✓ partial"],
+      "+2 P Enter +8", says: ["without a quorum, reads can be", "1/3 ✓ partial"],
       not: ["quorums overlap"])
   }
 

@@ -262,4 +262,20 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "read-repair-only")
     screen.expect("+9 K +3 P Enter +9", says: ["partitioned, and n1 and n3 are down"])
   }
+
+  @Test func localLevel_countsLocalReplicas() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=3,b=3")
+    screen.expect("+2 K +5 Down K +2", says: ["1/3 local"])
+  }
+
+  @Test func shortWhy_keepsTheFaultBehindRepeatedElections() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("raft-one-way", folder: nil))
+    screen.expect("+7 B +8 Down Y +7", says: ["elections (n2 gray)"])
+  }
+
+  @Test func unreachableNodeWithoutWords_doesNotLookDead() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("raft-dc-outage", folder: nil))
+    let text = screen.text(after: "+6 P Enter +3 Down Down K +2 Down Y +5")
+    #expect(text.contains(/n6 [^a-z\n]*✂/) && text.contains(/n3 +✗/), "\(text)")
+  }
 }

@@ -112,4 +112,14 @@ import Testing
     var screen = try ScriptedScreen(product: "redis", nodes: "5", "workload.rate=600")
     screen.expect("+9 L +13 w", says: ["released them in bursts"], not: ["More requests arrived"])
   }
+
+  @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", "Before this period, "])
+  }
+
+  @Test func writesThatAreNotYetLost_areMissing() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=3")
+    screen.expect("+9 P Enter +5 B +8 Down K +3 w", says: ["Missing writes", " 0 lost"])
+  }
 }

@@ -6,7 +6,7 @@ import Testing
 @Suite struct WorstHarmTests {
   /// Describes a run in which all requests fail during the seconds that are marked `x`, and 30% during `3`.
   /// Those of a second marked `w` are still waiting.
-  private static func text(_ seconds: String) -> String? {
+  private static func text(_ seconds: String, isRising: Bool = false) -> String? {
     let slices = seconds.flatMap { mark in
       var outcomes = Outcomes()
       outcomes.reads = 100
@@ -16,7 +16,8 @@ import Testing
       return repeatElement(outcomes, count: Diagnosis.slice(at: .second(1)))
     }
     return WorstHarm(
-      slices, span: .seconds(20), usual: Outcomes(), isDisrupted: true, among: [.failedOrWaited]
+      slices, span: .seconds(20), usual: Outcomes(), isDisrupted: true, among: [.failedOrWaited],
+      isRising: isRising
     )?.text
   }
 
@@ -35,5 +36,10 @@ import Testing
 
   @Test func pauseLikeAnEarlierOne_isNoEnd() {
     #expect(Self.text("xxxxxxxx..xxxxxxxx..") == "80% fail from then on")
+  }
+
+  @Test func shareThatWillRise_isOnlyOfTheObservedTime() {
+    #expect(Self.text("33333333333333333333", isRising: true) == "30% fail for at least 20s")
+    #expect(Self.text("xxxxxxxxxxxxxxxxxxxx", isRising: true) == "100% fail from then on")
   }
 }

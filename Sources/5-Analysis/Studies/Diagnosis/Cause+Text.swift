@@ -100,7 +100,7 @@ extension Diagnosis.Finding {
         "TCP held requests back, and released them in bursts that overflowed the server's queue"
     }
     if kind == .lostWrite, !simulation.hasLostWrites {
-      return "the latest acknowledged write was only on a server that had died or been replaced"
+      return "only a dead or deposed server had the latest acknowledged write"
     }
     if kind == .packetLoss, simulation.settings.network.transport == .tcp {
       return "messages were lost, and TCP held up the later ones until it had resent them"

@@ -70,8 +70,8 @@ extension Simulation {
     guard replication.rejoinsDiverged || replication.decider != .leaseStore else {
       return ["\(clause), which must be wiped to rejoin", clause]
     }
-    let rejoin = "when " + plural(holders.count, "it rejoins", "they rejoin")
-    return ["\(clause), to be discarded \(rejoin)", clause]
+    let resync = "when " + plural(holders.count, "it resyncs", "they resync")
+    return ["\(clause), to be discarded \(resync)", clause]
   }
 }
 

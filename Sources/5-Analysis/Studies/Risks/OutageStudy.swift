@@ -5,6 +5,8 @@ import Formatting
 public struct Outage: Equatable, Sendable {
   /// What clients get, such as `writes are down`.
   public let extent: String
+  /// Whether far more requests will fail than now, as when caches expire.
+  let isRising: Bool
   public let reason: String
   public let deadHosts: [String]
   /// The running nodes that writes can't count on, if the lack of them is the reason.
@@ -62,13 +64,6 @@ public struct OutageStudy {
     return worst.requests.map { "\($0.plural) are down" } ?? "reads and writes fail"
   }
 
-  /// What clients get in the end, after what they get now if that is far less, as before caches expire.
-  private func extent(settlingAt end: Outcomes) -> String {
-    let (now, harmed) = (Diagnosis(cluster).outcomes, Harm.Kind.failedOrWaited.count)
-    let isRising = now.share(harmed) >= 0.05 && end.share(harmed) > now.share(harmed) + 0.2
-    return (isRising ? Self.extent(now) + ", and later " : "") + Self.extent(end)
-  }
-
   /// Returns false once `outage` is known, apart from its cures.
   public mutating func advance(events: Int) -> Bool {
     guard untouched != nil else { return false }
@@ -85,8 +80,12 @@ public struct OutageStudy {
     // The dead hosts are listed anyway, and must not get the blame for a gray one.
     let others = finding.faults.filter { !$0.action.isCrash && !dead.isEmpty }.map(\.action.text)
     let faults = others.isEmpty ? "" : " (\(others.joined(separator: ", ")))"
+    let (now, end) = (Diagnosis(cluster).outcomes, simulation.metrics.outcomes.recent(.seconds(10)))
+    let harmed = Harm.Kind.failedOrWaited.count
+    let isRising = now.share(harmed) >= 0.05 && end.share(harmed) > now.share(harmed) + 0.2
     outage = Outage(
-      extent: extent(settlingAt: simulation.metrics.outcomes.recent(.seconds(10))),
+      extent: (isRising ? Self.extent(now) + ", and later " : "") + Self.extent(end),
+      isRising: isRising,
       reason: finding.summary(simulation) + faults, deadHosts: dead,
       laggingHosts: lagging.map(\.name))
     // If no host is enough by itself, ever more of them are tried together.

@@ -292,7 +292,8 @@ public struct RiskStudy {
       }
     }
     return WorstHarm(
-      slices, span: cost.span, usual: usual, isDisrupted: cost.recoveryTime != .zero, among: kinds)
+      slices, span: cost.span, usual: usual, isDisrupted: cost.recoveryTime != .zero, among: kinds,
+      isRising: outage?.isRising == true)
   }
 
   private func staleReads(in trial: Trial) -> WorstHarm? {

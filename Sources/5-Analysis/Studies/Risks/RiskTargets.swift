@@ -81,7 +81,8 @@ struct RiskTargets {
         locations.count > 1
         ? locations.dropFirst(locations.count == 2 ? 1 : 0).map { .dataCenter(location: $0) }
         : [.majorityMinority]
-      return partitions.map { partition in
+      let present = simulation.activeFaultTimelines.map(\.action)
+      return partitions.filter { !present.contains(.partition($0)) }.map { partition in
         let sides = partition.labels(simulation.storageNodes.count, locations).sides
         return (sides.joined(separator: " ╱ "), partition.text)
       }

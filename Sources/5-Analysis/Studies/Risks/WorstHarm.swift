@@ -16,6 +16,8 @@ public struct WorstHarm: Equatable, Sendable {
   private let failsAfterWait: Bool
   /// The time for which the requests were observed.
   private let observed: SimDuration
+  /// Whether a lasting share will go on changing after that time.
+  private let isUnsettled: Bool
   /// The smaller share that remains after `until`, if it does.
   public let remainder: Harm?
   /// The smaller shares that come before a lasting harm, if they are of the same requests.
@@ -44,8 +46,7 @@ public struct WorstHarm: Equatable, Sendable {
       $0.requests == harms[0].requests && $0.kind == kind && $0.share > 0.8 * harms[0].share
     }
     guard let until, goesOn != true else {
-      // Replicas that can't reach each other differ on ever more keys, so that share doesn't hold.
-      return kind == .stale
+      return isUnsettled
         ? period + "at least " + NumberFormat.duration(seconds: observed.seconds)
         : "\(verb) from \(start ?? "then") on" + (failsAfterWait ? ", after a wait" : "")
     }
@@ -99,9 +100,10 @@ extension WorstHarm {
   ///   - usual: The outcomes without the failure.
   ///   - isDisrupted: Whether the failure is known to have disrupted requests, however few.
   ///   - kinds: The harms to look for, the gravest first. Slowness comes after all of them.
+  ///   - isRising: Whether ever more requests fail even without the failure.
   init?(
     _ slices: [Outcomes], span: SimDuration, usual: Outcomes, isDisrupted: Bool,
-    among kinds: [Harm.Kind]
+    among kinds: [Harm.Kind], isRising: Bool = false
   ) {
     func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
     func extra(_ kind: Harm.Kind, of requests: RequestKind?, in outcomes: Outcomes) -> Double {
@@ -145,15 +147,17 @@ extension WorstHarm {
     failsAfterWait = isLasting && self.kind == .failed && latest.stalled > latest.failed
     stillWaiting = isLasting ? 0 : whole.stalled
     observed = OutcomeRecord.slice * slices.count
+    // Replicas that can't reach each other differ on ever more keys, so a stale share doesn't hold.
+    isUnsettled = kind == .stale || isRising && outcomes.share(kind.count) < 0.95
     from = OutcomeRecord.slice * range.lowerBound
     until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
     let before = sum(0..<range.lowerBound)
     let earlier = before.mainHarms(self.kind)
-    let isRising =
+    let hasPrelude =
       isLasting && kind != .stale && from >= .seconds(1) && harms.count == 1
       && (harms[0].requests == nil || earlier.map(\.requests) == [harms[0].requests])
       && extra(self.kind, of: earlier[0].requests, in: before) > harms[0].share / 5
-    prelude = isRising ? earlier : []
+    prelude = hasPrelude ? earlier : []
     let after = range.upperBound..<slices.count
     let (rest, end) = (sum(after).harms(kind)[0], sum(after.suffix(after.count / 2)))
     let remains = extra(kind, of: rest.requests, in: end) >= kind.threshold

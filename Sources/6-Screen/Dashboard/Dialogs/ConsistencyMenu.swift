@@ -93,7 +93,7 @@ enum ConsistencyMenu {
 
   private static let meaningOfCP =
     "CAP's C is linearizability: all act as if there were one copy. The dashboard's CP says less: "
-    + "the database fails rather than answer stale."
+    + "the database prefers errors to stale data."
 
   /// Whether a guarantee has held so far and, if not, how often or since when.
   private static func observed(_ guarantee: Guarantee, by party: Party, _ simulation: Simulation)

@@ -65,6 +65,8 @@ extension CauseText {
       ]
     }
     let unreplaced = unreplacedLeaderships(of: host)
+    let keeps =
+      "the partition keeps \(scene.usable.allSatisfy { $0 == 0 } ? "all" : "some") clients"
     // Fencing that came after these requests explains none of them.
     let isFenced = unreplaced.allSatisfy { led in
       led.until == nil && led.fencedAt.map { $0 < scene.diagnosis.end } == true
@@ -94,7 +96,7 @@ extension CauseText {
     if isStillApart, isNew, unreplaced.isEmpty {
       let replaced = "\(host.name) was just replaced"
       return [
-        "\(replaced), and the partition keeps some clients from the new \(role)",
+        "\(replaced), and \(keeps) from the new \(role)",
         replaced + ", during a partition",
       ]
     }
@@ -108,7 +110,7 @@ extension CauseText {
       if !own.isEmpty {
         let ownState = FaultText.state(of: own, simulation)
         return [
-          "\(ownState), and the partition keeps some clients from the \(role)",
+          "\(ownState), and \(keeps) from the \(role)",
           state, FaultText.brief(faults),
         ]
       }
@@ -181,7 +183,10 @@ extension CauseText {
     }
     if isRaft, lateElections > scene.leaders.groups + 1 {
       let churn = "elections keep replacing the " + plural(scene.leaders.groups, role, role + "s")
-      return ["\(state), and \(churn)", churn]
+      let brief = FaultText.brief(faults)
+      return [
+        "\(state), and \(churn)", "\(churn) (\(brief))", "repeated elections (\(brief))", churn,
+      ]
     }
     if let wordings = acrossPartition(host, fault) { return wordings }
     let unreplaced = unreplacedLeaderships(of: host)

@@ -162,10 +162,12 @@ extension CauseText {
 
   /// The most popular key, if it lacks a quorum and gets so many requests that the share of keys misleads.
   private var blockedHotKey: String? {
-    guard let key = simulation.mostPopularKey,
-      simulation.availability(key: key, location: 0)?.reads == false, simulation.hottestShare > 0.3
-    else { return nil }
-    return key
+    guard let key = simulation.mostPopularKey, simulation.hottestShare > 0.3 else { return nil }
+    let isBlocked = scene.usable.indices.contains {
+      scene.diagnosis.count(of: finding, in: $0) > 0
+        && simulation.availability(key: key, location: $0)?.reads == false
+    }
+    return isBlocked ? key : nil
   }
 
   /// Explains coordinators that a partition separates from the replicas but not from their clients,
@@ -196,8 +198,15 @@ extension CauseText {
     if names.count == 2, failing.count == 2, scene.usable.contains(where: { $0 > 0 }) {
       let shares = scene.usable.map { NumberFormat.percent($0) }
       let first = FaultText.subject(location: names[0])
-      return [
-        "\(first) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
+      let reach =
+        "\(first) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])"
+      // Panel 3 has the shares of requests, which are not those of keys.
+      let isUneven = zip(scene.usable, scene.diagnosis.byLocation).contains {
+        abs($0 - (1 - $1.share(\.unserved))) > 0.08
+      }
+      let isSkewed = isUneven && simulation.hottestShare > 0.05
+      return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
+        reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
         "both sides lack a quorum for some keys",
       ]

@@ -173,6 +173,10 @@ struct CauseText {
   func grayFailure(of servers: [HostView], consequence: String) -> String {
     let names = FaultText.list(servers.map(\.name), of: "server")
     let ending = servers.count > 1 ? "" : "s"
+    if servers[0].kind == .storage, settings.storage.engine == .raft, scene.situation.isPartitioned
+    {
+      return "\(names) vote\(ending) but never respond\(ending) to requests, and \(consequence)"
+    }
     return servers[0].kind == .storage && scene.detection.exists && !scene.situation.isPartitioned
       ? "\(names) send\(ending) heartbeats but no responses, so \(consequence)"
       : "\(names) accept\(ending) requests but never respond\(ending), and \(consequence)"

@@ -228,7 +228,7 @@ struct ChoiceBars {
       let isWaiting = diagnosis.outcomes.stalled > diagnosis.outcomes.failed
       let refusal =
         diagnosis.onlyAffected == .write
-        ? ": rejects writes to stay consistent" : ": fails rather than answer stale"
+        ? ": rejects writes to stay consistent" : ": DB prefers errors to stale data"
       let meaning = isWaiting ? ": consistent, but not available" : refusal
       return .strong("CP") + .soft(isWide ? meaning : "")
     case .ap:

@@ -16,7 +16,11 @@ enum CostWording {
     var kinds: [(Harm.Kind, String)] =
       tradesWaitsForFailures(cost) || waitsForTimeouts(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
-    kinds.append((.stale, "stale"))
+    // Fewer reads are stale when more of them fail. That is a gain only if a setting was meant to do it.
+    let areStaleOnesFailing =
+      !areComparable && !cost.actions[0].isSetting && unserved[1] > unserved[0]
+      && cost.actual.staleShare ?? 0 < cost.baseline.staleShare ?? 0
+    if !areStaleOnesFailing { kinds.append((.stale, "stale")) }
     if areComparable { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
     // Beside the label CP, stale reads must say that they are not the database's.
     let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
@@ -32,9 +36,7 @@ enum CostWording {
     }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
     let changed = parts.count
-    // A few conflicts happen by chance in either run, unless a setting is what allows them.
-    let canBeChance = !cost.actions[0].isSetting && simulation.lostWrites.destroyed == 0
-    let lost = cost.lostWrites.flatMap { canBeChance && $0.actual < 5 ? nil : $0 }
+    let lost = cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
     let length = OutcomeRecord.slice * cost.period.count

@@ -50,7 +50,8 @@ enum FaultText {
       // All faults have ended. Name the most important one, unless others ended at the same time.
       let healed = faults.filter { $0.endedAt == faults[0].endedAt }
         .map { ended($0, simulation) }.uniqued
-      return healed.count > 1 ? "the faults have ended" : healed.first?.text() ?? ""
+      guard healed.count > 1 else { return healed.first?.text() ?? "" }
+      return "the \(simulation.activeFaultTimelines.isEmpty ? "" : "earlier ")faults have ended"
     }
     return reason(faults, simulation, capitalized: capitalized)
   }

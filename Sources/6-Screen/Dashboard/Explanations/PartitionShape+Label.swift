@@ -36,7 +36,8 @@ extension PartitionShape {
     guard !later.contains(where: \.action.changesMembers),
       let links = try? simulation.blockedLinks(of: self).first
     else { return [.halves, .oneWay].contains(self) ? ["half", "half"] : general }
-    let sides = [links.from, links.to].map { simulation.storageNodes.filter($0.contains) }
+    let nodes = simulation.storageNodes.filter { simulation.host($0).state != .left }
+    let sides = [links.from, links.to].map { nodes.filter($0.contains) }
     let byLocation = sides.indices.allSatisfy { side in
       sides[side].allSatisfy { simulation.host($0).location == side }
     }

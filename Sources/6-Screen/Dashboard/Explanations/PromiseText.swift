@@ -87,7 +87,7 @@ enum PromiseText {
     case .cache: ["a cache can return a stale value", "cache may be stale"]
     case .disjointQuorums, .multiPrimary, .replicaReads, .highWatermark, .changedSetting:
       ["reads can miss the latest write", "reads can be stale"]
-    case .partialQuorum: ["R and W can shrink: reads can be stale", "reads can be stale"]
+    case .partialQuorum: ["without a quorum, reads can be stale", "reads can be stale"]
     case .sloppyQuorum: ["sloppy quorum: reads can still be stale", "sloppy: may be stale"]
     case .conflicts: ["concurrent writes overwrite each other", "conflicts lose writes"]
     case .skewedClock: ["clock skew can cause lost writes", "clock skew: data loss"]

@@ -14,8 +14,12 @@ extension Scene {
 
   /// The faults that were taking replicas away just before `time`. Of one host's, only the latest counts.
   func blockingFaults(at time: Instant) -> [FaultTimeline] {
-    simulation.faults.reversed().filter {
-      isBlocking($0) && $0.at < time && $0.endedAt ?? now >= time
+    let later = disruptions.filter { $0.action.stopsHost && $0.at >= time }.map(\.host)
+    return simulation.faults.reversed().filter {
+      // These two stop mattering when their node dies, but mattered until then.
+      let mattered =
+        ($0.action.isPartition || $0.action.degradation == .gray) && later.contains($0.host)
+      return (isBlocking($0) || mattered) && $0.at < time && $0.endedAt ?? now >= time
     }
     .uniqued { $0.host ?? $0.action.text }
   }

@@ -12,19 +12,26 @@ struct Why {
 
   init(_ scene: Scene) { self.scene = scene }
 
+  /// The main causes of each harm. The largest harm comes first, because a single line explains only
+  /// its first cause.
+  private var groups: [[Diagnosis.Finding]] {
+    [
+      (diagnosis.mainFailures, diagnosis.outcomes.worst.share(\.unserved)),
+      (diagnosis.mainLateRequests, diagnosis.outcomes.share(in: .late) ?? 0),
+      (diagnosis.mainStaleReads, diagnosis.staleShare),
+    ].sorted { $0.1 > $1.1 }.map(\.0).filter { !$0.isEmpty }
+  }
+
+  /// How many causes would get a line of their own if there were room.
+  var causeCount: Int { scene.isMeasuring ? 1 : groups.joined().count }
+
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
     guard !scene.hidesCause, rows > 0 else { return [] }
     guard !scene.isMeasuring else {
       return [beforeTheChange].filter { !$0.isEmpty }.map { .longest($0, within: width) }
     }
-    let outcomes = diagnosis.outcomes
-    // The largest harm comes first, because a single line explains only its first cause.
-    let groups = [
-      (diagnosis.mainFailures, outcomes.worst.share(\.unserved)),
-      (diagnosis.mainLateRequests, outcomes.share(in: .late) ?? 0),
-      (diagnosis.mainStaleReads, diagnosis.staleShare),
-    ].sorted { $0.1 > $1.1 }.map(\.0).filter { !$0.isEmpty }
+    let groups = groups
     let all = Array(groups.joined())
     guard all.isEmpty else {
       let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]

@@ -110,7 +110,7 @@ enum ClientsPanel: Panel {
     for (y, kind) in RequestKind.allCases.enumerated() {
       let (count, total) = (diagnosis.outcomes[kind].count(.fresh), diagnosis.outcomes[kind].total)
       let fresh =
-        total < fewestForShare && 0 < count && count < total
+        total < fewestForShare && count < total
         ? "\(count)/\(total)" : NumberFormat.percent(diagnosis.outcomes[kind].share(in: .fresh))
       canvas.text(0, y, kind.plural, .soft)
       put(fresh, OutcomeColumn.fresh.word(for: kind), nil, end: 12, y: y)

@@ -55,7 +55,7 @@ enum CostPanel: Panel {
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
       let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
-      let warning: Phrase = isNoisy ? .soft("differences may be chance (packet loss)") : ""
+      let warning: Phrase = isNoisy ? .soft("differences may be noise (packet loss)") : ""
       drawTitle(
         title, warning: warning, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
     }
@@ -69,8 +69,7 @@ enum CostPanel: Panel {
       choice.height == 1 || choice.isAlternativeIdentical && scene.disruptions.count > 1
         || rows.contains(where: { $0.at == choice.omittedAt && $0.isHarmless })
     else { return false }
-    let causes = Why(scene).lines(width: canvas.width, rows: 3).count
-    return rows.count + causes + choice.height >= canvas.height
+    return rows.count + min(3, Why(scene).causeCount) + choice.height >= canvas.height
   }
 
   /// The status message, if it belongs in a panel of this height. One that ends by itself goes over

@@ -151,7 +151,8 @@ enum NodesPanel: Panel {
   /// The columns that the pointer, the shortest bar, the load and the gaps take in a node's row.
   private static let besideStatus = 14
   /// The width, without the name, in which a row has room for any status too.
-  private static let fullRow = besideStatus + "✗ unreachable ".columns
+  private static let fullRow = besideStatus + unreachable.columns + 1
+  private static let unreachable = Phrase.bold("✗ unreachable", .failed)
 
   private static func drawLocations(_ scene: Scene, _ columns: NodeColumns, _ canvas: inout Canvas)
   {
@@ -320,7 +321,7 @@ enum NodesPanel: Panel {
     if status.columns <= 11 { status += scissors }
     // The load of a running node is never left out. It gets shorter first, and then the status does.
     if load, node.state == .up, x + status.columns + rates[1].columns >= loadEnd {
-      status = symbol(scene, index) + scissors
+      status = symbol(scene, index) + (status == unreachable ? "" : scissors)
     }
     x = canvas.phrase(x, 0, status)
     if load, let rate = rates.first(where: { loadEnd - $0.columns > x }) {
@@ -392,9 +393,9 @@ enum NodesPanel: Panel {
     case .dead?:
       guard node.state == .up else { return .bold("✗ dead", .failed) }
       guard scene.settings.actsOnGossip else {
-        return .bold(scene.situation.isPartitioned ? "✗ unreachable" : "✗ silent", .failed)
+        return scene.situation.isPartitioned ? unreachable : .bold("✗ silent", .failed)
       }
-      return .bold(isUnreachable(scene, index) ? "✗ unreachable" : "✗ dead", .failed)
+      return isUnreachable(scene, index) ? unreachable : .bold("✗ dead", .failed)
     case .left?: return .soft("○ left")
     case nil:
       guard case .heartbeats = scene.detection else { return .soft("· unknown") }
@@ -411,9 +412,12 @@ enum NodesPanel: Panel {
     }?.action.verb
   }
 
-  /// The symbol for a node's status, which is the first character of its status text.
+  /// The symbol for a node's status, which is the first character of its status text. That would make
+  /// an unreachable node look dead, so it gets scissors.
   static func symbol(_ scene: Scene, _ index: Int) -> Phrase {
-    mark(scene, index).parts.first.map { Phrase(String($0.text.prefix(1)), $0.style) } ?? ""
+    let mark = mark(scene, index)
+    guard mark != unreachable else { return .bold("✂", .failed) }
+    return mark.parts.first.map { Phrase(String($0.text.prefix(1)), $0.style) } ?? ""
   }
 
   /// Whether the failover voters hear a node but have given up on it, as they do if it lost data.

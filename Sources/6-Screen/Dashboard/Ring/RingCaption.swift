@@ -189,7 +189,9 @@ struct RingCaption {
     let scheme = scene.simulation.targetPlacement.scheme
     let change =
       rebalance.joining.map { "\(marks.name($0)) \(isOver ? "joined" : "joins")" }
-      ?? rebalance.leaving.map { "\(marks.name($0)) \(isOver ? "left" : "leaves")" }
+      ?? rebalance.leaving.map {
+        "\(marks.name($0)) \(scene.simulation.host($0).state == .left ? "left" : "leaves")"
+      }
     let general = isOver ? "rebalanced" : "rebalancing"
     var lines = [Phrase.strong(change ?? general)]
     var sentences = [Phrase.strong((change ?? general.capitalizedFirst) + ".")]

@@ -17,8 +17,8 @@ public struct ActionCost: Sendable {
   public internal(set) var baseline = Outcomes()
   /// How the action changed the latency of those that succeeded, or nil if that could be chance.
   public internal(set) var latency: LatencyChange?
-  /// The acknowledged writes that each run lost from the action until up to 2s after `period`, or
-  /// nil unless the action clearly adds some.
+  /// The acknowledged writes that each run lost from the action until the next fault, or else until
+  /// up to 2s after `period`. Nil unless the action clearly adds some.
   public internal(set) var lostWrites: (baseline: Int, actual: Int, until: Instant)?
   /// The switches and modes that the action changed on the side, each as `path=value`.
   public internal(set) var sideEffects: [String] = []
@@ -32,7 +32,9 @@ extension ActionCost {
     let (without, with) = (max(0, baseline.writes), actual.writes)
     let isFirstToDestroy = baseline.writes <= baseline.conflicts && actual.writes > actual.conflicts
     let chance = without == 0 || isFirstToDestroy ? 0 : 3 * Double(2 * without).squareRoot()
-    lostWrites = Double(with - without) > chance ? (without, with, until) : nil
+    // A few conflicts happen by chance in either run, unless a setting is what allows them.
+    let areFew = with < 5 && with == actual.conflicts && !actions[0].isSetting
+    lostWrites = !areFew && Double(with - without) > chance ? (without, with, until) : nil
   }
 }
 

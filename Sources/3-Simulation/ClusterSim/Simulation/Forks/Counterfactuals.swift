@@ -23,10 +23,11 @@ public struct Counterfactuals {
     var pending: [(at: Instant, sum: Tally.Sum, loss: Loss, isFinal: Bool)] = []
     /// Whether the cost can't change any more.
     var isFinal = false
+    /// For how long after `end` losses still count as the action's. Some come to light only just after
+    /// a server has restarted or a partition has healed.
+    var lossDelay = SimDuration.seconds(2)
 
-    /// Whether the losses until this time count as the action's. Some come to light only just after a
-    /// server has restarted or a partition has healed.
-    func countsLosses(at time: Instant) -> Bool { time - (end ?? time) <= .seconds(2) }
+    func countsLosses(at time: Instant) -> Bool { time - (end ?? time) <= lossDelay }
 
     /// Whether the period is over, and none of its requests is still waiting in this tally's run.
     func isClosed(_ tally: Tally) -> Bool {
@@ -118,11 +119,14 @@ public struct Counterfactuals {
             || !action.endsFault && earlier.last?.isSameFault(as: action) == true)
       } ?? false
     let step = Self.step(action, at: now, before)
+    let isFault = after.injected.nextFault > before.injected.nextFault
     for index in entries.indices.dropLast(joinsLast ? 1 : 0) {
       entries[index].baseline?.schedule(step)
       // Simultaneous actions share their period.
       let isLater = !action.isOperation && entries[index].cost.at < now
-      if isLater, entries[index].end == nil { entries[index].end = now }
+      guard isLater, entries[index].end == nil else { continue }
+      entries[index].end = now
+      if isFault { entries[index].lossDelay = .zero }
     }
     if action.endsFault || action.isOperation {
       oppositeCAPFork?.schedule(step)
@@ -136,7 +140,6 @@ public struct Counterfactuals {
     let isNeeded = !opposite.isEmpty && !after.injected.activeFaults.isEmpty
     oppositeCAPFork = fits && isNeeded ? fork(applying: earlier + [action] + opposite) : nil
     guard !joinsLast else { return entries[entries.count - 1].cost.actions.append(action) }
-    let isFault = after.injected.nextFault > before.injected.nextFault
     var cost = ActionCost(actions: [action], at: now, isCompared: fits)
     if !action.isSetting { cost.sideEffects = after.settings.modes(unlike: before.settings) }
     entries.append(
