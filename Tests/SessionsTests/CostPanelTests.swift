@@ -172,7 +172,7 @@ import Testing
 
   @Test func hotKeyThatLowersTheFailures_saysWhy() throws {
     var screen = try ScriptedScreen(builtIn: "dc-outage")
-    screen.expect("+20 H +4", says: ["that key fares better"])
+    screen.expect("+20 H +4", says: ["that key fails less"])
   }
 
   @Test func staleReadsOfACache_confineCPToTheDatabase() throws {
@@ -215,5 +215,16 @@ import Testing
   @Test func partitionAfterARemoval_leavesOutTheRemovedNode() throws {
     var screen = try ScriptedScreen(builtIn: "gray-failure")
     screen.expect("+8 D +8 P Enter +9 P Enter +5", says: ["n6…n8"], not: ["╱ 4 nodes"])
+  }
+
+  @Test func restartOfAGrayNode_saysThatItStillIs() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+1 Y +1 K +1 K +1", says: ["restart n1 (still gray)"])
+  }
+
+  @Test func faultThatCostsOnlyWrites_getsBarsOfWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "global-write")
+    let text = screen.text(after: "+8 Y +3 Down Down K +8")
+    #expect(text.contains(/Without kill n3 .*writes +\d+% ok/), "\(text)")
   }
 }

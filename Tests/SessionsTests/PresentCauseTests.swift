@@ -278,4 +278,15 @@ import Testing
     let text = screen.text(after: "+6 P Enter +3 Down Down K +2 Down Y +5")
     #expect(text.contains(/n6 [^a-z\n]*✂/) && text.contains(/n3 +✗/), "\(text)")
   }
+
+  @Test func grayLeaderThatStays_outranksAnotherGroupsElections() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect(
+      "+2 P Enter +7 H +8 Down Y +9", says: ["n2 wins elections"], not: ["keep replacing"])
+  }
+
+  @Test func partition_isNotBlamedForTheClientsOfAGrayPrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+10 P Enter +2 Down Y +11", says: ["keeps clients from"], not: ["all clients"])
+  }
 }

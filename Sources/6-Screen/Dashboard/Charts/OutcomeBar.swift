@@ -16,7 +16,16 @@ enum OutcomeBar {
         || $0[.write].total >= ClientsPanel.fewestForShare
           && $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
     }
-    return differ ? RequestKind.allCases : [.read]
+    return differ || differInWritesOnly(all) ? RequestKind.allCases : [.read]
+  }
+
+  /// Whether two runs would look alike by their reads, although clearly more writes fail in one.
+  private static func differInWritesOnly(_ all: [Outcomes]) -> Bool {
+    guard all.count == 2, all[0][.write].total >= ClientsPanel.fewestForShare else { return false }
+    func gap(_ kind: RequestKind) -> Double {
+      abs(all[0][kind].share(\.unserved) - all[1][kind].share(\.unserved))
+    }
+    return gap(.read) < Diagnosis.failingThreshold && gap(.write) > 0.05
   }
 
   /// Draws a named bar for each kind of request, side by side.
@@ -24,12 +33,13 @@ enum OutcomeBar {
     _ outcomes: Outcomes, of kinds: [RequestKind], _ canvas: inout Canvas, _ x: Int, _ y: Int,
     width: Int
   ) {
-    let each = (width + 1 - kinds.reduce(0) { $0 + $1.plural.columns + 2 }) / kinds.count
+    let gap = 2
+    let each = (width + gap - kinds.reduce(0) { $0 + $1.plural.columns + 1 + gap }) / kinds.count
     var x = x
     for kind in kinds {
       x += canvas.text(x, y, kind.plural + " ", .soft)
       draw(outcomes, of: kind, &canvas, x, y, width: each)
-      x += each + 1
+      x += each + gap
     }
   }
 

@@ -119,6 +119,12 @@ struct ActionRows {
       }
     }
     if first.isPlanned { row.label += .soft(" (planned)") }
+    if let host = action.restartedHost,
+      let lasting = scene.disruptions.first(where: { $0.host == host && $0.at < first.at })?.action
+        .degradation
+    {
+      row.label += .soft(" (still \(lasting))")
+    }
     if first.action.endsFault {
       // The counts are those of the whole cluster, so another fault would add to them.
       guard pastActions.upperBound == simulation.pastActions.count, scene.disruptions.isEmpty
@@ -277,7 +283,7 @@ struct ActionRows {
     guard cost.actions[0].isHotKey, cost.actual.differs(from: cost.baseline, in: \.unserved),
       cost.actual.share(\.unserved) < 0.8 * cost.baseline.share(\.unserved)
     else { return nil }
-    return "that key fares better"
+    return "that key fails less"
   }
 
   /// How far the hit ratio fell after the caches were emptied.

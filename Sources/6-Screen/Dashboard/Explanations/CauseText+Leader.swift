@@ -65,8 +65,6 @@ extension CauseText {
       ]
     }
     let unreplaced = unreplacedLeaderships(of: host)
-    let keeps =
-      "the partition keeps \(scene.usable.allSatisfy { $0 == 0 } ? "all" : "some") clients"
     // Fencing that came after these requests explains none of them.
     let isFenced = unreplaced.allSatisfy { led in
       led.until == nil && led.fencedAt.map { $0 < scene.diagnosis.end } == true
@@ -96,7 +94,7 @@ extension CauseText {
     if isStillApart, isNew, unreplaced.isEmpty {
       let replaced = "\(host.name) was just replaced"
       return [
-        "\(replaced), and \(keeps) from the new \(role)",
+        "\(replaced), and the partition keeps clients from the new \(role)",
         replaced + ", during a partition",
       ]
     }
@@ -110,7 +108,7 @@ extension CauseText {
       if !own.isEmpty {
         let ownState = FaultText.state(of: own, simulation)
         return [
-          "\(ownState), and \(keeps) from the \(role)",
+          "\(ownState), and the partition keeps clients from the \(role)",
           state, FaultText.brief(faults),
         ]
       }
@@ -180,6 +178,17 @@ extension CauseText {
     }
     let lateElections = simulation.leaderships.count {
       $0.from > max(fault.at + .seconds(1), scene.now - .seconds(3))
+    }
+    // A gray leader that stays blocks all of its keys, which is worse than another group's elections.
+    let grayLeader = scene.leaders.groupsWithKeys.compactMap { group in
+      simulation.leaderships.last { $0.group - 1 == group && $0.until == nil }
+    }.first { simulation.host($0.host).gray && scene.now - $0.from > .seconds(3) }
+    if isRaft, lateElections > scene.leaders.groups + 1, let grayLeader {
+      let gray = scene.name(grayLeader.host)
+      return [
+        "\(gray) wins elections, but never responds to requests",
+        "\(gray) is \(role) but unresponsive",
+      ]
     }
     if isRaft, lateElections > scene.leaders.groups + 1 {
       let churn = "elections keep replacing the " + plural(scene.leaders.groups, role, role + "s")

@@ -37,7 +37,8 @@ struct HeadlineState {
     }
     guard !scene.isMeasuring, (1..<faults.count).contains(blamed.count) else { return [count] }
     return [
-      "\(FaultText.brief(blamed, capitalized: true)), \(faults.count - blamed.count) more", count,
+      "\(FaultText.brief(blamed, capitalized: true)), \(counted(faults.count - blamed.count, "more fault"))",
+      count,
     ]
   }
 

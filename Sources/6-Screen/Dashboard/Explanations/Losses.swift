@@ -55,9 +55,8 @@ enum Losses {
     let when = times.count == 1 ? " at " + times[0] : ""
     // Only the newest losses are kept, and the others may be those of an earlier failover.
     let isOneFailover =
-      times.count == 1
-      && (writes.count == simulation.lostWrites.count(cause)
-        || simulation.failovers.uniqued(by: \.promotedAt.second).count <= 1)
+      times.count == 1 && writes.count == simulation.lostWrites.count(cause)
+      || simulation.failovers.uniqued(by: \.promotedAt.second).count <= 1
     return switch cause {
     // Under "What it cost", the conflicts of a healthy cluster would be taken for an action's.
     case .conflict where simulation.pastActions.first?.loss.conflicts ?? 0 > 0:

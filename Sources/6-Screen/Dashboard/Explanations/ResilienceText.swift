@@ -152,7 +152,7 @@ struct ResilienceText {
       return [failover + "Every key has a reachable \(scene.leaders.word)."]
     default:
       if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
-        return ["Sloppy quorum: the next nodes on the ring stand in for missing replicas."]
+        return ["Every key has a sloppy quorum: other nodes stand in for missing replicas."]
       }
       let enough =
         "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")

@@ -54,13 +54,15 @@ struct QuorumControls {
           Rect(x: firstSquare + 2 * square, y: y, width: 2, height: 1),
           .quorum(field, square + 1))
       }
-      let words = level == .count ? Self.meanings(field) : [level.rawValue.uppercased()]
+      let words = level == .count ? meanings(field) : [level.rawValue.uppercased()]
       canvas.phrase(wordsStart, y, .longest(words.map { Phrase($0) }, within: width - wordsStart))
     }
   }
 
-  private static func meanings(_ field: QuorumField) -> [String] {
+  private func meanings(_ field: QuorumField) -> [String] {
     switch field {
+    case .n where scene.present < storage.n:
+      ["replicas, but only ", "only "].map { $0 + counted(scene.present, "node") }
     case .n: ["replicas per key", "replicas"]
     case .r: ["must answer a read", "to read"]
     case .w: ["must acknowledge a write", "must ack a write", "to write"]

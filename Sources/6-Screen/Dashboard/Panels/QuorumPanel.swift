@@ -272,6 +272,8 @@ enum QuorumPanel: Panel {
         ?? (reads: isEnough, writes: isEnough)
       let means =
         switch storage.engine {
+        case _ where storage.countsLocalReplicas && !isLocal && 2 * reached <= scene.replicas.count:
+          "locally"
         case _ where reached >= needed: isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
         case .leaderless where storage.quorum == .sloppy: "sloppy"
         case .leaderless where storage.partialQuorum: "partial"
