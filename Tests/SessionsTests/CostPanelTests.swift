@@ -227,4 +227,9 @@ import Testing
     let text = screen.text(after: "+8 Y +3 Down Down K +8")
     #expect(text.contains(/Without kill n3 .*writes +\d+% ok/), "\(text)")
   }
+
+  @Test func partitionOfTwoNodes_hasNoMajorityAfterAJoin() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+4 P Enter +3", says: ["half ╱ half"], not: ["minority"])
+  }
 }

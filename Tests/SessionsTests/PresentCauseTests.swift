@@ -289,4 +289,19 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect("+10 P Enter +2 Down Y +11", says: ["keeps clients from"], not: ["all clients"])
   }
+
+  @Test func killThatMakesQuorumsWaitForASlowNode_isNamed() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("read-write-back", folder: nil))
+    screen.expect("+3 S +2 Down Down K +8", says: ["Slow responses", "Worse with n3 down"])
+  }
+
+  @Test func overlappingBursts_haveOneSize() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+4 B +8 K +3 B +6", says: ["5x normal"], not: ["4x normal"])
+  }
+
+  @Test func primaryOnTheSideOfTheLeaseStore_saysWhyItStays() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3,b=3")
+    screen.expect("+2 P Enter +16", says: ["n1 still renews its lease"], not: ["fenced after"])
+  }
 }

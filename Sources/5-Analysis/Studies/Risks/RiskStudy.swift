@@ -270,6 +270,8 @@ public struct RiskStudy {
       Double(with - without) > 3 * Double(with + without).squareRoot()
       || without == 0 && isPartition
     extra[.conflict] = atHeal + (isClear ? with - without : 0)
+    // With a skewed clock, the everyday conflicts count as its losses, but they are no new ones.
+    if !isPartition { extra[.clocks]! -= max(0, without - with) }
     return extra.filter { $0.value > 0 }
   }
 

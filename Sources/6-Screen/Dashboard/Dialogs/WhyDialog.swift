@@ -366,7 +366,11 @@ struct WhyDialog: Dialog {
   /// The title and explanation of a diagnosed cause.
   private func words(_ finding: Diagnosis.Finding) -> (title: String, meaning: String) {
     if hidesCause, let symptom = Self.symptom(finding) { return symptom }
-    let isNamed = !hidesCause && Self.namesFaults(finding, isJoint: isJoint)
+    // The sentence after "Now" names the partition behind stale reads, but only while they are many.
+    let isUnexplained =
+      finding.kind.isStale && finding.faults.first?.action.isPartition == true
+      && !details.contains { $0.finding.hasSameCause(as: finding) }
+    let isNamed = !hidesCause && (Self.namesFaults(finding, isJoint: isJoint) || isUnexplained)
     let faults = isNamed ? faults(behind: finding) : jointFaults(behind: finding)
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
     let cause =

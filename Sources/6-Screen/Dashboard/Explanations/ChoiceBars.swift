@@ -75,7 +75,10 @@ struct ChoiceBars {
       omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
       let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
       var name = "Without " + ActionRows.combined(actions).noun(simulation)
-      if let omitted, let earlier = simulation.fault(replacedBy: omitted) {
+      // "If n2 stayed slow" needs the row of the kill, unless the failures of a gray node need it more.
+      if let omitted, let earlier = simulation.fault(replacedBy: omitted),
+        omitted.at == action?.at || earlier == .gray
+      {
         name = "If \(omitted.host!) stayed \(earlier)"
       } else if let omitted, simulation.load(replacedBy: omitted) != nil {
         name = "With the earlier " + (omitted.action.record?.name ?? "load")

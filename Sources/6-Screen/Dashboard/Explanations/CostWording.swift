@@ -21,7 +21,10 @@ enum CostWording {
       !areComparable && !cost.actions[0].isSetting && unserved[1] > unserved[0]
       && cost.actual.staleShare ?? 0 < cost.baseline.staleShare ?? 0
     if !areStaleOnesFailing { kinds.append((.stale, "stale")) }
-    if areComparable { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
+    let slowdown = cost.actual.share(\.slow) - cost.baseline.share(\.slow)
+    if areComparable || slowdown > abs(unserved[0] - unserved[1]) {
+      kinds.append((.slow, "over \(Outcomes.slowAfter)"))
+    }
     // Beside the label CP, stale reads must say that they are not the database's.
     let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
     // If only the baseline has any, a database that promises fresh reads didn't serve them.

@@ -51,7 +51,7 @@ enum FailureDetection {
     case .heartbeats(_, let watchers):
       guard let timer = ClusterTimer(settings) else { return [.soft(watchers)] }
       let own = "\(timer.name) \(timer.value)"
-      return ["\(watchers), \(own)", own].map(Phrase.soft)
+      return ["\(watchers), \(own)", own, watchers].map(Phrase.soft)
     case .none:
       return [.soft("no failure detector: failover is manual"), .soft("no failure detector")]
     }

@@ -35,7 +35,13 @@ extension PartitionShape {
     let later = simulation.pastActions.drop { $0.action != .partition(self) }
     guard !later.contains(where: \.action.changesMembers),
       let links = try? simulation.blockedLinks(of: self).first
-    else { return [.halves, .oneWay].contains(self) ? ["half", "half"] : general }
+    else {
+      // Two nodes have no majority.
+      let wereTwo =
+        simulation.configuration.nodes.count == 2
+        && !simulation.pastActions.dropLast(later.count).contains(where: \.action.changesMembers)
+      return [.halves, .oneWay].contains(self) || wereTwo ? ["half", "half"] : general
+    }
     let nodes = simulation.storageNodes.filter { simulation.host($0).state != .left }
     let sides = [links.from, links.to].map { nodes.filter($0.contains) }
     let byLocation = sides.indices.allSatisfy { side in

@@ -116,6 +116,10 @@ struct Why {
       joint = (wordings + [title + "."]).map { $0 + remark }
     } else if isMain, findings.count == 1, let remark = remark(on: first) {
       joint = wordings.map { $0 + remark }
+    } else if isMain, let fault = unnamedFault {
+      // Most of the harm is due to that fault, which matters more than the other causes' titles.
+      let remark = Phrase(" Worse with \(FaultText.brief([fault])).")
+      joint = (wordings + details.map { title + ": \($0)." } + [title + "."]).map { $0 + remark }
     }
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named.
@@ -139,7 +143,10 @@ struct Why {
     let remaining = without.outcomes.share(\.unserved) / diagnosis.outcomes.share(\.unserved)
     guard remaining > 0.5, let other = without.mainFailures.first else { return nil }
     let known = named.flatMap(\.faults).map(\.action)
-    let faults = other.faults.filter { $0.isActive && !known.contains($0.action) }
+    // The other run can have a scheduled burst that this one's has outdone.
+    let faults = other.faults.filter {
+      $0.isActive && !known.contains($0.action) && !($0.action.isBurst && omitted.action.isBurst)
+    }
     let isNamed = named.contains(where: other.hasSameCause)
     if remaining > 0.9, !isNamed {
       let verb = other.isMostly(.stalled) ? "wait" : "fail"
@@ -152,6 +159,20 @@ struct Why {
     // The text of a lost quorum has all of its faults.
     guard !faults.isEmpty, !named[0].kind.isLackOfReplicas else { return nil }
     return Phrase(" Also: \(FaultText.state(of: faults, fork.simulation)).")
+  }
+
+  /// The latest fault, if it more than doubles the harm although no main cause names it. A dead node
+  /// does, if quorums then have to wait for a slow one.
+  private var unnamedFault: FaultTimeline? {
+    let (causes, harmed) = (diagnosis.mainFailures, Harm.Kind.failedOrWaited.count)
+    guard let cost = scene.counterfactuals.latestFaultBaseline?.cost,
+      let fault = scene.disruptions.last(where: { $0.at == cost.at }),
+      cost.period.overlaps(diagnosis.window), cost.actual.differs(from: cost.baseline, in: harmed),
+      cost.actual.share(harmed) > 2 * cost.baseline.share(harmed),
+      !causes.contains(where: { $0.kind.isLackOfReplicas || $0.kind == .noLeader })
+    else { return nil }
+    let named = causes.flatMap { CauseText($0, scene).faults }
+    return named.isEmpty || named.contains { $0.at == fault.at } ? nil : fault
   }
 
   /// Keeps the main cause from taking all the blame, by naming what makes it worse.

@@ -75,6 +75,18 @@ struct DetectorText {
     ClusterTimer(scene.settings).flatMap { $0.value == scene.settings.replication.lease ? nil : $0 }
   }
 
+  /// The only primary, if it has kept its lease through a partition that has outlasted a threshold.
+  /// The screen doesn't show on which side the lease store is.
+  private var leaseHolderDespitePartition: String? {
+    guard scene.settings.replication.decider == .leaseStore, scene.leaders.groups == 1,
+      let partition = scene.disruptions.last(where: \.action.isPartition),
+      let leadership = scene.simulation.leaderships.last, leadership.from < partition.at,
+      scene.now - partition.at > scene.settings.replication.lease / 2,
+      scene.contacts[leadership.host.index]?.isSilent == false
+    else { return nil }
+    return scene.name(leadership.host)
+  }
+
   /// Names the bars and the marks of their thresholds, in wordings from long to short.
   var legend: [Phrase] {
     let all = thresholds
@@ -94,6 +106,9 @@ struct DetectorText {
       // A node that works has a full bar if any one of the leaders that it follows is silent.
       let bar = "━ longest wait for a leader's heartbeat"
       return [bar + timeout, bar + "  ┊ timeout " + range, bar].map(Phrase.soft)
+    }
+    if let holder = leaseHolderDespitePartition {
+      return [.soft("\(holder) still renews its lease, so no failover")]
     }
     let marks = all.map { "\($0.name) at \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
