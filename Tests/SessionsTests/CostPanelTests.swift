@@ -232,4 +232,19 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "add-replica")
     screen.expect("+4 P Enter +3", says: ["half ╱ half"], not: ["minority"])
   }
+
+  /// The scenario kills n1 at 00:15, which is refused in the run and must happen in the baseline.
+  @Test func plannedKillOfADeadNode_stillHappensWithoutTheUsersKill() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    var without = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    let other = without.text(after: "+9 L +15")
+    let fresh = try #require(other.firstMatch(of: /reads +(\d+% fresh)/), "\(other)").1
+    let text = screen.text(after: "+9 L +4 K +11")
+    #expect(text.firstMatch(of: /Without kill n1 .*? (\d+% fresh)/)?.1 == fresh, "\(text)")
+  }
+
+  @Test func killThatWasPlannedForLater_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
+    screen.expect("+6 Down Down K +12", says: ["no measurable cost", "planned for 00:15 anyway"])
+  }
 }

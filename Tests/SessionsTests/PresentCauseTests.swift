@@ -304,4 +304,38 @@ import Testing
     var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3,b=3")
     screen.expect("+2 P Enter +16", says: ["n1 still renews its lease"], not: ["fenced after"])
   }
+
+  @Test func conflictsThatABurstAdds_outrankAHarmlessSlowNode() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "6", "workload.rate=600")
+    screen.expect("+3 S +3 B +7", says: ["last-write-wins kept one"], not: ["within the timeout"])
+  }
+
+  @Test func grayReplica_failsTheWritesThatPassThroughIt() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("add-replica", folder: nil))
+    screen.expect("+12 S +3 Down Y +9", says: ["clients send requests through n2"])
+  }
+
+  /// The cache's one key expires every few seconds, so half a second can have no hit at all.
+  @Test func hitRatio_isOfTheRequestsThatTheHeadlineDescribes() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("stampede", folder: nil))
+    let text = screen.text(after: "+11 Down Y +9 P Enter +5")
+    let ratio = try #require(text.firstMatch(of: /replicas │ east (\d+)%/), "\(text)")
+    #expect(text.contains("97% fresh") && Int(ratio.1)! > 80, "\(text)")
+  }
+
+  @Test func causeBeforeAKill_isTheNodesEarlierFault() throws {
+    var screen = try ScriptedScreen(builtIn: "rolling-restart")
+    screen.expect("+9 Down Y +11", says: ["Before 00:20", "(n2 gray"], not: ["(n2 is down)"])
+  }
+
+  @Test func grayVoterBesideAPartition_sharesTheBlame() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    let text = screen.text(after: "+7 Down Y +7 Down Y +6 P Enter +3")
+    #expect(text.contains(/No quorum: .*partition/), "\(text)")
+  }
+
+  @Test func quorumOfMovingKeys_isThatOfWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "read-write-back")
+    screen.expect("+2 P Enter +13 D +4", says: ["write quorum:"], not: ["for 0% of keys"])
+  }
 }

@@ -122,4 +122,25 @@ import Testing
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=3")
     screen.expect("+9 P Enter +5 B +8 Down K +3 w", says: ["Missing writes", " 0 lost"])
   }
+
+  @Test func burstThatEndsAnother_getsItsOwnFailures() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+11 B +4", says: ["Before 00:15"], not: ["(traffic is 4x normal)"])
+    screen.expect("L +4 Down Y +8 w", says: ["(burst x4"])
+  }
+
+  @Test func failoverWithoutAMajority_namesBothKills() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+8 Down K +3 S +8 K +4 w", says: ["(kill n1; worse with kill", "n2)."])
+  }
+
+  @Test func overloadThatAFaultHides_isMentioned() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+4 L +5 w", says: ["of requests failed. That was an overload."])
+  }
+
+  @Test func conflictsThatHintsDelay_areAnnounced() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=2,b=1", "workload.rate=600")
+    screen.expect("+9 K +5 P Enter +2 B +8 w", says: ["The count hasn't settled"])
+  }
 }

@@ -152,7 +152,7 @@ struct ScreenClaims {
     for (kind, word) in [(RequestKind.read, "fresh"), (.write, "ok")] {
       let (count, total) = (outcomes[kind].count(.fresh), outcomes[kind].total)
       let share = NumberFormat.percent(outcomes[kind].share(in: .fresh))
-      let isCounted = total < 20 && 0 < count && count < total
+      let isCounted = total < 20 && count < total
       let cell = " \(isCounted ? "\(count)/\(total)" : share) \(word)"
       if !numbers.contains(where: { $0.hasPrefix(" \(kind.plural) ") && $0.contains(cell) }) {
         return "\(kind.plural) aren't\(cell)"
@@ -219,7 +219,7 @@ struct ScreenClaims {
       }
       let (isCP, isAP) = (words.contains("CP"), words.contains("AP"))
       if isCP || isAP, !isPartitioned { return "CP or AP without a partition" }
-      if percent("stale") > 2, bar.contains("rather than answer") { return "CP beside stale reads" }
+      if percent("stale") > 2, bar.contains("prefers errors") { return "CP beside stale reads" }
       if isCP, bar.hasPrefix(" Now "), percent("stale") > 2,
         diagnosis.staleReads.allSatisfy(\.kind.isStaleInDatabase)
       {

@@ -58,9 +58,11 @@ extension Diagnosis {
       var confirmed = finding
       // An experiment counts all failures, so it can't tell that a burst adds a small overload.
       let isTooSmall = finding.kind == .overloaded && finding.share < 0.25
-      confirmed.faults.removeAll {
-        finding.infers($0) && blame.cleared.contains($0.number)
-          && !(isTooSmall && $0.action.isBurst)
+      confirmed.faults.removeAll { fault in
+        // And without a burst that ended another, the other one would go on.
+        let isSuccessor = faults.contains { $0.action.isBurst && $0.endedAt == fault.at }
+        return finding.infers(fault) && blame.cleared.contains(fault.number)
+          && !(fault.action.isBurst && (isTooSmall || isSuccessor))
       }
       confirmed.isHotKeyCleared =
         !confirmed.faults.isEmpty

@@ -24,6 +24,8 @@ struct WhyDialog: Dialog {
   private var costlyActions: [Cause.Kind: [Action]] = [:]
   /// For each lack of replicas, the faults that had taken some away when the last of its own began.
   private var jointFaults: [Cause.Kind: [FaultTimeline]] = [:]
+  /// Says that requests failed before any fault, whose causes now hide that.
+  private let earlierOverload: String?
   /// What the row "Why" would say about each frequent cause if it had the room.
   private let details: [(finding: Diagnosis.Finding, text: String)]
 
@@ -32,6 +34,7 @@ struct WhyDialog: Dialog {
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
+    earlierOverload = hidesCause ? nil : Why(scene).failedBeforeTheFaults
     let isJoint = scene.blockingFaults.count > 1
     self.isJoint = isJoint
     let repeats = scene.simulation.faults.filter {
@@ -60,10 +63,13 @@ struct WhyDialog: Dialog {
     for kind in diagnosis.failures.map(\.kind) {
       costlyActions[kind] = scene.costlyActions(behind: kind, in: start..<end)
     }
-    for finding in diagnosis.failures where finding.kind.isLackOfReplicas {
+    for finding in diagnosis.failures {
       guard let last = finding.faults.map(\.at).max() else { continue }
       let blocking = scene.blockingFaults(at: last + .milliseconds(1))
-      jointFaults[finding.kind] = finding.faults + blocking
+      if finding.kind.isLackOfReplicas { jointFaults[finding.kind] = finding.faults + blocking }
+      if finding.kind == .noLeader {
+        costlyActions[.noLeader, default: []] += Self.crashesOfMajority(among: blocking, scene)
+      }
     }
     let frequent = present.failures.filter { $0.share >= 0.05 }
     let explained = hidesCause || isMeasuring ? [] : frequent + present.mainStaleReads
@@ -95,6 +101,14 @@ struct WhyDialog: Dialog {
     }
     let stale = Array(diagnosis.staleReads.prefix(2))
     findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
+  }
+
+  /// The crashes of a single group's voters, if they leave too few for a failover.
+  private static func crashesOfMajority(among faults: [FaultTimeline], _ scene: Scene) -> [Action] {
+    guard scene.leaders.groups == 1, scene.settings.replication.failsOverByItself else { return [] }
+    let voters = scene.rules.votingMembers.map(scene.name)
+    let crashes = faults.filter { $0.action.isCrash && voters.contains($0.host!) }
+    return scene.rules.voters - crashes.count < scene.rules.votesNeeded ? crashes.map(\.action) : []
   }
 
   var title: String {
@@ -160,7 +174,8 @@ struct WhyDialog: Dialog {
       lines += Phrase.wrapped(
         text, .soft, width: width - 12, after: .bold(count.rightAligned(8), .failed) + "  ")
     }
-    for text in simulation.strandedWritesText.prefix(1) {
+    let unsettled = simulation.areLostWritesSettled ? [] : [simulation.unsettledLossText]
+    for text in simulation.strandedWritesText.prefix(1) + unsettled {
       lines += Phrase.wrapped(text, .soft, width: width - 3)
     }
     return lines + items
@@ -182,7 +197,8 @@ struct WhyDialog: Dialog {
       (older, "Waiting since before this period"),
     ]
     .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
-    return counts + Why.failedQueries(simulation) + lossLines(width: width)
+    let earlier = earlierOverload.map { [Phrase($0 + " That was an overload.")] } ?? []
+    return counts + earlier + Why.failedQueries(simulation) + lossLines(width: width)
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
@@ -194,12 +210,11 @@ struct WhyDialog: Dialog {
     }
   }
 
-  /// Says that a row has waiting requests, if it also has failed ones or its cause has ended. A count
-  /// would lag behind the summary's, because a stall is explained only twice a second.
+  /// Says that a row has waiting requests. A count would lag behind the summary's, because a stall is
+  /// explained only twice a second.
   private func waiting(in finding: Diagnosis.Finding) -> String {
     let waiting = finding.count(with: .stalled)
-    let isObvious = waiting == finding.count && present.count(of: finding) > 0
-    guard !finding.isLate, waiting > 0, !isObvious else { return "" }
+    guard !finding.isLate, waiting > 0 else { return "" }
     return waiting == finding.count
       ? plural(waiting, " It still waits.", " These still wait.") : " Some still wait."
   }

@@ -199,6 +199,13 @@ struct ActionRows {
         row.short = "another partition"
         row.label = .strong("another ") + row.label
       }
+      let planned = simulation.configuration.actions.first {
+        $0.action == fault.action && $0.at > fault.at && $0.at <= fault.endedAt ?? scene.now
+      }
+      // The other run then has the fault too.
+      if let planned, fault.action.isCrash {
+        row.effect = .soft("planned for \(NumberFormat.clock(wholeSeconds: planned.at)) anyway")
+      }
       if let original = simulation.fault(repeatedBy: fault) {
         // Only a load lasts longer for being repeated.
         if fault.action.record?.group != .load { row.costs = [] }
@@ -294,13 +301,14 @@ struct ActionRows {
     // A sample that ends at the flush, or just after it, is mostly of earlier requests.
     guard age >= 2 else { return nil }
     let all = simulation.metrics.recent.map(\.hitRatio).filter { $0.count > age + 1 }
-    let before = all.map { $0[age + 1] }.filter { !$0.isNaN }
-    let after = all.flatMap { series in (age - 1...age).map { series[$0] } }
-    guard let was = before.max(), let now = after.filter({ !$0.isNaN }).min(), now < was else {
-      return nil
+    func mean(ago: Int) -> Double {
+      let ratios = all.map { $0[ago] }.filter { !$0.isNaN }
+      return ratios.reduce(0, +) / Double(ratios.count)
     }
+    let (was, now) = (mean(ago: age + 1), min(mean(ago: age), mean(ago: age - 1)))
+    guard now < was else { return nil }
     return Phrase(
-      "hit ratio fell from \(NumberFormat.percent(was)) to \(NumberFormat.percent(now))")
+      "hit ratio fell from \(NumberFormat.percent(was)) to \(NumberFormat.percent(now)) at once")
   }
 
   // MARK: Keys

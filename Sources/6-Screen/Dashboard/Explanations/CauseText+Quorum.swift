@@ -92,12 +92,14 @@ extension CauseText {
     guard let leader = simulation.leaderships.last?.host, simulation.host(leader).state == .up,
       let gray = grayVotersNeeded(by: leader)
     else { return nil }
-    guard scene.diagnosis.outcomes.worseKind == .write else {
-      let need = "a majority needs " + gray
-      return [need + ", and gray nodes vote but store nothing", need + " (gray failure)"]
-    }
-    let need = "a majority needs \(gray), whose gray failure blocks writes"
-    return (scene.diagnosis.onlyAffected == .write ? [need + " but not reads"] : []) + [need]
+    let need = "a majority needs " + gray
+    let blocks = need + ", whose gray failure blocks writes"
+    let wordings =
+      scene.diagnosis.outcomes.worseKind == .write
+      ? (scene.diagnosis.onlyAffected == .write ? [blocks + " but not reads"] : []) + [blocks]
+      : [need + ", and gray nodes vote but store nothing", need + " (gray failure)"]
+    guard scene.situation.isPartitioned else { return wordings }
+    return (wordings + [need + " (gray)"]).map { "during the partition, " + $0 } + wordings
   }
 
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
@@ -147,7 +149,8 @@ extension CauseText {
     let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief, rule]
     let failing = lackingLocations
     if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
-    guard isPartition, let needed, !failing.isEmpty else {
+    // While keys move, a write needs more replicas than a read, and the shares of keys are the writes'.
+    guard isPartition, let needed, !failing.isEmpty, simulation.movement == nil else {
       let hot = blockedHotKey.map { key in
         [shortage.full, shortage.brief].map { "\($0), and that blocks the hot key \(key)" }
       }
@@ -232,7 +235,8 @@ extension CauseText {
     guard isActive else { return fault == nil ? nil : inFlight }
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {
-      let lack = "some keys have no working \(replica)"
+      let isApart = scene.situation.isPartitioned && !settings.storage.countsLocalReplicas
+      let lack = "some keys have no \(isApart ? "reachable" : "working") \(replica)"
       return ["\(shortage.full), so \(lack)", shortage.full, shortage.brief, lack]
     }
     return [

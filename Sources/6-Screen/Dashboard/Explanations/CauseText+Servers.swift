@@ -55,6 +55,17 @@ extension CauseText {
     guard fault.isActive else { return inFlight }
     let views = finding.hosts.sorted().map(simulation.host)
     let gray = views.count { $0.gray && $0.state == .up }
+    let isForwarder =
+      settings.client.routing == .roundRobin
+      && [.raft, .primaryReplica].contains(settings.storage.engine)
+      && host.kind == .storage && scene.leaders.leads[host.id] == nil
+    if gray == 1, views.count == 1, isForwarder, scene.diagnosis.onlyAffected != .read {
+      let silent = "\(hosts), which never responds"
+      return [
+        grayFailure(of: views, consequence: "clients keep sending requests through it"),
+        "clients send requests through \(silent)", "\(hosts) never responds",
+      ]
+    }
     if gray == views.count {
       return gray == 1
         ? [

@@ -39,7 +39,13 @@ enum CostWording {
     }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
     let changed = parts.count
-    let lost = cost.lostWrites
+    // A gray replica leaves the conflicts of the other run undecided, so that they aren't counted yet.
+    let isUndecided =
+      simulation.lostWrites.destroyed == 0
+      && simulation.faults.contains {
+        $0.at == cost.at && simulation.fault(replacedBy: $0) == .gray
+      }
+    let lost = isUndecided ? nil : cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
     let length = OutcomeRecord.slice * cost.period.count

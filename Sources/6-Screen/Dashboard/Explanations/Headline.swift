@@ -60,7 +60,14 @@ struct Headline {
       guard let harm = harms.first, harm.kind == .failed,
         scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
       else { return ["Measuring."] }
-      let share = harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
+      // A share of a few writes is mostly chance, and nothing else on this screen describes them.
+      let before = outcomes.of(harm.requests)
+      let isFew = before.total < ClientsPanel.fewestForShare
+      let share =
+        harm.requests.map {
+          isFew ? "\(before.failed) of \(before.total) \($0.plural)" : harm.subject
+        }
+        ?? NumberFormat.percent(harm.share)
       return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
     }
     if let harm = harms.first, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil,

@@ -64,7 +64,7 @@ struct Why {
       let parts = causes.map {
         // A request records only one of the faults that took its quorum or its leader.
         let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && blocking.count > 1
-        let faults = isJoint ? blocking : CauseText($0, scene).faults
+        let faults = isJoint ? blocking : CauseText($0, scene).faults.filter { $0.at < change }
         let named =
           faults.isEmpty || $0.kind.isStale && !faults[0].action.isPartition ? [] : [naming(faults)]
         let reason = (($0.kind.isStale ? ["stale reads"] : []) + named).joined(separator: "; ")
@@ -73,9 +73,14 @@ struct Why {
       return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
         + "."
     }
+    // The full wording says that a faulty host is down if it has died since.
+    let killed = scene.disruptions.filter { $0.action.isCrash && $0.at >= change }.map(\.host)
     return [causes, [causes[0]]].flatMap { causes in
       [
-        sentence(causes) { FaultText.reason($0, simulation) },
+        sentence(causes) { faults in
+          faults.contains { killed.contains($0.host) }
+            ? FaultText.brief(faults) : FaultText.reason(faults, simulation)
+        },
         sentence(causes) { FaultText.brief($0) },
       ]
     } + [sentence([causes[0]]) { _ in "" }]
@@ -178,9 +183,7 @@ struct Why {
   /// Keeps the main cause from taking all the blame, by naming what makes it worse.
   private func remark(on main: Diagnosis.Finding) -> Phrase? {
     guard !main.kind.isLackOfReplicas else { return nil }
-    if let share = failedBeforeTheFaults {
-      return Phrase(" Before any fault, \(NumberFormat.percent(share)) of requests failed.")
-    }
+    if let sentence = failedBeforeTheFaults { return Phrase(" " + sentence) }
     let costly = scene.costlyActions(behind: main.kind, in: diagnosis.window)
     if !main.faults.isEmpty, let setting = costly.last(where: \.isSetting) {
       return Phrase(" Worse with \(setting.label(simulation)).")
@@ -189,15 +192,16 @@ struct Why {
     return worse.isEmpty ? nil : Phrase(" Also: \(FaultText.state(of: worse, simulation)).")
   }
 
-  /// The share of requests that an overload made fail before the first fault, if it is much of
+  /// Gives the share of requests that an overload made fail before the first fault, if it is much of
   /// the present share.
-  private var failedBeforeTheFaults: Double? {
+  var failedBeforeTheFaults: String? {
     guard let first = simulation.faults.first, first.isActive,
       let before = scene.diagnosis(before: first)
     else { return nil }
     let share = before.outcomes.share(\.failed)
     let isLarge = share > diagnosis.outcomes.share(\.unserved) / 4
-    return isLarge && before.mainFailures.first?.kind == .overloaded ? share : nil
+    guard isLarge, before.mainFailures.first?.kind == .overloaded else { return nil }
+    return "Before any fault, \(NumberFormat.percent(share)) of requests failed."
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.
@@ -215,7 +219,13 @@ struct Why {
 
   /// Explains how the present incident lost acknowledged work.
   private var lostWrites: [String]? {
-    guard scene.hasLostWork else { return nil }
+    // Conflicts also happen in a healthy cluster, so they count if the latest fault adds to them.
+    let cost = scene.counterfactuals.latestFaultBaseline?.cost
+    let addsConflicts =
+      scene.disruptions.last.map {
+        $0.at == cost?.at && cost?.lostWrites != nil && simulation.fault(replacedBy: $0) != .gray
+      } == true
+    guard scene.hasLostWork || addsConflicts else { return nil }
     if let transfers = Self.lostTransfers(simulation) { return transfers }
     guard simulation.lostWrites.stranded.isEmpty else { return simulation.strandedWritesText }
     guard simulation.lostItemText.isEmpty else { return simulation.lostItemText }

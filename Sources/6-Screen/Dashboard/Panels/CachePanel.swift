@@ -84,9 +84,9 @@ enum CachePanel: Panel {
       ? scene.lesson?.quotedValue(of: "hit_ratio", in: scene.simulation) : nil
     for (location, name) in scene.simulation.shortLocationNames.enumerated() {
       let isSelected = selectedServer(scene) != nil && scene.selectedHost?.location == location
-      let latest = scene.simulation.metrics.recent[location].hitRatio.latest
       let ratio =
-        quoted.map { NumberFormat.percent($0) } ?? NumberFormat.percent(latest, decimals: 0)
+        quoted.map { NumberFormat.percent($0) }
+        ?? NumberFormat.percent(hitRatio(in: location, scene), decimals: 0)
       let phrase =
         Phrase.strong(isSelected ? "▸" : " ") + .bold(scene.short(name, 8), .location(location))
         + .strong(" " + ratio)
@@ -94,5 +94,15 @@ enum CachePanel: Panel {
       x = canvas.phrase(x, y, phrase) + 1
     }
     return y + 1
+  }
+
+  /// A location's hit ratio during the period that panel 1 describes. NaN if there were no lookups.
+  private static func hitRatio(in location: Int, _ scene: Scene) -> Double {
+    let series = scene.simulation.metrics.recent[location].hitRatio
+    let samples = (0..<series.count).filter { ago in
+      let end = Instant.zero + Metrics.samplePeriod * (series.appended - ago)
+      return end > scene.diagnosis.start && end - Metrics.samplePeriod < scene.diagnosis.end
+    }.map { series[$0] }.filter { !$0.isNaN }
+    return samples.reduce(0, +) / Double(samples.count)
   }
 }

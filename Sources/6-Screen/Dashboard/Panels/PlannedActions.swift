@@ -28,7 +28,7 @@ struct PlannedActions {
     guard let first = actions.first else { return "" }
     let others = actions.count { $0.at == first.at } - 1
     return .soft("at \(NumberFormat.clock(wholeSeconds: first.at)): ") + label(first)
-      + .soft(others > 0 ? " +\(others)" : "")
+      + .soft(others > 0 ? " +\(others) more" : "")
   }
 
   /// Draws one row for each action, and counts those that don't fit. Rows that are left over get the

@@ -124,12 +124,15 @@ struct RingCaption {
       ? "\(nodes[0].name) is \(nodes[0].state == .killed ? "dead" : "frozen")"
       : "\(nodes.count) nodes down"
     let (some, all) = marks.model.shares(replicatedOn: marks.down)
-    var lines: [Phrase] = [.bold(who, .failed), Phrase("\(percent(some)) of keys")]
+    // A handful of keys needn't be spread as the ring is.
+    let isSparse = marks.model.current.form == .ring && scene.settings.workload.keys < 20
+    let whole = isSparse ? "ring" : "keys"
+    var lines: [Phrase] = [.bold(who, .failed), Phrase("\(percent(some)) of \(whole)")]
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
     if all < some || some == 0 {
       lines.append(.soft("lost a replica"))
       let band = marks.model.current.form == .keys ? "" : " (inner band)"
-      sentences.append(Phrase("\(percent(some)) of the keys lost a replica\(band)."))
+      sentences.append(Phrase("\(percent(some)) of the \(whole) lost a replica\(band)."))
     }
     let storage = scene.settings.storage
     let isStrict = storage.usesNumericQuorum && storage.quorum == .strict && !storage.partialQuorum
@@ -172,6 +175,7 @@ struct RingCaption {
       case .leaderless where storage.quorum == .sloppy: "sloppy quorum"
       case .leaderless where storage.partialQuorum || scene.needsOneReplica: "replica"
       case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
+      case .leaderless where scene.simulation.movement != nil: "write quorum"
       case .leaderless, .raft: "quorum"
       case .multiPrimary: "replica"
       default: scene.leaders.word

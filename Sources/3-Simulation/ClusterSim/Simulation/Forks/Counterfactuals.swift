@@ -358,5 +358,11 @@ extension Counterfactuals {
     for (index, action) in new.enumerated() {
       recordAction(action, before: before, after: simulation, earlier: Array(new[..<index]))
     }
+    // A planned kill is refused if its node is dead, which it may not be in a baseline.
+    let due = simulation.configuration.actions.filter { $0.at == simulation.now }
+    let refused = simulation.injected.refusedActions.dropFirst(before.injected.refusedActions.count)
+    for planned in due where refused.contains(where: { $0.action == planned.action.text }) {
+      for index in entries.indices { entries[index].baseline?.schedule(planned) }
+    }
   }
 }
