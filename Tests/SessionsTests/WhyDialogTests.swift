@@ -143,4 +143,9 @@ import Testing
     var screen = try ScriptedScreen(product: "riak", nodes: "a=2,b=1", "workload.rate=600")
     screen.expect("+9 K +5 P Enter +2 B +8 w", says: ["The count hasn't settled"])
   }
+
+  @Test func hotKey_isServedOnlyByLiveReplicas() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+12 K +9 L +7 w", says: ["n4 and n8 serve"], not: ["n1, n4 and n8"])
+  }
 }

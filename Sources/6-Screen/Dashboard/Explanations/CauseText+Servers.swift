@@ -119,7 +119,8 @@ extension CauseText {
     if finding.isHotKey, let key = simulation.overloadingKey {
       // Every replica of a leaderless database serves the key, whether or not it is overloaded.
       let isReplicated = host?.kind == .storage && settings.storage.engine == .leaderless
-      let servers = (isReplicated ? simulation.replicas(ofKey: key) : finding.hosts).sorted()
+      let running = simulation.replicas(ofKey: key).filter { simulation.host($0).state == .up }
+      let servers = (isReplicated && !running.isEmpty ? running : finding.hosts).sorted()
       let names = FaultText.list(servers.map(scene.name), of: "server")
       let loads = simulation.faults.filter(\.action.isHotKey)
       if let end = loads.last?.endedAt, end >= scene.diagnosis.end {
