@@ -16,9 +16,11 @@ struct Conflicts {
 
   var openCount: Int { keys.reduce(0) { $0 + byKey[$1]!.writes.count } }
 
-  /// Whether some acknowledged write will be overwritten when the replicas have converged.
-  var hasLosers: Bool {
-    keys.contains { byKey[$0]!.writes.contains { $0.winner != nil && $0.lastAcknowledged != nil } }
+  /// The acknowledged writes that will be overwritten when the replicas have converged.
+  var doomedCount: Int {
+    keys.reduce(0) { sum, key in
+      sum + byKey[key]!.writes.count { $0.winner != nil && $0.lastAcknowledged != nil }
+    }
   }
 
   /// - Parameter latest: The key's latest acknowledged write. A key with no other open write has no

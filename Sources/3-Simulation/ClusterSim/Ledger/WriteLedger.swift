@@ -49,7 +49,9 @@ package struct WriteLedger {
   func isRepeated(_ value: UInt64) -> Bool { hasRepeats && retries[value].isRepeated }
 
   /// Whether some acknowledged write will be overwritten when the replicas have converged.
-  var hasDoomedWrites: Bool { conflicts.hasLosers || hasVictimsOfRetries }
+  var hasDoomedWrites: Bool { doomedWrites > 0 || hasVictimsOfRetries }
+  /// The losers of conflicts that don't count yet, because some replica still has them.
+  var doomedWrites: Int { conflicts.doomedCount }
   var hasVictimsOfRetries: Bool { lateAttempts.hasVictims }
   var conflictCounts: (lost: Int, open: Int) { (conflicts.count, conflicts.openCount) }
   /// The writes that were not checked for loss, because too many were open at once.

@@ -61,6 +61,8 @@ extension Simulation.State {
           cause.traits.insert(.leadership)
         } else if cause.kind == .timeout, isTooFar(operation, reason, at: site) {
           cause = Cause(.distance)
+        } else if cause.kind == .timeout, let silent = silentReplica(of: operation) {
+          cause = silent
         }
         noteFailure(of: operation, &cause)
         if let retry {
@@ -178,6 +180,18 @@ extension Simulation.State {
         ?? operation.earlierCause ?? retransmissionCause(of: operation) ?? operation.stallCause
         ?? Cause(.timeout)
     }
+  }
+
+  /// Finds a replica that was silent for a request that nothing else explains. While the members
+  /// change, the request can have gone to a node that is no replica any more, or through one.
+  private mutating func silentReplica(of operation: Operation) -> Cause? {
+    let coordinator = operation.route.hosts.last ?? NodeID(operation.server)
+    guard world.hosts[coordinator.index].kind == .storage else { return nil }
+    let former = world.storageNodes.filter { world.hosts[$0.index].state == .left }
+    let inquiry = Inquiry(operation)
+    let replicas = groups.servers.replicaNodes(of: operation.key, world) + former
+    return inquiry.pick(
+      replicas.compactMap { obstacle(from: coordinator, to: $0, inquiry) }.filter(\.isBlocking))
   }
 
   /// Finds recent packet loss on a link that the request needed. TCP backs off after each lost

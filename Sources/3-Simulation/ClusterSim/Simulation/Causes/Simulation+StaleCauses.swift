@@ -34,6 +34,12 @@ extension Simulation.State {
     return Cause(cause.kind, host: cause.host, fault: hotKey ?? burst)
   }
 
+  /// Whether a deposed primary can be serving now. A dead one can't.
+  private func allowsSplitBrain(_ faults: [ActiveFault]) -> Bool {
+    !world.settings.replication.fencesInTime
+      && faults.contains { $0.isDetectable && $0.timeline.isActive && $0.down == nil }
+  }
+
   private mutating func staleCause(
     of operation: Operation, _ read: StaleRead, _ faults: [ActiveFault]
   ) -> Cause {
@@ -41,8 +47,7 @@ extension Simulation.State {
       // A replicated log doesn't order writes by timestamp, so clock skew can't explain this stale
       // read. The read must have missed a write that a deposed primary accepted.
       let fault = faults.oldest(where: \.isDetectable)?.timeline
-      let isSplit = fault?.isActive == true && !world.settings.replication.fencesInTime
-      return Cause(isSplit ? .replica : .lostWrite, fault: fault?.number)
+      return Cause(allowsSplitBrain(faults) ? .replica : .lostWrite, fault: fault?.number)
     }
     if read.isOvertaken {
       let skews = faults.filter { fault in

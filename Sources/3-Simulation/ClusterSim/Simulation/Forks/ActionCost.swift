@@ -28,13 +28,17 @@ extension ActionCost {
   /// Notes the losses of both runs if the action clearly adds some: the baseline has lost or destroyed
   /// none, or the counts are three standard deviations apart. Fewer losses may only be conflicts that
   /// a partition keeps undecided.
-  mutating func compareLosses(baseline: Loss, actual: Loss, until: Instant) {
+  ///
+  /// - Parameter postponed: How many more conflicts the baseline keeps undecided. It will lose those
+  ///   writes too, so removing a gray replica, which decides them, doesn't cost them.
+  mutating func compareLosses(baseline: Loss, actual: Loss, postponed: Int, until: Instant) {
     let (without, with) = (max(0, baseline.writes), actual.writes)
+    let expected = without + max(0, min(postponed, actual.conflicts))
     let isFirstToDestroy = baseline.writes <= baseline.conflicts && actual.writes > actual.conflicts
-    let chance = without == 0 || isFirstToDestroy ? 0 : 3 * Double(2 * without).squareRoot()
+    let chance = isFirstToDestroy ? 0 : 3 * Double(2 * expected).squareRoot()
     // A few conflicts happen by chance in either run, unless a setting is what allows them.
     let areFew = with < 5 && with == actual.conflicts && !actions[0].isSetting
-    lostWrites = !areFew && Double(with - without) > chance ? (without, with, until) : nil
+    lostWrites = !areFew && Double(with - expected) > chance ? (without, with, until) : nil
   }
 }
 

@@ -20,7 +20,7 @@ public struct Counterfactuals {
     /// The main run's sums that the baseline has yet to reach: the one that it is running to, and
     /// the latest. A baseline can lag by hours, so those in between are dropped, except for the last
     /// one whose losses count.
-    var pending: [(at: Instant, sum: Tally.Sum, loss: Loss, isFinal: Bool)] = []
+    var pending: [(at: Instant, sum: Tally.Sum, loss: Loss, doomed: Int, isFinal: Bool)] = []
     /// Whether the cost can't change any more.
     var isFinal = false
     /// For how long after `end` losses still count as the action's. Some come to light only just after
@@ -172,7 +172,9 @@ public struct Counterfactuals {
     {
       entry.pending.removeLast()
     }
-    entry.pending.append((simulation.now, sum, simulation.loss, entry.isClosed(entry.actualTally)))
+    let doomed = simulation.world.ledger.doomedWrites
+    entry.pending.append(
+      (simulation.now, sum, simulation.loss, doomed, entry.isClosed(entry.actualTally)))
   }
 
   /// Performs the once-a-second updates if the main run has entered a new second.
@@ -246,7 +248,9 @@ public struct Counterfactuals {
     if entry.countsLosses(at: time) {
       entry.cost.compareLosses(
         baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
-        actual: actual.loss.since(entry.earlierLoss), until: time)
+        actual: actual.loss.since(entry.earlierLoss),
+        postponed: entry.baseline!.simulation.world.ledger.doomedWrites - actual.doomed, until: time
+      )
     }
     entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
     if entry.isFinal { entry.pending = [] }
