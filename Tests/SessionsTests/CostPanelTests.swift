@@ -1,6 +1,8 @@
+import CellUI
 import ClusterSim
 import Products
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard
@@ -198,9 +200,50 @@ import Testing
   }
 
   @Test func barThatIsTooNarrowForTwoHarms_keepsTheLarger() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("cold-cache", folder: nil))
-    let text = screen.text(after: "+4 P Enter +8 Down K +5")
-    #expect(text.matches(of: /reads +\d+% \w+ +writes/).count == 2, "\(text)")
+    var screen = try ScriptedScreen(builtIn: "write-back-loss")
+    _ = screen.text(after: "+4 P Enter +6")
+    let outcomes = Diagnosis(screen.simulation).outcomes
+    #expect(outcomes[.read].stale > outcomes[.read].failed && outcomes[.read].failed > 0)
+    var canvas = Canvas(width: 12, height: 1)
+    OutcomeBar.draw(outcomes, of: .read, &canvas, 0, 0, width: 12)
+    #expect(canvas.grid.line(0).contains(/^\d+% stale *$/), "\(canvas.grid.line(0))")
+  }
+
+  @Test func plannedActionThatLostWrites_keepsItsRow() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("power-failure", folder: nil))
+    screen.expect(
+      "+4 D +6 S +4 H +7", says: ["@ kill bank (planned)  writes lost 0 →", "(crash at 00:10)"])
+  }
+
+  @Test func rowsWithoutRoom_areCounted_andAKillOfADeadNodeIsNotAnnounced() throws {
+    var crowded = try ScriptedScreen(small: Catalog.find("default", folder: nil))
+    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +3", says: ["+2 hidden"])
+    var planned = try ScriptedScreen(builtIn: "failover-async")
+    planned.expect("+6 K +1", says: ["at 00:20: restart n1"], not: ["at 00:10: kill"])
+  }
+
+  @Test func removedNodes_keepTheirRowsBesideALaterOutage() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("dc-outage", folder: nil))
+    screen.expect("+9 D +4 D +7", says: ["@ outage in west", "D remove n1", "D remove n2"])
+  }
+
+  @Test func killAheadOfThePlan_isComparedWithThePlannedOne() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+6 K +6", says: ["With the kill at 00:10"], not: ["Without kill"])
+  }
+
+  /// The run without the removal loses as many writes, once its gray node is healed.
+  @Test func conflictsThatARemovalDecides_areNotItsCost() throws {
+    var screen = try ScriptedScreen(product: "scylladb", nodes: "a=3,b=3", "workload.rate=600")
+    screen.expect("+2 Down Y +7", says: ["+ lost"])
+    let before = screen.simulation.loss.writes
+    screen.expect("D +6", says: ["D remove n2"], not: ["writes lost"])
+    #expect(screen.simulation.loss.writes >= before + 10)
+  }
+
+  @Test func actionWithoutTraffic_hasNoCost() throws {
+    var screen = try ScriptedScreen(builtIn: "default", "workload.rate=0")
+    screen.expect("+2 K +5", says: ["K kill n1"], not: ["no measurable cost"])
   }
 
   /// The hot key causes most of the conflicts, which the burst's row must not count.
@@ -230,7 +273,7 @@ import Testing
 
   @Test func partitionOfTwoNodes_hasNoMajorityAfterAJoin() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+4 P Enter +3", says: ["half ╱ half"], not: ["minority"])
+    screen.expect("+4 P Enter +3", says: ["n1 n3 ╱ n2"], not: ["minority"])
   }
 
   /// The scenario kills n1 at 00:15, which is refused in the run and must happen in the baseline.
@@ -240,7 +283,7 @@ import Testing
     let other = without.text(after: "+9 L +15")
     let fresh = try #require(other.firstMatch(of: /reads +(\d+% fresh)/), "\(other)").1
     let text = screen.text(after: "+9 L +4 K +11")
-    #expect(text.firstMatch(of: /Without kill n1 .*? (\d+% fresh)/)?.1 == fresh, "\(text)")
+    #expect(text.firstMatch(of: /With the kill at 00:15 .*? (\d+% fresh)/)?.1 == fresh, "\(text)")
   }
 
   @Test func killThatWasPlannedForLater_saysSo() throws {

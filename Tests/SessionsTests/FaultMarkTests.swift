@@ -103,7 +103,7 @@ import Testing
   @Test func contestedShard_isCountedOnce() throws {
     var screen = try ScriptedScreen(builtIn: "split-brain")
     let text = screen.text(after: "+9 D +3 K +4")
-    let led = text.matches(of: /★ (\d) shard/).map { Int($0.1)! }
+    let led = text.matches(of: /★ (\d)(?: shard|, ☆)/).map { Int($0.1)! }
     #expect(led.reduce(0, +) == screen.simulation.shardCounts.values.reduce(0, +), "\(text)")
   }
 

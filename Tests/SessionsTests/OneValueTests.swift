@@ -96,7 +96,8 @@ import Testing
   @Test func replacedLeader_isNotSaidToBeMissing() throws {
     var screen = try ScriptedScreen(small: Catalog.find("shard-split", folder: nil))
     screen.expect(
-      "+5 D +9 K +3", says: ["requests went to the old"], not: ["unavailable: n2 is down"])
+      "+5 D +9 K +3", says: ["had yet to learn of the new leader"], not: ["unavailable: n2 is down"]
+    )
     screen.expect("w", says: ["since 00:"])
   }
 

@@ -41,7 +41,7 @@ import Testing
         case "failing", "fail": ["failed"]
         case "fail or wait": ["failed", "waiting", "late"]
         case "waited", "wait": ["waiting", "late"]
-        case "available", "readable", "writable": ["fresh", "ok", "stale", "late"]
+        case "available", "reads ok", "writes ok": ["fresh", "ok", "stale", "late"]
         case "in time": ["fresh", "ok", "stale"]
         default: [String(label)]
         }
@@ -110,8 +110,9 @@ import Testing
       for (share, label, noun) in shares {
         #expect(share == history.percent(label, of: noun), "\(label) \(noun)\n\(text)")
       }
-      for match in text.matches(of: /(east|west) ([\d.]+%) (available|readable|writable|in time)/) {
-        let noun: Substring = ["readable": "reads", "writable": "writes"][match.3] ?? "requests"
+      for match in text.matches(of: /(east|west) ([\d.]+%) (available|reads ok|writes ok|in time)/)
+      {
+        let noun: Substring = ["reads ok": "reads", "writes ok": "writes"][match.3] ?? "requests"
         let location = match.1 == "east" ? 0 : 1
         #expect(match.2 == history.percent(match.3, of: noun, in: location), "\(text)")
       }

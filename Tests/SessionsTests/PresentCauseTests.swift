@@ -49,7 +49,7 @@ import Testing
 
   @Test func bottleneck_isNamedBesideAKill_butNotForItsFailedWrites() throws {
     var service = try ScriptedScreen(builtIn: "bigger-server")
-    service.expect("+2 H +5 Down Down K +2", says: ["Also: Service overloaded"])
+    service.expect("+2 H +5 Down Down K +2", says: ["Before any fault, 4"])
     var cache = try ScriptedScreen(builtIn: "bounded-cache")
     cache.expect("+12 P Enter +3 Down K +4", says: ["n2", "of writes"], not: ["is the bottleneck"])
   }
@@ -153,7 +153,7 @@ import Testing
   /// The hot key is cleared first, so the kill is at first tried only together with it.
   @Test func faultThatMakesItWorse_isNamedAfterAHarmlessOne() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=3,b=2")
-    screen.expect("+5 H +9 Down Down K +5 Down Y +8", says: ["Also: n3 is down."])
+    screen.expect("+5 H +9 Down Down K +5 Down Y +8", says: ["Worse with n3 down."])
   }
 
   @Test func primaryThatDiesBehindAPartition_isNamed() throws {
@@ -199,7 +199,7 @@ import Testing
 
   @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "3")
-    screen.expect("+2 P Enter +8 Down Y +11", says: ["gray nodes vote but store nothing"])
+    screen.expect("+2 P Enter +8 Down Y +11", says: ["gray failure votes but stores nothing"])
   }
 
   /// n1 is fenced at 18s, after the diagnosed requests have begun.
@@ -249,7 +249,7 @@ import Testing
   @Test func grayNodeThatRequestsRunInto_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(builtIn: "skewed-clocks")
     let text = screen.text(after: "+9 K +2 Down Y +3 P Enter +4")
-    #expect(text.contains(/Why [^\n]*n2 has a gray failure/), "\(text)")
+    #expect(text.contains(/Why [^\n]*n2 gray/), "\(text)")
   }
 
   @Test func failoverWithoutAMajority_namesEveryMissingVoter() throws {
@@ -270,7 +270,7 @@ import Testing
 
   @Test func shortWhy_keepsTheFaultBehindRepeatedElections() throws {
     var screen = try ScriptedScreen(small: Catalog.find("raft-one-way", folder: nil))
-    screen.expect("+7 B +8 Down Y +7", says: ["elections (n2 gray)"])
+    screen.expect("+7 B +8 Down Y +7", says: ["replacing the leaders (n2 gray)"])
   }
 
   @Test func unreachableNodeWithoutWords_doesNotLookDead() throws {
@@ -297,7 +297,78 @@ import Testing
 
   @Test func overlappingBursts_haveOneSize() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    screen.expect("+4 B +8 K +3 B +6", says: ["5x normal"], not: ["4x normal"])
+    screen.expect(
+      "+4 B +8 K +3 B +6", says: ["5x normal", "Worse with n1 down"], not: ["4x normal"])
+  }
+
+  @Test func deadMajority_outranksThePartition() throws {
+    var screen = try ScriptedScreen(product: "cockroachdb", nodes: "a=2,b=1")
+    screen.expect(
+      "+3 Down K +4 Down Down K +2 P Enter +9", says: ["2 of 3 replicas, but n2 and n3 are down."])
+  }
+
+  @Test func partitionThroughOneDataCenter_saysWhereTheClientsAre() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
+    screen.expect("+2 P Enter +3 P Enter +8", says: ["clients on n2's side can't reach it"])
+  }
+
+  @Test func hotKeyWithoutAQuorum_explainsWhyNearlyAllFail() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+5 P Enter +3 Down Down K +9", says: ["the hot key user:1"])
+  }
+
+  @Test func staleReadsAfterASplitBrain_areOfLostWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    _ = screen.text(after: "+8 Down K +23")
+    #expect(Diagnosis(screen.simulation).staleReads.map(\.kind) == [.lostWrite])
+  }
+
+  @Test func outageOfTheLastSecond_isInTheHeadline() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+10 H +3 Y +4", says: ["failed, and far more since."])
+  }
+
+  @Test func overloadBeforeAnEarlyFault_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+2 L +4", says: ["Before any fault"])
+  }
+
+  @Test func requestsThroughALeavingNode_runIntoThePartition() throws {
+    var screen = try ScriptedScreen(product: "multi-primary", nodes: "6", "workload.rate=600")
+    screen.expect(
+      "+4 D +5 P Enter +13 w", says: ["Server unreachable"], not: ["no fault or full queue"])
+  }
+
+  @Test func overloadDuringABurst_namesTheBurst() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    let text = screen.text(after: "+9 Down Down K +3 Down S +6 Down K +4")
+    #expect(text.contains(/Why [^\n]*(4x normal|burst)/), "\(text)")
+  }
+
+  @Test func partition_keepsItsNameAfterARemoval() throws {
+    var screen = try ScriptedScreen(builtIn: "partition")
+    screen.expect("+20 D +3", says: ["east ╱ west"], not: ["half ╱ half"])
+  }
+
+  @Test func retryStorm_isNotBlamedOnALaterFault() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    screen.expect("+20 Down S +6", says: ["Before 00:20, 100% of requests failed"])
+  }
+
+  @Test func lackOfAnyReplica_namesTheFaultsOnTheFailingSide() throws {
+    var near = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3")
+    near.expect("+2 K +5 P Enter +7", says: ["partitioned and n1 is down, so some keys"])
+    var far = try ScriptedScreen(product: "couchdb", nodes: "a=2,b=2,c=1")
+    far.expect("+2 Y +4 P Enter +12", says: ["No replica responds: the network is partitioned, so"])
+  }
+
+  @Test func labels_countOnlyWhatTheClusterHas() throws {
+    var local = try ScriptedScreen(builtIn: "global-write")
+    local.expect("+24", says: ["reaches 1/3 ✓ enough local"])
+    var small = try ScriptedScreen(product: "cassandra", nodes: "3")
+    small.expect("+2 D +9", says: ["only 2 nodes"])
+    var sparse = try ScriptedScreen(builtIn: "default", "workload.keys=5")
+    sparse.expect("+2 K +2", says: ["% of the ring", "lost a replica"], not: ["% of keys"])
   }
 
   @Test func primaryOnTheSideOfTheLeaseStore_saysWhyItStays() throws {

@@ -15,7 +15,7 @@ import Testing
   /// The dead node's clients move to the gray one.
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
-    screen.expect("+2 Y +8 Down K +4", says: ["Also: n2 is down.", "◐ looks alive"])
+    screen.expect("+2 Y +8 Down K +4", says: ["Worse with n2 down.", "◐ looks alive"])
     screen.expect("w", says: ["(n1 gray failure; worse with kill n2)"])
   }
 
@@ -131,7 +131,7 @@ import Testing
     var screen = try ScriptedScreen(product: "mongodb", nodes: "5", "workload.rate=600")
     screen.expect(
       "+12 P Enter +12 Down Down L +7 Down S +8",
-      says: ["100% of writes", "100% waited", "0% of writes in time"], not: ["% writable"])
+      says: ["100% of writes", "100% waited", "0% of writes in time"], not: ["% writes ok"])
   }
 
   @Test func grayVoter_isNamedAsWhatBlocksAFailover() throws {
@@ -173,7 +173,7 @@ import Testing
 
   @Test func loadThatEnds_leavesTheOtherFaultsInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 K +2 H +10", says: ["n1 is down."], not: ["Measuring"])
+    screen.expect("+2 K +2 H +10", says: ["n1 is down and one key was hot."], not: ["Measuring"])
   }
 
   @Test func partitionOfADeadPrimary_isNotBlamed() throws {
@@ -197,8 +197,8 @@ import Testing
 
   @Test func barThatIsTooNarrow_givesWayToItsWords() throws {
     var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
-    let text = screen.text(after: "+6 P Enter +2 K +13")
-    #expect(text.contains(/Now +reads \d+% stale \d+% fail/), "\(text)")
+    let text = screen.text(after: "+4 P Enter +6")
+    #expect(text.contains(/Now +R=2 W=2 +reads \d+% stale \d+% fail/), "\(text)")
   }
 
   @Test func isolatedCoordinator_explainsFailuresBesideAQuorumForEveryKey() throws {

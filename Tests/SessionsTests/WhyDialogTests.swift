@@ -136,7 +136,7 @@ import Testing
 
   @Test func overloadThatAFaultHides_isMentioned() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect("+4 L +5 w", says: ["of requests failed. That was an overload."])
+    screen.expect("+4 L +5 w", says: ["of requests failed. The rows include that overload."])
   }
 
   @Test func conflictsThatHintsDelay_areAnnounced() throws {

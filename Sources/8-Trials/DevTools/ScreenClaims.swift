@@ -258,7 +258,7 @@ struct ScreenClaims {
       .first { harm in
         // Beside another share, one of all requests may go without its noun.
         let bare = ["fail", "wait"].map { "\(NumberFormat.percent(harm.share)) \($0)" }
-        return !([harm.subject] + (harm.requests == nil ? bare : [])).contains(
+        return !([harm.countedSubject] + (harm.requests == nil ? bare : [])).contains(
           where: headline.contains)
       }
       .map { "the headline doesn't say \($0.subject)" }

@@ -26,7 +26,8 @@ extension Cause.Kind {
     switch self {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
-    case .noLeader: "the node that leads the key did not respond, or was being replaced"
+    case .noLeader:
+      "the node that leads the key did not respond, or its successor was not yet chosen or known"
     case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
@@ -100,7 +101,7 @@ extension Diagnosis.Finding {
         "TCP held requests back, and released them in bursts that overflowed the server's queue"
     }
     if kind == .lostWrite, !simulation.hasLostWrites {
-      return "only a dead or deposed server had the latest acknowledged write"
+      return "the latest acknowledged write was only on a dead node or a former primary"
     }
     if kind == .packetLoss, simulation.settings.network.transport == .tcp {
       return "messages were lost, and TCP held up the later ones until it had resent them"

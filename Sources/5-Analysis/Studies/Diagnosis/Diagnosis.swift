@@ -37,10 +37,13 @@ public struct Diagnosis: Sendable {
       kind == .write ? count(with: .write) : count - count(with: .write)
     }
 
-    /// Whether 2% of these requests or more ran into other faults than `faults`.
+    /// Whether 2% of these requests or more ran into other faults than `faults`. Replicas and caches
+    /// can be stale without any fault, so for them that counts as another.
     public var hasOtherFaults: Bool {
       let named = faults.map(\.number)
-      return counts.filter { $0.cause.fault.map(named.contains) == false }.total * 50 >= count
+      let needsNoFault = kind == .replica || kind == .cache
+      let others = counts.filter { $0.cause.fault.map { !named.contains($0) } ?? needsNoFault }
+      return others.total * 50 >= count
     }
 
     /// Whether the finding of another period would count these requests.
@@ -275,6 +278,14 @@ public struct Diagnosis: Sendable {
     else { return nil }
     let since = record.outcomes(in: last + 1..<window.upperBound).total
     return Double(since) * outcomes.share(\.failed) >= 10 ? Self.start(of: last + 1) : nil
+  }
+
+  /// Whether far more of the requests since the period have failed already, even if all those that
+  /// are still in flight succeed.
+  public var isWorsening: Bool {
+    let since = window.upperBound..<max(window.upperBound, record.current + 1)
+    let (failed, begun) = (record.outcomes(in: since).failed, record.begun(in: since))
+    return failed >= 10 && Double(failed) > Double(begun) * (outcomes.share(\.unserved) + 0.25)
   }
 
   /// The last whole second, up to which the diagnosis has followed its requests.

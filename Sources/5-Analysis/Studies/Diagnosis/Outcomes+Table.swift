@@ -45,20 +45,37 @@ public struct Harm: Equatable, Sendable {
   /// The requests that `share` is a share of. Nil stands for reads and writes together.
   public let requests: RequestKind?
   public let share: Double
+  private let count: Int
+  private let total: Int
+
+  /// Fewer requests are counted, as in `2 of 3`, because their share is mostly chance.
+  public static let fewestForShare = 20
 
   public init(_ kind: Kind, of requests: RequestKind?, in outcomes: Outcomes) {
     (self.kind, self.requests) = (kind, requests)
-    share = outcomes.of(requests).share(kind.count)
+    let all = outcomes.of(requests)
+    share = all.share(kind.count)
+    count = all[keyPath: kind.count]
+    total = all.total
   }
 
   /// The same share under another name.
   init(_ kind: Kind, _ harm: Harm) {
     (self.kind, requests, share) = (kind, harm.requests, harm.share)
+    (count, total) = (harm.count, harm.total)
   }
 
   /// Such as `93% of writes`.
   public var subject: String {
     "\(NumberFormat.percent(share)) of \(requests?.plural ?? "requests")"
+  }
+
+  /// Like `subject`, but `2 of 3 writes` if there are too few of that kind for a share.
+  public var countedSubject: String {
+    guard let requests, total < Self.fewestForShare, 0 < count, count < total else {
+      return subject
+    }
+    return "\(count) of \(total) \(requests.plural)"
   }
 }
 

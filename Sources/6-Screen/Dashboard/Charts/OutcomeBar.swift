@@ -13,7 +13,7 @@ enum OutcomeBar {
     // Writes can be too few for a certain difference, but panel 1 shows a large one anyway.
     let differ = all.contains {
       $0.harms(.failed).count > 1 || $0.harms(.waited).count > 1
-        || $0[.write].total >= ClientsPanel.fewestForShare
+        || $0[.write].total >= Harm.fewestForShare
           && $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
     }
     return differ || differInWritesOnly(all) ? RequestKind.allCases : [.read]
@@ -21,7 +21,7 @@ enum OutcomeBar {
 
   /// Whether two runs would look alike by their reads, although clearly more writes fail in one.
   private static func differInWritesOnly(_ all: [Outcomes]) -> Bool {
-    guard all.count == 2, all[0][.write].total >= ClientsPanel.fewestForShare else { return false }
+    guard all.count == 2, all[0][.write].total >= Harm.fewestForShare else { return false }
     func gap(_ kind: RequestKind) -> Double {
       abs(all[0][kind].share(\.unserved) - all[1][kind].share(\.unserved))
     }

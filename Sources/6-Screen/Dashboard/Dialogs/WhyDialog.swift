@@ -18,25 +18,16 @@ struct WhyDialog: Dialog {
   private let fault: FaultTimeline?
   private let hidesCause: Bool
   private let isMeasuring: Bool
-  /// Whether several faults take replicas away.
-  private let isJoint: Bool
-  /// For each kind of cause, the actions that multiplied its harm, by their measured cost.
-  private var costlyActions: [Cause.Kind: [Action]] = [:]
-  /// For each lack of replicas, the faults that had taken some away when the last of its own began.
-  private var jointFaults: [Cause.Kind: [FaultTimeline]] = [:]
-  /// Says that requests failed before any fault, whose causes now hide that.
+  /// Says that requests failed before the active faults, whose causes now hide that.
   private let earlierOverload: String?
-  /// What the row "Why" would say about each frequent cause if it had the room.
-  private let details: [(finding: Diagnosis.Finding, text: String)]
+  private let text: FindingText
 
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
-    earlierOverload = hidesCause ? nil : Why(scene).failedBeforeTheFaults
-    let isJoint = scene.blockingFaults.count > 1
-    self.isJoint = isJoint
+    earlierOverload = hidesCause ? nil : Why(scene).earlierOverload?.text
     let repeats = scene.simulation.faults.filter {
       scene.simulation.fault(repeatedBy: $0) ?? scene.simulation.load(replacedBy: $0) != nil
     }.map(\.at)
@@ -56,38 +47,13 @@ struct WhyDialog: Dialog {
         earlier.first { record.causes(in: $0..<$0 + 1).contains { $0.cause.fault == number } }
         ?? start
     }
-    let hidden = hidesCause ? Self.revealingKinds : []
+    let hidden = hidesCause ? FindingText.revealingKinds : []
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame).merging(
       hidden)
     present = scene.diagnosis.merging(hidden)
-    for kind in diagnosis.failures.map(\.kind) {
-      costlyActions[kind] = scene.costlyActions(behind: kind, in: start..<end)
-    }
-    for finding in diagnosis.failures {
-      guard let last = finding.faults.map(\.at).max() else { continue }
-      let blocking = scene.blockingFaults(at: last + .milliseconds(1))
-      if finding.kind.isLackOfReplicas { jointFaults[finding.kind] = finding.faults + blocking }
-      if finding.kind == .noLeader {
-        costlyActions[.noLeader, default: []] += Self.crashesOfMajority(among: blocking, scene)
-      }
-    }
-    let frequent = present.failures.filter { $0.share >= 0.05 }
-    let explained = hidesCause || isMeasuring ? [] : frequent + present.mainStaleReads
-    details = explained.compactMap { finding in
-      // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
-      let text = CauseText(finding, scene)
-      let isNamed =
-        Self.namesFaults(finding, isJoint: isJoint) && !text.faults.isEmpty
-        && text.faults.count == finding.faults.count
-      let stranded = scene.simulation.strandedWritesClauses
-      func repeatsFaults(_ wording: String) -> Bool {
-        isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
-      }
-      return text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
-        .map { (finding, $0) }
-    }
+    text = FindingText(diagnosis, present: present, scene)
     // The present causes come first, whatever each has cost.
-    let current = (frequent + present.mainFailures).map(\.kind)
+    let current = (present.frequentFailures + present.mainFailures).map(\.kind)
     func rank(_ finding: Diagnosis.Finding) -> (Int, Int) {
       let now = current.contains(finding.kind) ? scene.diagnosis.count(of: finding) : 0
       return (-now, -finding.count)
@@ -101,14 +67,6 @@ struct WhyDialog: Dialog {
     }
     let stale = Array(diagnosis.staleReads.prefix(2))
     findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
-  }
-
-  /// The crashes of a single group's voters, if they leave too few for a failover.
-  private static func crashesOfMajority(among faults: [FaultTimeline], _ scene: Scene) -> [Action] {
-    guard scene.leaders.groups == 1, scene.settings.replication.failsOverByItself else { return [] }
-    let voters = scene.rules.votingMembers.map(scene.name)
-    let crashes = faults.filter { $0.action.isCrash && voters.contains($0.host!) }
-    return scene.rules.voters - crashes.count < scene.rules.votesNeeded ? crashes.map(\.action) : []
   }
 
   var title: String {
@@ -162,7 +120,8 @@ struct WhyDialog: Dialog {
       // A tier such as the bank keeps its own count.
       guard items.isEmpty, let total = Losses.wordings(simulation).first else { return items }
       let reason = Why.lostTransfers(simulation)?.last
-      return ["", total + "."] + (reason.map { [.soft($0)] } ?? [])
+      return ["", total + "."]
+        + (reason.map { [.soft($0), .soft("Transfers don't count as requests here.")] } ?? [])
     }
     let total = "\(counted(lost.count, "acknowledged write")) lost since the start"
     var lines: [Phrase] = ["", .bold(total + (lost.breakdown.map { " (\($0))." } ?? "."), .failed)]
@@ -191,32 +150,19 @@ struct WhyDialog: Dialog {
     let older = present.stalledCount - diagnosis.outcomes.stalled
     let rest = all.filter { other in !findings.contains { $0.hasSameCause(as: other) } }
     let largest = hidesCause ? nil : rest.max { $0.count < $1.count }
-    let example = largest.map { ", such as '\(words($0).title)'" } ?? ""
+    let example = largest.map { ", such as '\(text.title(of: $0))'" } ?? ""
     let counts = [
       (rest.reduce(0) { $0 + $1.count }, "Other causes" + example),
       (older, "Waiting since before this period"),
     ]
     .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
-    let earlier = earlierOverload.map { [Phrase($0 + " That was an overload.")] } ?? []
+    let earlier = earlierOverload.map { [Phrase($0 + " The rows include that overload.")] } ?? []
     return counts + earlier + Why.failedQueries(simulation) + lossLines(width: width)
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
   private func meanings(width: Int) -> [[String]] {
-    findings.map { finding in
-      let detail = details.first { $0.finding.hasSameCause(as: finding) }
-      let now = detail.map { " Now: \($0.text)." } ?? ""
-      return TextWrap.lines(words(finding).1 + waiting(in: finding) + now, width: width - 12)
-    }
-  }
-
-  /// Says that a row has waiting requests. A count would lag behind the summary's, because a stall is
-  /// explained only twice a second.
-  private func waiting(in finding: Diagnosis.Finding) -> String {
-    let waiting = finding.count(with: .stalled)
-    guard !finding.isLate, waiting > 0 else { return "" }
-    return waiting == finding.count
-      ? plural(waiting, " It still waits.", " These still wait.") : " Some still wait."
+    findings.map { TextWrap.lines(text.meaning(of: $0), width: width - 12) }
   }
 
   private static let firstRow = 3
@@ -340,9 +286,8 @@ struct WhyDialog: Dialog {
     _ canvas: inout Canvas
   ) {
     let role: Role = finding.kind.isStale ? .stale : finding.isMostly(.stalled) ? .text : .failed
-    let (title, _) = words(finding)
     canvas.textRight(9, y, NumberFormat.count(finding.count), Style(role, .bold))
-    canvas.text(11, y, title, .strong)
+    canvas.text(11, y, text.title(of: finding), .strong)
     for (row, line) in meaning.enumerated() {
       canvas.text(11, y + 1 + row, line, isChosen ? .text : .soft, width: canvas.width - 12)
     }
@@ -358,91 +303,6 @@ struct WhyDialog: Dialog {
     guard isChosen else { return }
     canvas.pointer(0, y, "▶")
     canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count), .chip)
-  }
-
-  /// The causes that would give away the fault that a lesson asks for. They then share one row.
-  private static let revealingKinds: [Cause.Kind] = [
-    .unresponsive, .unreachable, .packetLoss, .slow, .timeout,
-  ]
-
-  /// Describes only the symptom of a cause that would give away the fault that a lesson asks for.
-  private static func symptom(_ finding: Diagnosis.Finding) -> (title: String, meaning: String)? {
-    switch finding.kind {
-    case let kind where revealingKinds.contains(kind):
-      if finding.isLate { return ("Late", "The responses took over \(Outcomes.stallAfter).") }
-      return finding.isMostly(.stalled)
-        ? ("No response", "The requests are still waiting.")
-        : ("Timeouts", "The requests timed out. The exercise leaves it to you to find out why.")
-    case .clockSkew: return ("Stale reads", "The database returned a stale value.")
-    default: return nil
-    }
-  }
-
-  /// The title and explanation of a diagnosed cause.
-  private func words(_ finding: Diagnosis.Finding) -> (title: String, meaning: String) {
-    if hidesCause, let symptom = Self.symptom(finding) { return symptom }
-    // The sentence after "Now" names the partition behind stale reads, but only while they are many.
-    let isUnexplained =
-      finding.kind.isStale && finding.faults.first?.action.isPartition == true
-      && !details.contains { $0.finding.hasSameCause(as: finding) }
-    let isNamed = !hidesCause && (Self.namesFaults(finding, isJoint: isJoint) || isUnexplained)
-    let faults = isNamed ? faults(behind: finding) : jointFaults(behind: finding)
-    // What keeps a group without a primary now says nothing about an earlier fault's requests.
-    let cause =
-      (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
-      + (faults.isEmpty ? "" : " (\(faults))")
-    let isStorm =
-      finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
-    let ending = isStorm ? ", most of them retries." : finding.sideEffect + "."
-    // A title depends on what most requests have in common, and must be that of the row "Why".
-    // But a key that is hot now must not get the blame for an earlier overload.
-    let current = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
-    let named = current.isHotKey && !finding.isMostly(.hotKey) ? finding : current
-    let title = named.title(simulation)
-    let outcome = finding.isLate ? "Late" : finding.kind.isStale ? "Stale" : ""
-    return (
-      title.hasPrefix(outcome) ? title : "\(outcome): \(title)", cause.capitalizedFirst + ending
-    )
-  }
-
-  /// The faults behind most of a finding's requests, and those behind its present ones.
-  private func faults(behind finding: Diagnosis.Finding) -> String {
-    let main = finding.blamedActions(simulation)
-    let now = present.failures.filter { $0.hasSameCause(as: finding) }
-      .flatMap { $0.blamedActions(simulation) }
-    let isMain = !finding.isLate && present.mainFailures.first?.kind == finding.kind
-    let costly = finding.isLate ? [] : costlyActions[finding.kind] ?? []
-    // A fault with a sizable row of its own adds that row's requests, and needn't worsen these.
-    let apart = (diagnosis.failures + present.failures)
-      .filter { $0.share >= 0.1 && !$0.hasSameCause(as: finding) }
-      .flatMap { $0.blamedActions(simulation) }
-    let aggravating = isMain ? present.aggravatingFaults.map(\.action) : []
-    let worse = aggravating.filter { !apart.contains($0) } + costly
-    let labels = (main + now).map { $0.label(simulation) }.uniqued
-    let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
-    guard !labels.isEmpty else {
-      return costly.map { $0.label(simulation) }.uniqued.joined(separator: ", ")
-    }
-    let list = labels.joined(separator: ", ")
-    guard others.isEmpty else { return list + "; worse with " + others.uniqued.listed }
-    return finding.hasOtherFaults && labels.count == main.count ? "mostly " + list : list
-  }
-
-  /// The faults that took replicas away together, unless the sentence after "Now" has them all.
-  private func jointFaults(behind finding: Diagnosis.Finding) -> String {
-    guard !hidesCause, let faults = jointFaults[finding.kind] else { return "" }
-    let isExplained = details.contains { $0.finding.hasSameCause(as: finding) }
-    guard !isExplained || !faults.allSatisfy(\.isActive) else { return "" }
-    return faults.map { $0.action.label(simulation) }.uniqued.joined(separator: ", ")
-  }
-
-  /// A request records one fault, but a quorum is lost to all that take a replica away. So among
-  /// several faults, the recorded one need not be the one that mattered. And replicas or caches
-  /// that can be stale are so without any fault, which only adds to it.
-  private static func namesFaults(_ finding: Diagnosis.Finding, isJoint: Bool) -> Bool {
-    finding.kind.isStale
-      ? [.lostWrite, .clockSkew].contains(finding.kind)
-      : !(isJoint && finding.kind.isLackOfReplicas)
   }
 
   private func showExample(_ reducer: inout AppReducer) {

@@ -7,6 +7,18 @@ import Studies
 /// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its
 /// cost to clients.
 struct ActionRows {
+  /// How much a row helps to understand the present screen. A short panel keeps the highest ones.
+  enum Relevance: Comparable {
+    /// The action is over or undone, and has cost nothing.
+    case past
+    /// It is over but has harmed clients, or it has ended a fault.
+    case explainsPast
+    /// Its fault is active on a host that hasn't been killed since, or it has changed the members.
+    case inEffect
+    /// It harms clients now, or has lost acknowledged writes.
+    case costly
+  }
+
   struct Row {
     var at: Instant
     /// The keyboard key that triggered the action, or the symbol `plannedMark` if the scenario
@@ -20,12 +32,7 @@ struct ActionRows {
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
-    /// Whether the action's fault is active, and its host hasn't been killed since.
-    var isInEffect = false
-    /// Whether clearly more requests failed, waited or were stale with the action, and it is still in effect.
-    var isCostly = false
-    /// Whether the cost has been measured, and is no such harm.
-    var isHarmless = false
+    var relevance = Relevance.past
     /// Whether the cost may be chance.
     var isNoisy = false
 
@@ -126,6 +133,7 @@ struct ActionRows {
       row.label += .soft(" (still \(lasting))")
     }
     if first.action.endsFault {
+      row.relevance = .explainsPast
       // The counts are those of the whole cluster, so another fault would add to them.
       guard pastActions.upperBound == simulation.pastActions.count, scene.disruptions.isEmpty
       else { return row }
@@ -143,12 +151,13 @@ struct ActionRows {
     let cost = scene.counterfactuals.costs.last {
       $0.at == first.at && $0.actions.contains(first.action)
     }
-    row.isInEffect = scene.disruptions.contains { fault in
+    let isActive = scene.disruptions.contains { fault in
       let isKilled = scene.disruptions.contains {
         $0.action.isCrash && $0.host == fault.host && $0.at > fault.at
       }
       return (fault.at == first.at || fault.action.isSameLoad(as: action)) && !isKilled
     }
+    if isActive || action.changesMembers { row.relevance = .inEffect }
     if let cost {
       row.costs =
         CostWording.parts(cost, in: simulation)
@@ -161,8 +170,8 @@ struct ActionRows {
       let harmed = Harm.Kind.failedOrWaited.count
       let margin = min(Diagnosis.failingThreshold, cost.baseline.share(harmed))
       let harms = raises(harmed, by: margin) || raises(\.stale, by: Diagnosis.staleThreshold)
-      row.isCostly = harms && row.isInEffect
-      row.isHarmless = !harms && cost.period.count >= Diagnosis.slice(at: .second(2))
+      if harms { row.relevance = row.relevance == .inEffect ? .costly : .explainsPast }
+      if cost.lostWrites != nil { row.relevance = .costly }
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)
@@ -174,7 +183,7 @@ struct ActionRows {
         $0.action.movesKeys || $0.action.changesMachines
       }
       let moved = (next?.keysMoved ?? simulation.keysMoved) - first.keysMoved
-      let limit = next.map { " by \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
+      let limit = next.map { " before \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
       if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(limit) }
       if case .decommission(let node) = first.action, moved == 0,
         simulation.hostID(named: node).map(simulation.host)?.state != .left
@@ -193,18 +202,16 @@ struct ActionRows {
         row.label += .soft(" (was \(earlier))")
       }
       let isAdded = simulation.faults.contains {
-        $0.action.isPartition && $0.number < fault.number && $0.endedAt ?? scene.now >= fault.at
+        $0.action.isPartition && $0.number < fault.number
+          && $0.endedAt.map { $0 > fault.at } ?? true
       }
       if fault.action.isPartition, isAdded, simulation.fault(repeatedBy: fault) == nil {
         row.short = "another partition"
         row.label = .strong("another ") + row.label
       }
-      let planned = simulation.configuration.actions.first {
-        $0.action == fault.action && $0.at > fault.at && $0.at <= fault.endedAt ?? scene.now
-      }
-      // The other run then has the fault too.
-      if let planned, fault.action.isCrash {
-        row.effect = .soft("planned for \(NumberFormat.clock(wholeSeconds: planned.at)) anyway")
+      if let planned = simulation.plannedTime(of: fault) {
+        row.short += " early"
+        row.label += .soft(" (planned for \(NumberFormat.clock(wholeSeconds: planned)) anyway)")
       }
       if let original = simulation.fault(repeatedBy: fault) {
         // Only a load lasts longer for being repeated.
@@ -296,19 +303,16 @@ struct ActionRows {
   /// How far the hit ratio fell after the caches were emptied.
   private static func hitRatioDrop(_ fault: FaultTimeline, _ simulation: Simulation) -> Phrase? {
     guard case .coldCache = fault.action else { return nil }
-    let age = Int(
-      (simulation.now - fault.at).nanoseconds / Metrics.samplePeriod.nanoseconds)
-    // A sample that ends at the flush, or just after it, is mostly of earlier requests.
-    guard age >= 2 else { return nil }
-    let all = simulation.metrics.recent.map(\.hitRatio).filter { $0.count > age + 1 }
-    func mean(ago: Int) -> Double {
-      let ratios = all.map { $0[ago] }.filter { !$0.isNaN }
-      return ratios.reduce(0, +) / Double(ratios.count)
-    }
-    let (was, now) = (mean(ago: age + 1), min(mean(ago: age), mean(ago: age - 1)))
-    guard now < was else { return nil }
+    // The slice of the flush also has earlier requests.
+    let flush = Diagnosis.slice(at: fault.at)
+    let (before, after) = (max(0, flush - 8)..<flush, flush + 1..<flush + 5)
+    guard Diagnosis.slice(at: simulation.now) >= after.upperBound,
+      let was = simulation.metrics.caches.counts(in: before).hitRatio,
+      let now = simulation.metrics.caches.counts(in: after).hitRatio, now < was - 0.02
+    else { return nil }
     return Phrase(
-      "hit ratio fell from \(NumberFormat.percent(was)) to \(NumberFormat.percent(now)) at once")
+      "hit ratio fell from \(NumberFormat.percent(was)) to \(NumberFormat.percent(now)) (first 0.5s)"
+    )
   }
 
   // MARK: Keys

@@ -29,11 +29,7 @@ struct CacheText {
   /// The database's reads per second.
   var load: Double? { seconds > 0 ? Double(recent.databaseReads) / seconds : nil }
 
-  /// The share of hits among all reads. One that finds its cache down is a miss.
-  var hitRatio: Double? {
-    let reads = recent.hits + recent.misses
-    return reads > 0 ? Double(recent.hits) / Double(reads) : nil
-  }
+  var hitRatio: Double? { recent.hitRatio }
 
   var sentences: [Phrase] {
     guard scene.settings.cache.enabled else {
@@ -118,4 +114,9 @@ struct CacheText {
     case .serverDown: "cache down"
     }
   }
+}
+
+extension CacheRecord.Counts {
+  /// The share of hits among all reads. One that finds its cache down is a miss.
+  var hitRatio: Double? { hits + misses > 0 ? Double(hits) / Double(hits + misses) : nil }
 }

@@ -58,7 +58,10 @@ extension CauseText {
     let apart = lackingLocations
     let areMostApart =
       2 * apart.reduce(0) { $0 + scene.diagnosis.count(of: finding, in: $1) } > finding.count
-    if isPartition, isReplaced, !areMostApart {
+    let areAllReplaced = finding.hosts.allSatisfy {
+      unreplacedLeaderships(of: simulation.host($0)).isEmpty
+    }
+    if isPartition, isReplaced, areAllReplaced, !areMostApart {
       return [
         "requests went to \(hosts), across the partition, until a new \(role) took over",
         "these requests began before the new \(role) took over", "it has just been replaced",
@@ -112,11 +115,38 @@ extension CauseText {
           state, FaultText.brief(faults),
         ]
       }
-      let who = affectedLocations.map { "clients in " + $0 } ?? "clients"
+      let who = separatedClients
+      if let takeover = simulation.leaderships.last,
+        takeover.from > max(fault.at, scene.diagnosis.start),
+        simulation.clientHosts.indices.contains(where: {
+          scene.diagnosis.count(of: finding, in: $0) * 4 > finding.count
+            && simulation.reachable(simulation.clientHosts[$0], takeover.host)
+        })
+      {
+        let change =
+          "\(scene.name(takeover.host)) took over at \(NumberFormat.clock(wholeSeconds: takeover.from))"
+        return [
+          "\(who) couldn't reach it across the partition; \(change)", "partitioned; " + change,
+        ]
+      }
       let obstacle = "\(who) can't reach it across the partition"
-      return ["a key has one \(role), and \(obstacle)", obstacle, "\(who) can't reach it"]
+      return (scene.leaders.isSplit ? [] : ["a key has one \(role), and \(obstacle)"]) + [
+        obstacle, "\(who) can't reach it",
+      ]
     }
     return nil
+  }
+
+  /// The clients that have this finding's requests. If the partition runs through the only data center,
+  /// nothing else on the screen says on which side they are.
+  private var separatedClients: String {
+    guard simulation.clientHosts.count == 1 else {
+      return affectedLocations.map { "clients in " + $0 } ?? "clients"
+    }
+    let side = scene.nodes.filter {
+      $0.state != .left && simulation.reachable(simulation.clientHosts[0], $0.id)
+    }
+    return side.first.map { "clients on \($0.name)'s side" } ?? "clients"
   }
 
   /// Explains a failover that several faults prevent together. One dead leader leaves a majority.
@@ -132,7 +162,14 @@ extension CauseText {
     guard named.count > 1 else { return nil }
     let state = FaultText.state(of: named, simulation)
     let obstacle = FailoverObstacle.noMajority.text
-    return ["\(state), and \(obstacle)", state + ", so no failover", obstacle]
+    let brief = FaultText.brief(named)
+    // The groups that still have a leader fail too, for the clients that can't reach it.
+    if scene.situation.isPartitioned, scene.leaders.groupLeaders.contains(where: { $0 != nil }) {
+      return [state, brief]
+    }
+    return [
+      "\(state), and \(obstacle)", state + ", so no failover", "no failover (\(brief))", obstacle,
+    ]
   }
 
   /// Names the faults of the groups' running voters, which can keep an election from succeeding.

@@ -32,6 +32,11 @@ extension CauseText {
 
   /// The faults that take replicas away, except those without which these requests would fail too.
   var blamedShortages: [FaultTimeline] {
+    if finding.kind == .noReplica, scene.situation.isPartitioned,
+      !settings.storage.countsLocalReplicas
+    {
+      return shortagesOnTheFailingSides
+    }
     // Without leaders, every dead or gray node costs more keys their quorum during a partition.
     if settings.storage.engine == .leaderless, isPartition { return scene.blockingFaults }
     let met = scene.diagnosis.failures.flatMap(\.faults).map(\.number)
@@ -42,11 +47,32 @@ extension CauseText {
         local.contains { $0.name == fault.host } || faults.contains { $0.number == fault.number }
       }
     }
+    if let crashes = crashesOfEveryMajority { return crashes }
     let decisive = decisiveVoters?.map(scene.name)
     return scene.blockingFaults.filter { fault in
       if let decisive, let host = fault.host { return decisive.contains(host) }
       return met.contains(fault.number) || !scene.diagnosis.isCleared(fault)
     }
+  }
+
+  /// The partitions, and the faults of the nodes that the failing clients could otherwise reach.
+  private var shortagesOnTheFailingSides: [FaultTimeline] {
+    let clients = simulation.clientHosts.indices
+      .filter { scene.diagnosis.count(of: finding, in: $0) > 0 }.map { simulation.clientHosts[$0] }
+    return scene.blockingFaults.filter { fault in
+      guard !fault.action.isPartition, let node = fault.host.flatMap(simulation.hostID) else {
+        return true
+      }
+      return clients.contains { simulation.reachable($0, node) }
+    }
+  }
+
+  /// The crashes of voters, if they leave no group a majority. Other faults then add nothing.
+  private var crashesOfEveryMajority: [FaultTimeline]? {
+    let groups = scene.leaders.groupsWithKeys.map(scene.promises.rules(ofGroup:))
+    let crashes = groups.map { scene.crashesOfMajority(of: $0, among: scene.blockingFaults) }
+    return crashes.isEmpty || crashes.contains(where: \.isEmpty)
+      ? nil : Array(crashes.joined()).uniqued(by: \.number)
   }
 
   /// The dead or gray voters with which some side of their group would have a majority. An even split
@@ -97,7 +123,7 @@ extension CauseText {
     let wordings =
       scene.diagnosis.outcomes.worseKind == .write
       ? (scene.diagnosis.onlyAffected == .write ? [blocks + " but not reads"] : []) + [blocks]
-      : [need + ", and gray nodes vote but store nothing", need + " (gray failure)"]
+      : [need + ", and a node in gray failure votes but stores nothing", need + " (gray failure)"]
     guard scene.situation.isPartitioned else { return wordings }
     return (wordings + [need + " (gray)"]).map { "during the partition, " + $0 } + wordings
   }
@@ -149,23 +175,29 @@ extension CauseText {
     let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief, rule]
     let failing = lackingLocations
     if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
+    let hot =
+      blockedHotKey.map {
+        [
+          "\(shortage.full), and that blocks the hot key \($0)",
+          "the hot key \($0) is blocked (\(shortage.brief))",
+        ]
+      } ?? []
     // While keys move, a write needs more replicas than a read, and the shares of keys are the writes'.
     guard isPartition, let needed, !failing.isEmpty, simulation.movement == nil else {
-      let hot = blockedHotKey.map { key in
-        [shortage.full, shortage.brief].map { "\($0), and that blocks the hot key \(key)" }
-      }
-      return (hot ?? []) + general
+      return hot + general
     }
     let wordings = reach(of: failing, needed: needed, replicas: replicas)
     // The reach is that under all faults, so the partition must not seem to be the only one.
     let alone = wordings + ["too few replicas are reachable"]
     guard !blamedShortages.allSatisfy(\.action.isPartition) else { return alone }
-    return wordings.map { "\(shortage.full), so \($0)" } + general
+    return wordings.map { "\(shortage.full), so \($0)" } + hot
+      + wordings.map { "\($0) (\(shortage.brief))" } + general
   }
 
   /// The most popular key, if it lacks a quorum and gets so many requests that the share of keys misleads.
   private var blockedHotKey: String? {
-    guard let key = simulation.mostPopularKey, simulation.hottestShare > 0.3 else { return nil }
+    let least = max(0.3, 2 / Double(settings.workload.keys))
+    guard let key = simulation.mostPopularKey, simulation.hottestShare > least else { return nil }
     let isBlocked = scene.usable.indices.contains {
       scene.diagnosis.count(of: finding, in: $0) > 0
         && simulation.availability(key: key, location: $0)?.reads == false
@@ -223,12 +255,13 @@ extension CauseText {
     let least = best == worst ? "" : NumberFormat.percent(1 - best) + " to "
     let keys = best == 0 ? "any key" : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
     let lack = "\(who) can't reach a quorum"
-    let short = "(\(needed) of \(replicas))"
+    let wordings = ["\(lack) (\(quorum)) for \(keys)", "\(lack) for \(keys)"]
     // A few popular keys can get nearly all requests, so that the share of keys would mislead.
-    guard scene.diagnosis.share(of: finding) ?? 0 < 1 - worst + 0.2 else {
-      return ["\(lack) (\(quorum))", "\(lack) \(short)"]
+    guard best > 0, scene.diagnosis.share(of: finding) ?? 0 >= 1 - worst + 0.2 else {
+      return wordings
     }
-    return ["\(lack) (\(quorum)) for \(keys)", "\(lack) \(short) for \(keys)", "\(lack) \(short)"]
+    let popular = blockedHotKey.map { "the hot key " + $0 } ?? "the most popular keys"
+    return ["\(lack) (\(quorum)) for \(popular)", "\(lack) for \(popular)"]
   }
 
   var noReplica: [String]? {

@@ -7,7 +7,12 @@ extension CauseText {
   var delayed: [String] {
     guard finding.kind == .packetLoss, settings.network.transport == .tcp, isWaiting else {
       let groups = scene.leaders.groupsWithKeys
-      let unled = groups.count { scene.leaders.groupLeaders[$0] == nil }
+      // A group without a faulty server of this cause has another reason.
+      let unled = groups.count { group in
+        let members = scene.promises.rules(ofGroup: group).votingMembers.map(scene.name)
+        return scene.leaders.groupLeaders[group] == nil
+          && (groups.count == 1 || faults.contains { $0.host.map(members.contains) ?? true })
+      }
       guard unled > 0, settings.storage.engine != .multiPrimary else {
         return ["\(state), and requests wait too long", state]
       }

@@ -18,14 +18,18 @@ struct CauseText {
     let crashes = scene.disruptions.filter {
       $0.action.isCrash && leaders.contains($0.host!) && $0.at < scene.diagnosis.end
     }
-    // An overload is due to a server's slowness as much as to its load.
+    // An overload is due to a server's slowness and to a burst together, whichever one it records.
     let overloaded =
       finding.kind == .overloaded && !finding.faults.isEmpty ? finding.hosts.map(scene.name) : []
     let slowdowns = scene.disruptions.filter {
       $0.action.degradation == .slow && overloaded.contains($0.host!) && $0.at < scene.diagnosis.end
     }
-    faults = (finding.faults.map(scene.simulation.continuation) + crashes + slowdowns).uniqued(
-      by: \.number)
+    let bursts = scene.disruptions.filter {
+      $0.action.isBurst && !overloaded.isEmpty && $0.at < scene.diagnosis.end
+    }
+    faults = (finding.faults.map(scene.simulation.continuation) + crashes + slowdowns + bursts)
+      .uniqued(
+        by: \.number)
     self.scene = scene
   }
 
@@ -79,10 +83,11 @@ struct CauseText {
         "requests are sent across the partition until it is detected",
         "nodes have yet to detect the partition",
       ]
-    case .unreachable where isActive && finding.hosts.count > 3: ["requests crossed the partition"]
+    case .unreachable where isActive && finding.hosts.count > 3:
+      ["requests were sent across the partition"]
     case .unreachable:
       isActive
-        ? ["requests went to \(hosts), across the partition", "requests crossed the partition"]
+        ? ["requests went to \(hosts), across the partition", "the partition blocked requests"]
         : inFlight
     case .noServer: noServer
     case .packetLoss where fault != nil && !isActive && settings.network.transport == .tcp:

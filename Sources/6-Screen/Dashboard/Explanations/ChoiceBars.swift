@@ -22,8 +22,6 @@ struct ChoiceBars {
   /// latest fault ("Without kill n1"). In the second case, the label is nil if the fault has ended
   /// or only repeats an earlier fault.
   private var alternativeName: Phrase?
-  /// When the fault began that the other run lacks.
-  private(set) var omittedAt: Instant?
   /// Whether the partition began so recently that a failover may still happen.
   private let isEarly: Bool
   /// Whether requests will be served without a quorum once the nodes have detected the partition.
@@ -80,6 +78,8 @@ struct ChoiceBars {
         omitted.at == action?.at || earlier == .gray
       {
         name = "If \(omitted.host!) stayed \(earlier)"
+      } else if let omitted, let planned = simulation.plannedTime(of: omitted) {
+        name = "With the kill at " + NumberFormat.clock(wholeSeconds: planned)
       } else if let omitted, simulation.load(replacedBy: omitted) != nil {
         name = "With the earlier " + (omitted.action.record?.name ?? "load")
       } else if let omitted, omitted.at != action?.at {
@@ -87,7 +87,6 @@ struct ChoiceBars {
         name += " at " + NumberFormat.clock(wholeSeconds: omitted.at)
       }
       alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil
-      omittedAt = omitted?.at
       extraLosses = 0
       fork = baseline?.fork.simulation
     } else {
@@ -235,7 +234,7 @@ struct ChoiceBars {
       let meaning = isWaiting ? ": consistent, but not available" : refusal
       return .strong("CP") + .soft(isWide ? meaning : "")
     case .ap:
-      return .strong("AP") + .soft(isWide ? ": answers, even if it is stale" : "")
+      return .strong("AP") + .soft(isWide ? ": DB prefers stale data to errors" : "")
     case .neither: return .strong("Neither") + .soft(isWide ? " consistent nor available" : "")
     }
   }

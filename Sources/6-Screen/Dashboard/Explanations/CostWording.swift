@@ -22,7 +22,9 @@ enum CostWording {
       && cost.actual.staleShare ?? 0 < cost.baseline.staleShare ?? 0
     if !areStaleOnesFailing { kinds.append((.stale, "stale")) }
     let slowdown = cost.actual.share(\.slow) - cost.baseline.share(\.slow)
-    if areComparable || slowdown > abs(unserved[0] - unserved[1]) {
+    // Only successes count as slow, so a share near that of the waits would seem to contradict it.
+    let isMoreThanWaits = cost.actual.slow > 2 * cost.actual.waited || cost.actual.waited == 0
+    if isMoreThanWaits, areComparable || slowdown > abs(unserved[0] - unserved[1]) {
       kinds.append((.slow, "over \(Outcomes.slowAfter)"))
     }
     // Beside the label CP, stale reads must say that they are not the database's.
@@ -39,23 +41,21 @@ enum CostWording {
     }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
     let changed = parts.count
-    // A gray replica leaves the conflicts of the other run undecided, so that they aren't counted yet.
-    let isUndecided =
-      simulation.lostWrites.destroyed == 0
-      && simulation.faults.contains {
-        $0.at == cost.at && simulation.fault(replacedBy: $0) == .gray
-      }
-    let lost = isUndecided ? nil : cost.lostWrites
+    let lost = cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
     let length = OutcomeRecord.slice * cost.period.count
     if parts.isEmpty, lost == nil {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
-      guard length >= .seconds(2) else { return [] }
+      guard length >= .seconds(2), cost.actual.total > 0 else { return [] }
       // The two runs aren't compared in the requests of a tier beside the database, such as the bank.
       let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
       let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
-      let scope = aside.map { " outside the " + $0.name } ?? ""
+      let isEarlyKill = simulation.faults.contains {
+        $0.at == cost.at && simulation.plannedTime(of: $0) != nil
+      }
+      let scope =
+        isEarlyKill ? " beyond the planned one" : aside.map { " outside the " + $0.name } ?? ""
       parts = [.soft("no measurable cost" + scope)]
     }
     if !parts.isEmpty {

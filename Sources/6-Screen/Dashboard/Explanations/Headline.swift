@@ -60,23 +60,21 @@ struct Headline {
       guard let harm = harms.first, harm.kind == .failed,
         scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
       else { return ["Measuring."] }
-      // A share of a few writes is mostly chance, and nothing else on this screen describes them.
-      let before = outcomes.of(harm.requests)
-      let isFew = before.total < ClientsPanel.fewestForShare
-      let share =
-        harm.requests.map {
-          isFew ? "\(before.failed) of \(before.total) \($0.plural)" : harm.subject
-        }
-        ?? NumberFormat.percent(harm.share)
+      let share = harm.requests == nil ? NumberFormat.percent(harm.share) : harm.countedSubject
       return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
     }
     if let harm = harms.first, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil,
       let end = diagnosis.endOfFailures
     {
-      let past = Phrase("\(harm.subject) failed", harm.kind.style)
+      let past = Phrase("\(harm.countedSubject) failed", harm.kind.style)
       // The clock rounds down to tenths, which would make it too early.
       let since = NumberFormat.clock(end + .milliseconds(99))
       return [past + ", but none since \(since).", past + "."]
+    }
+    if diagnosis.isWorsening, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil {
+      guard !harms.isEmpty else { return [.bold("Requests have begun to fail.", .failed)] }
+      let past = Phrase(harms.map(\.countedSubject).listed + " failed", Harm.Kind.failed.style)
+      return [past + ", and far more since."] + Self.sentences(harms)
     }
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
@@ -123,7 +121,8 @@ struct Headline {
     _ harms: [Harm], isShort: Bool, isBare: Bool = false, ending: OutcomeColumn?
   ) -> Phrase {
     func clause(_ harm: Harm) -> Phrase {
-      let subject = isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
+      let subject =
+        isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.countedSubject
       return switch (harm.kind, ending) {
       case (.waited, .failed):
         .bold("\(subject) \(predicate(.failedOrWaited, isShort: isShort))", .failed)
@@ -138,7 +137,7 @@ struct Headline {
     let end = clause(last) + "."
     guard harms.count > 1, let first = harms.first else { return end }
     return first.kind == last.kind
-      ? Phrase(first.subject + " and ", first.kind.style) + end
+      ? Phrase(first.countedSubject + " and ", first.kind.style) + end
       : clause(first) + (isShort ? ", " : ", and ") + end
   }
 

@@ -19,7 +19,9 @@ enum Losses {
     let items = simulation.items.lost
     let others =
       (items > 0 ? ["\(counted(items, "item")) lost"] : [])
-      + simulation.workLostInTiers.map { "\(NumberFormat.count($0.count)) \($0.text)" }
+      + simulation.workLostInTiers.map {
+        "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
+      }
     return (0..<others.count + writes.count).reversed().map { last in
       let shown = writes.prefix(max(0, last + 1 - others.count))
       let whole = shown.count < writes.count ? " of \(NumberFormat.count(lost.count))" : ""
@@ -30,6 +32,15 @@ enum Losses {
         }
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }
+  }
+
+  /// Dates the only crash of a tier such as the bank, whose row a short panel may lack.
+  private static func crashOfTier(_ simulation: Simulation) -> String {
+    let crashes = simulation.faults.filter {
+      $0.action.isCrash && $0.host.flatMap(simulation.hostID).map(simulation.host)?.kind == .tier
+    }
+    return crashes.count == 1
+      ? " (crash at \(NumberFormat.clock(wholeSeconds: crashes[0].at)))" : ""
   }
 
   /// The conflicts between the end of each partition and the recovery from it.

@@ -156,6 +156,12 @@ struct ResilienceText {
       }
       let enough =
         "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")
+      let hasNoSpare = storage.usesNumericQuorum && max(storage.r, storage.w) == replicas - 1
+      if isSlow, hasNoSpare, scene.isBlocking(fault) {
+        return [
+          "Every key has a quorum, but some must wait for their slowest replica.", enough + ".",
+        ]
+      }
       return ["\(enough): \(CauseText.quorumRule(scene)).", enough + "."]
     }
   }

@@ -3,16 +3,31 @@ import Studies
 
 // Judges the measured costs of actions against the causes that the requests recorded.
 extension Scene {
+  /// The faults and settings that make a kind of cause much worse, whichever fault its requests recorded.
+  ///
+  /// - Parameter period: The requests in question, which may be those of a whole incident.
+  func aggravatingActions(of kind: Cause.Kind, in period: Diagnosis) -> [Action] {
+    // A fault with a sizable cause of its own adds that cause's requests, and needn't worsen these.
+    let apart = (period.failures + diagnosis.failures)
+      .filter { $0.share >= 0.1 && $0.kind != kind }
+      .flatMap { $0.blamedActions(simulation) }
+    let isMain = diagnosis.mainFailures.first?.kind == kind
+    let tested = isMain ? diagnosis.aggravatingFaults.map(\.action) : []
+    return tested.filter { !apart.contains($0) } + costlyActions(behind: kind, in: period.window)
+  }
+
   /// The actions after which this kind of cause did most of the harm, and twice as much as all causes
   /// did without the action. The requests may have recorded another fault: a lossy link
   /// can fill the queues with requests that wait for a gray node.
-  func costlyActions(behind kind: Cause.Kind, in slices: Range<Int>) -> [Action] {
+  private func costlyActions(behind kind: Cause.Kind, in slices: Range<Int>) -> [Action] {
     counterfactuals.costs.filter { cost in
       guard cost.period.overlaps(slices) else { return false }
       let part = simulation.share(ofHarmIn: cost.period) { $0.kind == kind }
       let count = Harm.Kind.failedOrWaited.count
       let harm = part * cost.actual.share(count)
-      return part > 0.5 && harm >= 0.05 && harm > 2 * cost.baseline.share(count)
+      return part > 0.5 && harm >= Diagnosis.failingThreshold
+        && harm > 2 * cost.baseline.share(count)
+        && cost.actual.differs(from: cost.baseline, in: count)
     }.flatMap(\.actions)
   }
 

@@ -36,14 +36,21 @@ extension Scene {
     }
   }
 
-  /// The requests of a period as long as the present one, just before a fault. Nil if they are no
+  /// The crashes of a group's voters, if they leave it without a majority.
+  func crashesOfMajority(of group: QuorumRules, among faults: [FaultTimeline]) -> [FaultTimeline] {
+    let voters = group.votingMembers.map(name)
+    let crashes = faults.filter { $0.action.isCrash && voters.contains($0.host!) }
+    return group.voters - crashes.uniqued(by: \.host).count < group.votesNeeded ? crashes : []
+  }
+
+  /// The requests of a period up to as long as the present one, just before a fault. Nil if they are no
   /// longer on record.
   func diagnosis(before fault: FaultTimeline) -> Diagnosis? {
     // The fault also hit the requests that were in flight when it began.
     let end = Diagnosis.slice(at: fault.at - Outcomes.stallAfter)
-    let start = end - diagnosis.window.count
+    let start = max(0, end - diagnosis.window.count)
     let oldest = max(0, simulation.metrics.outcomes.current - OutcomeRecord.capacity + 1)
-    return start >= oldest ? Diagnosis(simulation, slices: start..<end) : nil
+    return start >= oldest && start < end ? Diagnosis(simulation, slices: start..<end) : nil
   }
 
   /// The main causes of the failures before an unmeasured change. A new fault also hits the requests in

@@ -25,6 +25,15 @@ extension Simulation {
     return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
   }
 
+  /// When the scenario would have caused this crash anyway, if that time has come while it lasted. The
+  /// run without the user's kill then has the crash too.
+  func plannedTime(of crash: FaultTimeline) -> Instant? {
+    guard crash.action.isCrash else { return nil }
+    return configuration.actions.first {
+      $0.action == crash.action && $0.at > crash.at && $0.at <= crash.endedAt ?? now
+    }?.at
+  }
+
   /// The burst or hot key that this one ended. The run without the new one still has it.
   func load(replacedBy fault: FaultTimeline) -> FaultTimeline? {
     guard fault.action.record?.group == .load else { return nil }

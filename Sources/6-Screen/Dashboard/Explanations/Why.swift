@@ -60,6 +60,7 @@ struct Why {
       return []
     }
     let blocking = scene.blockingFaults(at: diagnosis.end)
+    let start = Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ")
     func sentence(_ causes: [Diagnosis.Finding], naming: ([FaultTimeline]) -> String) -> Phrase {
       let parts = causes.map {
         // A request records only one of the faults that took its quorum or its leader.
@@ -70,12 +71,11 @@ struct Why {
         let reason = (($0.kind.isStale ? ["stale reads"] : []) + named).joined(separator: "; ")
         return Phrase.strong($0.title(simulation)) + Phrase(reason.isEmpty ? "" : " (\(reason))")
       }
-      return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
-        + "."
+      return start + parts.joined(", ") + "."
     }
     // The full wording says that a faulty host is down if it has died since.
     let killed = scene.disruptions.filter { $0.action.isCrash && $0.at >= change }.map(\.host)
-    return [causes, [causes[0]]].flatMap { causes in
+    func wordings(_ causes: [Diagnosis.Finding]) -> [Phrase] {
       [
         sentence(causes) { faults in
           faults.contains { killed.contains($0.host) }
@@ -83,7 +83,16 @@ struct Why {
         },
         sentence(causes) { FaultText.brief($0) },
       ]
-    } + [sentence([causes[0]]) { _ in "" }]
+    }
+    // Curing only the first of two causes of failures may help nobody, so both keep their titles.
+    let failures = causes.filter { !$0.kind.isStale }
+    let faults = (blocking + failures.flatMap(\.faults)).uniqued(by: \.number).filter {
+      $0.at < change
+    }
+    let named = failures.map { Phrase.strong($0.title(simulation)) }.joined(", ")
+    let endings = faults.isEmpty ? ["."] : [" (\(FaultText.brief(faults))).", "."]
+    let titles = failures.count > 1 ? endings.map { start + named + Phrase($0) } : []
+    return wordings(causes) + titles + wordings([causes[0]]) + [sentence([causes[0]]) { _ in "" }]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
@@ -101,7 +110,10 @@ struct Why {
     -> Phrase
   {
     let first = findings[0]
-    let title = Phrase.strong(first.title(simulation))
+    // Beside failures, a cause of stale reads would be taken for theirs.
+    let hasBothHarms = findings.contains { $0.kind.isStale != first.kind.isStale }
+    let harm = first.kind.isStale && hasBothHarms ? " (stale reads)" : ""
+    let title = Phrase.strong(first.title(simulation)) + Phrase(harm)
     func others(_ detail: (CauseText) -> String) -> Phrase {
       findings.dropFirst().reduce(Phrase()) { line, next in
         let text = CauseText(next, scene)
@@ -119,17 +131,17 @@ struct Why {
     {
       // Curing the first cause would help few, which matters more than its details.
       joint = (wordings + [title + "."]).map { $0 + remark }
-    } else if isMain, findings.count == 1, let remark = remark(on: first) {
-      joint = wordings.map { $0 + remark }
-    } else if isMain, let fault = unnamedFault {
-      // Most of the harm is due to that fault, which matters more than the other causes' titles.
-      let remark = Phrase(" Worse with \(FaultText.brief([fault])).")
-      joint = (wordings + details.map { title + ": \($0)." } + [title + "."]).map { $0 + remark }
+    } else if isMain, let remark = aggravation(of: first) {
+      // Much of the harm is due to that, which matters more than the titles of other failures.
+      let alone = hasBothHarms ? [] : details.map { title + ": \($0)." }
+      joint = (wordings + alone).map { $0 + remark }
     }
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
-    // One cause that is explained says more than two that are only named.
+    // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")
-    let alone = findings.count > 1 ? details.map { title + ": \($0)." + sentence + more } : []
+    let alone =
+      findings.count > 1 && !hasBothHarms
+      ? details.map { title + ": \($0)." + sentence + more } : []
     let all =
       (joint + wordings).map { $0 + sentence } + alone + endings.map { title + "." + $0 + sentence }
     return all.first { $0.columns <= width } ?? .strong(titles + ".") + sentence
@@ -166,42 +178,45 @@ struct Why {
     return Phrase(" Also: \(FaultText.state(of: faults, fork.simulation)).")
   }
 
-  /// The latest fault, if it more than doubles the harm although no main cause names it. A dead node
-  /// does, if quorums then have to wait for a slow one.
-  private var unnamedFault: FaultTimeline? {
-    let (causes, harmed) = (diagnosis.mainFailures, Harm.Kind.failedOrWaited.count)
-    guard let cost = scene.counterfactuals.latestFaultBaseline?.cost,
-      let fault = scene.disruptions.last(where: { $0.at == cost.at }),
-      cost.period.overlaps(diagnosis.window), cost.actual.differs(from: cost.baseline, in: harmed),
-      cost.actual.share(harmed) > 2 * cost.baseline.share(harmed),
-      !causes.contains(where: { $0.kind.isLackOfReplicas || $0.kind == .noLeader })
-    else { return nil }
-    let named = causes.flatMap { CauseText($0, scene).faults }
-    return named.isEmpty || named.contains { $0.at == fault.at } ? nil : fault
-  }
-
-  /// Keeps the main cause from taking all the blame, by naming what makes it worse.
-  private func remark(on main: Diagnosis.Finding) -> Phrase? {
+  /// Keeps the main cause from taking all the blame, by naming what makes it worse. A dead node does,
+  /// if quorums then have to wait for a slow one.
+  private func aggravation(of main: Diagnosis.Finding) -> Phrase? {
+    // The texts of these causes have all of their faults.
     guard !main.kind.isLackOfReplicas else { return nil }
     if let sentence = failedBeforeTheFaults { return Phrase(" " + sentence) }
-    let costly = scene.costlyActions(behind: main.kind, in: diagnosis.window)
-    if !main.faults.isEmpty, let setting = costly.last(where: \.isSetting) {
-      return Phrase(" Worse with \(setting.label(simulation)).")
+    let named = diagnosis.mainFailures.flatMap { CauseText($0, scene).faults }.map(\.action)
+    let worse = scene.aggravatingActions(of: main.kind, in: diagnosis).filter {
+      !named.contains($0)
     }
-    let worse = diagnosis.aggravatingFaults
-    return worse.isEmpty ? nil : Phrase(" Also: \(FaultText.state(of: worse, simulation)).")
+    let faults =
+      main.kind == .noLeader ? [] : scene.disruptions.filter { worse.contains($0.action) }
+    let names =
+      (faults.isEmpty ? [] : [FaultText.brief(faults)])
+      + worse.filter(\.isSetting).suffix(1).map { $0.label(simulation) }
+    return named.isEmpty || names.isEmpty ? nil : Phrase(" Worse with \(names.listed).")
   }
 
-  /// Gives the share of requests that an overload made fail before the first fault, if it is much of
-  /// the present share.
-  var failedBeforeTheFaults: String? {
-    guard let first = simulation.faults.first, first.isActive,
-      let before = scene.diagnosis(before: first)
+  /// The share of requests that an overload harmed before the active faults began, and a sentence that
+  /// gives it.
+  var earlierOverload: (share: Double, text: String)? {
+    guard let first = scene.disruptions.first, let before = scene.diagnosis(before: first),
+      before.mainFailures.first?.kind == .overloaded
     else { return nil }
-    let share = before.outcomes.share(\.failed)
-    let isLarge = share > diagnosis.outcomes.share(\.unserved) / 4
-    guard isLarge, before.mainFailures.first?.kind == .overloaded else { return nil }
-    return "Before any fault, \(NumberFormat.percent(share)) of requests failed."
+    let outcomes = before.outcomes
+    let haveWaited = outcomes.waited > outcomes.failed
+    let share = outcomes.share(haveWaited ? Harm.Kind.failedOrWaited.count : \.failed)
+    let isFirst = first.number == simulation.faults.first?.number
+    // A burst that was renewed is still the cause, although its fault began later.
+    guard isFirst || !scene.disruptions.contains(where: \.action.isBurst) else { return nil }
+    let time = isFirst ? "any fault" : NumberFormat.clock(wholeSeconds: first.at)
+    let harm =
+      "\(NumberFormat.percent(share)) of requests failed" + (haveWaited ? " or waited" : "")
+    return (share, "Before \(time), \(harm).")
+  }
+
+  /// The sentence on an earlier overload, if that is much of the present harm.
+  private var failedBeforeTheFaults: String? {
+    earlierOverload.flatMap { $0.share > diagnosis.outcomes.share(\.unserved) / 4 ? $0.text : nil }
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.
@@ -221,10 +236,7 @@ struct Why {
   private var lostWrites: [String]? {
     // Conflicts also happen in a healthy cluster, so they count if the latest fault adds to them.
     let cost = scene.counterfactuals.latestFaultBaseline?.cost
-    let addsConflicts =
-      scene.disruptions.last.map {
-        $0.at == cost?.at && cost?.lostWrites != nil && simulation.fault(replacedBy: $0) != .gray
-      } == true
+    let addsConflicts = cost?.lostWrites != nil && scene.disruptions.last?.at == cost?.at
     guard scene.hasLostWork || addsConflicts else { return nil }
     if let transfers = Self.lostTransfers(simulation) { return transfers }
     guard simulation.lostWrites.stranded.isEmpty else { return simulation.strandedWritesText }

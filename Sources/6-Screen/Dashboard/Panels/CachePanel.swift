@@ -63,7 +63,8 @@ enum CachePanel: Panel {
     }
     let body = canvas.bounds.inset(left: 2, top: 1, right: 1)
     let chart = CacheChart(scene.simulation, width: body.width)
-    drawTitle("Cache hit ratio", note: .soft("last \(Int(chart.seconds))s"), scene, &canvas)
+    let spans = ["chart: last", "chart:"].map { Phrase.soft("\($0) \(Int(chart.seconds))s") }
+    drawTitle("Cache hit ratio", note: .longest(spans, within: canvas.width - 24), scene, &canvas)
     guard scene.settings.cache.enabled else {
       canvas.phrase(2, 1, .soft("This cluster has no cache."))
       return
@@ -96,12 +97,15 @@ enum CachePanel: Panel {
     return y + 1
   }
 
-  /// A location's hit ratio during the period that panel 1 describes. NaN if there were no lookups.
+  /// A location's hit ratio during the period that panel 1 describes, or since the change that panel 1
+  /// has yet to measure. NaN if there were no lookups.
   private static func hitRatio(in location: Int, _ scene: Scene) -> Double {
     let series = scene.simulation.metrics.recent[location].hitRatio
+    let period =
+      scene.unmeasuredChange.map { ($0, scene.now) } ?? (scene.diagnosis.start, scene.diagnosis.end)
     let samples = (0..<series.count).filter { ago in
       let end = Instant.zero + Metrics.samplePeriod * (series.appended - ago)
-      return end > scene.diagnosis.start && end - Metrics.samplePeriod < scene.diagnosis.end
+      return end > period.0 && end - Metrics.samplePeriod < period.1
     }.map { series[$0] }.filter { !$0.isNaN }
     return samples.reduce(0, +) / Double(samples.count)
   }

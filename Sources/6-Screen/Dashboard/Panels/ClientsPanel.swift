@@ -92,9 +92,6 @@ enum ClientsPanel: Panel {
     return "sent \(ends[0])-\(hasTenths ? String(ends[1].split(separator: ":").last!) : ends[1])"
   }
 
-  /// Fewer requests are counted, as in `2/3 ok`, because their share is mostly chance.
-  static let fewestForShare = 20
-
   /// The columns that `drawNumbers` needs.
   static let numbersWidth = 30
 
@@ -110,7 +107,7 @@ enum ClientsPanel: Panel {
     for (y, kind) in RequestKind.allCases.enumerated() {
       let (count, total) = (diagnosis.outcomes[kind].count(.fresh), diagnosis.outcomes[kind].total)
       let fresh =
-        total < fewestForShare && count < total
+        total < Harm.fewestForShare && count < total
         ? "\(count)/\(total)" : NumberFormat.percent(diagnosis.outcomes[kind].share(in: .fresh))
       canvas.text(0, y, kind.plural, .soft)
       put(fresh, OutcomeColumn.fresh.word(for: kind), nil, end: 12, y: y)
@@ -120,7 +117,7 @@ enum ClientsPanel: Panel {
     put(stale, "stale", isStale ? Style(.stale, .bold) : nil, end: 24, y: 0)
     let lost = simulation.loss.writes
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
-    let bound = simulation.lostWrites.isExact ? "" : "+"
+    let bound = simulation.lostWrites.isExact && simulation.areLostWritesSettled ? "" : "+"
     put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
     for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
       let quoted = scene.lesson?.quotedValue(of: name, in: simulation)

@@ -19,9 +19,9 @@ enum CostPanel: Panel {
       drawTitle("How gossip spreads", note: legend, scene, &canvas)
       return NodeGridView.drawGossipSpread(scene, &canvas)
     }
-    let rows = ActionRows.rows(scene, limit: max(1, canvas.height))
+    let rows = ActionRows.rows(scene, limit: max(12, canvas.height))
     let choice = scene.choice
-    let isCrowded = canvas.height <= 6 && barsGiveWay(to: rows, scene, canvas)
+    let isCrowded = barsGiveWay(to: rows, scene, canvas)
     let planned = PlannedActions(scene)
     if rows.isEmpty, choice == nil, !scene.diagnosis.affectsClients, !scene.hasLostWork {
       if planned.isEmpty {
@@ -54,22 +54,33 @@ enum CostPanel: Panel {
       let others = [!lead.isEmpty, scene.simulation.loss.writes > 0].count { $0 }
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
+      let hidden = count(of: rows, from: .explainsPast) - count(of: shown, from: .explainsPast)
+      let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? "+\(hidden) hidden" : "")
       let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
       let warning: Phrase = isNoisy ? .soft("differences may be noise (packet loss)") : ""
       drawTitle(
-        title, warning: warning, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
+        title, warning: warning, notes: [lead, hasPair ? legend : "", more, undo], scene, &canvas)
     }
   }
 
-  /// Whether the bars would only repeat panel 1 or a row, and leave no room for an action or a cause.
+  /// Whether the bars leave no room for an action that matters or for a cause. The rows have each
+  /// fault's cost too, so only a CAP trade-off that few faults obscure is worth more.
   private static func barsGiveWay(to rows: [ActionRows.Row], _ scene: Scene, _ canvas: Canvas)
     -> Bool
   {
-    guard let choice = scene.choice, rows.count > 1, scene.diagnosis.affectsClients,
-      choice.height == 1 || choice.isAlternativeIdentical && scene.disruptions.count > 1
-        || rows.contains(where: { $0.at == choice.omittedAt && $0.isHarmless })
-    else { return false }
-    return rows.count + min(3, Why(scene).causeCount) + choice.height >= canvas.height
+    guard let choice = scene.choice else { return false }
+    let needed = count(of: rows, from: .inEffect)
+    let isTradeoff =
+      choice.key != nil && needed < 3
+      && !(choice.isAlternativeIdentical && scene.disruptions.count > 1)
+    return needed > 1 && !isTradeoff && needed + whyCount(scene) + choice.height >= canvas.height
+  }
+
+  private static func whyCount(_ scene: Scene) -> Int { min(3, max(1, Why(scene).causeCount)) }
+
+  /// How many rows are those of the latest action, or at least this relevant.
+  private static func count(of rows: [ActionRows.Row], from least: ActionRows.Relevance) -> Int {
+    rows.count { $0.at == rows[0].at || $0.relevance >= least }
   }
 
   /// The status message, if it belongs in a panel of this height. One that ends by itself goes over
@@ -100,7 +111,7 @@ enum CostPanel: Panel {
   /// Draws the latest actions, the causes of failures, two bars and the keyboard hints. The bars
   /// compare the request outcomes under the current settings with those of an alternative.
   ///
-  /// If the panel is too short, older actions are dropped first, then the hints, then the bars. A
+  /// If the panel is too short, past actions are dropped first, then the hints, then the bars. A
   /// status message takes the last row, but never displaces the bars. Returns the rows that fit.
   ///
   /// - Parameter isCrowded: Whether the actions and the causes get all of the rows.
@@ -115,20 +126,18 @@ enum CostPanel: Panel {
       !scene.isMeasuring && (scene.diagnosis.affectsClients || scene.diagnosis.hasBacklog)
     let rows = hasMessage && isTight && needsWhy ? [] : rows
     var free = height - min(1, rows.count) - (bars?.height ?? 0)
-    let hasHints = free >= 3 && !hasMessage && !isCrowded
+    let wanted = count(of: rows, from: isCrowded ? .explainsPast : .inEffect)
+    let hasHints = free >= max(3, wanted + whyCount(scene)) && !hasMessage
     let keys = hasHints ? SuggestedKeys.keys(scene, choice: scene.choice) : []
     if !keys.isEmpty { free -= 1 }
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: min(3, free))
     free -= why.count
-    let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, 3)))
+    let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, max(3, wanted))))
     free -= older
     var y = 1
-    // Of the older actions, those that have ended give way first, and then those that cost nothing.
-    let needed = rows.indices.filter { rows[$0].at == rows[0].at || rows[$0].isCostly }
-    let inEffect = rows.indices.filter { rows[$0].isInEffect }
-    let shown = (needed + inEffect + rows.indices).uniqued.prefix(1 + older).sorted().map {
-      rows[$0]
-    }
+    let latest = rows.indices.filter { rows[$0].at == rows[0].at }
+    let ranked = rows.indices.sorted { rows[$0].relevance > rows[$1].relevance }
+    let shown = (latest + ranked).uniqued.prefix(1 + older).sorted().map { rows[$0] }
     for row in shown {
       row.draw(&canvas, y)
       y += 1

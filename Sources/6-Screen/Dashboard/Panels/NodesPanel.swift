@@ -206,7 +206,7 @@ enum NodesPanel: Panel {
     // The word must not depend on the share or the name, or neighbors would use different ones.
     let room =
       width - min(12, scene.simulation.shortLocationNames.map(\.columns).max()!) - " 100%".columns
-    let kind = room >= " writable".columns ? worse : nil
+    let kind = room >= " writes ok".columns ? worse : nil
     let requests = kind.map { outcomes[$0] } ?? outcomes
     guard requests.total > 0, !scene.isMeasuring else { return name }
     // Late requests count as available, which would contradict a headline that reports them.
@@ -215,7 +215,7 @@ enum NodesPanel: Panel {
     let availability = requests.share(\.succeeded) - (areLate ? requests.share(in: .late)! : 0)
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let isCounted =
-      kind == .write && !areLate && requests.total < ClientsPanel.fewestForShare
+      kind == .write && !areLate && requests.total < Harm.fewestForShare
       && availability < 1
     let share =
       isCounted ? "\(requests.succeeded)/\(requests.total)" : NumberFormat.percent(availability)
@@ -223,7 +223,7 @@ enum NodesPanel: Panel {
     let word =
       areLate
       ? (kind.map { " of " + $0.plural } ?? "") + " in time"
-      : kind.map { $0 == .read ? " readable" : isCounted ? " writes ok" : " writable" }
+      : kind.map { " \($0.plural) ok" }
         ?? " available"
     let fits = areLate || word.columns <= room
     var figures = [percent + Phrase(fits ? word : " ok", style)]

@@ -12,12 +12,20 @@ struct PlannedActions {
   init(_ scene: Scene) {
     self.scene = scene
     let all = scene.lesson == nil ? scene.simulation.configuration.actions : []
-    // A node that has been removed can't be restarted.
-    func isVoid(_ action: Action) -> Bool {
-      guard case .restart(let name) = action else { return false }
-      return scene.simulation.hostID(named: name).map(scene.simulation.host)?.state == .left
+    // A node that has been removed can't be restarted, and one that stays dead can't be killed.
+    func isVoid(_ planned: TimedAction) -> Bool {
+      func state(_ name: String) -> HostState? {
+        scene.simulation.hostID(named: name).map(scene.simulation.host)?.state
+      }
+      switch planned.action {
+      case .restart(let name): return state(name) == .left
+      case .kill(let name):
+        return state(name) == .killed
+          && !all.contains { $0.action.endsFault && $0.at > scene.now && $0.at < planned.at }
+      default: return false
+      }
     }
-    actions = all.filter { $0.at > scene.now && !$0.action.isOperation && !isVoid($0.action) }
+    actions = all.filter { $0.at > scene.now && !$0.action.isOperation && !isVoid($0) }
       .sorted { $0.at < $1.at }
   }
 

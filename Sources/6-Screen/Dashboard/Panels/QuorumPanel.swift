@@ -119,8 +119,14 @@ enum QuorumPanel: Panel {
 
   /// A clause such as "2 of 3 nodes must agree".
   private static func summary(of engine: EngineRecord, _ scene: Scene) -> String {
-    engine.who(of: scene.rules.voters).replacing("primary", with: scene.leaders.word) + " "
-      + engine.does
+    let word = scene.leaders.word
+    if scene.settings.storage.engine == .primaryReplica, scene.leaders.isSplit {
+      let most = scene.simulation.replicaGroups.map {
+        $0.count { $0.role == .primary && $0.isServing }
+      }.max()!
+      return "\(most) nodes act as a key's \(word)"
+    }
+    return engine.who(of: scene.rules.voters).replacing("primary", with: word) + " " + engine.does
   }
 
   /// Returns one line for each node that claims to be the leader, showing how many group members it
@@ -273,7 +279,7 @@ enum QuorumPanel: Panel {
       let means =
         switch storage.engine {
         case _ where storage.countsLocalReplicas && !isLocal && 2 * reached <= scene.replicas.count:
-          "locally"
+          width < 40 ? "locally" : "enough local"
         case _ where reached >= needed: isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
         case .leaderless where storage.quorum == .sloppy: "sloppy"
         case .leaderless where storage.partialQuorum: "partial"
@@ -314,16 +320,17 @@ enum QuorumPanel: Panel {
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - (isLocal ? 23 : 17)
       let subject = names == ["here"] ? .soft("clients reach ") : who + .soft(" reaches ")
-      let line =
+      let start =
         spare >= label.columns + subject.columns - widest - 1
-        ? prefix + subject + count : (spare >= label.columns ? prefix : "") + who + " " + count
+        ? prefix + subject : (spare >= label.columns ? prefix : "") + who + " "
+      let line = start + count
       let isHeldUp =
         can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
       let lacksLocalOnes = can.reads && !can.writes && storage.writeLevel.isLocal && !isLocal
-      let reasons =
-        isHeldUp
-        ? [" while it moves", " (moving)", ""] : lacksLocalOnes ? [" (too few local)", ""] : [""]
-      return .longest(reasons.map { line + .soft($0) }, within: max(width, line.columns))
+      let reason = isHeldUp ? " while it moves" : lacksLocalOnes ? " (too few local)" : ""
+      // Enough replicas beside "no writes" would be a contradiction.
+      let short = isHeldUp ? start + Phrase(fraction + " ") + .bold("✗ key moving", .failed) : line
+      return .longest([line + .soft(reason), short], within: width)
     }
   }
 }

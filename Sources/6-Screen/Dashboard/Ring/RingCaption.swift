@@ -127,7 +127,9 @@ struct RingCaption {
     // A handful of keys needn't be spread as the ring is.
     let isSparse = marks.model.current.form == .ring && scene.settings.workload.keys < 20
     let whole = isSparse ? "ring" : "keys"
-    var lines: [Phrase] = [.bold(who, .failed), Phrase("\(percent(some)) of \(whole)")]
+    var lines: [Phrase] = [
+      .bold(who, .failed), Phrase("\(percent(some)) of \(isSparse ? "the ring" : "keys")"),
+    ]
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
     if all < some || some == 0 {
       lines.append(.soft("lost a replica"))

@@ -1,0 +1,178 @@
+import ClusterSim
+import Formatting
+import Studies
+
+/// Words the rows of `WhyDialog`: each cause's title, what it means, and the faults behind it.
+struct FindingText {
+  private let simulation: Simulation
+  /// The requests of the whole incident, and those that the dashboard describes now.
+  private let diagnosis: Diagnosis
+  private let present: Diagnosis
+  private let hidesCause: Bool
+  /// Whether several faults take replicas away.
+  private let isJoint: Bool
+  /// For each kind of cause, the actions that multiplied its harm.
+  private var aggravatingActions: [Cause.Kind: [Action]] = [:]
+  /// For each lack of replicas, the faults that had taken some away when the last of its own began.
+  private var jointFaults: [Cause.Kind: [FaultTimeline]] = [:]
+  /// What the row "Why" would say about each frequent cause if it had the room.
+  private let details: [(finding: Diagnosis.Finding, text: String)]
+
+  init(_ diagnosis: Diagnosis, present: Diagnosis, _ scene: Scene) {
+    simulation = scene.simulation
+    self.diagnosis = diagnosis
+    self.present = present
+    hidesCause = scene.hidesCause
+    let isJoint = scene.blockingFaults.count > 1
+    self.isJoint = isJoint
+    for kind in diagnosis.failures.map(\.kind) {
+      aggravatingActions[kind] = scene.aggravatingActions(of: kind, in: diagnosis)
+    }
+    for finding in diagnosis.failures {
+      guard let last = finding.faults.map(\.at).max() else { continue }
+      let blocking = scene.blockingFaults(at: last + .milliseconds(1))
+      if finding.kind.isLackOfReplicas { jointFaults[finding.kind] = finding.faults + blocking }
+      if finding.kind == .noLeader, scene.leaders.groups == 1,
+        scene.settings.replication.failsOverByItself
+      {
+        let crashes = scene.crashesOfMajority(of: scene.rules, among: blocking)
+        aggravatingActions[.noLeader, default: []] += crashes.map(\.action)
+      }
+    }
+    let explained =
+      hidesCause || scene.isMeasuring ? [] : present.frequentFailures + present.mainStaleReads
+    details = explained.compactMap { finding in
+      // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
+      let text = CauseText(finding, scene)
+      let isNamed =
+        Self.namesFaults(finding, isJoint: isJoint) && !text.faults.isEmpty
+        && text.faults.count == finding.faults.count
+      let stranded = scene.simulation.strandedWritesClauses
+      func repeatsFaults(_ wording: String) -> Bool {
+        isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
+      }
+      return text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
+        .map { (finding, $0) }
+    }
+  }
+
+  func title(of finding: Diagnosis.Finding) -> String {
+    if hidesCause, let symptom = Self.symptom(finding) { return symptom.title }
+    // A title depends on what most requests have in common, and must be that of the row "Why".
+    // But a key that is hot now must not get the blame for an earlier overload.
+    let current = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
+    let named = current.isHotKey && !finding.isMostly(.hotKey) ? finding : current
+    let title = named.title(simulation)
+    let outcome = finding.isLate ? "Late" : finding.kind.isStale ? "Stale" : ""
+    return title.hasPrefix(outcome) ? title : "\(outcome): \(title)"
+  }
+
+  /// What the cause means, which faults are behind it, and what keeps it up now.
+  func meaning(of finding: Diagnosis.Finding) -> String {
+    if hidesCause, let symptom = Self.symptom(finding) { return symptom.meaning }
+    let detail = detail(of: finding)
+    // The sentence after "Now" names the partition behind stale reads, but only while they are many.
+    let isUnexplained =
+      finding.kind.isStale && finding.faults.first?.action.isPartition == true && detail == nil
+    let isNamed = !hidesCause && (Self.namesFaults(finding, isJoint: isJoint) || isUnexplained)
+    let faults = isNamed ? faults(behind: finding) : jointFaults(behind: finding)
+    // What keeps a group without a primary now says nothing about an earlier fault's requests.
+    let cause =
+      (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
+      + (faults.isEmpty ? "" : " (\(faults))")
+    let isStorm =
+      finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
+    let ending =
+      isStorm ? ", most of them retries." : finding.sideEffect + burst(during: finding) + "."
+    return cause.capitalizedFirst + ending + waiting(in: finding)
+      + (detail.map { " Now: \($0)." } ?? "")
+  }
+
+  private func detail(of finding: Diagnosis.Finding) -> String? {
+    details.first { $0.finding.hasSameCause(as: finding) }?.text
+  }
+
+  /// Names a burst that helped to fill the queues. The requests record only the other fault.
+  private func burst(during finding: Diagnosis.Finding) -> String {
+    guard finding.fillsQueues, !hidesCause, let fault = finding.faults.first else { return "" }
+    let burst = simulation.faults.last {
+      $0.action.isBurst && $0.at < fault.endedAt ?? simulation.now
+        && fault.at < $0.endedAt ?? simulation.now
+    }
+    return burst.map { " (overlaps \($0.action.label(simulation)))" } ?? ""
+  }
+
+  /// Says that a row has waiting requests, if others have failed. A count would lag behind the
+  /// summary's, because a stall is explained only twice a second.
+  private func waiting(in finding: Diagnosis.Finding) -> String {
+    let waiting = finding.count(with: .stalled)
+    guard !finding.isLate, waiting > 0, diagnosis.outcomes.failed > 0 else { return "" }
+    let who =
+      waiting == finding.count
+      ? plural(waiting, "It still waits", "These still wait") : "Some still wait"
+    let crash = simulation.activeFaultTimelines.first { crash in
+      crash.action.isCrash && finding.faults.contains { $0.host == crash.host && $0.at < crash.at }
+    }
+    return " " + who + (crash.map { ", but \($0.host!) has died since." } ?? ".")
+  }
+
+  // MARK: While a lesson asks for the fault
+
+  /// The causes that would give away the fault that a lesson asks for. They then share one row.
+  static let revealingKinds: [Cause.Kind] = [
+    .unresponsive, .unreachable, .packetLoss, .slow, .timeout,
+  ]
+
+  /// Describes only the symptom of a cause that would give away the fault that a lesson asks for.
+  private static func symptom(_ finding: Diagnosis.Finding) -> (title: String, meaning: String)? {
+    switch finding.kind {
+    case let kind where revealingKinds.contains(kind):
+      if finding.isLate { return ("Late", "The responses took over \(Outcomes.stallAfter).") }
+      return finding.isMostly(.stalled)
+        ? ("No response", "The requests are still waiting.")
+        : ("Timeouts", "The requests timed out. The exercise leaves it to you to find out why.")
+    case .clockSkew: return ("Stale reads", "The database returned a stale value.")
+    default: return nil
+    }
+  }
+
+  // MARK: The faults behind a cause
+
+  /// The faults behind most of a finding's requests, and those behind its present ones.
+  private func faults(behind finding: Diagnosis.Finding) -> String {
+    let main = finding.blamedActions(simulation)
+    let now = present.failures.filter { $0.hasSameCause(as: finding) }
+      .flatMap { $0.blamedActions(simulation) }
+    let worse = finding.isLate ? [] : aggravatingActions[finding.kind] ?? []
+    let labels = (main + now).map { $0.label(simulation) }.uniqued
+    let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
+    guard !labels.isEmpty else {
+      return worse.map { $0.label(simulation) }.uniqued.joined(separator: ", ")
+    }
+    let list = labels.joined(separator: ", ")
+    guard others.isEmpty else { return list + "; worse with " + others.uniqued.listed }
+    return finding.hasOtherFaults && labels.count == main.count ? "mostly " + list : list
+  }
+
+  /// The faults that took replicas away together, unless the sentence after "Now" has them all.
+  private func jointFaults(behind finding: Diagnosis.Finding) -> String {
+    guard !hidesCause, let faults = jointFaults[finding.kind] else { return "" }
+    guard detail(of: finding) == nil || !faults.allSatisfy(\.isActive) else { return "" }
+    return faults.map { $0.action.label(simulation) }.uniqued.joined(separator: ", ")
+  }
+
+  /// A request records one fault, but a quorum is lost to all that take a replica away. So among
+  /// several faults, the recorded one need not be the one that mattered. And replicas or caches
+  /// that can be stale are so without any fault, which only adds to it.
+  private static func namesFaults(_ finding: Diagnosis.Finding, isJoint: Bool) -> Bool {
+    finding.kind.isStale
+      ? [.lostWrite, .clockSkew].contains(finding.kind)
+      : !(isJoint && finding.kind.isLackOfReplicas)
+  }
+
+}
+
+extension Diagnosis {
+  /// The causes of a twentieth of the failures or more.
+  var frequentFailures: [Finding] { failures.filter { $0.share >= 0.05 } }
+}
