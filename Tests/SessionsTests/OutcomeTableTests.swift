@@ -116,7 +116,9 @@ import Testing
         let location = match.1 == "east" ? 0 : 1
         #expect(match.2 == history.percent(match.3, of: noun, in: location), "\(text)")
       }
-      #expect(text.contains(" \(NumberFormat.count(live.simulation.loss.writes)) lost"), "\(text)")
+      let lost = NumberFormat.count(live.simulation.loss.writes)
+      let mark = live.simulation.areLostWritesSettled ? "" : "+"
+      #expect(text.contains(" \(lost)\(mark) lost"), "\(text)")
       let headline = Headline(Scene(live.simulation, live.state, lesson: nil)).phrase().text
       #expect(try Self.isListed(headline), "\(headline)")
     }
