@@ -97,6 +97,23 @@ struct FailoverTests {
     #expect(abs(ratio - 1) < 0.05, "\(lost) lost, \(writes) expected")
   }
 
+  /// The new replica can't acknowledge writes before the change of members is complete.
+  @Test func semiSync_staysAsync_whileOnlyAJoiningReplicaRuns() throws {
+    var simulation = try cluster(
+      1,
+      [
+        ("replication.mode", "semi-sync"), ("replication.semi_sync_timeout", "300ms"),
+        ("replication.fencing", "false"), ("replication.failover", "manual"),
+      ])
+    simulation.run(seconds: 1)
+    try simulation.inject(.kill(host: "n2"))
+    try simulation.inject(.kill(host: "n3"))
+    simulation.run(seconds: 2)
+    try simulation.inject(.decommission(node: "n1"))
+    simulation.run(seconds: 10)
+    #expect(simulation.replicationMetrics!.fallbacks == 1)
+  }
+
   /// Sync and semi-sync (after-sync) lose nothing, unless semi-sync has given up waiting.
   @Test func semiSyncAndSync_loseNothing_untilSemiSyncFallsBack() throws {
     for mode in ["semi-sync", "sync"] {

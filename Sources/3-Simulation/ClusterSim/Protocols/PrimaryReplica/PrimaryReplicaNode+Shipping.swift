@@ -108,9 +108,7 @@ extension PrimaryReplicaNode {
     }
     if message.position == last {
       if !options.hasVoters, voters.contains(slot) { syncSet.insert(slot) }
-      if !waitsForReplicas, acknowledgers.contains(slot),
-        position(acknowledgedBy: semiSyncSize, of: acknowledgers) == last
-      {
+      if !waitsForReplicas, acknowledgers.contains(slot), semiSyncPosition == last {
         waitsForReplicas = true
         effects.append(.semiSyncResumed)
       }
@@ -189,10 +187,7 @@ extension PrimaryReplicaNode {
   private var acknowledged: UInt64 {
     switch options.mode {
     case .async where !options.highWatermark: return last
-    case .semiSync:
-      guard waitsForReplicas else { return last }
-      return position(
-        acknowledgedBy: semiSyncSize, of: acknowledgers.intersection(outgoingVoters ?? voters))
+    case .semiSync: return waitsForReplicas ? semiSyncPosition : last
     case .majority:
       // Treat the log as acknowledged at least up to `promotedAt`, this primary's first entry.
       // Otherwise a new primary would have to wait for a majority before it could serve reads.
@@ -212,6 +207,11 @@ extension PrimaryReplicaNode {
       guard isBinding, let outgoing = outgoingVoters else { return lowest }
       return min(lowest, position(ofMajorityOf: outgoing))
     }
+  }
+
+  /// The highest log index that a semi-synchronous write needn't wait for.
+  private var semiSyncPosition: UInt64 {
+    position(acknowledgedBy: semiSyncSize, of: acknowledgers.intersection(outgoingVoters ?? voters))
   }
 
   // MARK: At a replica
