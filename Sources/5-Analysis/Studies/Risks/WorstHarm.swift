@@ -112,8 +112,10 @@ extension WorstHarm {
     let all = sum(slices.indices)
     let early = sum(0..<min(slices.count, Diagnosis.slice(at: .zero + span)))
     func isFrequent(_ kind: Harm.Kind) -> Bool {
-      [early, all].contains {
-        extra(kind, of: kind == .stale ? .read : nil, in: $0) >= kind.threshold
+      // Where distance slows many requests anyway, their share drifts by a few points.
+      let drift = kind == .slow ? min(usual.share(\.slow), 1 - usual.share(\.slow)) / 4 : 0
+      return [early, all].contains {
+        extra(kind, of: kind == .stale ? .read : nil, in: $0) >= max(kind.threshold, drift)
       }
     }
     // A few failures must not hide a slowness that a hundred times as many requests have.
