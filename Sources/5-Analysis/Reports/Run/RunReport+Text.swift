@@ -281,7 +281,9 @@ extension RunReport {
         ? "keys overwritten after a partition: \(NumberFormat.count(simulation.overwrittenWrites)), "
         : "")
       + (unknown > 0 ? "\(NumberFormat.count(unknown)) writes no longer tracked, " : "")
-      + "conflicts: \(NumberFormat.count(simulation.metrics.total.conflicts)), "
+      + (simulation.settings.storage.engine == .leaderless
+        ? "conflicts at acknowledgment" : "conflicts")
+      + ": \(NumberFormat.count(simulation.metrics.total.conflicts)), "
       + "messages sent \(NumberFormat.count(simulation.messageCounts.sent)), delivered \(NumberFormat.count(simulation.messageCounts.delivered)), "
       + "lost \(NumberFormat.count(simulation.messageCounts.lost)), in flight \(NumberFormat.count(simulation.messageCounts.inFlight))"
   }

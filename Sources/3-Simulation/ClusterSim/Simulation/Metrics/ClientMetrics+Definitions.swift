@@ -55,7 +55,9 @@ extension ClientMetrics {
       "staleness of stale reads (time since the value was overwritten)", \.staleness)
     + [
       .count(
-        "conflicts", "acknowledged writes discarded in favor of a concurrent write", \.conflicts)
+        "conflicts",
+        "acknowledged writes discarded for a concurrent one; if leaderless, only by the time of their acknowledgment",
+        \.conflicts)
     ]
 
   private static let failures: [MetricDefinition<ClientMetrics>] = FailureReason.allCases.map {
