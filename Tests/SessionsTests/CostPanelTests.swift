@@ -286,8 +286,28 @@ import Testing
     #expect(text.firstMatch(of: /With the kill at 00:15 .*? (\d+% fresh)/)?.1 == fresh, "\(text)")
   }
 
+  @Test func lossesAfterANewSetting_areNotTheEarlierFaults() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    let rows = screen.text(after: "+2 B +5 a +2").split(separator: "\n").filter {
+      $0.contains("writes lost")
+    }
+    #expect(rows.count == 1 && rows[0].contains("R=1 W=1"), "\(rows)")
+  }
+
+  @Test func joinThatNeedsDeadReplicas_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "kill-one")
+    screen.expect("+7 K +14 A +9", says: ["add n9 (stalled)"])
+    screen.expect("U +5", says: ["add n9"], not: ["stalled"])
+  }
+
+  @Test func replicaThatMovesTheReads_saysSoInItsLabel() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "3")
+    screen.expect("+2 A +4", says: ["read from any"])
+  }
+
   @Test func killThatWasPlannedForLater_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
-    screen.expect("+6 Down Down K +12", says: ["no measurable cost", "planned for 00:15 anyway"])
+    screen.expect(
+      "+6 Down Down K +12", says: ["first 9.0s: failed 0% →", "planned for 00:15 anyway"])
   }
 }

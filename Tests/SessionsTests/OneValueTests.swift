@@ -128,7 +128,7 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["The node that leads the key"],
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["reached no working leader"],
       not: ["No replica can get"])
   }
 
@@ -276,7 +276,7 @@ import Testing
 
   @Test func keysShareOfRequests_isNotThatOfADeadWebServer() throws {
     var screen = try ScriptedScreen(builtIn: "web-tier")
-    screen.expect("+18", says: ["3/3 (quorum)"], not: ["% served", "% in time"])
+    screen.expect("+18", says: [" 3/3"], not: ["% served", "% in time"])
   }
 
   @Test func sloppyQuorums_areNotSaidToBeTooSmall() throws {

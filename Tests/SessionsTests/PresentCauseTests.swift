@@ -15,6 +15,12 @@ import Testing
       "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
   }
 
+  /// The history has four timeouts at the kill, and 19 when the popular key expires.
+  @Test func deadReplica_isNotBlamedForAStampede() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+3 K +7 w", says: ["19  Database overloaded", " 4  No response"])
+  }
+
   @Test func replacedBurst_isNotBlamed() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     screen.expect("+16 B +8", says: ["traffic is 5x normal"], not: ["4x normal"])
@@ -102,13 +108,14 @@ import Testing
 
   @Test func overloadAfterAHeal_isNotBlamedOnALongDeadNodeAlone() throws {
     var screen = try ScriptedScreen(builtIn: "one-way-cut")
-    screen.expect("+4 K +37", says: ["can't catch up yet"], not: ["which overloads"])
+    screen.expect("+4 K +37", says: ["still overloaded"], not: ["which overloads"])
   }
 
   @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect(
-      "+10 P Enter +10 P Enter +3 w", says: ["the partition keeps"], not: ["had yet to learn"])
+      "+10 P Enter +10 P Enter +3 w", says: ["can't reach it across the partition"],
+      not: ["had yet to learn"])
   }
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
@@ -282,7 +289,8 @@ import Testing
   @Test func grayLeaderThatStays_outranksAnotherGroupsElections() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     screen.expect(
-      "+2 P Enter +7 H +8 Down Y +9", says: ["n2 wins elections"], not: ["keep replacing"])
+      "+2 P Enter +7 H +8 Down Y +9", says: ["n2 leads but never responds"], not: ["keep replacing"]
+    )
   }
 
   @Test func partition_isNotBlamedForTheClientsOfAGrayPrimary() throws {

@@ -140,7 +140,11 @@ extension KeyTopic {
     }
     var row: MessageRow
     if let failure {
-      row = MessageRow(failure.label, .failed)
+      // A web server reports every failed call alike, even one that its circuit breaker refused at once.
+      let isServiceError =
+        failure == .timeout && trace?.coordinator == nil && !isFromDatabase
+        && !simulation.world.calledTiers.isEmpty
+      row = MessageRow(isServiceError ? "error" : failure.label, .failed)
     } else if request.client.isRead {
       row = MessageRow((message.isCacheHit ? "hit: " : "") + text(message.entry, simulation))
       row.value = message.entry.version > .initial ? message.entry.value : 0

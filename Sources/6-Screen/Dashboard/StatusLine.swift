@@ -160,7 +160,13 @@ enum StatusLine {
           + (sides.map { ": " + $0 } ?? "")
       }
       let seconds = scene.wholeSeconds(since: since)
-      let label = shape.label(scene.simulation)
+      // A node that has joined since is on one of the sides too.
+      let haveMembersChanged =
+        shape == .majorityMinority
+        && scene.simulation.pastActions.contains { $0.at >= since && $0.action.changesMembers }
+      let label =
+        (haveMembersChanged ? PartitionShape.sides(of: scene.simulation) : nil)
+        ?? shape.label(scene.simulation)
       // A label such as `one way, n1 → n2 blocked` is a remark, which no verb can follow.
       let verb = label.text.contains(",") ? "," : isBrief ? "" : " partitioned"
       return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"

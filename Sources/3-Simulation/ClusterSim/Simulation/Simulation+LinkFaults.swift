@@ -8,6 +8,9 @@ extension Simulation.State {
     world.note(source, action.text)
     world.divergentWrites.beginPartition(injected.nextFault, at: world.now.nanoseconds)
     applyLinkFault(links, .blocked, action)
+    let members = world.storageNodes.filter(world.isMember)
+    injected.activeFaults[injected.activeFaults.count - 1].timeline.sides =
+      links.prefix(1).flatMap { [$0.from, $0.to] }.map { members.filter($0.contains) }
   }
 
   /// Applies a link fault to each pair of host sets. The fault affects all messages that a host in

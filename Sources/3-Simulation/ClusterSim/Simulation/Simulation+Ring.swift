@@ -3,7 +3,11 @@ import Formatting
 // The actions `join`, `decommission` and `reshard`.
 extension Simulation.State {
   var movement: MovementView? {
-    groups.servers.progress ?? ring.move.map { MovementView(total: $0.total, done: $0.done) }
+    groups.servers.progress
+      ?? ring.move.map { move in
+        let isBlocked = move.blockedAt.map { world.now - $0 < .seconds(1) } ?? false
+        return MovementView(total: move.total, done: move.done, isBlocked: isBlocked)
+      }
   }
 
   mutating func join(_ name: String, in location: String?, weight: Int, at position: Int64?)

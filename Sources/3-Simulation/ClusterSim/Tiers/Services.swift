@@ -158,6 +158,13 @@ struct Services: ScalableTier {
     }
   }
 
+  /// Whether one of these callers has stopped calling some service.
+  func hasOpenBreaker(at callers: [NodeID]) -> Bool {
+    services.contains { service in
+      callers.contains { service.breakers[$0.rawValue]?.state ?? .closed != .closed }
+    }
+  }
+
   /// Returns a service's next instance in round-robin order, skipping those whose circuit breaker
   /// is open.
   private mutating func chooseInstance(of role: Int, for caller: NodeID, _ world: inout World)

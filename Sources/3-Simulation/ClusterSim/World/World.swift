@@ -50,7 +50,7 @@ package struct World {
   var servingLocations: [Int] = []
   /// The tiers that web servers call for each request, as indexes into `TierCatalog` in ascending
   /// order.
-  var calledTiers: [UInt16] = []
+  package var calledTiers: [UInt16] = []
   var writeQueue: WriteQueue?
   /// For each user, the web server to which a sticky session binds that user. Empty without sticky
   /// sessions.

@@ -48,6 +48,7 @@ struct BlameRound {
     guard !experiments.isEmpty else { return nil }
     (self.diagnosis, self.actions, remaining) = (diagnosis, actions, diagnosis.outcomes)
     self.previous = previous
+    blame.start = diagnosis.start
     blame.end = diagnosis.end
   }
 
@@ -91,7 +92,9 @@ struct BlameRound {
       $0.share(Studies.Harm.Kind.failedOrWaited.count)
     }
     let isLongEnough = diagnosis.window.count > Diagnosis.slice(at: .second(1))
-    guard isLongEnough, shares[1] < 0.85 * shares[0] else { return }
+    // Under packet loss, two runs differ widely by chance.
+    let most = diagnosis.failures.first?.kind == .packetLoss ? 0.5 : 0.85
+    guard isLongEnough, shares[1] < most * shares[0] else { return }
     blame.aggravating.formUnion(suspects.flatMap(actions.faults))
   }
 

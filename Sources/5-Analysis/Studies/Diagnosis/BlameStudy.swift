@@ -10,7 +10,8 @@ public struct Blame: Equatable, Sendable {
   var aggravating: Set<Int> = []
   /// The faults that were ruled out: omitting them barely changes the request outcomes.
   var cleared: Set<Int> = []
-  /// The end of the period that the experiments explain.
+  /// The period that the experiments explain.
+  var start = Instant.zero
   var end = Instant.zero
 
   public init() {}

@@ -26,8 +26,7 @@ extension Cause.Kind {
     switch self {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
-    case .noLeader:
-      "the node that leads the key did not respond, or its successor was not yet chosen or known"
+    case .noLeader: "the request reached no working leader or primary for its key"
     case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
@@ -58,6 +57,7 @@ extension Diagnosis.Finding {
   /// Explains the cause in general terms, with what most of its requests have in common.
   public var summary: String {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
+    if isMostly(.breaker) { return "after many errors, calls to a service were paused" }
     if isMostly(.moving) {
       let which = count(with: .moving) == count ? "these" : NumberFormat.count(count(with: .moving))
       return "\(which) were writes to moving keys, which also need their new replicas"
@@ -99,6 +99,11 @@ extension Diagnosis.Finding {
     if isRetransmissionBurst(simulation.settings) {
       return
         "TCP held requests back, and released them in bursts that overflowed the server's queue"
+    }
+    if kind == .overloaded, simulation.settings.client.retries == 0, !faults.isEmpty,
+      faults.allSatisfy({ $0.action.isPartition && !$0.isActive })
+    {
+      return "at the heal, the work that had been held back arrived all at once"
     }
     if kind == .lostWrite, !simulation.hasLostWrites {
       return "the latest acknowledged write was only on a dead node or a former primary"
@@ -183,7 +188,7 @@ extension Diagnosis.Finding {
       return tier.capitalizedFirst + " overloaded"
     case .distance: return "Distance"
     case .rateLimited: return "Rate limit"
-    case .serviceError: return "Service errors"
+    case .serviceError: return isMostly(.breaker) ? "Circuit breaker open" : "Service errors"
     case .timeout: return isMostly(.stalled) ? "High latency" : "Timeouts"
     case .cache: return "Cache"
     case .cdn: return "CDN"
@@ -217,7 +222,7 @@ extension Simulation {
   fileprivate var hasLostWrites: Bool { lostWrites.count > 0 }
 
   /// Whether all reads go to a leader, so that only a deposed one can lack a write.
-  fileprivate var areStaleReadsFromDeposedLeaders: Bool {
+  public var areStaleReadsFromDeposedLeaders: Bool {
     let hazards = Set(promisesOfRun.database.freshReads.hazards)
     return !hazards.isDisjoint(with: [.splitBrain, .lateFencing, .localReads])
       && hazards.isDisjoint(with: [.replicaReads, .highWatermark, .changedSetting])

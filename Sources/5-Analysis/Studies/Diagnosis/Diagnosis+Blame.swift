@@ -52,9 +52,19 @@ extension Diagnosis {
   /// Removes inferred faults that the experiments ruled out. If that leaves the main overload with no
   /// fault, attributes it to the faults that the experiments confirmed.
   mutating func apply(_ blame: Blame) {
-    let blame = failures.first?.kind == .overloaded ? withTwins(blame) : blame
+    var blame = failures.first?.kind == .overloaded ? withTwins(blame) : blame
+    // The experiments judge only the latest requests, so they can't clear a burst of earlier harm.
+    for fault in faults where fault.action.isBurst {
+      if let end = fault.endedAt, start < end, end <= blame.start {
+        blame.cleared.remove(fault.number)
+      }
+    }
     self.blame = blame
+    let tested = record.causes(in: Self.slice(at: blame.start)..<Self.slice(at: blame.end)).map(
+      \.cause.kind)
     func confirmed(_ finding: Finding) -> Finding {
+      // Nor do they say anything about a cause that those requests no longer have.
+      guard finding.isLate || tested.contains(finding.kind) else { return finding }
       var confirmed = finding
       // An experiment counts all failures, so it can't tell that a burst adds a small overload.
       let isTooSmall = finding.kind == .overloaded && finding.share < 0.25

@@ -3,10 +3,14 @@ import Formatting
 
 // What clients got during the diagnosed period.
 extension Diagnosis {
-  /// The number of requests per second.
+  /// The requests per second, or those just after a burst that has begun or ended since the period.
   public var rate: Double {
-    Double(record.outcomes(in: window).total) / Double(max(1, window.count))
-      / OutcomeRecord.slice.seconds
+    let change = faults.filter(\.action.isBurst).map { $0.endedAt ?? $0.at }.max() ?? .zero
+    let after = Self.slice(at: change) + 1..<Self.slice(at: change + .milliseconds(500)) + 1
+    let (count, slices) =
+      change >= end && after.upperBound <= record.current
+      ? (record.begun(in: after), after) : (record.outcomes(in: window).total, window)
+    return Double(count) / Double(max(1, slices.count)) / OutcomeRecord.slice.seconds
   }
 
   public var staleShare: Double { outcomes.staleShare ?? 0 }

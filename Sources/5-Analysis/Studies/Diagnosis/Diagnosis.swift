@@ -288,6 +288,16 @@ public struct Diagnosis: Sendable {
     return failed >= 10 && Double(failed) > Double(begun) * (outcomes.share(\.unserved) + 0.25)
   }
 
+  /// Whether far fewer of the requests since the period can fail or stall, even if all those that are
+  /// still in flight do.
+  public var isImproving: Bool {
+    let since = window.upperBound..<max(window.upperBound, record.current + 1)
+    let (newer, begun) = (record.outcomes(in: since), record.begun(in: since))
+    let open = begun - (newer.succeeded - newer.late)
+    return begun >= Self.fewestRequests
+      && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
+  }
+
   /// The last whole second, up to which the diagnosis has followed its requests.
   var observedUntil: Instant {
     max(end, Self.start(of: record.current / Self.slicesPerSecond * Self.slicesPerSecond))

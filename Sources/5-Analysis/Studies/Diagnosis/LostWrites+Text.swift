@@ -9,7 +9,7 @@ extension LostWrite.Cause {
     case .wiped: "A disk that held those writes was wiped, and the database continued without them."
     case .unsynced: "Those writes were acknowledged before they were synced to disk."
     case .hints: "Those writes existed only as hints, which were dropped."
-    case .message: "Those writes existed only in messages that never arrived."
+    case .message: "No disk kept those writes, and their messages never arrived."
     case .cache: "The write-back cache died before it had flushed those writes."
     case .failover: "The old primary acknowledged writes that never reached the new one."
     case .splitBrain: "Split brain: a deposed primary went on acknowledging writes."
@@ -38,7 +38,7 @@ extension Simulation {
   /// Says why a count of losses may still rise.
   public var unsettledLossText: String {
     guard !hasWritesInDoubt else {
-      return "The count hasn't settled: the only copy of a write is still under way."
+      return "The count hasn't settled: some writes are on no disk, only in messages."
     }
     return "The count hasn't settled: more will be overwritten when "
       + (hintsWaiting > 0

@@ -18,7 +18,7 @@ struct WhyDialog: Dialog {
   private let fault: FaultTimeline?
   private let hidesCause: Bool
   private let isMeasuring: Bool
-  /// Says that requests failed before the active faults, whose causes now hide that.
+  /// Says that requests failed before that fault, whose causes now hide that.
   private let earlierOverload: String?
   private let text: FindingText
 
@@ -27,13 +27,14 @@ struct WhyDialog: Dialog {
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
-    earlierOverload = hidesCause ? nil : Why(scene).earlierOverload?.text
     let repeats = scene.simulation.faults.filter {
       scene.simulation.fault(repeatedBy: $0) ?? scene.simulation.load(replacedBy: $0) != nil
     }.map(\.at)
+    let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from)
+    // Until a new incident is measured, the harm on the dashboard is that of the previous one.
+    let isHarmed = scene.diagnosis.affectsClients && !hidesCause
     let since =
-      simulation.metrics.phases.last { $0.beginsIncident && !repeats.contains($0.from) }?.from
-      ?? .zero
+      incidents.last { !repeats.contains($0) && !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
     // An incident that has only just begun has none of the requests that the dashboard describes.
@@ -47,6 +48,7 @@ struct WhyDialog: Dialog {
         earlier.first { record.causes(in: $0..<$0 + 1).contains { $0.cause.fault == number } }
         ?? start
     }
+    earlierOverload = hidesCause ? nil : Why(scene).overload(before: fault)?.text
     let hidden = hidesCause ? FindingText.revealingKinds : []
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame).merging(
       hidden)
@@ -77,7 +79,8 @@ struct WhyDialog: Dialog {
   var note: Phrase {
     guard fault != nil else {
       let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
-      return .soft(diagnosis.window.lowerBound == 0 ? "since the start" : "last \(Int(seconds))s")
+      return .soft(
+        diagnosis.window.lowerBound == 0 ? "since the start" : "last \(max(1, Int(seconds)))s")
     }
     return .soft(
       "since " + (hidesCause ? "the incident began" : NumberFormat.clock(diagnosis.start)))
@@ -117,6 +120,10 @@ struct WhyDialog: Dialog {
       return ["", .bold(total, .failed)] + Phrase.wrapped(text, .soft, width: width - 3)
     }
     guard lost.count > 0 else {
+      if items.isEmpty, simulation.loss.writes == 0, !simulation.areLostWritesSettled {
+        let text = "0 writes lost so far. " + simulation.unsettledLossText
+        return [""] + Phrase.wrapped(text, .soft, width: width - 3)
+      }
       // A tier such as the bank keeps its own count.
       guard items.isEmpty, let total = Losses.wordings(simulation).first else { return items }
       let reason = Why.lostTransfers(simulation)?.last

@@ -15,6 +15,8 @@ struct ActionRows {
     case explainsPast
     /// Its fault is active on a host that hasn't been killed since, or it has changed the members.
     case inEffect
+    /// Its fault is over, but has harmed clients during the present incident.
+    case harmedEarlier
     /// It harms clients now, or has lost acknowledged writes.
     case costly
   }
@@ -33,6 +35,8 @@ struct ActionRows {
     var effect: Phrase?
     var remark: Phrase?
     var relevance = Relevance.past
+    /// By how much the action raised the share of requests that fail or wait. 1 if it lost writes.
+    var addedHarm = 0.0
     /// Whether the cost may be chance.
     var isNoisy = false
 
@@ -162,16 +166,40 @@ struct ActionRows {
       row.costs =
         CostWording.parts(cost, in: simulation)
         + cost.sideEffects.map { Phrase("sets " + $0) }
+      // Reading from replicas can matter more than the replica that was added, so it is never cut off.
+      if cost.sideEffects.contains("replication.reads=any") {
+        row.label += .strong(", read from any")
+        row.short += ", reads=any"
+      }
+      // Each of two simultaneous actions is in the other's baseline.
+      if cost.baseline.share(\.unserved) >= Diagnosis.failingThreshold,
+        let other = scene.counterfactuals.costs.first(where: {
+          $0.at == cost.at && $0.actions != cost.actions
+        })
+      {
+        let name = combined(other.actions).shortLabel
+        row.costs.append(.soft("on top of " + (name == action.shortLabel ? "the other" : name)))
+      }
       row.isNoisy = scene.isNoisy(cost)
       func raises(_ count: KeyPath<Outcomes, Int>, by least: Double) -> Bool {
         cost.actual.share(count) > cost.baseline.share(count) + least
           && cost.actual.differs(from: cost.baseline, in: count)
       }
       let harmed = Harm.Kind.failedOrWaited.count
+      row.addedHarm = cost.actual.share(harmed) - cost.baseline.share(harmed)
       let margin = min(Diagnosis.failingThreshold, cost.baseline.share(harmed))
       let harms = raises(harmed, by: margin) || raises(\.stale, by: Diagnosis.staleThreshold)
-      if harms { row.relevance = row.relevance == .inEffect ? .costly : .explainsPast }
-      if cost.lostWrites != nil { row.relevance = .costly }
+      if harms {
+        let incident = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
+        let isRecent = !action.isSetting && !scene.disruptions.isEmpty && first.at >= incident
+        row.relevance =
+          row.relevance == .inEffect ? .costly : isRecent ? .harmedEarlier : .explainsPast
+      }
+      if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
+      if cost.lostWrites != nil {
+        row.relevance = .costly
+        row.addedHarm = 1
+      }
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)
@@ -190,16 +218,24 @@ struct ActionRows {
       {
         row.effect = "not done yet"
       }
+      if next == nil, simulation.movement?.isBlocked == true {
+        row.label += .soft(" (stalled)")
+        row.effect = "waits for unavailable replicas"
+      }
     }
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
       row.effect =
         detection(fault, scene) ?? hitRatioDrop(fault, simulation) ?? cost.flatMap(hotKeyRelief)
+      if scene.diagnosis.blamedFaults.contains(where: { $0.at == fault.at }) {
+        row.relevance = .costly
+      }
       // If the row combines several faults, don't show a duration, because the faults may end at
       // different times.
       guard pastActions.count == 1 else { return row }
       if let earlier = simulation.fault(replacedBy: fault) {
         row.label += .soft(" (was \(earlier))")
+        row.short = "kill \(earlier) \(fault.host!)"
       }
       let isAdded = simulation.faults.contains {
         $0.action.isPartition && $0.number < fault.number

@@ -91,16 +91,6 @@ extension CauseText {
     // After a failover, the new leader can be across a partition as well.
     let isStillApart =
       scene.situation.isPartitioned && areMostApart && !scene.leaders.groupLeaders.contains(nil)
-    let isNew = simulation.leaderships.contains {
-      $0.from > max(fault.at, scene.diagnosis.end - .seconds(2))
-    }
-    if isStillApart, isNew, unreplaced.isEmpty {
-      let replaced = "\(host.name) was just replaced"
-      return [
-        "\(replaced), and the partition keeps clients from the new \(role)",
-        replaced + ", during a partition",
-      ]
-    }
     if isStillApart
       || isPartition && (unreplaced.isEmpty || unreplaced.contains { $0.until == nil })
     {
@@ -182,6 +172,19 @@ extension CauseText {
     return others.isEmpty ? "" : " (\(FaultText.brief(others)))"
   }
 
+  /// Explains a change of members that hands a group to a primary that can't serve yet.
+  private var handover: [String]? {
+    guard simulation.movement != nil, let promoted else { return nil }
+    let wait = "\(scene.name(promoted)) was promoted during rebalancing, and is not ready"
+    return scene.blockingFaults.isEmpty ? [wait + because, wait] : nil
+  }
+
+  /// A new primary that has yet to start serving.
+  private var promoted: NodeID? {
+    simulation.replicaGroups.joined().first { $0.role == .primary && $0.isRunning && !$0.isReady }?
+      .host
+  }
+
   var noLeader: [String]? {
     let isRaft = settings.storage.engine == .raft
     let role = settings.leaderWord
@@ -189,9 +192,10 @@ extension CauseText {
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     }
     if let fault, let end = fault.endedAt {
-      let unsettled = "nodes had yet to agree on the \(role)"
+      let unsettled = "nodes disagreed on the \(role)"
       return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
     }
+    if let handover { return handover }
     guard let host, let fault else {
       let change = "requests arrived during " + (isRaft ? "elections" : "a change of \(role)")
       let planned = simulation.pastActions.last {
@@ -213,21 +217,23 @@ extension CauseText {
         : "all shards just stopped, as one has no \(role)"
       return ["\(state), and \(rule)", rule, state]
     }
-    let lateElections = simulation.leaderships.count {
+    let lateElections = simulation.leaderships.filter {
       $0.from > max(fault.at + .seconds(1), scene.now - .seconds(3))
     }
+    let isChurning = isRaft && lateElections.count > lateElections.uniqued(by: \.group).count + 1
     // A gray leader that stays blocks all of its keys, which is worse than another group's elections.
     let grayLeader = scene.leaders.groupsWithKeys.compactMap { group in
       simulation.leaderships.last { $0.group - 1 == group && $0.until == nil }
     }.first { simulation.host($0.host).gray && scene.now - $0.from > .seconds(3) }
-    if isRaft, lateElections > scene.leaders.groups + 1, let grayLeader {
+    if isChurning, let grayLeader {
       let gray = scene.name(grayLeader.host)
       return [
-        "\(gray) wins elections, but never responds to requests",
+        "\(gray) leads but never responds, and other groups keep electing new leaders",
+        "\(gray) never responds; other leaders keep changing",
         "\(gray) is \(role) but unresponsive",
       ]
     }
-    if isRaft, lateElections > scene.leaders.groups + 1 {
+    if isChurning {
       let churn = "elections keep replacing the " + plural(scene.leaders.groups, role, role + "s")
       let brief = FaultText.brief(faults)
       return [
@@ -249,12 +255,15 @@ extension CauseText {
         "\(host.name) is \(role) but unresponsive",
       ]
     }
-    let promoted = simulation.replicaGroups.joined().first {
-      $0.role == .primary && $0.isRunning && !$0.isReady
-    }
     let isUndetected = host.state != .up && simulation.detectionTime(of: fault) == nil
+    // A takeover well within the period means that its first requests had no leader to learn of.
+    let takeover = simulation.leaderships.last {
+      $0.from > scene.diagnosis.start + .milliseconds(500) && $0.host != host.id && !isWaiting
+    }
     let failover: String? =
-      if unreplaced.isEmpty {
+      if unreplaced.isEmpty, let takeover {
+        "\(scene.name(takeover.host)) took over only at \(NumberFormat.clock(takeover.from))"
+      } else if unreplaced.isEmpty {
         isWaiting
           ? "these requests began before the new \(role) took over"
           : "some nodes had yet to learn of the new \(role)"
@@ -263,7 +272,7 @@ extension CauseText {
       } else if isRaft {
         "no new leader has been elected" + hamperedVoters(unreplaced)
       } else if let promoted {
-        "the promoted \(scene.name(promoted.host)) is not ready to serve"
+        "the promoted \(scene.name(promoted)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {
         "failover is manual"
       } else {

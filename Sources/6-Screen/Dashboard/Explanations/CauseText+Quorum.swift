@@ -186,7 +186,12 @@ extension CauseText {
     guard isPartition, let needed, !failing.isEmpty, simulation.movement == nil else {
       return hot + general
     }
-    let wordings = reach(of: failing, needed: needed, replicas: replicas)
+    // In a partial partition, a key can have a quorum through one coordinator and not through another.
+    let explained = failing.reduce(0) { $0 + scene.diagnosis.count(of: finding, in: $1) }
+    let wordings =
+      explained * 5 < finding.count * 4
+      ? ["some coordinators can't reach \(needed) replicas"]
+      : reach(of: failing, needed: needed, replicas: replicas)
     // The reach is that under all faults, so the partition must not seem to be the only one.
     let alone = wordings + ["too few replicas are reachable"]
     guard !blamedShortages.allSatisfy(\.action.isPartition) else { return alone }
@@ -199,7 +204,7 @@ extension CauseText {
     let least = max(0.3, 2 / Double(settings.workload.keys))
     guard let key = simulation.mostPopularKey, simulation.hottestShare > least else { return nil }
     let isBlocked = scene.usable.indices.contains {
-      scene.diagnosis.count(of: finding, in: $0) > 0
+      scene.diagnosis.count(of: finding, in: $0) > 0 && scene.usable[$0] > 0
         && simulation.availability(key: key, location: $0)?.reads == false
     }
     return isBlocked ? key : nil
@@ -240,10 +245,12 @@ extension CauseText {
         abs($0 - (1 - $1.share(\.unserved))) > 0.08
       }
       let isSkewed = isUneven && simulation.hottestShare > 0.05
+      let mainSide = scene.usable.max()! > 0.8 ? scene.usable.firstIndex(of: 0) : nil
+      let brief = mainSide.map { FaultText.subject(location: names[$0]) + " has none for any key" }
       return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
         reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "both sides lack a quorum for some keys",
+        brief ?? "both sides lack a quorum for some keys",
       ]
     }
     let who =

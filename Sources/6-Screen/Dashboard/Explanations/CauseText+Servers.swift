@@ -36,10 +36,22 @@ extension CauseText {
     ]
   }
 
+  /// A node that one of this cause's partitions separates from everyone, even from local clients.
+  private var isolatedNode: String? {
+    for fault in faults where fault.isActive {
+      if case .partition(.isolate(let node)) = fault.action { return node }
+    }
+    return nil
+  }
+
   var noServer: [String] {
     let place = affectedLocations.map { " in " + $0 } ?? ""
     if case .resize? = fault?.action {
       return ["\(state), and no other server\(place) can take the requests", state]
+    }
+    if host?.kind != .web, let node = isolatedNode {
+      let apart = "the partition separates \(node) from its clients too"
+      return ["clients\(place) can't reach any working node; \(apart)", apart]
     }
     if host?.kind != .web, !settings.client.remoteFailover, !place.isEmpty {
       return [
@@ -155,17 +167,23 @@ extension CauseText {
       return ["\(trigger)\(storm) (\(rate) retries/s)", trigger + storm, storm]
     }
     guard let fault else { return [excess, "too much load on \(hosts)"] }
+    let key = simulation.overloadingKey ?? "one key"
+    let focus = "\(key) concentrates the load on \(hosts)"
     if let end = fault.endedAt {
-      guard end < scene.diagnosis.end else { return inFlight }
-      return ["\(state), but \(hosts) can't catch up yet", "\(hosts) can't catch up yet"]
+      guard
+        end < scene.diagnosis.end
+          || finding.isMostly(.hotKey) && scene.disruptions.contains(where: \.action.isHotKey)
+      else { return inFlight }
+      let rest =
+        finding.isMostly(.hotKey)
+        ? focus : "\(hosts) \(plural(finding.hosts.count, "is", "are")) still overloaded"
+      return ["\(state), but \(rest)", rest]
     }
     if finding.isRetransmissionBurst(settings) {
       let bursts = "TCP releases delayed requests in bursts"
       return ["\(state), and \(bursts) that overflow the queue", "\(state), and \(bursts)", bursts]
     }
     if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
-      let key = simulation.overloadingKey ?? "one key"
-      let focus = "\(key) concentrates the load on \(hosts)"
       return ["\(state), and \(focus)", "\(state), and \(key) is hot", state, focus]
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }

@@ -49,9 +49,13 @@ extension CauseText {
   var replica: [String]? {
     if let end = fault?.endedAt, !isLoad {
       guard end < scene.diagnosis.end else { return inFlight }
+      guard !simulation.areStaleReadsFromDeposedLeaders else {
+        let split = "two nodes still acted as \(settings.leaderWord)"
+        return ["\(state), but \(split)", split]
+      }
       return [
         "\(state), but replicas still lack the writes that they missed",
-        "replicas are still catching up",
+        "\(state), but replicas are still behind", "replicas are still behind",
       ]
     }
     var hazards = scene.promises.database.freshReads.hazards
@@ -64,6 +68,9 @@ extension CauseText {
       return isEarlier ? ["reads miss writes made under earlier settings"] : nil
     }
     guard isActive else { return [rule, short] }
+    if faults.allSatisfy(\.action.stopsHost) {
+      return ["\(state), with writes that other replicas lack", state, short]
+    }
     guard !isPartition else {
       let blocked = "writes can't cross the partition"
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked, short]

@@ -24,7 +24,7 @@ struct ChoiceBars {
   private var alternativeName: Phrase?
   /// Whether the partition began so recently that a failover may still happen.
   private let isEarly: Bool
-  /// Whether requests will be served without a quorum once the nodes have detected the partition.
+  /// Whether requests will be served without overlapping quorums once the nodes have detected the partition.
   private let waivesQuorum: Bool
   /// Whether acknowledged writes were destroyed, or a second primary or a skewed clock can discard
   /// some. That is not CP.
@@ -33,6 +33,8 @@ struct ChoiceBars {
   private let isOutdated: Bool
   /// The writes that the opposite trade-off has destroyed, and this run has not. A bar can't show them.
   private let extraLosses: Int
+  /// Whether a failover has destroyed them.
+  private var failsOver = false
   private let latestAction: Instant?
 
   init?(_ scene: Scene) {
@@ -44,7 +46,9 @@ struct ChoiceBars {
     isEarly = partition.map { simulation.now - $0.at < .seconds(8) } ?? false
     let storage = settings.storage
     waivesQuorum =
-      storage.engine == .leaderless && (storage.quorum == .sloppy || storage.partialQuorum)
+      storage.engine == .leaderless
+      && (storage.quorum == .sloppy || storage.partialQuorum
+        || scene.needsOneReplica && now.tradeoff == .cp)
     let hazards = scene.promises.database.freshReads.hazards
     discardsWrites =
       hazards.contains(.skewedClock) || simulation.lostWrites.destroyed > 0
@@ -94,11 +98,13 @@ struct ChoiceBars {
       alternativeName = .strong("With ") + .key("a")
       fork = scene.counterfactuals.oppositeCAPRun(simulation)
       extraLosses = fork.map { $0.lostWrites.destroyed - simulation.lostWrites.destroyed } ?? 0
+      failsOver = fork?.lostWrites.count(.failover) ?? 0 >= max(1, extraLosses)
     }
     // Only the opposite trade-off is labeled CP or AP, for which its faults must be known.
     let faults = changed == settings ? [] : fork?.faultsAndRestarts ?? []
+    let divergence = max(fault.at, omitted.flatMap(simulation.plannedTime) ?? .zero)
     alternative = (fork?.metrics.outcomes).flatMap { record in
-      scene.diagnosis.window(in: record, after: fault.at).map {
+      scene.diagnosis.window(in: record, after: divergence).map {
         Diagnosis(record, slices: $0, faults: faults)
       }
     }
@@ -192,7 +198,9 @@ struct ChoiceBars {
     var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     if extraLosses > 0, alternative?.tradeoff != .ap {
       let long = "loses " + counted(extraLosses, "acknowledged write")
-      notes[1] = .bold(isWide ? long : "\(NumberFormat.compact(extraLosses)) lost", .failed)
+      let count = NumberFormat.compact(extraLosses)
+      let short = failsOver && canvas.width >= 100 ? "failover loses \(count)" : "\(count) lost"
+      notes[1] = .bold(isWide ? long : short, .failed)
     }
     let labels = min(rows.last!.0.columns, canvas.width * 2 / 5) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)

@@ -44,6 +44,10 @@ enum CostWording {
     let lost = cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += pairs.filter { !$0.isChanged }.map(\.phrase)
+    if parts.isEmpty, lost == nil, let doomed = cost.doomedWrites {
+      let before = Phrase("conflicting writes \(NumberFormat.count(doomed.baseline)) → ")
+      parts = [before + .strong(NumberFormat.count(doomed.actual))]
+    }
     let length = OutcomeRecord.slice * cost.period.count
     if parts.isEmpty, lost == nil {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
@@ -51,11 +55,7 @@ enum CostWording {
       // The two runs aren't compared in the requests of a tier beside the database, such as the bank.
       let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
       let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
-      let isEarlyKill = simulation.faults.contains {
-        $0.at == cost.at && simulation.plannedTime(of: $0) != nil
-      }
-      let scope =
-        isEarlyKill ? " beyond the planned one" : aside.map { " outside the " + $0.name } ?? ""
+      let scope = aside.map { " outside the " + $0.name } ?? ""
       parts = [.soft("no measurable cost" + scope)]
     }
     if !parts.isEmpty {
@@ -67,7 +67,7 @@ enum CostWording {
       let pair =
         Phrase("writes lost \(NumberFormat.count(lost.baseline)) → ")
         + .bold(NumberFormat.count(lost.actual), .failed)
-      parts.insert(pair + .soft(" in \(span)"), at: changed)
+      parts.insert(pair + .soft(lost.until > cost.at ? " in \(span)" : ""), at: changed)
     }
     return parts
   }

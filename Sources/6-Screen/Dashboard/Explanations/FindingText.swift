@@ -39,8 +39,9 @@ struct FindingText {
         aggravatingActions[.noLeader, default: []] += crashes.map(\.action)
       }
     }
+    let stale = present.isStale ? present.staleReads.filter { $0.share >= 0.05 } : []
     let explained =
-      hidesCause || scene.isMeasuring ? [] : present.frequentFailures + present.mainStaleReads
+      hidesCause || scene.isMeasuring ? [] : present.frequentFailures + stale
     details = explained.compactMap { finding in
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
@@ -94,10 +95,11 @@ struct FindingText {
 
   /// Names a burst that helped to fill the queues. The requests record only the other fault.
   private func burst(during finding: Diagnosis.Finding) -> String {
-    guard finding.fillsQueues, !hidesCause, let fault = finding.faults.first else { return "" }
-    let burst = simulation.faults.last {
-      $0.action.isBurst && $0.at < fault.endedAt ?? simulation.now
-        && fault.at < $0.endedAt ?? simulation.now
+    guard finding.fillsQueues, !hidesCause, !finding.faults.isEmpty else { return "" }
+    let burst = simulation.faults.filter(\.action.isBurst).last {
+      let slices = Diagnosis.slice(at: $0.at)..<Diagnosis.slice(at: $0.endedAt ?? simulation.now)
+      return Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window)).count(of: finding)
+        * 10 > finding.count
     }
     return burst.map { " (overlaps \($0.action.label(simulation)))" } ?? ""
   }

@@ -34,10 +34,13 @@ struct Headline {
     let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
     let names = state.wordings
     // Figures from before a change must not look current, which matters more than the state's details.
-    let dated = scene.isMeasuring ? stating(names, [results[0]]) : []
+    let dated =
+      scene.isMeasuring
+      ? stating(names, [results[0]]) : stating(names, Array(trend?.prefix(2) ?? []))
     let wordings =
       dated + stating(names, results) + stating(names, isSecondSmall ? brief : [])
-      + stating(state.counts, results) + results + brief + bare
+      + stating(state.counts, results) + results
+      + (isSecondSmall || harms[0].kind != harms[1].kind ? brief + bare : bare)
     return wordings.first { $0.columns <= width } ?? wordings.last!
   }
 
@@ -57,25 +60,13 @@ struct Headline {
     }
     let harms = harms
     if scene.isMeasuring {
-      guard let harm = harms.first, harm.kind == .failed,
+      guard let harm = harms.first, harm.kind == .failed, harm.share >= diagnosis.staleShare,
         scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
       else { return ["Measuring."] }
       let share = harm.requests == nil ? NumberFormat.percent(harm.share) : harm.countedSubject
       return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
     }
-    if let harm = harms.first, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil,
-      let end = diagnosis.endOfFailures
-    {
-      let past = Phrase("\(harm.countedSubject) failed", harm.kind.style)
-      // The clock rounds down to tenths, which would make it too early.
-      let since = NumberFormat.clock(end + .milliseconds(99))
-      return [past + ", but none since \(since).", past + "."]
-    }
-    if diagnosis.isWorsening, harms.allSatisfy({ $0.kind == .failed }), scene.lesson == nil {
-      guard !harms.isEmpty else { return [.bold("Requests have begun to fail.", .failed)] }
-      let past = Phrase(harms.map(\.countedSubject).listed + " failed", Harm.Kind.failed.style)
-      return [past + ", and far more since."] + Self.sentences(harms)
-    }
+    if let trend { return trend }
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
       return Self.sentences(harms.filter(largest.contains), ending: diagnosis.endOfWaits)
@@ -91,6 +82,30 @@ struct Headline {
       return [.bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)]
     }
     return delay ?? ["No requests are failing."]
+  }
+
+  /// Puts the diagnosed requests in the past, if newer ones have already fared clearly otherwise.
+  private var trend: [Phrase]? {
+    let harms = harms
+    let kind = harms.first?.kind ?? .failed
+    guard scene.lesson == nil, harms.allSatisfy({ $0.kind == kind }),
+      let verb = [Harm.Kind.failed: "failed", .waited: "waited"][kind]
+    else { return nil }
+    guard let first = harms.first else {
+      return diagnosis.isWorsening ? [.bold("Failures are rising.", .failed)] : nil
+    }
+    func past(_ ending: String) -> [Phrase] {
+      let bare = first.requests == nil ? [NumberFormat.percent(first.share)] : []
+      return ([harms.map(\.countedSubject).listed] + bare).map {
+        Phrase("\($0) \(verb)", kind.style) + Phrase(ending)
+      }
+    }
+    if kind == .failed, let end = diagnosis.endOfFailures {
+      // The clock rounds down to tenths, which would make it too early.
+      return past(", but none since \(NumberFormat.clock(end + .milliseconds(99))).") + past(".")
+    }
+    if kind == .failed, diagnosis.isWorsening { return past(", and far more since.") + past(".") }
+    return diagnosis.isImproving ? past(", but fewer since.") : nil
   }
 
   /// What is slow or behind although every request succeeds. Nil if nothing is.

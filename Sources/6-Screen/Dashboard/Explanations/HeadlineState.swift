@@ -14,7 +14,10 @@ struct HeadlineState {
   init(_ scene: Scene, isDelayed: Bool) {
     self.scene = scene
     self.isDelayed = isDelayed
-    faults = scene.disruptions.uniqued { $0.action.label(scene.simulation) }
+    let all = scene.disruptions.uniqued { $0.action.label(scene.simulation) }
+    // A flush counts as active long after the popular keys are back.
+    let lasting = all.filter { !($0.action.isColdCache && scene.diagnosis.isCleared($0)) }
+    faults = lasting.isEmpty ? all : lasting
   }
 
   /// The wordings, from long to short.
@@ -23,6 +26,9 @@ struct HeadlineState {
       // A cluster can serve some stale reads before anything has happened to it.
       let isWrong = diagnosis.isDisrupted || !diagnosis.harms.isEmpty && !faults.isEmpty
       return isWrong ? ["Something is wrong"] : []
+    }
+    if !scene.promises.isQuorumPossible, diagnosis.mainFailures.first?.kind == .noQuorum {
+      return ["Too few replicas"]
     }
     if !scene.isMeasuring, let wordings = withEndedFaults ?? ownBottleneck { return wordings }
     return faults.isEmpty ? withoutFaults : activeFaults

@@ -61,12 +61,20 @@ enum Losses {
       // The old primary discards its writes only when it returns, which can be after more failovers.
       let earlier = simulation.failovers.map(\.promotedAt).filter { $0 <= write.at }
       let promotion = earlier.first { $0 >= write.acknowledged } ?? earlier.last
-      return NumberFormat.clock(wholeSeconds: cause == .failover ? promotion ?? write.at : write.at)
+      // And the replicas of a wiped primary lose theirs only when they resync.
+      let crash = simulation.faults.last { $0.action.isCrash && $0.at <= write.at }?.at
+      let origin = cause == .failover ? promotion : cause == .wiped ? crash : nil
+      return NumberFormat.clock(wholeSeconds: origin ?? write.at)
     }.uniqued
-    let when = times.count == 1 ? " at " + times[0] : ""
-    // Only the newest losses are kept, and the others may be those of an earlier failover.
+    // Only the newest losses are kept, and the others may be those of an earlier crash or failover.
+    let areAllKept = writes.count == simulation.lostWrites.count(cause)
+    let trigger = writes.first.flatMap { write in simulation.pastActions.last { $0.at <= write.at }
+    }
+    let before = simulation.pastActions.first { $0.at == trigger?.at }?.loss ?? Loss()
+    let isOneTime = areAllKept || cause == .failover || before.writes <= before.conflicts
+    let when = times.count == 1 && isOneTime ? " at " + times[0] : ""
     let isOneFailover =
-      times.count == 1 && writes.count == simulation.lostWrites.count(cause)
+      times.count == 1 && areAllKept
       || simulation.failovers.uniqued(by: \.promotedAt.second).count <= 1
     return switch cause {
     // Under "What it cost", the conflicts of a healthy cluster would be taken for an action's.

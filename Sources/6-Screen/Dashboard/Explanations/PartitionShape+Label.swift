@@ -17,16 +17,12 @@ extension PartitionShape {
   /// Names the sides that all active partitions together leave, such as `n1 ╱ n2 n3 ╱ n4 n5`. Nil
   /// if some messages still pass between them, or if there are too many nodes to name.
   static func sides(of simulation: Simulation) -> Phrase? {
-    namesOfSides(simulation)?.map(Phrase.strong).joined(.bold(" ╱ ", .failed))
-  }
-
-  private static func namesOfSides(_ simulation: Simulation) -> [String]? {
     let nodes = simulation.storageNodes.filter { simulation.host($0).state != .left }
     guard nodes.count <= 16 else { return nil }
     let sides = nodes.map { node in nodes.filter { $0 == node || simulation.reachable(node, $0) } }
       .uniqued
     guard sides.count > 1, sides.joined().count == nodes.count else { return nil }
-    return sides.map { name(of: $0, simulation) }
+    return sides.map { .strong(name(of: $0, simulation)) }.joined(.bold(" ╱ ", .failed))
   }
 
   private func sideNames(_ simulation: Simulation) -> [String] {
@@ -36,37 +32,21 @@ extension PartitionShape {
     case .halves, .majorityMinority, .bridge, .oneWay: break
     }
     // The sides are those of the nodes that there were at the time.
-    let later = simulation.pastActions.drop { $0.action != .partition(self) }
-    guard !later.contains(where: \.action.changesMembers),
-      let links = try? simulation.blockedLinks(of: self).first
-    else {
-      let areOriginal = !simulation.pastActions.dropLast(later.count).contains(
-        where: \.action.changesMembers)
-      let original = simulation.storageNodes.prefix(simulation.configuration.nodes.count).map(
-        simulation.host)
-      let firstHalf = original.count { $0.location == 0 }
-      if self == .halves, areOriginal, simulation.locationNames.count == 2,
-        firstHalf == (original.count + 1) / 2
-      {
-        return simulation.locationNames
-      }
-      let active = simulation.activeFaultTimelines.map(\.action).filter(\.isPartition)
-      if active == [.partition(self)], self != .oneWay, let names = Self.namesOfSides(simulation),
-        names.count == 2
-      {
-        return names
-      }
-      // Two nodes have no majority.
-      let wereTwo = areOriginal && original.count == 2
-      return [.halves, .oneWay].contains(self) || wereTwo ? ["half", "half"] : general
+    let recorded = simulation.faults.filter { $0.action == .partition(self) }.map(\.sides).uniqued
+    guard recorded.count <= 1, let sides = recorded.first ?? presentSides(simulation) else {
+      return [.halves, .oneWay].contains(self) ? ["half", "half"] : general
     }
-    let nodes = simulation.storageNodes.filter { simulation.host($0).state != .left }
-    let sides = [links.from, links.to].map { nodes.filter($0.contains) }
     let byLocation = sides.indices.allSatisfy { side in
       sides[side].allSatisfy { simulation.host($0).location == side }
     }
     if self == .halves, byLocation { return simulation.locationNames }
     return sides.map { Self.name(of: $0, simulation) }
+  }
+
+  private func presentSides(_ simulation: Simulation) -> [[NodeID]]? {
+    guard let links = try? simulation.blockedLinks(of: self).first else { return nil }
+    let nodes = simulation.storageNodes.filter { simulation.host($0).state != .left }
+    return [links.from, links.to].map { nodes.filter($0.contains) }
   }
 
   private static func name(of side: [NodeID], _ simulation: Simulation) -> String {

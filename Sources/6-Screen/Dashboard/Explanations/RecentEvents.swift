@@ -63,8 +63,13 @@ enum RecentEvents {
       "detected: \(fault.label(simulation))"
     case .detected(let fault, let time)?:
       "detected in \(NumberFormat.duration(seconds: time.seconds)): \(fault.label(simulation))"
+    // TCP can hold up clients for seconds longer, and a node that was removed never came back.
+    case .recovered(let fault, _)?
+    where fault.degradation == .lossy
+      || fault.host.flatMap(simulation.hostID).map(simulation.host)?.state == .left:
+      "the replicas are in sync"
     case .recovered(let fault, let time)?:
-      "recovered from \(fault.label(simulation)), "
+      "recovered from \(fault.noun(simulation)), "
         + "\(NumberFormat.duration(seconds: time.seconds)) after the fault ended"
     case nil: entry.hostEvent?.text ?? entry.text
     }

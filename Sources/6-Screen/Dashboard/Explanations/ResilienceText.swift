@@ -15,10 +15,13 @@ struct ResilienceText {
   var wordings: [String] {
     if case .healing(let keys) = scene.situation.status, keys > 0 { return catchingUp }
     let faults = scene.disruptions
-    guard let latest = faults.last, diagnosis.outcomes.total > 0 else { return [] }
+    guard !faults.isEmpty || scene.situation.isRepaired, diagnosis.outcomes.total > 0 else {
+      return []
+    }
     if scene.bottleneck == .distance {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
+    guard let latest = faults.last else { return [] }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     let lossy = faults.last { $0.action.degradation == .lossy && isSlow }
     // And any other fault explains more than a load that no server notices.
@@ -153,6 +156,10 @@ struct ResilienceText {
     default:
       if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
         return ["Every key has a sloppy quorum: other nodes stand in for missing replicas."]
+      }
+      if let location = scene.usable.indices.first(where: scene.usesRemoteNodes) {
+        let name = simulation.shortLocationNames[location]
+        return ["Clients in \(name) now use another data center."]
       }
       let enough =
         "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")

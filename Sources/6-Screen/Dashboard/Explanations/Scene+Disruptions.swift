@@ -36,6 +36,13 @@ extension Scene {
     }
   }
 
+  /// Whether a location's clients have failed over to other data centers, because all of its nodes are down.
+  func usesRemoteNodes(in location: Int) -> Bool {
+    let own = nodes.filter { $0.location == location }
+    return settings.client.remoteFailover && usable[location] > 0 && !own.isEmpty
+      && !own.contains { $0.state == .up }
+  }
+
   /// The crashes of a group's voters, if they leave it without a majority.
   func crashesOfMajority(of group: QuorumRules, among faults: [FaultTimeline]) -> [FaultTimeline] {
     let voters = group.votingMembers.map(name)

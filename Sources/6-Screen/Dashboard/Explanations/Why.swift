@@ -23,7 +23,9 @@ struct Why {
   }
 
   /// How many causes would get a line of their own if there were room.
-  var causeCount: Int { scene.isMeasuring ? 1 : groups.joined().count }
+  var causeCount: Int {
+    scene.isMeasuring ? 1 : groups.joined().count + Self.failedQueries(simulation).count
+  }
 
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
@@ -55,7 +57,8 @@ struct Why {
   /// While the headline is measuring amid other faults, says what harmed the requests before. The
   /// wordings go from long to short.
   private var beforeTheChange: [Phrase] {
-    let causes = scene.failuresBeforeTheChange + diagnosis.mainStaleReads
+    let (failures, stale) = (scene.failuresBeforeTheChange, diagnosis.mainStaleReads)
+    let causes = groups.first?[0].kind.isStale == true ? stale + failures : failures + stale
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
@@ -64,7 +67,8 @@ struct Why {
     func sentence(_ causes: [Diagnosis.Finding], naming: ([FaultTimeline]) -> String) -> Phrase {
       let parts = causes.map {
         // A request records only one of the faults that took its quorum or its leader.
-        let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && blocking.count > 1
+        let lacksVotes = blocking.count > 1 && scene.leaders.groupLeaders.contains(nil)
+        let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && lacksVotes
         let faults = isJoint ? blocking : CauseText($0, scene).faults.filter { $0.at < change }
         let named =
           faults.isEmpty || $0.kind.isStale && !faults[0].action.isPartition ? [] : [naming(faults)]
@@ -85,7 +89,6 @@ struct Why {
       ]
     }
     // Curing only the first of two causes of failures may help nobody, so both keep their titles.
-    let failures = causes.filter { !$0.kind.isStale }
     let faults = (blocking + failures.flatMap(\.faults)).uniqued(by: \.number).filter {
       $0.at < change
     }
@@ -196,11 +199,12 @@ struct Why {
     return named.isEmpty || names.isEmpty ? nil : Phrase(" Worse with \(names.listed).")
   }
 
-  /// The share of requests that an overload harmed before the active faults began, and a sentence that
+  /// The share of requests that an overload was harming when a fault began, and a sentence that
   /// gives it.
-  var earlierOverload: (share: Double, text: String)? {
-    guard let first = scene.disruptions.first, let before = scene.diagnosis(before: first),
-      before.mainFailures.first?.kind == .overloaded
+  func overload(before first: FaultTimeline?) -> (share: Double, text: String)? {
+    guard let first, let before = scene.diagnosis(before: first),
+      before.mainFailures.first?.kind == .overloaded,
+      simulation.metrics.outcomes.outcomes(in: before.window.suffix(2)).unserved > 0
     else { return nil }
     let outcomes = before.outcomes
     let haveWaited = outcomes.waited > outcomes.failed
@@ -216,7 +220,9 @@ struct Why {
 
   /// The sentence on an earlier overload, if that is much of the present harm.
   private var failedBeforeTheFaults: String? {
-    earlierOverload.flatMap { $0.share > diagnosis.outcomes.share(\.unserved) / 4 ? $0.text : nil }
+    overload(before: scene.disruptions.first).flatMap {
+      $0.share > diagnosis.outcomes.share(\.unserved) / 4 ? $0.text : nil
+    }
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.

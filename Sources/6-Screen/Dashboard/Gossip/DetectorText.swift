@@ -104,7 +104,7 @@ struct DetectorText {
         return [bar + timeout, bar + "  ┊ timeout " + range, "┊ timeout " + range].map(Phrase.soft)
       }
       // A node that works has a full bar if any one of the leaders that it follows is silent.
-      let bar = "━ longest wait for a leader's heartbeat"
+      let bar = "━ each node's longest wait as a follower"
       return [bar + timeout, bar + "  ┊ timeout " + range, bar].map(Phrase.soft)
     }
     if let holder = leaseHolderDespitePartition {

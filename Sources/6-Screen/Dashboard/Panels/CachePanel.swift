@@ -94,6 +94,11 @@ enum CachePanel: Panel {
       if x > 0, x + phrase.columns > canvas.width { (x, y) = (0, y + 1) }
       x = canvas.phrase(x, y, phrase) + 1
     }
+    // Each retry of a failed read is one more miss, so more reads can succeed than the ratio suggests.
+    if scene.diagnosis.outcomes.retries * 5 > scene.diagnosis.outcomes.total {
+      y += 1
+      canvas.text(1, y, "counting retries", .soft)
+    }
     return y + 1
   }
 

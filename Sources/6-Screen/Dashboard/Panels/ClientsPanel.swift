@@ -83,7 +83,9 @@ enum ClientsPanel: Panel {
       return "before " + NumberFormat.clock(wholeSeconds: change)
     }
     // A lesson's figures are those of the step's own period.
-    guard scene.diagnosis.affectsClients, scene.lesson == nil else { return nil }
+    guard scene.diagnosis.affectsClients || scene.diagnosis.isWorsening, scene.lesson == nil else {
+      return nil
+    }
     let ends = [scene.diagnosis.start, scene.diagnosis.end].map {
       $0 == .second($0.second) ? NumberFormat.clock(wholeSeconds: $0) : NumberFormat.clock($0)
     }

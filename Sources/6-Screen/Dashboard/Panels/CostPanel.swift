@@ -19,7 +19,8 @@ enum CostPanel: Panel {
       drawTitle("How gossip spreads", note: legend, scene, &canvas)
       return NodeGridView.drawGossipSpread(scene, &canvas)
     }
-    let rows = ActionRows.rows(scene, limit: max(12, canvas.height))
+    let limit = max(12, canvas.height)
+    let rows = ActionRows.rows(scene, limit: limit)
     let choice = scene.choice
     let isCrowded = barsGiveWay(to: rows, scene, canvas)
     let planned = PlannedActions(scene)
@@ -51,15 +52,18 @@ enum CostPanel: Panel {
           rows, scene, &canvas, isCrowded: isCrowded, hasMessage: message != nil)
       }
       let hasPair = shown.contains { $0.costs.first?.text.contains("→") == true }
-      let others = [!lead.isEmpty, scene.simulation.loss.writes > 0].count { $0 }
+      let others = [!lead.isEmpty || shown.count < rows.count, scene.simulation.loss.writes > 0]
+        .count { $0 }
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
-      let hidden = count(of: rows, from: .explainsPast) - count(of: shown, from: .explainsPast)
-      let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? "+\(hidden) hidden" : "")
+      let hidden = rows.count - shown.count
+      let amount = rows.count < limit ? "+\(hidden)" : "more"
+      let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? amount + " hidden" : "")
       let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
       let warning: Phrase = isNoisy ? .soft("differences may be noise (packet loss)") : ""
       drawTitle(
-        title, warning: warning, notes: [lead, hasPair ? legend : "", more, undo], scene, &canvas)
+        title, warning: warning, hidden: more, notes: [lead, hasPair ? legend : "", undo], scene,
+        &canvas)
     }
   }
 
@@ -69,7 +73,8 @@ enum CostPanel: Panel {
     -> Bool
   {
     guard let choice = scene.choice else { return false }
-    let needed = count(of: rows, from: .inEffect)
+    let needed =
+      count(of: rows, from: .inEffect) - rows.dropFirst().count { $0.relevance == .harmedEarlier }
     let isTradeoff =
       choice.key != nil && needed < 3
       && !(choice.isAlternativeIdentical && scene.disruptions.count > 1)
@@ -92,14 +97,19 @@ enum CostPanel: Panel {
 
   /// Draws the title with the run's losses and the warning, and with those of the other notes that fit.
   private static func drawTitle(
-    _ title: String, warning: Phrase = "", notes: [Phrase], _ scene: Scene, _ canvas: inout Canvas
+    _ title: String, warning: Phrase = "", hidden: Phrase = "", notes: [Phrase], _ scene: Scene,
+    _ canvas: inout Canvas
   ) {
     let room = canvas.width - title.columns - 9
     let wordings = scene.hidesCause ? [] : Losses.wordings(scene.simulation)
     let left = room - (warning.isEmpty ? 0 : warning.columns + 3)
     // Panel 1 has the total of the losses, but nothing else warns.
-    let losses = wordings.first { $0.columns <= left } ?? (warning.isEmpty ? wordings.last : nil)
-    let note = ([warning] + notes).filter { !$0.isEmpty }.reduce(losses ?? "") { line, next in
+    let fitting = wordings.filter { $0.columns <= left }
+    let losses =
+      fitting.first { hidden.isEmpty || $0.columns + hidden.columns + 3 <= left } ?? fitting.first
+      ?? (warning.isEmpty ? wordings.last : nil)
+    let note = ([warning, hidden] + notes).filter { !$0.isEmpty }.reduce(losses ?? "") {
+      line, next in
       .longest([line + (line.isEmpty ? "" : "   ") + next, line], within: room)
     }
     drawTitle(title, note: note, scene, &canvas)
@@ -126,7 +136,8 @@ enum CostPanel: Panel {
       !scene.isMeasuring && (scene.diagnosis.affectsClients || scene.diagnosis.hasBacklog)
     let rows = hasMessage && isTight && needsWhy ? [] : rows
     var free = height - min(1, rows.count) - (bars?.height ?? 0)
-    let wanted = count(of: rows, from: isCrowded ? .explainsPast : .inEffect)
+    let isComplex = isCrowded || scene.disruptions.count > 1
+    let wanted = count(of: rows, from: isComplex ? .past : .inEffect)
     let hasHints = free >= max(3, wanted + whyCount(scene)) && !hasMessage
     let keys = hasHints ? SuggestedKeys.keys(scene, choice: scene.choice) : []
     if !keys.isEmpty { free -= 1 }
@@ -136,7 +147,9 @@ enum CostPanel: Panel {
     free -= older
     var y = 1
     let latest = rows.indices.filter { rows[$0].at == rows[0].at }
-    let ranked = rows.indices.sorted { rows[$0].relevance > rows[$1].relevance }
+    // Harms count in tenths, so that similar rows don't trade places by chance.
+    let ranks = rows.map { ($0.relevance, $0.relevance > .inEffect ? Int($0.addedHarm * 10) : 0) }
+    let ranked = rows.indices.sorted { ranks[$0] > ranks[$1] }
     let shown = (latest + ranked).uniqued.prefix(1 + older).sorted().map { rows[$0] }
     for row in shown {
       row.draw(&canvas, y)

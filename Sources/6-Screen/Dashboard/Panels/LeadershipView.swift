@@ -100,6 +100,12 @@ enum LeadershipView {
     guard let end = ends.filter({ (fault.at..<scene.now).contains($0.at) }).min(by: <) else {
       return nil
     }
+    let fenced = ends.flatMap { groups[$0.group]! }.filter { $0.until == nil && $0.fencedAt != nil }
+    if scene.leaders.groups > 1, let led = fenced.min(by: { $0.group < $1.group }) {
+      return [
+        "group \(led.group): \(scene.name(led.host)) is fenced", "group \(led.group): fenced",
+      ]
+    }
     let length = NumberFormat.duration(seconds: (scene.now - end.at).seconds)
     // A fenced primary can still serve reads.
     let isFenced = groups[end.group]!.contains { $0.until == nil && $0.fencedAt != nil }

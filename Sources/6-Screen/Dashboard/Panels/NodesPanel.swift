@@ -236,12 +236,13 @@ enum NodesPanel: Panel {
     if isAnyStale, stale >= 0.01 {
       let staleStyle = ClientsPanel.style(stale: stale) ?? .soft
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
-      let short = percent + Phrase(kind == nil ? " ok" : word, style) + .soft(",") + text
       let isServed = ClientsPanel.style(availability: availability) == nil
-      figures = [figures[0] + .soft(",") + text] + (isServed ? [] : [short, figures[0]])
       // Beside a neighbor's stale share, a share of successes would read like a smaller harm.
       let verb = requests.failed > requests.waited ? "fail" : "wait"
       let harm = Phrase(" \(NumberFormat.percent(1 - availability)) \(verb)", style)
+      let short = kind == nil ? harm : percent + Phrase(word, style)
+      let shorter = [short + .soft(",") + text, short + text, figures[0]]
+      figures = [figures[0] + .soft(",") + text] + (isServed ? [] : shorter)
       if isServed || kind == nil { shortest = isServed ? text : harm }
     }
     // The name gives way to the word, because neighbors may show different shares.
@@ -393,7 +394,7 @@ enum NodesPanel: Panel {
     case .dead?:
       guard node.state == .up else { return .bold("✗ dead", .failed) }
       guard scene.settings.actsOnGossip else {
-        return scene.situation.isPartitioned ? unreachable : .bold("✗ silent", .failed)
+        return scene.situation.isPartitioned ? unreachable : .bold("? silent", .failed)
       }
       return isUnreachable(scene, index) ? unreachable : .bold("✗ dead", .failed)
     case .left?: return .soft("○ left")

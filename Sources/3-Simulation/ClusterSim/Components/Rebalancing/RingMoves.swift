@@ -139,6 +139,7 @@ extension RingMoves {
         move.total -= 1
         continue
       }
+      if sources == nil { move.blockedAt = world.now }
       turns -= 1
       move.pace.spend(1, rate: rate)
       guard let sender, case let link = move.link(from: sender, to: transfer.to),

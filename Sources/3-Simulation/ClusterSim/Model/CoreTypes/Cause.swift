@@ -93,6 +93,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     public static let leadership = Traits(rawValue: 32)
     /// The write needed the cause's host only because its key is moving.
     public static let moving = Traits(rawValue: 64)
+    /// A circuit breaker kept a server on the request's path from calling a service.
+    public static let breaker = Traits(rawValue: 128)
   }
 
   public private(set) var kind: Kind

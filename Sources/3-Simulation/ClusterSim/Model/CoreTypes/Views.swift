@@ -126,6 +126,8 @@ public struct FaultTimeline: Sendable {
   /// The fault's number, counted from 1. `heal NUMBER` ends the fault with that number.
   public let number: Int
   public let action: Action
+  /// The members on the two sides of a partition when it began. Empty for any other fault.
+  public internal(set) var sides: [[NodeID]] = []
   public let at: Instant
   public internal(set) var endedAt: Instant?
   /// When a live node first suspected a host that this fault had made unreachable.

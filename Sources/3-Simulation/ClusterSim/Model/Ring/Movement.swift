@@ -41,6 +41,8 @@ struct Movement {
   var done = 0
   /// Whether requests from before the move have kept it from starting for over a second.
   var isHeldUp = false
+  /// When a key last lacked the running and reachable replicas to be copied from.
+  var blockedAt: Instant?
 
   init(change: Change, transfers: [Transfer], began: Int64) {
     self.change = change
@@ -67,4 +69,6 @@ public struct MovementView: Sendable, Equatable {
   /// arrived. For a storage engine with replica groups, both count servers instead.
   public let total: Int
   public let done: Int
+  /// Whether some keys can't move, because the replicas that have them are down or unreachable.
+  public internal(set) var isBlocked = false
 }

@@ -281,7 +281,8 @@ extension Simulation.State {
   mutating func tierCause(_ inquiry: Inquiry, at host: NodeID, caller: NodeID) -> Cause? {
     let tier = world.hosts[host.index].tier
     let isCalled = world.calledTiers.contains(tier)
-    let hops = isCalled ? (tiers[Int(tier)] as? Services)?.hops(from: caller, world) : nil
+    let services = isCalled ? tiers[Int(tier)] as? Services : nil
+    let hops = services?.hops(from: caller, world)
     let locations = ([caller] + (hops ?? []).map(\.service)).map { world.hosts[$0.index].location }
     let entryPoints = world.entryPoints.joined()
     var causes: [Cause] = []
@@ -298,8 +299,12 @@ extension Simulation.State {
         causes.append(cause)
       }
     }
-    return causes.first(where: \.isBlocking) ?? inquiry.pick(causes)
-      ?? hops.map { areTooFar($0) ? Cause(.distance) : Cause(.serviceError, host: host) }
+    if let cause = causes.first(where: \.isBlocking) ?? inquiry.pick(causes) { return cause }
+    guard let services, let hops else { return nil }
+    guard !areTooFar(hops) else { return Cause(.distance) }
+    var cause = Cause(.serviceError, host: host)
+    if services.hasOpenBreaker(at: hops.map(\.caller)) { cause.traits.insert(.breaker) }
+    return cause
   }
 
   /// Finds why health checks have marked all of these servers as unhealthy.

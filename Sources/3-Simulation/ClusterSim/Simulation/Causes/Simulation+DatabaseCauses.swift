@@ -92,8 +92,14 @@ extension Simulation.State {
       return cause
     }
     guard reason != nil || troubles.count > spare else { return nil }
-    return likeliest(of: troubles.filter { !$0.isBlocking }, inquiry) ?? inquiry.pick(missing)
-      ?? (reason == nil ? nil : inquiry.pick(incoming))
+    if let cause = likeliest(of: troubles.filter { !$0.isBlocking }, inquiry) { return cause }
+    // The other replicas were enough for a quorum, so their queues explain more than the missing one.
+    let queued = replicas.filter { replica in
+      !missing.contains { $0.host == replica }
+        && world.hosts[replica.index].workers.waiting.count >= 3
+    }
+    if !missing.isEmpty, let host = inquiry.pick(queued) { return Cause(.overloaded, host: host) }
+    return inquiry.pick(missing) ?? (reason == nil ? nil : inquiry.pick(incoming))
   }
 
   // MARK: Replica groups
@@ -157,6 +163,16 @@ extension Simulation.State {
       var cause = Cause(.noLeader, host: successor, fault: missing.first?.fault)
       cause.traits.insert(.replaying)
       return cause
+    }
+    // Across a partition, a coordinator never learns who has replaced a dead leader. The crash then
+    // adds nothing, because the request couldn't have reached the successor either.
+    let current = groups.servers.leaderships.last {
+      $0.group == world.shardGroup(of: inquiry.key) + 1
+    }
+    if let leader, !world.hosts[leader.index].isRunning, let current, current.until == nil,
+      let cause = missing.first(where: { $0.host == current.host && $0.kind == .unreachable })
+    {
+      return cause.with(.noLeader)
     }
     // First check the server that the request was actually sent to. That server may be a former
     // leader that has since been replaced.

@@ -266,7 +266,7 @@ extension Simulation.State {
       case .links:
         // Lost messages are retransmitted in bursts, which can fill a busy host's queue.
         let client = world.clients[Int(world.hosts[host.index].location)].host
-        if isActive, isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
+        if isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
           triggering.append(cause)
         }
         // When a partition heals, the replicas catch up on top of the clients' load.

@@ -40,14 +40,25 @@ extension Simulation.State {
       && faults.contains { $0.isDetectable && $0.timeline.isActive && $0.down == nil }
   }
 
+  /// Whether the key's group has replaced a primary during a partition, and is back to one.
+  private mutating func isSplitBrainOver(_ key: UInt32, _ faults: [ActiveFault]) -> Bool {
+    let group = world.shardGroup(of: key)
+    guard !allowsSplitBrain(faults), let engine = groups.primaryReplica,
+      let start = faults.oldest(where: \.isDetectable)?.timeline.at
+    else { return false }
+    return groups.servers.leaderships.contains { $0.group == group + 1 && $0.from > start }
+      && groups.servers.present(group).count { engine.nodes[$0].role == .primary } == 1
+  }
+
   private mutating func staleCause(
     of operation: Operation, _ read: StaleRead, _ faults: [ActiveFault]
   ) -> Cause {
     if read.isOvertaken, world.settings.storage.engine == .primaryReplica {
       // A replicated log doesn't order writes by timestamp, so clock skew can't explain this stale
       // read. The read must have missed a write that a deposed primary accepted.
-      let fault = faults.oldest(where: \.isDetectable)?.timeline
-      return Cause(allowsSplitBrain(faults) ? .replica : .lostWrite, fault: fault?.number)
+      let isSplit = allowsSplitBrain(faults)
+      let fault = faults.oldest { $0.isDetectable && (!isSplit || $0.down == nil) }?.timeline
+      return Cause(isSplit ? .replica : .lostWrite, fault: fault?.number)
     }
     if read.isOvertaken {
       let skews = faults.filter { fault in
@@ -162,17 +173,27 @@ extension Simulation.State {
     let replication = world.settings.replication
     if world.settings.storage.engine == .primaryReplica, replication.reads != .any,
       let fault = faults.first(where: { $0.down?.contains(read.writer) == true })
-        ?? (replication.fencesInTime ? faults.oldest(where: \.isDetectable) : nil)
+        ?? (replication.fencesInTime || isSplitBrainOver(operation.key, faults)
+          ? faults.oldest(where: \.isDetectable) : nil)
     {
       return Cause(.lostWrite, host: read.writer, fault: fault.timeline.number)
     }
     let isLong = read.isLong(at: operation.invoked)
     let reader = world.clients[Int(operation.location)].host
+    let replicas = groups.servers.replicaNodes(of: operation.key, world)
+    let ahead = replicas.filter {
+      world.isBehind(read.returned, world.hosts[$0.index].store.get(operation.key))
+    }
+    // Whatever held the write back, no replica can catch up while all that have it are down.
+    if ahead.allSatisfy({ !world.hosts[$0.index].isRunning }),
+      let holder = ahead.first(where: { world.reachable(reader, $0) }),
+      let crash = faults.first(where: { $0.timeline.isActive && $0.down?.contains(holder) == true })
+    {
+      return Cause(.replica, host: holder, fault: crash.timeline.number)
+    }
     var (outage, lag): (Cause?, Cause?)
-    for host in groups.servers.replicaNodes(of: operation.key, world) + [reader] {
-      let isBehind =
-        host != reader
-        && !world.isBehind(read.returned, world.hosts[host.index].store.get(operation.key))
+    for host in replicas + [reader] {
+      let isBehind = host != reader && !ahead.contains(host)
       for fault in faults {
         let cause = Cause(.replica, host: host == reader ? nil : host, fault: fault.timeline.number)
         switch fault.obstacle(from: read.writer, to: host) {
@@ -182,7 +203,9 @@ extension Simulation.State {
         // it missed the write and is now back to serve reads.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
           outage = cause
-        case .packetLoss?, .slow?: if isLong, isBehind { lag = lag ?? cause }
+        // Of two faults that delay a replica, the earlier one began its backlog.
+        case .packetLoss?, .slow?:
+          if isLong, isBehind, fault.timeline.number < lag?.fault ?? .max { lag = cause }
         default: break
         }
       }

@@ -17,9 +17,12 @@ public struct ActionCost: Sendable {
   public internal(set) var baseline = Outcomes()
   /// How the action changed the latency of those that succeeded, or nil if that could be chance.
   public internal(set) var latency: LatencyChange?
-  /// The acknowledged writes that each run lost from the action until the next fault, or else until
+  /// The acknowledged writes that each run lost from the action until the next fault or setting, or else until
   /// up to 2s after `period`. Nil unless the action clearly adds some.
   public internal(set) var lostWrites: (baseline: Int, actual: Int, until: Instant)?
+  /// The acknowledged writes that each run was then going to overwrite, once its replicas converge.
+  /// Nil unless the action clearly adds some.
+  public internal(set) var doomedWrites: (baseline: Int, actual: Int)?
   /// The switches and modes that the action changed on the side, each as `path=value`.
   public internal(set) var sideEffects: [String] = []
 }
@@ -29,13 +32,21 @@ extension ActionCost {
   /// none, or the counts are three standard deviations apart. Fewer losses may only be conflicts that
   /// a partition keeps undecided.
   ///
-  /// - Parameter postponed: How many more conflicts the baseline keeps undecided. It will lose those
+  /// - Parameter doomed: The conflicts that each run keeps undecided. The baseline will lose those
   ///   writes too, so removing a gray replica, which decides them, doesn't cost them.
-  mutating func compareLosses(baseline: Loss, actual: Loss, postponed: Int, until: Instant) {
+  mutating func compareLosses(
+    baseline: Loss, actual: Loss, doomed: (baseline: Int, actual: Int), until: Instant
+  ) {
+    func noise(around count: Int) -> Double { 3 * Double(2 * count).squareRoot() }
+    let added = doomed.actual - doomed.baseline + min(0, actual.conflicts - baseline.conflicts)
+    doomedWrites =
+      added >= 5 && Double(added) > noise(around: doomed.baseline + max(0, baseline.conflicts))
+      ? doomed : nil
+    let postponed = doomed.baseline - doomed.actual
     let (without, with) = (max(0, baseline.writes), actual.writes)
     let expected = without + max(0, min(postponed, actual.conflicts))
     let isFirstToDestroy = baseline.writes <= baseline.conflicts && actual.writes > actual.conflicts
-    let chance = isFirstToDestroy ? 0 : 3 * Double(2 * expected).squareRoot()
+    let chance = isFirstToDestroy ? 0 : noise(around: expected)
     // A few conflicts happen by chance in either run, unless a setting is what allows them.
     let areFew = with < 5 && with == actual.conflicts && !actions[0].isSetting
     lostWrites = !areFew && Double(with - expected) > chance ? (without, with, until) : nil

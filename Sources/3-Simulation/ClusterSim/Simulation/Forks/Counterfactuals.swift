@@ -126,7 +126,7 @@ public struct Counterfactuals {
       let isLater = !action.isOperation && entries[index].cost.at < now
       guard isLater, entries[index].end == nil else { continue }
       entries[index].end = now
-      if isFault { entries[index].lossDelay = .zero }
+      if isFault || action.isSetting { entries[index].lossDelay = .zero }
     }
     if action.endsFault || action.isOperation {
       oppositeCAPFork?.schedule(step)
@@ -249,8 +249,7 @@ public struct Counterfactuals {
       entry.cost.compareLosses(
         baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
         actual: actual.loss.since(entry.earlierLoss),
-        postponed: entry.baseline!.simulation.world.ledger.doomedWrites - actual.doomed, until: time
-      )
+        doomed: (entry.baseline!.simulation.world.ledger.doomedWrites, actual.doomed), until: time)
     }
     entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
     if entry.isFinal { entry.pending = [] }
@@ -366,7 +365,13 @@ extension Counterfactuals {
     let due = simulation.configuration.actions.filter { $0.at == simulation.now }
     let refused = simulation.injected.refusedActions.dropFirst(before.injected.refusedActions.count)
     for planned in due where refused.contains(where: { $0.action == planned.action.text }) {
-      for index in entries.indices { entries[index].baseline?.schedule(planned) }
+      for index in entries.indices {
+        entries[index].baseline?.schedule(planned)
+        // From now on both runs have the kill, so a longer period would hide what the early one cost.
+        if entries[index].end == nil, entries[index].cost.actions.contains(planned.action) {
+          entries[index].end = planned.at
+        }
+      }
     }
   }
 }

@@ -1,0 +1,84 @@
+import ScenarioFiles
+import Testing
+
+/// A fault that is over keeps the blame for what it did, and gets none for what happens now.
+@Suite struct EndedFaultTests {
+  private func small(_ name: String) throws -> ScriptedScreen {
+    try ScriptedScreen(small: Catalog.find(name, folder: nil))
+  }
+
+  @Test func burst_keepsItsFailures_whenAHotKeyOutlastsIt() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect(
+      "+4 B +12 Down K +3 w", says: ["(burst x5, hot key)"], not: ["include that overload"])
+  }
+
+  @Test func burstsRate_leavesTheTopRowAtOnce() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    let text = screen.text(after: "+2 L +4 B +7 H +4")
+    let rate = try #require(text.firstMatch(of: /([\d,]+) req\/s/)).1.filter(\.isNumber)
+    #expect(abs(Double(rate)! / screen.simulation.settings.workload.rate - 1) < 0.15)
+  }
+
+  @Test func replacedPrimary_leavesTheBlameToThePartition() throws {
+    var screen = try small("semi-sync-fallback")
+    screen.expect(
+      "+10 Y +8 P Enter +13", says: ["Primary unavailable (the network is partitioned)"])
+  }
+
+  @Test func healedPartition_leavesStaleReadsToTheDeadWriter() throws {
+    var screen = try small("multi-primary-conflict")
+    screen.expect("+9 B +7 Down K +5", says: ["n2 is down, with writes that other replicas lack"])
+  }
+
+  @Test func healedSplitBrain_leavesLostWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+6 H +4 P Enter +4 a +5 U +5", says: ["Lost writes:"], not: ["Stale primary"])
+  }
+
+  @Test func killOfARemovedNode_keepsItsRow() throws {
+    var screen = try small("slow-store-backs-up")
+    screen.expect("+8 D +2 Down K +8 D +5", says: ["Too few replicas.", "kill n3", "+1 hidden"])
+  }
+
+  @Test func hotKey_showsTheConflictsThatAPartitionLeftUndecided() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "3", "workload.rate=600")
+    screen.expect("+2 P Enter +2", says: ["waited"], not: ["CP:"])
+    screen.expect("H +9", says: ["conflicting writes"], not: ["no measurable cost"])
+  }
+
+  @Test func lossesOfTwoCaches_haveNoCommonTime() throws {
+    var screen = try ScriptedScreen(builtIn: "write-back-loss")
+    screen.expect("+9 :outage_west +6", says: ["lost with the cache"], not: ["the cache at"])
+  }
+
+  @Test func incident_staysInTheDialogUntilTheNextIsMeasured() throws {
+    var screen = try small("write-back-loss")
+    screen.expect("+9 Down Down K +2 D +2 w", says: ["since 00:09.0", "(kill n3)"])
+  }
+
+  @Test func packetLoss_leavesACircuitBreakerOpen() throws {
+    var screen = try small("web-shop")
+    screen.expect("+11 U +9 L +6 U +4", says: ["Circuit breaker open"])
+  }
+
+  @Test func partition_keepsItsSidesWhenANodeLeaves() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+6 P Enter +6 D +2", says: ["P partition n1…n5"])
+  }
+
+  @Test func slowReplica_keepsTheBlameForItsBacklog() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+15 A +2 L +6", says: ["Replica lag: n3 is no longer slow"])
+  }
+
+  @Test func kill_doesNotOverlapABurstThatFollowedItsFailures() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["filled the queues"], not: ["overlaps"])
+  }
+
+  @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "3", "workload.rate=600")
+    screen.expect("+9 Down K +7 Down K +2 P Enter +2", says: ["waited, but fewer since."])
+  }
+}
