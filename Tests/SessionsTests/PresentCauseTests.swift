@@ -21,6 +21,11 @@ import Testing
     screen.expect("+3 K +7 w", says: ["19  Database overloaded", " 4  No response"])
   }
 
+  @Test func retransmissions_overflowTheQueueOfASlowNode() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "3", "workload.rate=600")
+    screen.expect("+12 S +5 H +5 L +7 w", says: ["TCP held requests back"])
+  }
+
   @Test func replacedBurst_isNotBlamed() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     screen.expect("+16 B +8", says: ["traffic is 5x normal"], not: ["4x normal"])

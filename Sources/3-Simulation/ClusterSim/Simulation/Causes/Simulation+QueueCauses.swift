@@ -267,6 +267,9 @@ extension Simulation.State {
         // Lost messages are retransmitted in bursts, which can fill a busy host's queue.
         let client = world.clients[Int(world.hosts[host.index].location)].host
         if isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
+          // If the host has time to spare, neither slowness nor load can explain its full queue.
+          let isIdle = kind == .storage && world.hosts[host.index].utilization < Self.saturation
+          if isActive, isIdle, world.settings.network.transport == .tcp { return cause }
           triggering.append(cause)
         }
         // When a partition heals, the replicas catch up on top of the clients' load.
