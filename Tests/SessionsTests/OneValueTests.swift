@@ -128,7 +128,7 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["reached no working leader"],
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["reached no working node that leads"],
       not: ["No replica can get"])
   }
 

@@ -26,7 +26,7 @@ extension Cause.Kind {
     switch self {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
-    case .noLeader: "the request reached no working leader or primary for its key"
+    case .noLeader: "the request reached no working node that leads its key"
     case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
