@@ -38,6 +38,7 @@ import Testing
     ("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms", "kill n2", "Nothing that was tried"),
     ("--kind etcd --nodes a=2,b=1 --between 100ms", "kill n1", "Nothing that was tried"),
     ("--kind etcd --nodes a=2,b=1 --between 40ms", "kill n1", "election-timeout to 400ms"),
+    ("--kind cassandra --nodes a=2,b=1", "partition data-center b", "no write is lost, but"),
     ("--kind mysql --nodes 2", "kill n1", "only an operator"),
     ("--kind postgresql --nodes 2", "kill v1,kill v2,kill v3", "could not renew its lease"),
     ("--kind redis --nodes 3", "gray n1", "n1 still answers heartbeats"),

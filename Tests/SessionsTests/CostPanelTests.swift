@@ -22,7 +22,7 @@ import Testing
 
   @Test func removalThatIsStuck_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+15 Down Y +9 Down Down K +7", says: ["not done yet"])
+    screen.expect("+15 Down Y +9 Down Down K +7", says: ["remove n1 (planned) (stalled)"])
   }
 
   /// With R=1 W=1, the dead node can be removed, which ends its fault in that run only.
@@ -145,7 +145,7 @@ import Testing
 
   @Test func partOfTheLostWrites_isGivenWithTheirTotal() throws {
     var screen = try ScriptedScreen(small: Catalog.find("split-brain", folder: nil))
-    let text = screen.text(after: "+4 Down Down K +11 Down K +6 H +6")
+    let text = screen.text(after: "+4 Down Down K +11 Down K +6 H +6 w")
     let lost = screen.simulation.lostWrites.count
     #expect(
       text.contains("of \(lost) lost writes are stranded"), "\(text)")
@@ -309,5 +309,40 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
     screen.expect(
       "+6 Down Down K +12", says: ["first 9.0s: failed 0% →", "planned for 00:15 anyway"])
+  }
+
+  @Test func lossesOfAPartition_includeThoseOfASlowConvergence() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=2,b=1")
+    let text = screen.text(after: "+11 P Enter +27 U +60")
+    let atHeal = try #require(text.firstMatch(of: /(\d+)(?: of \d+)? lost at the heal/), "\(text)")
+      .1
+    let inRow = try #require(text.firstMatch(of: /writes lost \d+ → (\d+)/), "\(text)").1
+    #expect(Int(inRow)! >= Int(atHeal)!)
+  }
+
+  /// The nodes declare a peer dead after 3s, and n3 joins 3s after the kill.
+  @Test func nodeThatJoinsLater_doesNotDelayTheDetection() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+2 Down Down K +7", says: ["detected in 3."])
+  }
+
+  @Test func removalThatNeedsDeadMembers_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect("+12 D +8 Down K +3 Down K +8", says: ["remove n1 (stalled)"])
+  }
+
+  @Test func causeOfTheHarm_keepsItsRowBeforeAPlannedAction() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("join-under-load", folder: nil))
+    screen.expect("+3 H +9 P Enter +9", says: ["00:12  P partition"])
+  }
+
+  @Test func medianBetweenTwoModes_isNoCost() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-node")
+    screen.expect("+10 D +7 P Enter +3", says: ["n2 30 times slower"], not: ["median"])
+  }
+
+  @Test func undoneFlush_isNoHeal() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+3 P Enter +3 C +1 u +1", says: ["refill the caches"])
   }
 }

@@ -128,7 +128,7 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["reached no working node that leads"],
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["No node was in charge"],
       not: ["No replica can get"])
   }
 
@@ -246,7 +246,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
       "+1 :partition_halves +1 :partition_halves +2", says: ["partitioned for"],
-      not: ["2 partitions"])
+      not: ["partitioned twice"])
   }
 
   @Test func silentReplica_countsDownNoFailover() throws {
@@ -324,5 +324,11 @@ import Testing
     let headline = try #require(text.firstMatch(of: /(\d+%) of requests are failing/), "\(text)")
     let cause = try #require(text.firstMatch(of: /Service overloaded +[\d,]+ +(\d+%)/), "\(text)")
     #expect(cause.1 == headline.1)
+  }
+
+  @Test func bothSidesOfAPartition_showTheirStaleShare() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
+    let text = screen.text(after: "+3 P Enter +8 a +2")
+    #expect(text.contains(/east .*% stale +west .*% stale/), "\(text)")
   }
 }

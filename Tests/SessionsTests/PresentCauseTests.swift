@@ -67,7 +67,7 @@ import Testing
 
   @Test func severalPartitions_areNamedByTheirSides() throws {
     var screen = try ScriptedScreen(builtIn: "one-way-cut")
-    screen.expect("+2 P Enter +3 P Enter +3", says: ["2 partitions: n1 ╱ n2 n3 ╱ n4 n5"])
+    screen.expect("+2 P Enter +3 P Enter +3", says: ["partitioned twice: n1 ╱ n2 n3 ╱ n4 n5"])
   }
 
   @Test func primaryWhoseShardHasMoved_isNotWaitedFor() throws {
@@ -113,7 +113,7 @@ import Testing
 
   @Test func overloadAfterAHeal_isNotBlamedOnALongDeadNodeAlone() throws {
     var screen = try ScriptedScreen(builtIn: "one-way-cut")
-    screen.expect("+4 K +37", says: ["still overloaded"], not: ["which overloads"])
+    screen.expect("+4 K +37", says: ["at the heal"], not: ["which overloads"])
   }
 
   @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
@@ -377,7 +377,7 @@ import Testing
 
   @Test func labels_countOnlyWhatTheClusterHas() throws {
     var local = try ScriptedScreen(builtIn: "global-write")
-    local.expect("+24", says: ["reaches 1/3 ✓ enough local"])
+    local.expect("+24", says: ["reaches 1/3 ✓ local quorum"])
     var small = try ScriptedScreen(product: "cassandra", nodes: "3")
     small.expect("+2 D +9", says: ["only 2 nodes"])
     var sparse = try ScriptedScreen(builtIn: "default", "workload.keys=5")
@@ -421,5 +421,43 @@ import Testing
   @Test func quorumOfMovingKeys_isThatOfWrites() throws {
     var screen = try ScriptedScreen(builtIn: "read-write-back")
     screen.expect("+2 P Enter +13 D +4", says: ["write quorum:"], not: ["for 0% of keys"])
+  }
+
+  @Test func risingFailures_areExplained() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    screen.expect(
+      "+6 H +6 a +4", says: ["Failures are rising", "Slow responses:"], not: ["within the timeout"])
+  }
+
+  @Test func promotionWithoutReplicas_namesThem() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+11 a +9 Down Down K +9", says: ["needs a replica (n2 and n3 down)"])
+  }
+
+  @Test func overloadAtAHeal_isNotAnOldOne() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect(
+      "+3 P Enter +8 U +1", says: ["all at once at the heal"], not: ["still overloaded"])
+  }
+
+  @Test func deadSuccessor_isNotHiddenByTheDeposedMaster() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-redis")
+    screen.expect(
+      "+11 Down Down K +5", says: ["Master unavailable: n3 is down"], not: ["a key has one master"])
+  }
+
+  @Test func groupWithoutReplicas_doesNotBlameManualFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+17", says: ["its replicas are down too"], not: ["and failover is manual"])
+  }
+
+  @Test func faultThatBeginsAsAnotherEnds_continuesItsIncident() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+14 Down Down K +6 H +6 w", says: ["since 00:08"])
+  }
+
+  @Test func partitionThroughADataCenter_saysWhereItsClientsAre() throws {
+    var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=2,b=2,c=2")
+    screen.expect("+2 P Enter +5 P Enter +6 w", says: ["separates n4 from the local clients"])
   }
 }

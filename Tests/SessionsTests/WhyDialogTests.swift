@@ -115,7 +115,7 @@ import Testing
 
   @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", "Before this period, "])
+    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", "Failed before this period"])
   }
 
   @Test func writesThatAreNotYetLost_areMissing() throws {

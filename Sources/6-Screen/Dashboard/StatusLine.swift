@@ -156,7 +156,8 @@ enum StatusLine {
       }
       guard count == 1 else {
         let sides = isBrief ? nil : PartitionShape.sides(of: scene.simulation)
-        return .bold("✂ ", .failed) + .strong("\(count) partitions")
+        return .bold("✂ ", .failed)
+          + .strong("partitioned " + (count == 2 ? "twice" : "\(count) times"))
           + (sides.map { ": " + $0 } ?? "")
       }
       let seconds = scene.wholeSeconds(since: since)

@@ -97,8 +97,7 @@ struct FailoverTests {
     #expect(abs(ratio - 1) < 0.05, "\(lost) lost, \(writes) expected")
   }
 
-  /// The new replica can't acknowledge writes before the change of members is complete.
-  @Test func semiSync_staysAsync_whileOnlyAJoiningReplicaRuns() throws {
+  private func semiSyncWithDeadReplicas() throws -> Simulation {
     var simulation = try cluster(
       1,
       [
@@ -108,6 +107,12 @@ struct FailoverTests {
     simulation.run(seconds: 1)
     try simulation.inject(.kill(host: "n2"))
     try simulation.inject(.kill(host: "n3"))
+    return simulation
+  }
+
+  /// The new replica can't acknowledge writes before the change of members is complete.
+  @Test func semiSync_staysAsync_whileOnlyAJoiningReplicaRuns() throws {
+    var simulation = try semiSyncWithDeadReplicas()
     simulation.run(seconds: 2)
     try simulation.inject(.decommission(node: "n1"))
     simulation.run(seconds: 10)
@@ -126,15 +131,7 @@ struct FailoverTests {
         #expect(simulation.lostAcknowledgedWrites() == 0, "\(mode), seed \(seed)")
       }
     }
-    var simulation = try cluster(
-      1,
-      [
-        ("replication.mode", "semi-sync"), ("replication.semi_sync_timeout", "300ms"),
-        ("replication.fencing", "false"), ("replication.failover", "manual"),
-      ])
-    simulation.run(seconds: 1)
-    try simulation.inject(.kill(host: "n2"))
-    try simulation.inject(.kill(host: "n3"))
+    var simulation = try semiSyncWithDeadReplicas()
     simulation.run(seconds: 1)
     #expect(simulation.replicationMetrics!.fallenBack == 1)
     try simulation.inject(.kill(host: "n1"))

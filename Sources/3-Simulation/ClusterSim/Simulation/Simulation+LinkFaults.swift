@@ -142,9 +142,10 @@ extension Simulation.State {
   // MARK: Beginning and ending faults
 
   mutating func beginFault(_ action: Action, _ effect: ActiveFault.Effect) {
-    let fault = ActiveFault(
+    var fault = ActiveFault(
       timeline: FaultTimeline(number: injected.nextFault, action: action, at: world.now),
       effect: effect)
+    fault.hostCount = world.hosts.count
     injected.nextFault += 1
     injected.activeFaults.append(fault)
     world.faultFreeSince = .max

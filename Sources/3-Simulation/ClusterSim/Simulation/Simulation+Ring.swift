@@ -3,11 +3,14 @@ import Formatting
 // The actions `join`, `decommission` and `reshard`.
 extension Simulation.State {
   var movement: MovementView? {
-    groups.servers.progress
-      ?? ring.move.map { move in
-        let isBlocked = move.blockedAt.map { world.now - $0 < .seconds(1) } ?? false
-        return MovementView(total: move.total, done: move.done, isBlocked: isBlocked)
-      }
+    if var progress = groups.servers.progress {
+      progress.isBlocked = groups.servers.waitsForStoppedHosts(world)
+      return progress
+    }
+    return ring.move.map { move in
+      let isBlocked = move.blockedAt.map { world.now - $0 < .seconds(1) } ?? false
+      return MovementView(total: move.total, done: move.done, isBlocked: isBlocked)
+    }
   }
 
   mutating func join(_ name: String, in location: String?, weight: Int, at position: Int64?)

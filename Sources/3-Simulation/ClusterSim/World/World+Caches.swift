@@ -68,7 +68,7 @@ extension World {
       boundsCacheLoads
       ? boundedCache(for: key, location: location) : cacheServer(for: key, location: location)
     if server == nil, isRead, !clients[location].activeCaches.isEmpty {
-      metrics.caches.countBypass(at: now)
+      metrics.caches.countBypass(in: location, at: now)
     }
     return server
   }

@@ -282,7 +282,7 @@ extension RunReport {
         : "")
       + (unknown > 0 ? "\(NumberFormat.count(unknown)) writes no longer tracked, " : "")
       + (simulation.settings.storage.engine == .leaderless
-        ? "conflicts at acknowledgment" : "conflicts")
+        ? "writes already overwritten when acknowledged" : "conflicts")
       + ": \(NumberFormat.count(simulation.metrics.total.conflicts)), "
       + "messages sent \(NumberFormat.count(simulation.messageCounts.sent)), delivered \(NumberFormat.count(simulation.messageCounts.delivered)), "
       + "lost \(NumberFormat.count(simulation.messageCounts.lost)), in flight \(NumberFormat.count(simulation.messageCounts.inFlight))"

@@ -26,7 +26,7 @@ extension Cause.Kind {
     switch self {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
-    case .noLeader: "the request reached no working node that leads its key"
+    case .noLeader: "no node was in charge of the key, or that node did not respond"
     case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
@@ -100,9 +100,7 @@ extension Diagnosis.Finding {
       return
         "TCP held requests back, and released them in bursts that overflowed the server's queue"
     }
-    if kind == .overloaded, simulation.settings.client.retries == 0, !faults.isEmpty,
-      faults.allSatisfy({ $0.action.isPartition && !$0.isActive })
-    {
+    if isBurstAtHeal(simulation.settings) {
       return "at the heal, the work that had been held back arrived all at once"
     }
     if kind == .lostWrite, !simulation.hasLostWrites {
@@ -130,6 +128,12 @@ extension Diagnosis.Finding {
     kind == .overloaded && !isHotKey && settings.network.transport == .tcp
       && settings.client.retries == 0 && !faults.isEmpty
       && faults.allSatisfy { $0.action.degradation == .lossy }
+  }
+
+  /// Whether the end of a partition overloads a server. No client retries, so no more requests arrive.
+  public func isBurstAtHeal(_ settings: Settings) -> Bool {
+    kind == .overloaded && settings.client.retries == 0 && !faults.isEmpty
+      && faults.allSatisfy { $0.action.isPartition && !$0.isActive }
   }
 
   /// With a lease store, the only quorum that a request can lack is that store's.

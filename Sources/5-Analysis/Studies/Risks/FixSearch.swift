@@ -59,6 +59,8 @@ public struct FixSearch {
   private var health: Health
   /// The first remedy that lessened the harm without ending it.
   private var partial: Fix?
+  /// A sentence on the first remedy that kept all writes, but at the price of a lasting outage.
+  private var tradeoff: String?
 
   /// - Parameters:
   ///   - risk: A failure that was measured on `origin`.
@@ -104,7 +106,7 @@ public struct FixSearch {
     guard let remedy = pending.popFirst(),
       partial == nil || !remedy.givesUpGuarantee || risk.cost!.isLasting
     else {
-      result = partial.map(Result.found) ?? .nothing(risk.whyNothingHelps(origin))
+      result = partial.map(Result.found) ?? .nothing(tradeoff ?? risk.whyNothingHelps(origin))
       return false
     }
     if let changed = remedy.applied(to: cluster), let simulation = try? Simulation(changed) {
@@ -132,6 +134,10 @@ public struct FixSearch {
       return
     }
     let relief = min(cost.relief(from: before), cost.relief(from: control ?? before))
+    if before.loss.writes > 0, !before.isLasting, cost.losesNoWrite, cost.isLasting, tradeoff == nil
+    {
+      tradeoff = "With '\(remedy.title)', no write is lost, but \(cost.effect)."
+    }
     guard relief > .none else { return }
     let fix = Fix(
       remedy: remedy, cluster: trial.cluster, risk: tried, before: before,

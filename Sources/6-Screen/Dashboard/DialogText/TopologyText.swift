@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// Builds the text of the topology dialog, which shows the state of the links between locations in
 /// each direction.
@@ -11,10 +12,10 @@ enum TopologyText {
     for (index, name) in names.enumerated() {
       let nodes = scene.nodes.filter { $0.location == index && $0.state != .left }
       writer.heading(name)
-      let availability = simulation.metrics.recent[index].availability.latest
-      writer.pair(
-        "clients",
-        "\(NumberFormat.percentDigits(availability))% availability in the last half second")
+      let outcomes = scene.diagnosis.byLocation[index]
+      if outcomes.total > 0 {
+        writer.pair("clients", NumberFormat.percent(outcomes.share(\.succeeded)) + " available")
+      }
       let stalled = simulation.metrics.clientMetrics(of: index).stalled
       if stalled > 0 { writer.pair("waiting", counted(stalled, "request")) }
       for zone in nodes.map(\.zone).uniqued {

@@ -27,14 +27,15 @@ struct WhyDialog: Dialog {
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
-    let repeats = scene.simulation.faults.filter {
-      scene.simulation.fault(repeatedBy: $0) ?? scene.simulation.load(replacedBy: $0) != nil
-    }.map(\.at)
-    let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from)
+    // A fault that begins as another ends continues its incident.
+    let ends = simulation.faults.compactMap(\.endedAt)
+    let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).filter { start in
+      !ends.contains { $0 <= start && start - $0 <= .seconds(1) }
+    }
     // Until a new incident is measured, the harm on the dashboard is that of the previous one.
     let isHarmed = scene.diagnosis.affectsClients && !hidesCause
     let since =
-      incidents.last { !repeats.contains($0) && !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
+      incidents.last { !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
     let end = simulation.metrics.outcomes.current + 1
     var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
     // An incident that has only just begun has none of the requests that the dashboard describes.
@@ -83,7 +84,7 @@ struct WhyDialog: Dialog {
         diagnosis.window.lowerBound == 0 ? "since the start" : "last \(max(1, Int(seconds)))s")
     }
     return .soft(
-      "since " + (hidesCause ? "the incident began" : NumberFormat.clock(diagnosis.start)))
+      "since " + NumberFormat.clock(diagnosis.start))
   }
   var width: Int { 108 }
   func count(_ size: Size) -> Int { max(1, findings.count) }
@@ -161,10 +162,24 @@ struct WhyDialog: Dialog {
     let counts = [
       (rest.reduce(0) { $0 + $1.count }, "Other causes" + example),
       (older, "Waiting since before this period"),
+      (
+        simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed,
+        "Failed before this period"
+      ),
     ]
     .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
     let earlier = earlierOverload.map { [Phrase($0 + " The rows include that overload.")] } ?? []
-    return counts + earlier + Why.failedQueries(simulation) + lossLines(width: width)
+    return counts + earlier + separation + Why.failedQueries(simulation) + lossLines(width: width)
+  }
+
+  /// A line on the side that clients are on, if a partition runs through their data center.
+  private var separation: [Phrase] {
+    let apart = simulation.storageViews.filter {
+      $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
+    }
+    guard !apart.isEmpty, !hidesCause, present.isDisrupted else { return [] }
+    let nodes = FaultText.list(apart.map(\.name), of: "node")
+    return [.soft("The partition also separates \(nodes) from the local clients.")]
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
@@ -209,10 +224,7 @@ struct WhyDialog: Dialog {
       // A tier beside the database, such as the bank, has requests of its own.
       let aside = OtherServerPanel.tier(simulation).map { "Outside the \($0.name), no" } ?? "No"
       canvas.phrase(1, 1, .strong("\(aside) requests failed, and no reads were stale."))
-      let earlier = simulation.metrics.outcomes.total.failed
-      let before = earlier == 0 ? "" : "Before this period, \(counted(earlier, "request")) failed."
-      let note =
-        lostWrite == nil ? .soft(before) : Phrase.key("Enter") + " shows how a write was lost."
+      let note = lostWrite == nil ? "" : Phrase.key("Enter") + " shows how a write was lost."
       canvas.lines(1, 3, closingLines(width: canvas.width))
       canvas.phrase(
         1, 2,

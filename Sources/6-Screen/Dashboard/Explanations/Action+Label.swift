@@ -28,6 +28,8 @@ extension Action {
       switch fault?.action {
       case .burst?: return .strong("end the burst")
       case .hotKey?: return .strong("end hot-key load")
+      case .coldCache?: return .strong("refill the caches")
+      case .outage?: return .strong("end the outage")
       case .partition?:
         let remains = simulation.activeFaultTimelines.contains {
           $0.action.isPartition && $0.at < fault?.endedAt ?? .zero

@@ -23,8 +23,8 @@ extension CauseText {
     ]
   }
 
-  /// Explains a promoted primary that can't start, because a gray replica doesn't follow it.
-  private var promotedBehindGrayReplica: String? {
+  /// Explains a promoted primary that can't start, because gray or dead replicas don't follow it.
+  private var stalledPromotion: String? {
     for servers in simulation.replicaGroups {
       guard
         let promoted = servers.first(where: { $0.role == .primary && $0.isRunning && !$0.isReady })
@@ -32,6 +32,12 @@ extension CauseText {
       let subject = "the promoted " + scene.name(promoted.host)
       if let gray = grayVotersNeeded(by: promoted.host) {
         return "\(subject) needs \(gray) (gray failure) for a majority"
+      }
+      let others = servers.filter { $0.host != promoted.host }
+      if !others.isEmpty, !others.contains(where: \.isRunning), settings.replication.mode != .async
+      {
+        let names = FaultText.list(others.map { scene.name($0.host) }, of: "server")
+        return "\(subject) needs a replica (\(names) down)"
       }
       let gray = servers.map { simulation.host($0.host) }.filter { $0.gray && $0.state == .up }
       guard settings.replication.mode == .sync, !gray.isEmpty, !simulation.host(promoted.host).gray
@@ -91,6 +97,7 @@ extension CauseText {
     // After a failover, the new leader can be across a partition as well.
     let isStillApart =
       scene.situation.isPartitioned && areMostApart && !scene.leaders.groupLeaders.contains(nil)
+      && (unreplaced.isEmpty || host.state == .up)
     if isStillApart
       || isPartition && (unreplaced.isEmpty || unreplaced.contains { $0.until == nil })
     {
@@ -131,7 +138,8 @@ extension CauseText {
   /// nothing else on the screen says on which side they are.
   private var separatedClients: String {
     guard simulation.clientHosts.count == 1 else {
-      return affectedLocations.map { "clients in " + $0 } ?? "clients"
+      let apart = list(locations: lackingLocations) ?? affectedLocations
+      return apart.map { "clients in " + $0 } ?? "clients"
     }
     let side = scene.nodes.filter {
       $0.state != .left && simulation.reachable(simulation.clientHosts[0], $0.id)
@@ -177,6 +185,16 @@ extension CauseText {
     guard simulation.movement != nil, let promoted else { return nil }
     let wait = "\(scene.name(promoted)) was promoted during rebalancing, and is not ready"
     return scene.blockingFaults.isEmpty ? [wait + because, wait] : nil
+  }
+
+  /// Says how many of these groups have no leader now. Nil if all have one.
+  func vacancy(among groups: [Int]) -> String? {
+    let unled = groups.count { scene.leaders.groupLeaders[$0] == nil }
+    guard unled > 0, settings.storage.engine != .multiPrimary else { return nil }
+    let all = scene.leaders.groupsWithKeys.count
+    let subject =
+      all == 1 ? "there is" : "\(unled) of \(all) groups \(plural(unled, "has", "have"))"
+    return "\(subject) no \(scene.leaders.word)"
   }
 
   /// A new primary that has yet to start serving.
@@ -242,7 +260,7 @@ extension CauseText {
     }
     if let wordings = acrossPartition(host, fault) { return wordings }
     let unreplaced = unreplacedLeaderships(of: host)
-    if let waiting = promotedBehindGrayReplica { return [state + ", and " + waiting, waiting] }
+    if let waiting = stalledPromotion { return [state + ", and " + waiting, waiting] }
     if let wordings = lackOfMajority(unreplaced) { return wordings }
     // What keeps one group without a leader says nothing about the others.
     let areAlike = settings.storage.n == 1 && faults.allSatisfy(\.action.stopsHost)
@@ -261,7 +279,9 @@ extension CauseText {
       $0.from > scene.diagnosis.start + .milliseconds(500) && $0.host != host.id && !isWaiting
     }
     let failover: String? =
-      if unreplaced.isEmpty, let takeover {
+      if unreplaced.isEmpty, let vacancy = vacancy(among: scene.leaders.groupsWithKeys) {
+        vacancy
+      } else if unreplaced.isEmpty, let takeover {
         "\(scene.name(takeover.host)) took over only at \(NumberFormat.clock(takeover.from))"
       } else if unreplaced.isEmpty {
         isWaiting
@@ -271,6 +291,10 @@ extension CauseText {
         "there is no replica to take over"
       } else if isRaft {
         "no new leader has been elected" + hamperedVoters(unreplaced)
+      } else if !unreplaced.flatMap({ simulation.replicaGroups[$0.group - 1] }).contains(
+        where: \.isRunning)
+      {
+        "its replicas are down too"
       } else if let promoted {
         "the promoted \(scene.name(promoted)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

@@ -8,18 +8,13 @@ extension CauseText {
     guard finding.kind == .packetLoss, settings.network.transport == .tcp, isWaiting else {
       let groups = scene.leaders.groupsWithKeys
       // A group without a faulty server of this cause has another reason.
-      let unled = groups.count { group in
+      let affected = groups.filter { group in
         let members = scene.promises.rules(ofGroup: group).votingMembers.map(scene.name)
-        return scene.leaders.groupLeaders[group] == nil
-          && (groups.count == 1 || faults.contains { $0.host.map(members.contains) ?? true })
+        return groups.count == 1 || faults.contains { $0.host.map(members.contains) ?? true }
       }
-      guard unled > 0, settings.storage.engine != .multiPrimary else {
+      guard let vacant = vacancy(among: affected) else {
         return ["\(state), and requests wait too long", state]
       }
-      let subject =
-        groups.count == 1
-        ? "there is" : "\(unled) of \(groups.count) groups \(plural(unled, "has", "have"))"
-      let vacant = "\(subject) no \(scene.leaders.word)"
       let fenced = simulation.leaderships.filter { $0.until == nil && $0.fencedAt != nil }
       let names = fenced.map { scene.name($0.host) }.uniqued
       let leases =
@@ -174,6 +169,9 @@ extension CauseText {
         end < scene.diagnosis.end
           || finding.isMostly(.hotKey) && scene.disruptions.contains(where: \.action.isHotKey)
       else { return inFlight }
+      if finding.isBurstAtHeal(settings) {
+        return ["held-back work arrived all at once at the heal", "a backlog arrived at the heal"]
+      }
       let rest =
         finding.isMostly(.hotKey)
         ? focus : "\(hosts) \(plural(finding.hosts.count, "is", "are")) still overloaded"
@@ -195,7 +193,7 @@ extension CauseText {
     }
     return [
       "\(state), so \(excess)", "\(state), which overloads \(hosts)", state,
-      FaultText.brief(faults), excess,
+      FaultText.brief(faults),
       "too much load on \(hosts)",
     ]
   }

@@ -124,12 +124,16 @@ struct CauseText {
         : nil
     case .lostWrite:
       (finding.forcedPromotion(simulation).map { ["\($0.text) discarded acknowledged writes"] }
-        ?? []) + simulation.strandedWritesClauses + [
+        ?? []) + (areAllLossesStranded ? simulation.strandedWritesClauses : []) + [
           "a lost write's key stays stale until it is written again",
           "their keys stay stale",
         ]
     case .shardMove, .rateLimited, .serviceError, .timeout, .proxy: nil
     }
+  }
+
+  private var areAllLossesStranded: Bool {
+    simulation.lostWrites.stranded.count == simulation.lostWrites.count
   }
 
   var fault: FaultTimeline? {
@@ -154,10 +158,13 @@ struct CauseText {
   }
   /// The locations whose clients have this finding's requests. Nil if all do.
   var affectedLocations: String? {
+    list(locations: scene.usable.indices.filter { scene.diagnosis.count(of: finding, in: $0) > 0 })
+  }
+  /// Names some of the locations. Nil for all or none of them.
+  func list(locations: [Int]) -> String? {
     let names = simulation.shortLocationNames
-    let affected = names.indices.filter { scene.diagnosis.count(of: finding, in: $0) > 0 }
-    return affected.count < names.count
-      ? FaultText.list(affected.map { names[$0] }, of: "data center") : nil
+    return (1..<names.count).contains(locations.count)
+      ? FaultText.list(locations.map { names[$0] }, of: "data center") : nil
   }
   /// The locations that lack the servers for some keys, and whose clients have this finding's requests.
   /// That leaves out those that fail for another reason, such as having no server at all.

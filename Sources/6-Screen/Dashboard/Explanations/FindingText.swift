@@ -42,7 +42,7 @@ struct FindingText {
     let stale = present.isStale ? present.staleReads.filter { $0.share >= 0.05 } : []
     let explained =
       hidesCause || scene.isMeasuring ? [] : present.frequentFailures + stale
-    details = explained.compactMap { finding in
+    details = explained.filter { !$0.isBurstAtHeal(scene.settings) }.compactMap { finding in
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
       let isNamed =
@@ -61,7 +61,7 @@ struct FindingText {
     if hidesCause, let symptom = Self.symptom(finding) { return symptom.title }
     // A title depends on what most requests have in common, and must be that of the row "Why".
     // But a key that is hot now must not get the blame for an earlier overload.
-    let current = present.mainFailures.first { $0.hasSameCause(as: finding) } ?? finding
+    let current = present.failures.first { $0.hasSameCause(as: finding) } ?? finding
     let named = current.isHotKey && !finding.isMostly(.hotKey) ? finding : current
     let title = named.title(simulation)
     let outcome = finding.isLate ? "Late" : finding.kind.isStale ? "Stale" : ""
@@ -90,7 +90,9 @@ struct FindingText {
   }
 
   private func detail(of finding: Diagnosis.Finding) -> String? {
-    details.first { $0.finding.hasSameCause(as: finding) }?.text
+    let isHotNow = present.failures.contains { $0.hasSameCause(as: finding) && $0.isHotKey }
+    return details.first { $0.finding.hasSameCause(as: finding) }?.text
+      ?? (isHotNow && !finding.isMostly(.hotKey) && !hidesCause ? "a hot key" : nil)
   }
 
   /// Names a burst that helped to fill the queues. The requests record only the other fault.

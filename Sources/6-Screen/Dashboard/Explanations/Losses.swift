@@ -71,11 +71,10 @@ enum Losses {
     let trigger = writes.first.flatMap { write in simulation.pastActions.last { $0.at <= write.at }
     }
     let before = simulation.pastActions.first { $0.at == trigger?.at }?.loss ?? Loss()
-    let isOneTime = areAllKept || cause == .failover || before.writes <= before.conflicts
+    let isOneTime = areAllKept || before.writes <= before.conflicts
     let when = times.count == 1 && isOneTime ? " at " + times[0] : ""
-    let isOneFailover =
-      times.count == 1 && areAllKept
-      || simulation.failovers.uniqued(by: \.promotedAt.second).count <= 1
+    let promotions = simulation.failovers.map { NumberFormat.clock(wholeSeconds: $0.promotedAt) }
+    let failovers = areAllKept ? times : promotions.uniqued
     return switch cause {
     // Under "What it cost", the conflicts of a healthy cluster would be taken for an action's.
     case .conflict where simulation.pastActions.first?.loss.conflicts ?? 0 > 0:
@@ -86,7 +85,7 @@ enum Losses {
     case .splitBrain: "in the split brain"
     case .hints: "with dropped hints"
     case .message: "with dropped messages"
-    case .failover: isOneFailover ? "in the failover" + when : "in failovers"
+    case .failover: failovers.count == 1 ? "in the failover at " + failovers[0] : "in failovers"
     case .wiped: "with the wiped disk" + when
     case .unsynced: "in the crash" + when
     case .cache: "with the cache" + when

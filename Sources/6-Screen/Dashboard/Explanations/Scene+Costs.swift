@@ -54,6 +54,12 @@ extension Simulation {
     return noise > 1.0 / 3
   }
 
+  /// Whether any request has recorded this action's fault as its cause.
+  func haveRequestsMet(_ cost: ActionCost) -> Bool {
+    let own = faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }.map(\.number)
+    return metrics.outcomes.totalCauses.contains { $0.cause.fault.map(own.contains) == true }
+  }
+
   /// The share of the failed and waiting requests of these slices that have such a cause.
   fileprivate func share(ofHarmIn slices: Range<Int>, where matches: (Cause) -> Bool) -> Double {
     let all = metrics.outcomes.causes(in: slices).filter { !$0.cause.kind.isStale }

@@ -28,7 +28,9 @@ enum SuggestedKeys {
     if scene.state.focus == .path {
       return keys + [("I", "what would help most?"), (")", "increase traffic")]
     }
-    if scene.bottleneck != nil {
+    if scene.bottleneck != nil,
+      scene.diagnosis.mainFailures.first?.isBurstAtHeal(scene.settings) != true
+    {
       // More machines don't relieve the few that hold a hot key.
       let isHotKey = scene.diagnosis.mainFailures.first?.isHotKey == true
       return [("I", "what would help most?")] + (isHotKey ? [] : [("9", "add machines")]) + keys

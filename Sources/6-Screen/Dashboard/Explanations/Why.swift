@@ -46,6 +46,12 @@ struct Why {
       return split.dropLast().map { line($0, width: width) }
         + [line(split.last!, width: width, adding: brief)]
     }
+    if diagnosis.isWorsening {
+      let newest = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
+      return Diagnosis(simulation, slices: newest).failures.prefix(1).map {
+        line([$0], width: width)
+      }
+    }
     // The headline reports failed requests even when they are too rare to be colored.
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
       return [line([rare], width: width)]

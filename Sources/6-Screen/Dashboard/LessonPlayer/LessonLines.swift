@@ -263,13 +263,13 @@ struct LessonLines {
   private mutating func addAlarm(_ shift: Shift) {
     first = lines("On call", .strong) + story
     guard scene.now >= shift.fault.at else {
-      second = scene.diagnosis.isDisrupted ? [] : lines("No alerts so far.", .text)
+      second = scene.diagnosis.affectsClients ? [] : lines("No alerts so far.", .text)
       return
     }
     let left = (shift.fault.at + OnCall.length - scene.now).seconds
     second = lines("Something is wrong.", Style(.failed, .bold))
     let impact = MetricUnit.count.words(Double(OnCall.clientImpact(scene.simulation)))
-    second += lines("Failed or stale: \(impact) requests", .text)
+    second += lines("Failed or stale since 00:00: \(impact)", .text)
     second += lines("\(Int(max(0, left)))s left in your shift", .soft)
   }
 

@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import Plots
+import Studies
 
 /// Shows the cache hit ratio of each location or, without traffic, each read.
 enum CachePanel: Panel {
@@ -105,13 +106,10 @@ enum CachePanel: Panel {
   /// A location's hit ratio during the period that panel 1 describes, or since the change that panel 1
   /// has yet to measure. NaN if there were no lookups.
   private static func hitRatio(in location: Int, _ scene: Scene) -> Double {
-    let series = scene.simulation.metrics.recent[location].hitRatio
-    let period =
-      scene.unmeasuredChange.map { ($0, scene.now) } ?? (scene.diagnosis.start, scene.diagnosis.end)
-    let samples = (0..<series.count).filter { ago in
-      let end = Instant.zero + Metrics.samplePeriod * (series.appended - ago)
-      return end > period.0 && end - Metrics.samplePeriod < period.1
-    }.map { series[$0] }.filter { !$0.isNaN }
-    return samples.reduce(0, +) / Double(samples.count)
+    let metrics = scene.simulation.metrics
+    let sinceChange = scene.unmeasuredChange.map {
+      Diagnosis.slice(at: $0)..<Diagnosis.slice(at: scene.now) + 1
+    }
+    return metrics.caches.hitRatio(in: sinceChange ?? scene.diagnosis.window, of: location) ?? .nan
   }
 }

@@ -240,8 +240,7 @@ enum NodesPanel: Panel {
       // Beside a neighbor's stale share, a share of successes would read like a smaller harm.
       let verb = requests.failed > requests.waited ? "fail" : "wait"
       let harm = Phrase(" \(NumberFormat.percent(1 - availability)) \(verb)", style)
-      let short = kind == nil ? harm : percent + Phrase(word, style)
-      let shorter = [short + .soft(",") + text, short + text, figures[0]]
+      let shorter = [shortest + .soft(",") + text, figures[0]]
       figures = [figures[0] + .soft(",") + text] + (isServed ? [] : shorter)
       if isServed || kind == nil { shortest = isServed ? text : harm }
     }

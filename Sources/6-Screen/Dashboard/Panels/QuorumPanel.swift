@@ -280,7 +280,7 @@ enum QuorumPanel: Panel {
         switch storage.engine {
         case .leaderless where scene.usesRemoteNodes(in: location): "remotely"
         case _ where storage.countsLocalReplicas && !isLocal && 2 * reached <= scene.replicas.count:
-          width < 40 ? "locally" : "enough local"
+          width < 40 || scene.needsOneReplica ? "locally" : "local quorum"
         case _ where reached >= needed: isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
         case .leaderless where storage.quorum == .sloppy: "sloppy"
         case .leaderless where storage.partialQuorum: "partial"
@@ -298,7 +298,7 @@ enum QuorumPanel: Panel {
         case (true, true) where served == nil && isFailing && isLeaderGray:
           .bold("≈ gray \(scene.leaders.word)", .failed)
         // Where requests fail, a check mark needs a measurement of this key's.
-        case (true, true) where served == nil && isFailing: ""
+        case (true, true) where served == nil && isFailing: .soft(isQuorum ? means : "")
         case (true, true):
           served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)

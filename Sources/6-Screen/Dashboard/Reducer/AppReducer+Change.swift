@@ -124,7 +124,8 @@ extension AppReducer {
       guard !ways.isEmpty, let oldest = records.last else { continue }
       guard !ways.contains(.rewind) else { return commands.append(.revert(oldest)) }
       for case .actions(let inverse) in ways { commands += inverse.map { .inject($0) } }
-      return say(.done, "Undone: \(oldest.action.label(simulation))")
+      let labels = records.reversed().map { $0.action.label(simulation) }.uniqued
+      return say(.done, "Undone: " + labels.joined(separator: ", "))
     }
     say(.note, "nothing to undo")
   }

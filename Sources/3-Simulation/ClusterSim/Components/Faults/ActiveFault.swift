@@ -27,6 +27,9 @@ struct ActiveFault {
   /// fault has been detected. The last check stopped there, because that observer had not yet
   /// marked the subject as dead.
   var undecided = 0
+  /// How many hosts there were when the fault began. A node that joins later starts its timeouts
+  /// later, so it doesn't count for the time of detection.
+  var hostCount = Int.max
   /// How the fault affects requests, if its effect is `degraded`.
   private let degradation: Cause.Kind?
 

@@ -169,7 +169,7 @@ extension InjectedFaults {
   private func conceals(
     _ fault: ActiveFault, _ subject: NodeID, from observer: NodeID, _ world: inout World
   ) -> Bool {
-    fault.hides(subject, from: observer)
+    max(subject.index, observer.index) < fault.hostCount && fault.hides(subject, from: observer)
       && (fault.down != nil || world.hosts[subject.index].state == .up)
   }
 
@@ -180,7 +180,9 @@ extension InjectedFaults {
     _ fault: Int, on subject: NodeID, by observer: NodeID, _ world: inout World
   ) -> Bool {
     if case .links = activeFaults[fault].effect { return true }
-    return world.census.believingDead(subject) > otherObservers(than: observer, of: subject, &world)
+    let newcomers = world.hosts.count - activeFaults[fault].hostCount
+    return world.census.believingDead(subject) + newcomers
+      > otherObservers(than: observer, of: subject, &world)
   }
 
   /// Whether the fault is fully detected, meaning that every running node has declared dead all the

@@ -64,6 +64,13 @@ extension GroupServers {
     return MovementView(total: done + max(1, remainingSteps), done: done)
   }
 
+  /// Whether every group that lacks a member waits for a host that isn't running.
+  func waitsForStoppedHosts(_ world: World) -> Bool {
+    let stopped = world.storageNodes.filter { !world.hosts[$0.index].isRunning }
+    let missing = layout.indices.prefix(groups.count).map(missingHosts).filter { !$0.isEmpty }
+    return !missing.isEmpty && missing.allSatisfy { $0.allSatisfy(stopped.contains) }
+  }
+
   /// The wanted hosts of a group that are not full members yet.
   fileprivate func missingHosts(of group: Int) -> [NodeID] {
     wantedHosts(of: group).filter { host in

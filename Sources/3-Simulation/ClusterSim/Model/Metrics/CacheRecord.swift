@@ -32,6 +32,8 @@ public struct CacheRecord: Sendable {
 
   /// A ring buffer of the slices up to `last`.
   private var slices = ContiguousArray(repeating: Counts(), count: capacity)
+  /// For each location that has made a lookup, a ring buffer of its part in those slices.
+  private var locations: ContiguousArray<ContiguousArray<(hits: Int32, lookups: Int32)>> = []
   private var last = 0
   /// The reads that have arrived at the database since the run began.
   public private(set) var databaseReads = 0
@@ -41,10 +43,28 @@ public struct CacheRecord: Sendable {
   /// The sum over the given slices. Those that are not kept count as empty.
   public func counts(in range: Range<Int>) -> Counts {
     var sum = Counts()
-    for slice in range.clamped(to: max(0, last + 1 - Self.capacity)..<last + 1) {
-      sum.add(slices[slice % Self.capacity])
-    }
+    for slice in range.clamped(to: kept) { sum.add(slices[slice % Self.capacity]) }
     return sum
+  }
+
+  /// The share of a location's lookups in these slices that were hits. Nil if it made none.
+  public func hitRatio(in range: Range<Int>, of location: Int) -> Double? {
+    guard location < locations.count else { return nil }
+    let own = range.clamped(to: kept).map { locations[location][$0 % Self.capacity] }
+    let lookups = own.reduce(0) { $0 + Double($1.lookups) }
+    return lookups > 0 ? own.reduce(0) { $0 + Double($1.hits) } / lookups : nil
+  }
+
+  private var kept: Range<Int> { max(0, last + 1 - Self.capacity)..<last + 1 }
+
+  @inline(__always)
+  mutating func countLookup(in location: Int, miss: MissReason?, at now: Instant) {
+    count(at: now) { if let miss { $0.missed(miss) } else { $0.hits += 1 } }
+    while locations.count <= location {
+      locations.append(ContiguousArray(repeating: (0, 0), count: Self.capacity))
+    }
+    locations[location][last % Self.capacity].lookups += 1
+    if miss == nil { locations[location][last % Self.capacity].hits += 1 }
   }
 
   @inline(__always)
@@ -61,9 +81,9 @@ public struct CacheRecord: Sendable {
   }
 
   @inline(never)
-  mutating func countBypass(at now: Instant) {
+  mutating func countBypass(in location: Int, at now: Instant) {
     bypassed += 1
-    count(at: now) { $0.missed(.serverDown) }
+    countLookup(in: location, miss: .serverDown, at: now)
   }
 
   /// Counts a stale read in the slice of the latest lookup, since its own has only just happened.
@@ -72,6 +92,7 @@ public struct CacheRecord: Sendable {
   private mutating func advance(to next: Int) {
     for slice in max(last + 1, next + 1 - Self.capacity)...next {
       slices[slice % Self.capacity] = Counts()
+      for location in locations.indices { locations[location][slice % Self.capacity] = (0, 0) }
     }
     last = next
   }

@@ -305,7 +305,7 @@ public struct Metrics: Sendable {
   /// nil if the client has already given up.
   mutating func lookedUp(phase: UInt32?, location: Int, miss: MissReason?, at now: Instant) {
     let hit = miss == nil
-    caches.count(at: now) { if let miss { $0.missed(miss) } else { $0.hits += 1 } }
+    caches.countLookup(in: location, miss: miss, at: now)
     count(location, phase ?? currentPhase) { metrics in
       if hit { metrics.cacheHits += 1 } else { metrics.cacheMisses += 1 }
     }

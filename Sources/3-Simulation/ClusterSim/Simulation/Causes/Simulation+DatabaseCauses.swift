@@ -117,9 +117,11 @@ extension Simulation.State {
       }
     }
     let leaderships = groups.servers.leaderships
-    return
-      (leaderships.last { $0.group == group + 1 && $0.until == nil }
-      ?? leaderships.last { $0.group == group + 1 })?.host
+    // A deposed leader can outlive its successor behind a partition, but no sender returns to it.
+    let reached = leaderships.last {
+      $0.group == group + 1 && $0.until == nil && !world.isBlocked(from: coordinator, to: $0.host)
+    }
+    return (reached ?? leaderships.last { $0.group == group + 1 })?.host
   }
 
   /// The group's new primary, if it has yet to replay the log that it had when it was promoted.

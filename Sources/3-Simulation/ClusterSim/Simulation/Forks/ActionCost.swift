@@ -18,13 +18,15 @@ public struct ActionCost: Sendable {
   /// How the action changed the latency of those that succeeded, or nil if that could be chance.
   public internal(set) var latency: LatencyChange?
   /// The acknowledged writes that each run lost from the action until the next fault or setting, or else until
-  /// up to 2s after `period`. Nil unless the action clearly adds some.
+  /// up to 2s after `period`, or the end of the conflicts after a heal. Nil unless the action clearly adds some.
   public internal(set) var lostWrites: (baseline: Int, actual: Int, until: Instant)?
   /// The acknowledged writes that each run was then going to overwrite, once its replicas converge.
   /// Nil unless the action clearly adds some.
   public internal(set) var doomedWrites: (baseline: Int, actual: Int)?
   /// The switches and modes that the action changed on the side, each as `path=value`.
   public internal(set) var sideEffects: [String] = []
+  /// Whether one of them has spread the reads over the replicas.
+  public internal(set) var spreadsReads = false
 }
 
 extension ActionCost {

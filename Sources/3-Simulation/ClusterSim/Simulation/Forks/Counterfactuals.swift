@@ -141,7 +141,11 @@ public struct Counterfactuals {
     oppositeCAPFork = fits && isNeeded ? fork(applying: earlier + [action] + opposite) : nil
     guard !joinsLast else { return entries[entries.count - 1].cost.actions.append(action) }
     var cost = ActionCost(actions: [action], at: now, isCompared: fits)
-    if !action.isSetting { cost.sideEffects = after.settings.modes(unlike: before.settings) }
+    if !action.isSetting {
+      cost.sideEffects = after.settings.modes(unlike: before.settings)
+      cost.spreadsReads =
+        before.settings.replication.reads != .any && after.settings.replication.reads == .any
+    }
     entries.append(
       Entry(
         cost: cost, baseline: fits ? fork(applying: earlier) : nil,
@@ -166,15 +170,23 @@ public struct Counterfactuals {
     if !faults.contains(where: \.isActive), let ended = faults.compactMap(\.endedAt).max() {
       entry.end = min(entry.end ?? ended, ended)
     }
+    let doomed = simulation.world.ledger.doomedWrites
+    // After a heal, writes are overwritten for as long as the replicas take to converge.
+    let isConverging =
+      doomed > 0 && entry.end == simulation.pastActions.last?.at
+      && faults.contains { !$0.isActive && $0.recovered == nil }
+      && entry.countsLosses(at: simulation.now)
+    if isConverging {
+      entry.lossDelay = max(entry.lossDelay, simulation.now - entry.end! + .seconds(1))
+    }
     let sum = entry.actualTally.sum(until: entry.end, in: simulation)
     if entry.pending.count > 1,
       entry.countsLosses(at: entry.pending.last!.at) == entry.countsLosses(at: simulation.now)
     {
       entry.pending.removeLast()
     }
-    let doomed = simulation.world.ledger.doomedWrites
-    entry.pending.append(
-      (simulation.now, sum, simulation.loss, doomed, entry.isClosed(entry.actualTally)))
+    let isFinal = entry.isClosed(entry.actualTally) && !isConverging
+    entry.pending.append((simulation.now, sum, simulation.loss, doomed, isFinal))
   }
 
   /// Performs the once-a-second updates if the main run has entered a new second.

@@ -30,7 +30,7 @@ public struct LatencyChange: Equatable, Sendable {
     return nil
   }
 
-  /// A quantile in nanoseconds, and the latencies within three standard errors of its rank.
+  /// A quantile in nanoseconds, and the latencies whose ranks can't be told from its own.
   private struct Estimate {
     let value: Int64
     let range: ClosedRange<Int64>
@@ -39,7 +39,8 @@ public struct LatencyChange: Equatable, Sendable {
     init?(_ quantile: Double, of latencies: LatencyHistogram) {
       let count = Double(latencies.count)
       guard count * (1 - quantile) >= 5 else { return nil }
-      let error = 3 * (quantile * (1 - quantile) / count).squareRoot()
+      // If half of the requests take 3ms and half 17ms, a few more of either make the median jump.
+      let error = max(3 * (quantile * (1 - quantile) / count).squareRoot(), (1 - quantile) / 5)
       value = latencies.quantile(quantile)!
       // A histogram's exact maximum may be from before the measured period, so stop one rank short.
       let highest = min(quantile + error, 1 - 1.5 / count)

@@ -56,7 +56,7 @@ extension ClientMetrics {
     + [
       .count(
         "conflicts",
-        "acknowledged writes discarded for a concurrent one; if leaderless, only by the time of their acknowledgment",
+        "acknowledged writes that a concurrent write overwrote; a leaderless cluster counts only those that were already overwritten when acknowledged",
         \.conflicts)
     ]
 

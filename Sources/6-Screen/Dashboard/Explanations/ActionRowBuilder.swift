@@ -1,0 +1,228 @@
+import CellUI
+import ClusterSim
+import Formatting
+import ScenarioFiles
+import Studies
+
+/// Puts together the row of the actions that one key press or one planned step has made.
+struct ActionRowBuilder {
+  private(set) var row: ActionRows.Row
+  private let scene: Scene
+  /// The indexes of the row's actions among those of the run.
+  private let pastActions: Range<Int>
+  private let first: PastAction
+  /// One action that stands for all of them.
+  private let action: Action
+  private var simulation: Simulation { scene.simulation }
+  private var isLatest: Bool { pastActions.upperBound == simulation.pastActions.count }
+
+  init(_ pastActions: Range<Int>, _ scene: Scene) {
+    self.scene = scene
+    self.pastActions = pastActions
+    first = scene.simulation.pastActions[pastActions.lowerBound]
+    action = ActionRows.combined(scene.simulation.pastActions[pastActions].map(\.action))
+    row = ActionRows.Row(
+      at: first.at, key: ActionRows.pressed(first, scene),
+      label: action.styledLabel(scene.simulation), short: action.shortLabel)
+    if case .set(let path, let value) = action { nameSetting(path, value) }
+    if first.isPlanned { row.label += .soft(" (planned)") }
+    if first.action.endsFault { describeRepair() } else { describeChange() }
+  }
+
+  // MARK: Settings
+
+  private mutating func nameSetting(_ path: String, _ value: String) {
+    if pastActions.count > 1 {
+      let labels = simulation.pastActions[pastActions].map(\.action.shortLabel)
+      row.label = .strong(labels.uniqued.joined(separator: ", "))
+    }
+    let initial = simulation.configuration.settings
+    if ["storage.r", "storage.w"].contains(path) {
+      let r = lastValue(of: "storage.r", before: pastActions.upperBound) ?? "\(initial.storage.r)"
+      let w = lastValue(of: "storage.w", before: pastActions.upperBound) ?? "\(initial.storage.w)"
+      row.short = "R=\(r) W=\(w)"
+      row.label = .strong(row.short)
+    }
+    let controls = scene.lesson?.lesson.steps.compactMap(\.control) ?? []
+    guard !first.isPlanned,
+      let control = controls.first(where: { $0.path == path && $0.index(of: value) != nil }),
+      let index = control.index(of: value)
+    else { return }
+    let earlier = lastValue(of: path, before: pastActions.lowerBound).flatMap(control.index(of:))
+    row.key = earlier ?? control.index(in: initial) ?? 0 > index ? "-" : "+"
+    if let name = control.name {
+      row.label = .strong("\(name): \(Lesson.Control.words(for: control.values[index]))")
+    }
+  }
+
+  /// The value that the run's actions before the index `end` last gave a setting, if any did.
+  private func lastValue(of path: String, before end: Int) -> String? {
+    for pastAction in simulation.pastActions[..<end].reversed() {
+      if case .set(path, let value) = pastAction.action { return value }
+    }
+    return nil
+  }
+
+  // MARK: Repairs
+
+  private mutating func describeRepair() {
+    row.relevance = .explainsPast
+    if let host = action.restartedHost,
+      let lasting = scene.disruptions.first(where: { $0.host == host && $0.at < first.at })?.action
+        .degradation
+    {
+      row.label += .soft(" (still \(lasting))")
+    }
+    // The counts are those of the whole cluster, so another fault would add to them.
+    guard isLatest, scene.disruptions.isEmpty, let now = scene.divergentKeys,
+      first.differingKeys > now
+    else { return }
+    row.effect = .bold(
+      "\(counted(first.differingKeys, "divergent key")), now \(NumberFormat.count(now))",
+      now == 0 ? .fresh : .stale)
+    if first.pendingHints > simulation.hintsWaiting {
+      let waiting = NumberFormat.count(simulation.hintsWaiting)
+      row.remark = Phrase("\(counted(first.pendingHints, "hint")), now \(waiting)")
+    }
+  }
+
+  // MARK: Faults and other changes
+
+  private mutating func describeChange() {
+    let cost = scene.counterfactuals.costs.last {
+      $0.at == first.at && $0.actions.contains(first.action)
+    }
+    let isActive = scene.disruptions.contains { fault in
+      let isKilled = scene.disruptions.contains {
+        $0.action.isCrash && $0.host == fault.host && $0.at > fault.at
+      }
+      return (fault.at == first.at || fault.action.isSameLoad(as: action)) && !isKilled
+    }
+    if isActive || action.changesMembers { row.relevance = .inEffect }
+    if let cost {
+      describe(cost)
+      rank(by: cost)
+    }
+    if first.action.changesMachines, isLatest { row.effect = progress }
+    if first.action.movesKeys { describeMovement() }
+    guard
+      let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
+    else { return }
+    row.effect = FaultEffect.phrase(of: fault, cost: cost, scene)
+    // Once all faults have ended, there is no other that could be mistaken for the cause.
+    if !scene.disruptions.isEmpty,
+      scene.diagnosis.blamedFaults.contains(where: { $0.at == fault.at })
+    {
+      row.relevance = .blamed
+    }
+    // Several faults that share a row may differ in what came before, and in when they end.
+    if pastActions.count == 1 { describeCircumstances(of: fault) }
+  }
+
+  private mutating func describe(_ cost: ActionCost) {
+    row.costs =
+      CostWording.parts(cost, in: simulation)
+      + cost.sideEffects.map { Phrase("sets " + $0) }
+    // Reading from replicas can matter more than the replica that was added, so it is never cut off.
+    if cost.spreadsReads {
+      row.label += .strong(", read from any")
+      row.short += ", reads=any"
+    }
+    // Each of two simultaneous actions is in the other's baseline.
+    if cost.baseline.share(\.unserved) >= Diagnosis.failingThreshold,
+      let other = scene.counterfactuals.costs.first(where: {
+        $0.at == cost.at && $0.actions != cost.actions && simulation.haveRequestsMet($0)
+      })
+    {
+      let name = ActionRows.combined(other.actions).shortLabel
+      row.costs.append(.soft("on top of " + (name == action.shortLabel ? "the other" : name)))
+    }
+    row.isNoisy = scene.isNoisy(cost)
+  }
+
+  private mutating func rank(by cost: ActionCost) {
+    func raises(_ count: KeyPath<Outcomes, Int>, by least: Double) -> Bool {
+      cost.actual.share(count) > cost.baseline.share(count) + least
+        && cost.actual.differs(from: cost.baseline, in: count)
+    }
+    let harmed = Harm.Kind.failedOrWaited.count
+    row.addedHarm = cost.actual.share(harmed) - cost.baseline.share(harmed)
+    let margin = min(Diagnosis.failingThreshold, cost.baseline.share(harmed))
+    let harms = raises(harmed, by: margin) || raises(\.stale, by: Diagnosis.staleThreshold)
+    if harms {
+      let incident = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
+      let isRecent = !action.isSetting && !scene.disruptions.isEmpty && first.at >= incident
+      row.relevance =
+        row.relevance == .inEffect ? .costly : isRecent ? .harmedEarlier : .explainsPast
+    }
+    if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
+    if cost.lostWrites != nil {
+      row.relevance = .costly
+      row.addedHarm = 1
+    }
+  }
+
+  private mutating func describeMovement() {
+    // Keys move for longer than it takes to press another key, so keep counting until the next
+    // action that can move keys too.
+    let next = simulation.pastActions[pastActions.upperBound...].first {
+      $0.action.movesKeys || $0.action.changesMachines
+    }
+    let moved = (next?.keysMoved ?? simulation.keysMoved) - first.keysMoved
+    let limit = next.map { " before \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
+    if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(limit) }
+    if case .decommission(let node) = first.action, moved == 0,
+      simulation.hostID(named: node).map(simulation.host)?.state != .left
+    {
+      row.effect = simulation.movement == nil ? "has no keys; draining" : "not done yet"
+    }
+    if next == nil, simulation.movement?.isBlocked == true {
+      row.label += .soft(" (stalled)")
+      row.effect = "waits for unavailable replicas"
+    }
+  }
+
+  /// Says which earlier or planned fault this one replaces, repeats or adds to, and how long it lasted.
+  private mutating func describeCircumstances(of fault: FaultTimeline) {
+    if let earlier = simulation.fault(replacedBy: fault) {
+      row.label += .soft(" (was \(earlier))")
+      row.short = "kill \(earlier) \(fault.host!)"
+    }
+    let isAdded = simulation.faults.contains {
+      $0.action.isPartition && $0.number < fault.number
+        && $0.endedAt.map { $0 > fault.at } ?? true
+    }
+    if fault.action.isPartition, isAdded, simulation.fault(repeatedBy: fault) == nil {
+      row.short = "another partition"
+      row.label = .strong("another ") + row.label
+    }
+    if let planned = simulation.plannedTime(of: fault) {
+      row.short += " early"
+      row.label += .soft(" (planned for \(NumberFormat.clock(wholeSeconds: planned)) anyway)")
+    }
+    if let original = simulation.fault(repeatedBy: fault) {
+      // Only a load lasts longer for being repeated.
+      if fault.action.record?.group != .load { row.costs = [] }
+      row.effect = .soft(
+        "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
+    } else if let earlier = simulation.load(replacedBy: fault) {
+      row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
+    }
+    guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
+      return
+    }
+    row.remark = fault.endedAt.map {
+      .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")
+    }
+  }
+
+  /// Describes a change that is still in progress, such as a machine that is starting. If no change
+  /// is in progress, returns the system's new monthly price.
+  private var progress: Phrase {
+    let changing = simulation.machines.filter { $0.phase != .serving && $0.phase != .down }
+    if let machine = changing.first { return Phrase("\(machine.name) is \(machine.phase)") }
+    return simulation.isChanging
+      ? "moving data" : Phrase("now \(NumberFormat.dollars(simulation.monthlyPrice)) a month")
+  }
+
+}
