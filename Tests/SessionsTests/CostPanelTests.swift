@@ -212,7 +212,7 @@ import Testing
   @Test func plannedActionThatLostWrites_keepsItsRow() throws {
     var screen = try ScriptedScreen(small: Catalog.find("power-failure", folder: nil))
     screen.expect(
-      "+4 D +6 S +4 H +7", says: ["@ kill bank (planned)  writes lost 0 →", "(crash at 00:10)"])
+      "+4 D +6 S +4 H +7", says: ["@ kill bank (planned)  writes lost 0 →", "lost (00:10)"])
   }
 
   @Test func rowsWithoutRoom_areCounted_andAKillOfADeadNodeIsNotAnnounced() throws {
@@ -344,5 +344,15 @@ import Testing
   @Test func undoneFlush_isNoHeal() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+3 P Enter +3 C +1 u +1", says: ["refill the caches"])
+  }
+
+  @Test func stuckFetches_makeAComparisonNoisy() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+11 Y +6 B +8", says: ["may be noise (coalescing)"])
+  }
+
+  @Test func baselineThatTheNextFaultHit_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
+    screen.expect("+10 Y +9 Down K +3", says: ["due to a later fault"])
   }
 }

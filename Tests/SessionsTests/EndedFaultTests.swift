@@ -10,7 +10,8 @@ import Testing
   @Test func burst_keepsItsFailures_whenAHotKeyOutlastsIt() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect(
-      "+4 B +12 Down K +3 w", says: ["(burst x5, hot key)"], not: ["include that overload"])
+      "+4 B +12 Down K +3 w", says: ["(burst x5, hot key)"],
+      not: ["include that overload", "full anyway"])
   }
 
   @Test func burstsRate_leavesTheTopRowAtOnce() throws {
@@ -74,7 +75,7 @@ import Testing
 
   @Test func kill_doesNotOverlapABurstThatFollowedItsFailures() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["filled the queues"], not: ["overlaps"])
+    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["full anyway"], not: ["overlaps"])
   }
 
   @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {

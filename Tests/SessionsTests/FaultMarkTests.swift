@@ -54,7 +54,7 @@ import Testing
 
   @Test func primaryWithoutItsLease_isStillThere() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+5 L +7 Y +6", says: ["✗ primary takes no writes"], not: ["✗ no primary"])
+    screen.expect("+5 L +7 Y +6", says: ["✗ no writable primary"], not: ["✗ no primary"])
   }
 
   @Test func sidesOfAPartition_areNamedByTheirNodes() throws {

@@ -64,7 +64,7 @@ import Testing
 
   @Test func nodeThatReturnsBehindAPartition_hasNotRecovered() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 P Enter +8 P Enter +9", says: ["diverged"], not: ["recovered from"])
+    screen.expect("+10 P Enter +8 P Enter +9", says: ["diverged"], not: ["replicas in sync"])
   }
 
   @Test func lossInAFailover_keepsItsTime_whenTheOldPrimaryReturns() throws {
@@ -330,5 +330,15 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
     let text = screen.text(after: "+3 P Enter +8 a +2")
     #expect(text.contains(/east .*% stale +west .*% stale/), "\(text)")
+  }
+
+  @Test func joiningNode_isNoStandIn() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak")
+    screen.expect("+16 A +5 K +6", says: ["a 0% reads ok"], not: ["a 100%"])
+  }
+
+  @Test func leaderBehindAPartition_leavesNoFalseGap() throws {
+    var screen = try ScriptedScreen(product: "cockroachdb", nodes: "3")
+    screen.expect("+4 P Enter +4 A +11", says: ["Leaders"], not: ["longest gap"])
   }
 }

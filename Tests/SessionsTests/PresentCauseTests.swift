@@ -460,4 +460,24 @@ import Testing
     var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=2,b=2,c=2")
     screen.expect("+2 P Enter +5 P Enter +6 w", says: ["separates n4 from the local clients"])
   }
+
+  @Test func primaryThatHasFallenBack_waitsForNoReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+7 L +7 w", says: ["Packet loss"], not: ["Replica unavailable"])
+  }
+
+  @Test func stuckFetch_namesCoalescing() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+11 Y +14 w", says: ["coalesced"])
+  }
+
+  @Test func partitionThatLeavesOnlyALossyNode_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "power-failure")
+    screen.expect("+12 L +5 P Enter +8 Down Down K +9", says: ["Worse with partition"])
+  }
+
+  @Test func faultThatAddsNothingToFullQueues_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    screen.expect("+2 A +14 L +7 w", says: ["Without that fault"])
+  }
 }

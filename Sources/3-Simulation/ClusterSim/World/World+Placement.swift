@@ -115,7 +115,11 @@ extension World {
     if settings.storage.partialQuorum { needed = 1 }
     let side = reach[location].count
     switch settings.storage.quorum {
-    case .sloppy: return min(side, settings.storage.n) >= needed
+    case .sloppy:
+      // A joining node stands in for no replica until it is on the ring.
+      let joining =
+        pendingPlacement == nil ? 0 : nodes(.joining).count(where: reach[location].contains)
+      return min(side - joining, settings.storage.n) >= needed
     case .strict:
       if side == ringMemberCount, pendingPlacement == nil {
         return min(side, settings.storage.n) >= needed

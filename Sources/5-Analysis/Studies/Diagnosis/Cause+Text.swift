@@ -96,6 +96,9 @@ extension Diagnosis.Finding {
     if kind == .cache, simulation.settings.cache.mode == .writeBack {
       return "the latest write was still in a write-back cache, or a cache had an older value"
     }
+    if isHotKey, let host = hosts.first, simulation.host(host).kind == .cache {
+      return "requests for one key overloaded the cache server " + simulation.host(host).name
+    }
     if isRetransmissionBurst(simulation.settings) {
       return
         "TCP held requests back, and released them in bursts that overflowed the server's queue"

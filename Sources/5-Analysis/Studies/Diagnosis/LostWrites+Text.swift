@@ -40,7 +40,8 @@ extension Simulation {
     guard !hasWritesInDoubt else {
       return "The count hasn't settled: some writes are on no disk, only in messages."
     }
-    return "The count hasn't settled: more will be overwritten when "
+    return
+      "The count hasn't settled: \(lostWrites.count > 0 ? "more" : "some") will be overwritten when "
       + (hintsWaiting > 0
         ? "\(counted(hintsWaiting, "hint has", "hints have")) been delivered."
         : "the replicas converge.")

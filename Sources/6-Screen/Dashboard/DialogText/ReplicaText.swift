@@ -22,7 +22,8 @@ enum ReplicaText {
         isMulti
           ? "no other primary (writes are replicated asynchronously, "
             + "\(scene.settings.replication.shipDelay) later)"
-          : waits(scene.settings.replication))
+          : servers.contains(where: \.hasFallenBack)
+            ? "no replica (semi-sync has fallen back to async)" : waits(scene.settings.replication))
     }
     let logs = servers.map { server -> LineWriter.Log in
       let mark = Words.server(server, .ascii, leader: scene.leaders.word)

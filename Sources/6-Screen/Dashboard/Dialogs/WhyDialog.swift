@@ -18,8 +18,6 @@ struct WhyDialog: Dialog {
   private let fault: FaultTimeline?
   private let hidesCause: Bool
   private let isMeasuring: Bool
-  /// Says that requests failed before that fault, whose causes now hide that.
-  private let earlierOverload: String?
   private let text: FindingText
 
   init(_ overlay: Overlay, _ scene: Scene) {
@@ -49,12 +47,11 @@ struct WhyDialog: Dialog {
         earlier.first { record.causes(in: $0..<$0 + 1).contains { $0.cause.fault == number } }
         ?? start
     }
-    earlierOverload = hidesCause ? nil : Why(scene).overload(before: fault)?.text
     let hidden = hidesCause ? FindingText.revealingKinds : []
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame).merging(
       hidden)
     present = scene.diagnosis.merging(hidden)
-    text = FindingText(diagnosis, present: present, scene)
+    text = FindingText(diagnosis, present: present, since: fault, scene)
     // The present causes come first, whatever each has cost.
     let current = (present.frequentFailures + present.mainFailures).map(\.kind)
     func rank(_ finding: Diagnosis.Finding) -> (Int, Int) {
@@ -106,7 +103,7 @@ struct WhyDialog: Dialog {
     ]
   }
   func height(width: Int) -> Int {
-    let losses = closingLines(width: width).count
+    let losses = closingLines(width: width).count + separation.count
     return findings.isEmpty
       ? 4 + losses
       : Self.firstRow + findings.count + meanings(width: width).joined().count + 1 + losses
@@ -168,11 +165,14 @@ struct WhyDialog: Dialog {
       ),
     ]
     .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
-    let earlier = earlierOverload.map { [Phrase($0 + " The rows include that overload.")] } ?? []
-    return counts + earlier + separation + Why.failedQueries(simulation) + lossLines(width: width)
+    let earlier =
+      findings.contains(where: \.fillsQueues)
+      ? [] : text.earlierOverload.map { [Phrase($0 + " The rows include that overload.")] } ?? []
+    return counts + earlier + Why.failedQueries(simulation) + lossLines(width: width)
   }
 
-  /// A line on the side that clients are on, if a partition runs through their data center.
+  /// A line on the side that clients are on, if a partition runs through their data center. It
+  /// comes last, and is the first that a small screen leaves out.
   private var separation: [Phrase] {
     let apart = simulation.storageViews.filter {
       $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
@@ -236,7 +236,7 @@ struct WhyDialog: Dialog {
     // On a small screen, the selected finding is explained, and then those that harm most now.
     let closing = closingLines(width: canvas.width)
     var meanings = meanings(width: canvas.width)
-    var excess = height(width: canvas.width) - 1 - canvas.height
+    var excess = height(width: canvas.width) - 1 - separation.count - canvas.height
     let byNeed = meanings.indices.reversed().sorted {
       present.share(of: findings[$0]) ?? 0 < present.share(of: findings[$1]) ?? 0
     }
@@ -265,7 +265,7 @@ struct WhyDialog: Dialog {
       canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
       y += 1 + meanings[index].count
     }
-    if showsLosses { canvas.lines(1, y, closing) }
+    if showsLosses { canvas.lines(1, y, closing + separation) }
   }
 
   /// The totals of the period, such as `30 requests failed.  65 stale reads.`

@@ -97,6 +97,7 @@ extension Action {
         ? "the last partition" : "partition"
     case .fault(let verb, let host, _): "\(verb) \(host)"
     case .outage: verb
+    case .promote(let node, _), .transfer(let node, _): "the promotion of \(node)"
     case .coldCache: "cold caches"
     default: label(simulation)
     }

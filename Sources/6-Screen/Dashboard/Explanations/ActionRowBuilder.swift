@@ -158,7 +158,7 @@ struct ActionRowBuilder {
     if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
     if cost.lostWrites != nil {
       row.relevance = .costly
-      row.addedHarm = 1
+      row.addedHarm = max(row.addedHarm, 0.5)
     }
   }
 

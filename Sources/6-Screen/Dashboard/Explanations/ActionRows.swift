@@ -37,7 +37,8 @@ struct ActionRows {
     var effect: Phrase?
     var remark: Phrase?
     var relevance = Relevance.past
-    /// By how much the action raised the share of requests that fail or wait. 1 if it lost writes.
+    /// By how much the action raised the share of requests that fail or wait. At least 0.5 if it
+    /// lost writes.
     var addedHarm = 0.0
     /// Whether the cost may be chance.
     var isNoisy = false

@@ -57,7 +57,12 @@ struct CauseText {
   /// The details that are particular to this cluster, if there are any.
   var specifics: [String]? {
     // They are about the present cluster, which an action may have changed since these requests.
-    let last = simulation.pastActions.last { !$0.action.isOperation }
+    let last = simulation.pastActions.last {
+      switch $0.action {
+      case .moveShard, .splitShard: false
+      default: !$0.action.isOperation
+      }
+    }
     return last.map { $0.at >= scene.diagnosis.end && !$0.action.endsFault } == true ? nil : present
   }
 

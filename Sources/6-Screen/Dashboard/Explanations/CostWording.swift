@@ -35,15 +35,19 @@ enum CostWording {
       ? simulation.promisesOfRun.clients.freshReads.hazards == [.cache]
       : causes.allSatisfy { $0.cause.kind == .cache }
     let pairs = kinds.flatMap { kind, word in
-      Self.pairs(kind, word, cost).map { phrase, isChanged in
-        (phrase: phrase + .soft(kind == .stale && isCached ? " (cache)" : ""), isChanged: isChanged)
-      }
+      Self.pairs(kind, word, cost, note: kind == .stale && isCached ? " (cache)" : "")
     }
-    var parts = pairs.filter(\.isChanged).map(\.phrase)
+    func phrases(_ change: Change) -> [Phrase] {
+      pairs.filter { $0.change == change }.map(\.phrase)
+    }
+    var parts = phrases(.large) + phrases(.small)
     let changed = parts.count
+    if changed > 0, includesLaterFault(cost, simulation) {
+      parts.append(.soft("some due to a later fault"))
+    }
     let lost = cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
-    parts += pairs.filter { !$0.isChanged }.map(\.phrase)
+    parts += phrases(.unclear)
     if parts.isEmpty, lost == nil, let doomed = cost.doomedWrites {
       let before = Phrase("conflicting writes \(NumberFormat.count(doomed.baseline)) → ")
       parts = [before + .strong(NumberFormat.count(doomed.actual))]
@@ -72,6 +76,15 @@ enum CostWording {
     return parts
   }
 
+  /// Whether the requests that a later fault hit in flight are much of either run's harm.
+  private static func includesLaterFault(_ cost: ActionCost, _ simulation: Simulation) -> Bool {
+    let later = simulation.faults.filter { $0.at > cost.at }.map(\.number)
+    let part = simulation.share(ofHarmIn: cost.period) { $0.fault.map(later.contains) == true }
+    let share = part * cost.actual.share(\.unserved)
+    let isMuch = part > 0.2 || 5 * share > cost.baseline.share(\.unserved)
+    return isMuch && share >= Diagnosis.failingThreshold / 2
+  }
+
   /// Whether an action raises one of the two shares and lowers the other, so that either alone would
   /// mislead. For a setting such as a timeout, that exchange is the point.
   private static func tradesWaitsForFailures(_ cost: ActionCost) -> Bool {
@@ -93,10 +106,15 @@ enum CostWording {
   /// A smaller share that is alike in both runs is mostly of requests that the next action hit.
   private static let minUnchanged = 0.05
 
+  /// How much an action changes a share. A narrow row keeps the large changes.
+  private enum Change { case large, small, unclear }
+
   /// The pairs for a harm that is frequent in either run, or that the action clearly changes.
-  private static func pairs(_ kind: Harm.Kind, _ word: String, _ cost: ActionCost) -> [(
-    phrase: Phrase, isChanged: Bool
-  )] {
+  private static func pairs(_ kind: Harm.Kind, _ word: String, _ cost: ActionCost, note: String)
+    -> [(
+      phrase: Phrase, change: Change
+    )]
+  {
     cost.actual.harms(kind).compactMap { after in
       let (without, with) = (cost.baseline.of(after.requests), cost.actual.of(after.requests))
       let (before, isChanged) = (
@@ -112,7 +130,10 @@ enum CostWording {
       let phrase =
         Phrase("\(whose)\(word) \(NumberFormat.percent(before)) → ")
         + Phrase(NumberFormat.percent(after.share), style)
-      return (phrase, isChanged)
+      return (
+        phrase + .soft(note),
+        !isChanged ? .unclear : abs(after.share - before) < 0.05 ? .small : .large
+      )
     }
   }
 

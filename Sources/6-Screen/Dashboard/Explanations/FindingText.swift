@@ -15,10 +15,22 @@ struct FindingText {
   private var aggravatingActions: [Cause.Kind: [Action]] = [:]
   /// For each lack of replicas, the faults that had taken some away when the last of its own began.
   private var jointFaults: [Cause.Kind: [FaultTimeline]] = [:]
+  /// For each kind of cause whose fault adds nothing to full queues, the harm without that fault.
+  private var harmsAnyway: [Cause.Kind: Double] = [:]
   /// What the row "Why" would say about each frequent cause if it had the room.
   private let details: [(finding: Diagnosis.Finding, text: String)]
+  /// Says that requests failed before the faults, whose causes now hide that.
+  let earlierOverload: String?
 
-  init(_ diagnosis: Diagnosis, present: Diagnosis, _ scene: Scene) {
+  init(_ diagnosis: Diagnosis, present: Diagnosis, since fault: FaultTimeline?, _ scene: Scene) {
+    let why = Why(scene)
+    // If the row "Why" gives the share before a later fault, this is that same figure.
+    earlierOverload =
+      scene.hidesCause
+      ? nil
+      : why.overload(before: fault).map {
+        (why.overload(before: scene.disruptions.first) ?? $0).text
+      }
     simulation = scene.simulation
     self.diagnosis = diagnosis
     self.present = present
@@ -30,6 +42,9 @@ struct FindingText {
     }
     for finding in diagnosis.failures {
       guard let last = finding.faults.map(\.at).max() else { continue }
+      if finding.faults.count == 1 {
+        harmsAnyway[finding.kind] = scene.harm(evenWithout: finding.faults[0])
+      }
       let blocking = scene.blockingFaults(at: last + .milliseconds(1))
       if finding.kind.isLackOfReplicas { jointFaults[finding.kind] = finding.faults + blocking }
       if finding.kind == .noLeader, scene.leaders.groups == 1,
@@ -84,7 +99,7 @@ struct FindingText {
     let isStorm =
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
     let ending =
-      isStorm ? ", most of them retries." : finding.sideEffect + burst(during: finding) + "."
+      isStorm ? ", most of them retries." : queues(behind: finding)
     return cause.capitalizedFirst + ending + waiting(in: finding)
       + (detail.map { " Now: \($0)." } ?? "")
   }
@@ -95,9 +110,26 @@ struct FindingText {
       ?? (isHotNow && !finding.isMostly(.hotKey) && !hidesCause ? "a hot key" : nil)
   }
 
+  /// Ends a cause's sentence, and says how it harmed the requests that didn't need the faulty host.
+  private func queues(behind finding: Diagnosis.Finding) -> String {
+    guard finding.fillsQueues else { return "." }
+    if let earlierOverload {
+      return ". Many met queues that were full anyway\(burst(during: finding)). " + earlierOverload
+    }
+    if let share = harmsAnyway[finding.kind] {
+      return
+        ". Many met full queues. Without that fault, \(NumberFormat.percent(share)) fail or wait too."
+    }
+    let cache = simulation.metrics.caches.counts(in: diagnosis.window)
+    let coalescing =
+      2 * cache.coalesced > cache.misses && !hidesCause
+      ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
+    return finding.sideEffect + burst(during: finding) + "." + coalescing
+  }
+
   /// Names a burst that helped to fill the queues. The requests record only the other fault.
   private func burst(during finding: Diagnosis.Finding) -> String {
-    guard finding.fillsQueues, !hidesCause, !finding.faults.isEmpty else { return "" }
+    guard !hidesCause, !finding.faults.isEmpty else { return "" }
     let burst = simulation.faults.filter(\.action.isBurst).last {
       let slices = Diagnosis.slice(at: $0.at)..<Diagnosis.slice(at: $0.endedAt ?? simulation.now)
       return Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window)).count(of: finding)

@@ -48,7 +48,11 @@ struct Headline {
   /// the two are one share.
   private var harms: [Harm] {
     let all = diagnosis.harms
-    guard Set(all.map(\.kind)).isSuperset(of: [.failed, .waited]) else { return all }
+    let kinds = Set(all.map(\.kind))
+    let (failed, waited) = (diagnosis.outcomes.failed, diagnosis.outcomes.waited)
+    // A share that is too small to report alone can still be much of the sum.
+    let areAlike = !kinds.isSubset(of: [.stale]) && 4 * min(failed, waited) > max(failed, waited)
+    guard kinds.isSuperset(of: [.failed, .waited]) || areAlike else { return all }
     return diagnosis.outcomes.harms(.failedOrWaited) + all.filter { $0.kind == .stale }
   }
 

@@ -5,17 +5,23 @@ import Studies
 
 /// Says when and why the run lost acknowledged work. Panel 1 has the total.
 enum Losses {
+  private struct Part {
+    var count: Int
+    /// Nil for the conflicts that a heal has decided.
+    var cause: LostWrite.Cause?
+  }
+
   /// Wordings from long to short, such as `20 lost at the heal, 3 more in conflicts`. The shorter ones
   /// leave out the smallest parts: `20 of 23 lost at the heal`. Empty if nothing is lost.
   static func wordings(_ simulation: Simulation) -> [Phrase] {
     let lost = simulation.lostWrites
     let atHeals = lostAtHeals(simulation)
-    let writes =
-      ([(atHeals, "at the heal")]
-      + lost.causes.map {
-        (lost.count($0) - ($0 == .conflict ? atHeals : 0), reason($0, simulation))
-      })
-      .filter { $0.0 > 0 }.sorted { $0.0 > $1.0 }
+    let byCause = lost.causes.map {
+      Part(count: lost.count($0) - ($0 == .conflict ? atHeals : 0), cause: $0)
+    }
+    let writes = ([Part(count: atHeals)] + byCause).filter { $0.count > 0 }.sorted {
+      $0.count > $1.count
+    }
     let items = simulation.items.lost
     let others =
       (items > 0 ? ["\(counted(items, "item")) lost"] : [])
@@ -23,12 +29,22 @@ enum Losses {
         "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
       }
     return (0..<others.count + writes.count).reversed().map { last in
-      let shown = writes.prefix(max(0, last + 1 - others.count))
-      let whole = shown.count < writes.count ? " of \(NumberFormat.count(lost.count))" : ""
+      var shown = writes.prefix(max(0, last + 1 - others.count))
+      // The losses at a heal are conflicts too.
+      if !shown.contains(where: { $0.cause == nil }),
+        let index = shown.firstIndex(where: { $0.cause == .conflict })
+      {
+        shown[index].count += atHeals
+      }
+      let whole =
+        shown.reduce(0) { $0 + $1.count } < lost.count
+        ? " of \(NumberFormat.count(lost.count))" : ""
       let parts =
         others.prefix(last + 1)
-        + shown.enumerated().map {
-          "\(NumberFormat.count($1.0))\($0 == 0 ? whole + " lost" : " more") \($1.1)"
+        + shown.enumerated().map { index, part in
+          let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
+          return
+            "\(NumberFormat.count(part.count))\(index == 0 ? whole + " lost" : " more") \(when)"
         }
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }
@@ -40,7 +56,7 @@ enum Losses {
       $0.action.isCrash && $0.host.flatMap(simulation.hostID).map(simulation.host)?.kind == .tier
     }
     return crashes.count == 1
-      ? " (crash at \(NumberFormat.clock(wholeSeconds: crashes[0].at)))" : ""
+      ? " (\(NumberFormat.clock(wholeSeconds: crashes[0].at)))" : ""
   }
 
   /// The conflicts between the end of each partition and the recovery from it.

@@ -31,7 +31,9 @@ enum RecentEvents {
         found[found.count - 1].hostEvent?.hosts = (event.hosts + later.hosts).uniqued.sorted {
           ($0.count, $0) < ($1.count, $1)
         }
-      } else {
+      } else if found.last.map({
+        $0.at.second != entry.at.second || text($0, simulation) != text(entry, simulation)
+      }) != false {
         found.append(entry)
       }
     }
@@ -68,6 +70,8 @@ enum RecentEvents {
     where fault.degradation == .lossy
       || fault.host.flatMap(simulation.hostID).map(simulation.host)?.state == .left:
       "the replicas are in sync"
+    case .recovered(let fault, let time)? where fault.isPartition:
+      "replicas in sync \(NumberFormat.duration(seconds: time.seconds)) after the heal"
     case .recovered(let fault, let time)?:
       "recovered from \(fault.noun(simulation)), "
         + "\(NumberFormat.duration(seconds: time.seconds)) after the fault ended"

@@ -21,14 +21,28 @@ extension Scene {
   /// can fill the queues with requests that wait for a gray node.
   private func costlyActions(behind kind: Cause.Kind, in slices: Range<Int>) -> [Action] {
     counterfactuals.costs.filter { cost in
-      guard cost.period.overlaps(slices) else { return false }
-      let part = simulation.share(ofHarmIn: cost.period) { $0.kind == kind }
+      let own = blockingFaults.filter { $0.at == cost.at && cost.actions.contains($0.action) }.map(
+        \.number)
+      let isPresent = cost.period.overlaps(slices)
+      guard isPresent || !own.isEmpty else { return false }
+      // An earlier fault's own harm may be over, but it goes on leaving no way around another's.
+      let part = simulation.share(ofHarmIn: cost.period) {
+        $0.kind == kind && (isPresent || $0.fault.map(own.contains) == false)
+      }
       let count = Harm.Kind.failedOrWaited.count
       let harm = part * cost.actual.share(count)
       return part > 0.5 && harm >= Diagnosis.failingThreshold
         && harm > 2 * cost.baseline.share(count)
         && cost.actual.differs(from: cost.baseline, in: count)
     }.flatMap(\.actions)
+  }
+
+  /// The share that failed or waited in the run without a fault, if the fault added hardly any.
+  func harm(evenWithout fault: FaultTimeline) -> Double? {
+    let cost = counterfactuals.costs.last { $0.at == fault.at && $0.actions.contains(fault.action) }
+    guard let cost, cost.period.overlaps(diagnosis.window) else { return nil }
+    let without = cost.baseline.share(\.unserved)
+    return without > 0.9 * cost.actual.share(\.unserved) ? without : nil
   }
 
   /// Whether the two shares of a cost differ, and that may be chance.
@@ -42,13 +56,15 @@ extension Scene {
 
 extension Simulation {
   /// Whether packet loss causes much of the harm in these slices. Its stalls come and go for seconds
-  /// at a time, so two runs that both have it differ by chance.
+  /// at a time, so two runs that both have it differ by chance. So do those of a gray node that now
+  /// and then gets the one fetch that many cache misses share.
   ///
   /// - Parameter compared: The faults that the other run lacks, whose harm is the point.
   func isNoisy(in slices: Range<Int>, besides compared: [FaultTimeline] = []) -> Bool {
-    let lossy = faults.filter { $0.action.degradation == .lossy }.map(\.number)
+    let erratic: [Degradation?] = settings.cache.coalesce ? [.lossy, .gray] : [.lossy]
+    let numbers = faults.filter { erratic.contains($0.action.degradation) }.map(\.number)
     let noise = share(ofHarmIn: slices) { cause in
-      (cause.kind == .packetLoss || cause.fault.map(lossy.contains) == true)
+      (cause.kind == .packetLoss || cause.fault.map(numbers.contains) == true)
         && !compared.contains { $0.number == cause.fault }
     }
     return noise > 1.0 / 3
@@ -61,7 +77,7 @@ extension Simulation {
   }
 
   /// The share of the failed and waiting requests of these slices that have such a cause.
-  fileprivate func share(ofHarmIn slices: Range<Int>, where matches: (Cause) -> Bool) -> Double {
+  func share(ofHarmIn slices: Range<Int>, where matches: (Cause) -> Bool) -> Double {
     let all = metrics.outcomes.causes(in: slices).filter { !$0.cause.kind.isStale }
     let counts = [all.filter { matches($0.cause) }, all].map { $0.reduce(0) { $0 + $1.count } }
     return Double(counts[0]) / Double(max(1, counts[1]))

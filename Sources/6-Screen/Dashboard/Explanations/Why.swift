@@ -73,7 +73,9 @@ struct Why {
     func sentence(_ causes: [Diagnosis.Finding], naming: ([FaultTimeline]) -> String) -> Phrase {
       let parts = causes.map {
         // A request records only one of the faults that took its quorum or its leader.
-        let lacksVotes = blocking.count > 1 && scene.leaders.groupLeaders.contains(nil)
+        let isElected =
+          scene.settings.storage.engine == .raft || scene.settings.replication.failsOverByItself
+        let lacksVotes = isElected && blocking.count > 1 && scene.leaders.groupLeaders.contains(nil)
         let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && lacksVotes
         let faults = isJoint ? blocking : CauseText($0, scene).faults.filter { $0.at < change }
         let named =

@@ -60,7 +60,11 @@ enum CostPanel: Panel {
       let amount = rows.count < limit ? "+\(hidden)" : "more"
       let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? amount + " hidden" : "")
       let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
-      let warning: Phrase = isNoisy ? .soft("differences may be noise (packet loss)") : ""
+      let isLossy =
+        scene.settings.network.loss > 0
+        || scene.simulation.faults.contains { $0.action.degradation == .lossy }
+      let source = isLossy ? "packet loss" : "coalescing"
+      let warning: Phrase = isNoisy ? .soft("differences may be noise (\(source))") : ""
       drawTitle(
         title, warning: warning, hidden: more, notes: [lead, hasPair ? legend : "", undo], scene,
         &canvas)

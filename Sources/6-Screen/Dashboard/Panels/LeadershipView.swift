@@ -121,6 +121,12 @@ enum LeadershipView {
   private static func longestGap(_ leaderships: [Leadership], _ scene: Scene) -> [String]? {
     var longest = SimDuration.zero
     for leadership in leaderships {
+      // Behind a partition, the old leader keeps its role while it serves nobody, so no gap is known.
+      let isApart = scene.simulation.faults.contains {
+        $0.action.isPartition && $0.at <= leadership.from
+          && leadership.from <= $0.endedAt ?? scene.now
+      }
+      if isApart { return nil }
       guard let fault = scene.simulation.faults.last(where: { $0.at <= leadership.from }),
         let previous = leaderships.last(where: {
           $0.group == leadership.group && $0.from < leadership.from

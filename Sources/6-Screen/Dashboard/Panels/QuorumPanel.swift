@@ -298,7 +298,8 @@ enum QuorumPanel: Panel {
         case (true, true) where served == nil && isFailing && isLeaderGray:
           .bold("≈ gray \(scene.leaders.word)", .failed)
         // Where requests fail, a check mark needs a measurement of this key's.
-        case (true, true) where served == nil && isFailing: .soft(isQuorum ? means : "")
+        case (true, true) where served == nil && isFailing:
+          .soft(isQuorum && reached >= needed ? "(enough)" : "")
         case (true, true):
           served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
@@ -327,6 +328,7 @@ enum QuorumPanel: Panel {
       let line = start + count
       let isHeldUp =
         can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
+        && storage.engine == .leaderless
       let lacksLocalOnes = can.reads && !can.writes && storage.writeLevel.isLocal && !isLocal
       let reason = isHeldUp ? " while it moves" : lacksLocalOnes ? " (too few local)" : ""
       // Enough replicas beside "no writes" would be a contradiction.

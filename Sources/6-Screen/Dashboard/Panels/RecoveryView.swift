@@ -32,7 +32,9 @@ enum RecoveryView {
   /// is predicted by a fork that runs ahead of the simulation.
   private static func outlook(_ scene: Scene) -> Phrase {
     guard let keys = scene.divergentKeys else { return .soft("-") }
-    guard keys > 0 else { return "none: the replicas have converged" }
+    guard keys > 0 else {
+      return scene.replicationFactor > 1 ? "none: the replicas have converged" : "none"
+    }
     var words = Phrase.bold("\(NumberFormat.count(keys)) now", .stale)
     if let converged = scene.counterfactuals.recovery.convergedAt, converged > scene.now {
       words += Phrase(", will be 0 within \(Int((converged - scene.now).seconds.rounded(.up)))s")

@@ -143,11 +143,12 @@ extension AppReducer {
   mutating func toggleQuorum() {
     let choice = simulation.settings.oppositeCAPSettings
     guard !choice.isEmpty else {
-      return say(
+      say(
         .note,
         simulation.settings.storage.engine == .leaderless
           ? "To change these quorums, set storage.read_level and storage.write_level."
           : "This engine's quorum size is fixed. Press O to open another cluster.")
+      return state.limitMessage(from: simulation.now)
     }
     for change in choice { inject(change) }
   }

@@ -86,7 +86,7 @@ struct ReplicaTree {
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 2, bottom: 1)) { part in
       if let leader { return drawName(leader, &part, x: 0, y: 0) }
       let word = scene.leaders.word
-      let lack = members.contains(where: \.isPrimary) ? "✗ \(word) takes no writes" : "✗ no \(word)"
+      let lack = members.contains(where: \.isPrimary) ? "✗ no writable \(word)" : "✗ no \(word)"
       let problem = isSplit ? "✗ split brain" : lack
       part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }
@@ -118,7 +118,9 @@ struct ReplicaTree {
     guard let entries = member.entries, entries > 0 || isRunning else { return "lag -" }
     guard entries > 0 else { return "caught up" }
     // Without a leader, nothing is written, so the age of what a member lacks is only that outage's.
-    guard !marks.hasLeaders || members.contains(where: \.leads) else {
+    // The same goes for the last writes of one of several primaries that has stopped.
+    let areAllRunning = members.allSatisfy { scene.simulation.host($0.host).state == .up }
+    guard marks.hasLeaders ? members.contains(where: \.leads) : areAllRunning else {
       return isRunning ? "\(NumberFormat.compact(entries)) behind" : "lag -"
     }
     // A former primary lacks only the new one's first writes, which says nothing about its own.

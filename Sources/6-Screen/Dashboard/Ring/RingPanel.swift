@@ -93,6 +93,9 @@ enum RingPanel: Panel {
   private static func heading(_ scene: Scene, _ marks: RingMarks) -> (String, [String]) {
     guard !marks.model.isOneShard else {
       let isPrimary = scene.settings.storage.engine == .primaryReplica
+      if scene.simulation.replicaGroups.joined().contains(where: \.hasFallenBack) {
+        return ("Replication", ["semi-sync, now async", "now async"])
+      }
       let mode = isPrimary ? scene.settings.replication.mode.rawValue : "1 shard"
       return ("Replication", isPrimary ? ["1 shard, " + mode, mode] : [mode])
     }

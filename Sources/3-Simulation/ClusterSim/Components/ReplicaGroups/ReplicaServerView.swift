@@ -12,6 +12,8 @@ public struct ReplicaServerView: Sendable, Equatable {
   public let isServing: Bool
   /// Whether the primary has replayed its whole log, regardless of whether it holds a lease.
   public var isReady = true
+  /// Whether this is a semi-synchronous primary that has stopped waiting for its replicas.
+  public var hasFallenBack = false
   public var timeline = 1
   /// `last` is the index of the last entry in the server's log. `applied` is the index of the last
   /// entry that the server has applied.

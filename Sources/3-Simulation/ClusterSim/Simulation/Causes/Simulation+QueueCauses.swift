@@ -269,7 +269,9 @@ extension Simulation.State {
         if isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
           // If the host has time to spare, neither slowness nor load can explain its full queue.
           let isIdle = kind == .storage && world.hosts[host.index].utilization < Self.saturation
-          if isActive, isIdle, world.settings.network.transport == .tcp { return cause }
+          // And when the link heals, all that it has held back arrives at once.
+          let isRelease = fault.timeline.endedAt.map { $0 <= start + .seconds(1) }
+          if isRelease ?? isIdle, world.settings.network.transport == .tcp { return cause }
           triggering.append(cause)
         }
         // When a partition heals, the replicas catch up on top of the clients' load.

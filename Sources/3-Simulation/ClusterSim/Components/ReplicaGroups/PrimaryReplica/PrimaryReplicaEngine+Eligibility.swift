@@ -78,7 +78,8 @@ extension PrimaryReplicaEngine {
           || node.exceptions.lag(of: $0.slot) > 0
           || isMajority && node.exceptions.nonVoting.contains($0.slot))
     }
-    return (isMajority ? node.majorityWriteSize - 1 : node.semiSyncSize, excluded.map(\.host))
+    let semiSyncSize = node.waitsForReplicas ? node.semiSyncSize : 0
+    return (isMajority ? node.majorityWriteSize - 1 : semiSyncSize, excluded.map(\.host))
   }
 
   /// A replica that synchronous writes wait for, although it lags on purpose.

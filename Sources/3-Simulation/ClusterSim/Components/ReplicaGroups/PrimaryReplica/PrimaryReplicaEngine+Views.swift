@@ -49,6 +49,7 @@ extension PrimaryReplicaEngine {
         host: server.host, isRunning: runs,
         role: node.role == .primary && runs ? .primary : .replica,
         isServing: runs && node.serves(now: world.clock(of: server.host)), isReady: node.isReady,
+        hasFallenBack: runs && node.role == .primary && !node.waitsForReplicas,
         timeline: node.disk.log.lastTimeline.number, last: node.last, applied: node.applied,
         lagEntries: lag.entries, lag: lag.age, isDivergent: isDivergent,
         isBlank: node.disk.isBlank, counts: server.counts,
