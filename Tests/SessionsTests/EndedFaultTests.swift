@@ -11,7 +11,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect(
       "+4 B +12 Down K +3 w", says: ["(burst x5, hot key)"],
-      not: ["include that overload", "full anyway"])
+      not: ["include that overload", "Full queues held up"])
   }
 
   @Test func burstsRate_leavesTheTopRowAtOnce() throws {
@@ -75,7 +75,7 @@ import Testing
 
   @Test func kill_doesNotOverlapABurstThatFollowedItsFailures() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["full anyway"], not: ["overlaps"])
+    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["Full queues held up"], not: ["overlaps"])
   }
 
   @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {

@@ -480,4 +480,19 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
     screen.expect("+2 A +14 L +7 w", says: ["Without that fault"])
   }
+
+  @Test func uniformKeys_areNeverPopular() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    screen.expect("+7 a +5 P Enter +11", says: ["32% of keys"], not: ["popular"])
+  }
+
+  @Test func cacheThatHidesALostQuorum_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+12 P Enter +8", says: ["but the cache serves"])
+  }
+
+  @Test func laterKillThatTookAQuorum_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect("+17 Down Down K +9 Down K +7 w", says: ["kill n3)"])
+  }
 }

@@ -136,7 +136,7 @@ import Testing
 
   @Test func overloadThatAFaultHides_isMentioned() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect("+4 L +5 w", says: ["full anyway", "Before any fault"])
+    screen.expect("+4 L +5 w", says: ["Full queues held up", "Before any fault"])
   }
 
   @Test func conflictsThatHintsDelay_areAnnounced() throws {

@@ -46,6 +46,11 @@ public struct Diagnosis: Sendable {
       return others.total * 50 >= count
     }
 
+    /// Whether 2% of these requests or more ran into this fault.
+    public func isPartlyDue(to fault: FaultTimeline) -> Bool {
+      counts.filter { $0.cause.fault == fault.number }.total * 50 >= count
+    }
+
     /// Whether the finding of another period would count these requests.
     public func hasSameCause(as other: Finding) -> Bool {
       (kind, tier, isLate) == (other.kind, other.tier, other.isLate)

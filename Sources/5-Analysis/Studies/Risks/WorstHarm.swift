@@ -14,6 +14,8 @@ public struct WorstHarm: Equatable, Sendable {
   public let stillWaiting: Int
   /// Whether the requests of a lasting harm wait for several seconds before they fail.
   private let failsAfterWait: Bool
+  /// Whether nearly all of the harmed requests are in `stillWaiting`.
+  private let areWaitsOpen: Bool
   /// The time for which the requests were observed.
   private let observed: SimDuration
   /// Whether a lasting share will go on changing after that time.
@@ -55,8 +57,8 @@ public struct WorstHarm: Equatable, Sendable {
         + ($0.kind == kind ? "" : " " + $0.kind.verb)
     }
     let end = NumberFormat.duration(seconds: until.seconds)
-    // "Wait for 500ms" would read like the length of a wait, which is over a second.
-    if kind == .waited, start == nil, until < .seconds(2) {
+    // "Wait for 500ms" would read like the length of a wait, which is over a second, or has no end yet.
+    if kind == .waited, start == nil, until < .seconds(2) || areWaitsOpen {
       return "wait, in the first \(end)" + (rest ?? "")
     }
     return (start == end ? "\(verb) briefly at " : period) + end + (rest ?? "")
@@ -148,6 +150,7 @@ extension WorstHarm {
     let latest = sum(range.suffix(Diagnosis.slice(at: .second(6))))
     failsAfterWait = isLasting && self.kind == .failed && latest.stalled > latest.failed
     stillWaiting = isLasting ? 0 : whole.stalled
+    areWaitsOpen = 10 * stillWaiting > 9 * whole.waited
     observed = OutcomeRecord.slice * slices.count
     // Replicas that can't reach each other differ on ever more keys, so a stale share doesn't hold.
     isUnsettled = kind == .stale || isRising && outcomes.share(kind.count) < 0.95

@@ -264,8 +264,14 @@ extension CauseText {
     let lack = "\(who) can't reach a quorum"
     let wordings = ["\(lack) (\(quorum)) for \(keys)", "\(lack) for \(keys)"]
     // A few popular keys can get nearly all requests, so that the share of keys would mislead.
-    guard best > 0, scene.diagnosis.share(of: finding) ?? 0 >= 1 - worst + 0.2 else {
-      return wordings
+    // The requests that only met full queues were for any key.
+    let direct = 1 - Double(finding.count(with: .queued)) / Double(finding.count)
+    let share = direct * (scene.diagnosis.share(of: finding) ?? 0)
+    guard best > 0, share >= 1 - worst + 0.2 else {
+      let hitRatio = simulation.metrics.caches.hitRatio(in: scene.diagnosis.window, of: 0) ?? 0
+      guard names.count == 1, 2 * share < 1 - worst, hitRatio > 0.5 else { return wordings }
+      let cached = ", but the cache serves \(NumberFormat.percent(hitRatio)) of reads"
+      return (wordings + ["for " + keys]).map { $0 + cached } + wordings
     }
     let popular = blockedHotKey.map { "the hot key " + $0 } ?? "the most popular keys"
     return ["\(lack) (\(quorum)) for \(popular)", "\(lack) for \(popular)"]

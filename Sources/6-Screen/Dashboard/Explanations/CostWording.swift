@@ -82,7 +82,8 @@ enum CostWording {
     let part = simulation.share(ofHarmIn: cost.period) { $0.fault.map(later.contains) == true }
     let share = part * cost.actual.share(\.unserved)
     let isMuch = part > 0.2 || 5 * share > cost.baseline.share(\.unserved)
-    return isMuch && share >= Diagnosis.failingThreshold / 2
+    return isMuch && cost.actual.differs(from: cost.baseline, in: \.unserved)
+      && share >= Diagnosis.failingThreshold / 2
   }
 
   /// Whether an action raises one of the two shares and lowers the other, so that either alone would

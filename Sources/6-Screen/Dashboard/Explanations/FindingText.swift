@@ -41,7 +41,8 @@ struct FindingText {
       aggravatingActions[kind] = scene.aggravatingActions(of: kind, in: diagnosis)
     }
     for finding in diagnosis.failures {
-      guard let last = finding.faults.map(\.at).max() else { continue }
+      guard !finding.faults.isEmpty else { continue }
+      let last = (finding.faults + simulation.faults.filter(finding.isPartlyDue)).map(\.at).max()!
       if finding.faults.count == 1 {
         harmsAnyway[finding.kind] = scene.harm(evenWithout: finding.faults[0])
       }
@@ -98,10 +99,10 @@ struct FindingText {
       + (faults.isEmpty ? "" : " (\(faults))")
     let isStorm =
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
-    let ending =
-      isStorm ? ", most of them retries." : queues(behind: finding)
-    return cause.capitalizedFirst + ending + waiting(in: finding)
-      + (detail.map { " Now: \($0)." } ?? "")
+    let sentences =
+      isStorm
+      ? cause.capitalizedFirst + ", most of them retries." : addingQueues(to: cause, finding)
+    return sentences + waiting(in: finding) + (detail.map { " Now: \($0)." } ?? "")
   }
 
   private func detail(of finding: Diagnosis.Finding) -> String? {
@@ -110,21 +111,23 @@ struct FindingText {
       ?? (isHotNow && !finding.isMostly(.hotKey) && !hidesCause ? "a hot key" : nil)
   }
 
-  /// Ends a cause's sentence, and says how it harmed the requests that didn't need the faulty host.
-  private func queues(behind finding: Diagnosis.Finding) -> String {
-    guard finding.fillsQueues else { return "." }
-    if let earlierOverload {
-      return ". Many met queues that were full anyway\(burst(during: finding)). " + earlierOverload
+  /// Makes a sentence of a cause, and says what harmed the requests that didn't need the faulty host.
+  private func addingQueues(to cause: String, _ finding: Diagnosis.Finding) -> String {
+    guard finding.fillsQueues else { return cause.capitalizedFirst + "." }
+    let without = harmsAnyway[finding.kind].map {
+      "Without that fault, \(NumberFormat.percent($0)) fail or wait too."
     }
-    if let share = harmsAnyway[finding.kind] {
-      return
-        ". Many met full queues. Without that fault, \(NumberFormat.percent(share)) fail or wait too."
+    // The fault must not be said to have filled queues that are full without it.
+    if let anyway = earlierOverload ?? without {
+      let queued = NumberFormat.count(finding.count(with: .queued))
+      return "Full queues held up or rejected \(queued) of these\(burst(during: finding)). "
+        + "In the other cases, \(cause). \(anyway)"
     }
     let cache = simulation.metrics.caches.counts(in: diagnosis.window)
     let coalescing =
       2 * cache.coalesced > cache.misses && !hidesCause
       ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
-    return finding.sideEffect + burst(during: finding) + "." + coalescing
+    return cause.capitalizedFirst + finding.sideEffect + burst(during: finding) + "." + coalescing
   }
 
   /// Names a burst that helped to fill the queues. The requests record only the other fault.

@@ -91,13 +91,16 @@ struct HeadlineState {
       + [limit.capitalizedFirst]
   }
 
-  /// Whether slowness is all that clients suffer, and they had about as much just before the faults.
+  /// Whether slowness is all that clients suffer, and they had about as much before or without the faults.
   private var wasAsSlowBefore: Bool {
-    guard diagnosis.harms.isEmpty, scene.lesson == nil,
-      let before = faults.first.flatMap(scene.diagnosis(before:))
-    else { return false }
     let share = diagnosis.outcomes.share(\.slow)
-    return share >= Harm.Kind.slow.threshold && before.outcomes.share(\.slow) > 0.8 * share
+    guard diagnosis.harms.isEmpty, scene.lesson == nil, share >= Harm.Kind.slow.threshold,
+      let first = faults.first
+    else { return false }
+    let without = scene.counterfactuals.costs.last { $0.at == first.at }?.baseline
+    return [scene.diagnosis(before: first)?.outcomes, without].contains {
+      $0?.share(\.slow) ?? 0 > 0.8 * share
+    }
   }
 
   private var withoutFaults: [String] {

@@ -31,7 +31,7 @@ extension Scene {
       }
       let count = Harm.Kind.failedOrWaited.count
       let harm = part * cost.actual.share(count)
-      return part > 0.5 && harm >= Diagnosis.failingThreshold
+      return part > 0.5 && harm >= Diagnosis.failingThreshold / 2
         && harm > 2 * cost.baseline.share(count)
         && cost.actual.differs(from: cost.baseline, in: count)
     }.flatMap(\.actions)

@@ -31,9 +31,10 @@ enum SuggestedKeys {
     if scene.bottleneck != nil,
       scene.diagnosis.mainFailures.first?.isBurstAtHeal(scene.settings) != true
     {
-      // More machines don't relieve the few that hold a hot key.
+      // More machines don't relieve the few that hold a hot key, or those that are moving keys.
       let isHotKey = scene.diagnosis.mainFailures.first?.isHotKey == true
-      return [("I", "what would help most?")] + (isHotKey ? [] : [("9", "add machines")]) + keys
+      return [("I", "what would help most?")]
+        + (isHotKey || scene.simulation.movement != nil ? [] : [("9", "add machines")]) + keys
     }
     return keys + [
       ("K", "kill \(scene.selectedName)"), ("P", "partition the network"), ("x", "list all faults"),

@@ -152,11 +152,13 @@ enum CostPanel: Panel {
     var y = 1
     let latest = rows.indices.filter { rows[$0].at == rows[0].at }
     // Harms count in tenths, so that similar rows don't trade places by chance.
-    let ranks = rows.map { ($0.relevance, $0.relevance > .inEffect ? Int($0.addedHarm * 10) : 0) }
+    let ranks = rows.map { ($0.relevance, $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0) }
     let ranked = rows.indices.sorted { ranks[$0] > ranks[$1] }
     // The user waits for the result of a key, but a planned action matters less than the harm's cause.
     let isPlanned = rows.first?.key == ActionRows.plannedMark && !scene.isMeasuring
-    let blamed = ranked.filter { isPlanned && rows[$0].relevance == .blamed }
+    let blamed = ranked.filter {
+      isPlanned && rows[0].relevance < .costly && rows[$0].relevance == .blamed
+    }
     let shown = (blamed + latest + ranked).uniqued.prefix(1 + older).sorted().map { rows[$0] }
     for row in shown {
       row.draw(&canvas, y)

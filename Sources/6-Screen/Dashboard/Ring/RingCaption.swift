@@ -196,7 +196,7 @@ struct RingCaption {
     let change =
       rebalance.joining.map { "\(marks.name($0)) \(isOver ? "joined" : "joins")" }
       ?? rebalance.leaving.map {
-        "\(marks.name($0)) \(scene.simulation.host($0).state == .left ? "left" : "leaves")"
+        "\(marks.name($0)) \(scene.simulation.host($0).state == .left ? "left" : isOver ? "is draining" : "leaves")"
       }
     let general = isOver ? "rebalanced" : "rebalancing"
     var lines = [Phrase.strong(change ?? general)]

@@ -262,7 +262,8 @@ extension Simulation.State {
           world.hosts[$0.index].kind == kind
             || (world.hosts[$0.index].kind == .cache && kind == .storage)
         }
-        if shiftsLoad, fault.timeline.at <= start { shifting.append(cause) }
+        // Keys that are moving add far more.
+        if shiftsLoad, ring.move == nil, fault.timeline.at <= start { shifting.append(cause) }
       case .links:
         // Lost messages are retransmitted in bursts, which can fill a busy host's queue.
         let client = world.clients[Int(world.hosts[host.index].location)].host
