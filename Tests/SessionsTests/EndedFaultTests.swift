@@ -82,4 +82,10 @@ import Testing
     var screen = try ScriptedScreen(product: "couchdb", nodes: "3", "workload.rate=600")
     screen.expect("+9 Down K +7 Down K +2 P Enter +2", says: ["waited, but fewer since."])
   }
+
+  /// The only majority needs followers with 460 conflicting entries, at a round trip of 18ms.
+  @Test func divergedRaftLogs_areRepairedInAFewRoundTrips() throws {
+    var screen = try ScriptedScreen(builtIn: "etcd-stale")
+    screen.expect("+9 P Enter +9 Down Down K +17", says: ["No requests are failing"])
+  }
 }

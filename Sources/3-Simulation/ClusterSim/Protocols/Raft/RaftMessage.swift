@@ -13,7 +13,7 @@ package struct RaftMessage {
   /// it is the last matching index, or the index at which the leader should retry. In `snapshot`,
   /// it is the last index that the snapshot covers.
   package var index: UInt64 = 0
-  /// The term of the entry at `index`.
+  /// The term of the entry at `index`. A reply has 0, unless the logs conflict.
   package var indexTerm: UInt32 = 0
   /// In an `append` message and its reply, the sender's commit index.
   var commit: UInt64 = 0

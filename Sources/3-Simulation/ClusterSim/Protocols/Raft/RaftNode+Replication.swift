@@ -71,6 +71,7 @@ extension RaftNode {
         hint -= 1
       }
       reply.index = hint
+      if hint >= disk.log.base { reply.indexTerm = disk.log.term(at: hint) }
     } else {
       appendEntries(message)
       reply.index = message.index + UInt64(message.entries.count)
@@ -248,7 +249,13 @@ extension RaftNode {
       reply.probedIndex < max(progress[slot].next, disk.log.start + 1)
     else { return }
     progress[slot].probing = true
-    progress[slot].next = max(progress[slot].match + 1, min(reply.index + 1, reply.probedIndex))
+    // If the follower's entry is from term 1, none of this log's entries from term 2 can match it or
+    // an earlier one. Probing them in turn would take a round trip each.
+    var index = min(reply.index, reply.probedIndex - 1, disk.log.lastIndex)
+    while reply.indexTerm > 0, index > disk.log.start, disk.log.term(at: index) > reply.indexTerm {
+      index -= 1
+    }
+    progress[slot].next = max(progress[slot].match, index) + 1
     if progress[slot].next <= disk.log.start {
       sendSnapshot(to: slot, now, &effects)
     } else {
