@@ -478,7 +478,7 @@ import Testing
 
   @Test func faultThatAddsNothingToFullQueues_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
-    screen.expect("+2 A +14 L +7 w", says: ["Without that fault"])
+    screen.expect("+2 A +14 L +7 w", says: ["% fail or wait too"])
   }
 
   @Test func uniformKeys_areNeverPopular() throws {
@@ -494,5 +494,15 @@ import Testing
   @Test func laterKillThatTookAQuorum_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     screen.expect("+17 Down Down K +9 Down K +7 w", says: ["kill n3)"])
+  }
+
+  @Test func electionsUnderPacketLoss_areNotAHealedPartitions() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect("+12 S +13 L +2", says: ["n1 loses 20%"], not: ["was partitioned", "has healed"])
+  }
+
+  @Test func strandedWrites_areNoLag() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+10 B +7 P Enter +7 A +5", says: ["Lost writes"], not: ["Replica lag"])
   }
 }

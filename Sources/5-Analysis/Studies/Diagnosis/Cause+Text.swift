@@ -32,7 +32,7 @@ extension Cause.Kind {
     case .falseSuspicion: "the failure detector had marked a working node down"
     case .shardMove: "the key's shard was being moved"
     case .unresponsive: "the request went to a server that was not responding"
-    case .unreachable: "the request went to a server on the other side of a partition"
+    case .unreachable: "the request needed a server on the other side of a partition"
     case .noServer: "the client or load balancer had marked all of its servers as down"
     case .packetLoss: "messages were lost, and requests waited too long for them"
     case .slow: "requests waited too long for a slow server or link"

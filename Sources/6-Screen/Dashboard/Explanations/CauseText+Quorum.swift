@@ -279,6 +279,9 @@ extension CauseText {
 
   var noReplica: [String]? {
     guard isActive else { return fault == nil ? nil : inFlight }
+    if scene.leaders.groups == 1, scene.situation.isPartitioned, let who = affectedLocations {
+      return ["clients in \(who) reach no working replica"]
+    }
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {
       let isApart = scene.situation.isPartitioned && !settings.storage.countsLocalReplicas

@@ -92,7 +92,7 @@ struct CauseText {
       ["requests were sent across the partition"]
     case .unreachable:
       isActive
-        ? ["requests went to \(hosts), across the partition", "the partition blocked requests"]
+        ? ["requests waited for \(hosts), across the partition", "the partition blocked requests"]
         : inFlight
     case .noServer: noServer
     case .packetLoss where fault != nil && !isActive && settings.network.transport == .tcp:

@@ -28,6 +28,8 @@ enum Losses {
       + simulation.workLostInTiers.map {
         "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
       }
+    // After a count of items, a bare number would seem to be a part of it.
+    let noun = others.isEmpty ? "" : plural(lost.count, " write", " writes")
     return (0..<others.count + writes.count).reversed().map { last in
       var shown = writes.prefix(max(0, last + 1 - others.count))
       // The losses at a heal are conflicts too.
@@ -44,7 +46,7 @@ enum Losses {
         + shown.enumerated().map { index, part in
           let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
           return
-            "\(NumberFormat.count(part.count))\(index == 0 ? whole + " lost" : " more") \(when)"
+            "\(NumberFormat.count(part.count))\(index == 0 ? whole + noun + " lost" : " more") \(when)"
         }
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }

@@ -256,6 +256,10 @@ extension Simulation.State {
         .filter { suspects.contains($0.number) }
         .max { $0.endedAt ?? $0.at < $1.endedAt ?? $1.at }?.number
     }
+    // Lost heartbeats go on causing elections, long after another fault's have been decided.
+    let lossy = self.troubles(from: leader, to: followers, inquiry).first { $0.kind == .packetLoss }
+    let isBlocked = missing.contains { $0.fault == fault }
+    if isRaft, !isBlocked, let number = lossy?.fault { fault = number }
     // A coordinator that has just come back can have missed a failover or the move of a shard.
     if !isSteady, fault == nil { fault = recentObstacle(from: leader, to: coordinator)?.fault }
     let isPlanned = injected.pastActions.reversed().prefix { world.now - $0.at < .seconds(5) }

@@ -189,7 +189,9 @@ extension Simulation.State {
       let holder = ahead.first(where: { world.reachable(reader, $0) }),
       let crash = faults.first(where: { $0.timeline.isActive && $0.down?.contains(holder) == true })
     {
-      return Cause(.replica, host: holder, fault: crash.timeline.number)
+      let isStranded = world.ledger.lost.isStranded(
+        world.hosts[holder.index].store.get(operation.key).value)
+      return Cause(isStranded ? .lostWrite : .replica, host: holder, fault: crash.timeline.number)
     }
     var (outage, lag): (Cause?, Cause?)
     for host in replicas + [reader] {
