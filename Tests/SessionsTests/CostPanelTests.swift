@@ -22,7 +22,7 @@ import Testing
 
   @Test func removalThatIsStuck_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+15 Down Y +9 Down Down K +7", says: ["remove n1 (planned) (stalled)"])
+    screen.expect("+15 Down Y +9 Down Down K +7", says: ["remove n1 (planned), stalled"])
   }
 
   /// With R=1 W=1, the dead node can be removed, which ends its fault in that run only.
@@ -212,7 +212,7 @@ import Testing
   @Test func plannedActionThatLostWrites_keepsItsRow() throws {
     var screen = try ScriptedScreen(small: Catalog.find("power-failure", folder: nil))
     screen.expect(
-      "+4 D +6 S +4 H +7", says: ["@ kill bank (planned)  writes lost 0 →", "lost (00:10)"])
+      "+4 D +6 S +4 H +7", says: ["@ kill bank (planned)  lost 0 →", "lost (00:10)"])
   }
 
   @Test func rowsWithoutRoom_areCounted_andAKillOfADeadNodeIsNotAnnounced() throws {
@@ -296,7 +296,7 @@ import Testing
 
   @Test func joinThatNeedsDeadReplicas_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "kill-one")
-    screen.expect("+7 K +14 A +9", says: ["add n9 (stalled)"])
+    screen.expect("+7 K +14 A +9", says: ["add n9, stalled"])
     screen.expect("U +5", says: ["add n9"], not: ["stalled"])
   }
 
@@ -328,7 +328,7 @@ import Testing
 
   @Test func removalThatNeedsDeadMembers_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "split-brain")
-    screen.expect("+12 D +8 Down K +3 Down K +8", says: ["remove n1 (stalled)"])
+    screen.expect("+12 D +8 Down K +3 Down K +8", says: ["remove n1, stalled"])
   }
 
   @Test func causeOfTheHarm_keepsItsRowBeforeAPlannedAction() throws {
@@ -353,6 +353,21 @@ import Testing
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    screen.expect("+10 Y +9 Down K +3", says: ["due to a later fault"])
+    screen.expect("+10 Y +9 Down K +3", says: ["some hit by a later fault"])
+  }
+
+  @Test func plannedPartitionThatAKeyRepeats_hasItsWholeCost() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect("+4 D +6 P Enter +5", says: ["failed 0% →"])
+  }
+
+  @Test func requestsThatOnlyTheNextFaultHit_areNoCost() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "a=2,b=2,c=2")
+    screen.expect("+4 Down Down K +7 P Enter +9", says: ["first 7.0s: no measurable cost"])
+  }
+
+  @Test func nothingToHeal_endsWithAPlannedFault() throws {
+    var screen = try ScriptedScreen(builtIn: "bridge")
+    screen.expect("+18 U +3", says: ["partitioned"], not: ["nothing to heal"])
   }
 }

@@ -76,7 +76,7 @@ import Testing
   @Test func keyWithoutAMeasurement_getsNoCheckMark() throws {
     var screen = try ScriptedScreen(
       product: "redis-cluster", nodes: "east=2,west=1", "workload.rate=600")
-    screen.expect("+2 L +4 B +7", says: ["east reaches 1/1"], not: ["✓", "% served", "% in time"])
+    screen.expect("+2 L +4 B +7", says: ["east reaches 1/1"], not: ["✓", "% served", "1/1, "])
   }
 
   @Test func oneWayPartition_namesTheBlockedDirection() throws {

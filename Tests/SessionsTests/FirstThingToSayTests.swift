@@ -216,7 +216,7 @@ import Testing
     var screen = try Self.cluster(
       "cluster: {nodes: {east: 2, west: 1}}", "workload: {rate: 100}", "network: {between: 250ms}",
       "storage: {timeout: 200ms}")
-    screen.expect("+4", says: ["east reaches 3/3 ✓ quorum", "west reaches 3/3 0% served"])
+    screen.expect("+4", says: ["east reaches 3/3 ✓ quorum", "west reaches 3/3, 0% served"])
   }
 
   @Test(arguments: [
@@ -263,7 +263,7 @@ import Testing
 
   @Test func switchThatChangesNothing_isNotSuggested() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "a=2,b=1")
-    screen.expect("+2 P Enter +6", says: ["With a"], not: ["switch to"])
+    screen.expect("+2 P Enter +6", says: ["With key a"], not: ["switch to"])
   }
 
   @Test func convergedReplicas_areNotStillRecovering() throws {

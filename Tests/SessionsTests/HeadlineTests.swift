@@ -88,4 +88,9 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
     screen.expect("+9 Down K +6", says: ["n2 down, but distance is the bottleneck"])
   }
+
+  @Test func oneLaterFailure_doesNotReviveThoseThatEnded() throws {
+    var screen = try ScriptedScreen(builtIn: "cache-loss")
+    screen.expect("+8 K +6 Y +9", says: ["failed, but fewer since"])
+  }
 }

@@ -97,7 +97,7 @@ import Testing
   @Test func keyOfASickShard_isNotServed() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
     let text = screen.text(after: "+2 L +12")
-    #expect(text.contains(/3\/3 \d\d?% in time/), "\(text)")
+    #expect(text.contains(/3\/3, \d\d?% in time/), "\(text)")
   }
 
   @Test func quorumLargerThanTheRing_isNotBlamedOnDeadNodes() throws {

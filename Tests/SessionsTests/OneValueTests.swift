@@ -128,7 +128,7 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["No node was in charge"],
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["could not reach a working"],
       not: ["No replica can get"])
   }
 
@@ -148,7 +148,7 @@ import Testing
   @Test func clientsThatReachThePrimary_areNotSaidToLackIt() throws {
     var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=1,b=1,c=1")
     screen.expect(
-      "+2 :partition_peers_n3 +4", says: ["c reaches 3/3 100% served", "has a reachable primary"],
+      "+2 :partition_peers_n3 +4", says: ["c reaches 3/3, 100% served", "has a reachable primary"],
       not: ["can't be both"])
   }
 
@@ -340,5 +340,21 @@ import Testing
   @Test func leaderBehindAPartition_leavesNoFalseGap() throws {
     var screen = try ScriptedScreen(product: "cockroachdb", nodes: "3")
     screen.expect("+4 P Enter +4 A +11", says: ["Leaders"], not: ["longest gap"])
+  }
+
+  @Test func ring_countsAGrayNodeAgainstTheQuorum() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
+    screen.expect("+17 Y +2 Down K +4", says: ["100% no writes"])
+  }
+
+  @Test func handfulOfKeys_isCountedOnTheRing() throws {
+    var screen = try ScriptedScreen(builtIn: "read-write-back")
+    screen.expect("+2 D +6 P Enter +6 Down Down K +9", says: ["east 0/3 keys"])
+  }
+
+  @Test func lostTransfers_areNoLostWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "power-failure")
+    screen.expect(
+      "+15", says: [" 0 lost", "acknowledged transfers are lost"], not: ["writes lost"])
   }
 }

@@ -5,16 +5,6 @@ import Testing
 
 /// The row "Why" blames what harms clients now, and nothing that merely happened nearby.
 @Suite struct PresentCauseTests {
-  @Test func evenSplit_needsNoDeadVoter_butAMajorityNeedsThemAll() throws {
-    var even = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
-    even.expect(
-      "+2 K +2 P Enter +8 w", says: ["No quorum: clients can't reach a quorum"],
-      not: ["n1 is down, so", "but n1"])
-    var shards = try ScriptedScreen(builtIn: "shard-split")
-    shards.expect(
-      "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
-  }
-
   /// The history has four timeouts at the kill, and 19 when the popular key expires.
   @Test func deadReplica_isNotBlamedForAStampede() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
@@ -70,27 +60,6 @@ import Testing
     screen.expect("+2 P Enter +3 P Enter +3", says: ["partitioned twice: n1 ╱ n2 n3 ╱ n4 n5"])
   }
 
-  @Test func primaryWhoseShardHasMoved_isNotWaitedFor() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+11 Down Down K +2", says: ["requests", "to n3"], not: ["failover timeout"])
-  }
-
-  @Test func grayPrimary_isNamedBesideAPartition() throws {
-    var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+6 P Enter +11 Down Y +8", says: ["unavailable: n2 has a gray failure, and the"])
-  }
-
-  @Test func leadersThatAPartitionKeepsDeposing_areNotSaidToBeUnreachable() throws {
-    var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    screen.expect("+14 w", says: ["elections keep"], not: ["from the new leader"])
-  }
-
-  @Test func changeOfPrimaryAtAHeal_isNotBlamedOnAnEarlierKill() throws {
-    var screen = try ScriptedScreen(builtIn: "split-brain")
-    screen.expect(
-      "+7 Down Down K +14", says: ["the network was partitioned"], not: ["(n3 is down)"])
-  }
-
   @Test func isolatedCoordinator_isNamedBesideADeadNode() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+1 :partition_peers_n1 +4 Down Down K +5", says: ["use n1 as coordinator"])
@@ -99,11 +68,6 @@ import Testing
   @Test func writesLostWithACache_areNotBlamedOnANode() throws {
     var screen = try ScriptedScreen(builtIn: "write-back-loss")
     screen.expect("+9 Down Down K +4 B +12 w", says: ["had been lost (kill c-east)."])
-  }
-
-  @Test func restartedNodeWithAnOldShardMap_isNotCalledAChangeOfPrimary() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+31", says: ["n2 is back, but"], not: ["a change of primary"])
   }
 
   @Test func requestsForwardedToADeadFormerReplica_haveACause() throws {
@@ -116,23 +80,9 @@ import Testing
     screen.expect("+4 K +37", says: ["at the heal"], not: ["which overloads"])
   }
 
-  @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
-    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect(
-      "+10 P Enter +10 P Enter +3 w", says: ["can't reach it across the partition"],
-      not: ["had yet to learn"])
-  }
-
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Even without gray n1, as many wait: packet loss."])
-  }
-
-  /// n1 is partitioned from its peers, but serves until the node timeout fences it.
-  @Test func masterThatStillServes_lacksNoQuorum() throws {
-    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "dc=6", "workload.rate=600")
-    screen.expect(
-      "+8 P Down Enter +8 L +5", says: ["Why    Packet loss"], not: ["No quorum"])
+    screen.expect("+3 L +4 Y +2", says: ["Without gray n1, as many would wait now (packet loss)."])
   }
 
   @Test func readsThatWaitAtTheCDN_haveTheCauseBehindIt() throws {
@@ -168,12 +118,6 @@ import Testing
     screen.expect("+5 H +9 Down Down K +5 Down Y +8", says: ["Worse with n3 down."])
   }
 
-  @Test func primaryThatDiesBehindAPartition_isNamed() throws {
-    var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "east=2,west=1")
-    let text = screen.text(after: "+3 P Enter +5 P Enter +4 K +7")
-    #expect(text.contains(/Why [^\n]*n1 is down/), "\(text)")
-  }
-
   @Test func hotKeyThatHasJustEnded_isInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect("+2 Y +4 H +10", says: ["user:1 was hot until 00:16"])
@@ -186,18 +130,6 @@ import Testing
     screen.expect("w", says: ["No local replica"], not: ["No replica responds"])
   }
 
-  @Test func endlessElections_areNoFinishedFailover() throws {
-    var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    screen.expect(
-      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["had yet to learn"])
-  }
-
-  @Test func leadersThatWereNotReplaced_areNotCalledReplaced() throws {
-    var screen = try ScriptedScreen(product: "kafka", nodes: "a=1,b=1,c=1", "workload.rate=600")
-    screen.expect(
-      "+3 P Enter +4 H +7", says: ["clients in c can't reach it"], not: ["just replaced"])
-  }
-
   /// The dead n3 is in another group, which still has its majority.
   @Test func lostQuorum_namesTheFaultsThatMatter() throws {
     var screen = try ScriptedScreen(builtIn: "federation")
@@ -207,17 +139,6 @@ import Testing
   @Test func overloadFromBeforeTheFaults_isNotBlamedOnThem() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
     screen.expect("+5 L +4", says: ["Before any fault, 4"])
-  }
-
-  @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
-    var screen = try ScriptedScreen(product: "etcd", nodes: "3")
-    screen.expect("+2 P Enter +8 Down Y +11", says: ["gray failure votes but stores nothing"])
-  }
-
-  /// n1 is fenced at 18s, after the diagnosed requests have begun.
-  @Test func fencing_explainsNoEarlierRequests() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
-    screen.expect("+5 Down K +13", says: ["clients in b can't reach it"], not: ["n1 is fenced"])
   }
 
   @Test func deadShardBesideAPartition_isNotTheOnlyCause() throws {
@@ -237,12 +158,6 @@ import Testing
     #expect(text.contains(/Why +No replica responds: [^\n]*n1[^\n]*gray/), "\(text)")
   }
 
-  @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    let text = screen.text(after: "+10 L +3 C +8")
-    #expect(text.contains(/Why +Packet loss: [^\n]*(no primary|is fenced)/), "\(text)")
-  }
-
   @Test func quorumLostToAPartitionAndAKill_namesTheKill() throws {
     var screen = try ScriptedScreen(builtIn: "partition")
     screen.expect("+22 K +4", says: ["partitioned and n1 is down, so clients can't reach a quorum"])
@@ -253,20 +168,10 @@ import Testing
     screen.expect("+10 L +3 S +6 Down K +8", says: ["n2 is down", "Packet loss: n1 loses 20%"])
   }
 
-  @Test func primaryThatPacketLossFences_isNamed() throws {
-    var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+10 Down L +2 Down L +4", says: ["n1 is fenced until it can renew its lease"])
-  }
-
   @Test func grayNodeThatRequestsRunInto_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(builtIn: "skewed-clocks")
     let text = screen.text(after: "+9 K +2 Down Y +3 P Enter +4")
     #expect(text.contains(/Why [^\n]*n2 gray/), "\(text)")
-  }
-
-  @Test func failoverWithoutAMajority_namesEveryMissingVoter() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+6 B +8 K +6 S +7", says: ["n1 and n2 are down, and no replica can get"])
   }
 
   /// Each dead node lowers the shares of keys that the sentence gives.
@@ -280,27 +185,10 @@ import Testing
     screen.expect("+2 K +5 Down K +2", says: ["1/3 local"])
   }
 
-  @Test func shortWhy_keepsTheFaultBehindRepeatedElections() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("raft-one-way", folder: nil))
-    screen.expect("+7 B +8 Down Y +7", says: ["replacing the leaders (n2 gray)"])
-  }
-
   @Test func unreachableNodeWithoutWords_doesNotLookDead() throws {
     var screen = try ScriptedScreen(small: Catalog.find("raft-dc-outage", folder: nil))
     let text = screen.text(after: "+6 P Enter +3 Down Down K +2 Down Y +5")
     #expect(text.contains(/n6 [^a-z\n]*✂/) && text.contains(/n3 +✗/), "\(text)")
-  }
-
-  @Test func grayLeaderThatStays_outranksAnotherGroupsElections() throws {
-    var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    screen.expect(
-      "+2 P Enter +7 H +8 Down Y +9", says: ["n2 leads but never responds"], not: ["keep replacing"]
-    )
-  }
-
-  @Test func partition_isNotBlamedForTheClientsOfAGrayPrimary() throws {
-    var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 P Enter +2 Down Y +11", says: ["keeps clients from"], not: ["all clients"])
   }
 
   @Test func killThatMakesQuorumsWaitForASlowNode_isNamed() throws {
@@ -384,11 +272,6 @@ import Testing
     sparse.expect("+2 K +2", says: ["% of the ring", "lost a replica"], not: ["% of keys"])
   }
 
-  @Test func primaryOnTheSideOfTheLeaseStore_saysWhyItStays() throws {
-    var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3,b=3")
-    screen.expect("+2 P Enter +16", says: ["n1 still renews its lease"], not: ["fenced after"])
-  }
-
   @Test func conflictsThatABurstAdds_outrankAHarmlessSlowNode() throws {
     var screen = try ScriptedScreen(product: "cassandra", nodes: "6", "workload.rate=600")
     screen.expect("+3 S +3 B +7", says: ["last-write-wins kept one"], not: ["within the timeout"])
@@ -412,12 +295,6 @@ import Testing
     screen.expect("+9 Down Y +11", says: ["Before 00:20", "(n2 gray"], not: ["(n2 is down)"])
   }
 
-  @Test func grayVoterBesideAPartition_sharesTheBlame() throws {
-    var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    let text = screen.text(after: "+7 Down Y +7 Down Y +6 P Enter +3")
-    #expect(text.contains(/No quorum: .*partition/), "\(text)")
-  }
-
   @Test func quorumOfMovingKeys_isThatOfWrites() throws {
     var screen = try ScriptedScreen(builtIn: "read-write-back")
     screen.expect("+2 P Enter +13 D +4", says: ["write quorum:"], not: ["for 0% of keys"])
@@ -429,26 +306,10 @@ import Testing
       "+6 H +6 a +4", says: ["Failures are rising", "Slow responses:"], not: ["within the timeout"])
   }
 
-  @Test func promotionWithoutReplicas_namesThem() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+11 a +9 Down Down K +9", says: ["needs a replica (n2 and n3 down)"])
-  }
-
   @Test func overloadAtAHeal_isNotAnOldOne() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
       "+3 P Enter +8 U +1", says: ["all at once at the heal"], not: ["still overloaded"])
-  }
-
-  @Test func deadSuccessor_isNotHiddenByTheDeposedMaster() throws {
-    var screen = try ScriptedScreen(builtIn: "jepsen-redis")
-    screen.expect(
-      "+11 Down Down K +5", says: ["Master unavailable: n3 is down"], not: ["a key has one master"])
-  }
-
-  @Test func groupWithoutReplicas_doesNotBlameManualFailover() throws {
-    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+17", says: ["its replicas are down too"], not: ["and failover is manual"])
   }
 
   @Test func faultThatBeginsAsAnotherEnds_continuesItsIncident() throws {
@@ -459,11 +320,6 @@ import Testing
   @Test func partitionThroughADataCenter_saysWhereItsClientsAre() throws {
     var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=2,b=2,c=2")
     screen.expect("+2 P Enter +5 P Enter +6 w", says: ["separates n4 from the local clients"])
-  }
-
-  @Test func primaryThatHasFallenBack_waitsForNoReplica() throws {
-    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+7 L +7 w", says: ["Packet loss"], not: ["Replica unavailable"])
   }
 
   @Test func stuckFetch_namesCoalescing() throws {
@@ -496,13 +352,18 @@ import Testing
     screen.expect("+17 Down Down K +9 Down K +7 w", says: ["kill n3)"])
   }
 
-  @Test func electionsUnderPacketLoss_areNotAHealedPartitions() throws {
-    var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    screen.expect("+12 S +13 L +2", says: ["n1 loses 20%"], not: ["was partitioned", "has healed"])
-  }
-
   @Test func strandedWrites_areNoLag() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect("+10 B +7 P Enter +7 A +5", says: ["Lost writes"], not: ["Replica lag"])
+  }
+
+  @Test func hotKeyWithoutAWriteQuorum_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+5 K +9 C +8", says: ["blocks the hot key user:1"])
+  }
+
+  @Test func clientsWhoseNodesWereRemoved_useAnotherDataCenter() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=2,b=1")
+    screen.expect("+2 Down Down K +6 D +5", says: ["Clients in b now use another data center"])
   }
 }

@@ -148,4 +148,35 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect("+12 K +9 L +7 w", says: ["n4 and n8 serve"], not: ["n1, n4 and n8"])
   }
+
+  @Test func smallChangeUnderPacketLoss_isNoAggravation() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    screen.expect("+11 L +5 A +7 w", says: ["Packet loss"], not: ["worse with add"])
+  }
+
+  @Test func overloadThatPrecedesABurst_isOnlyMostlyDueToIt() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+10 C +5 Down K +6 B +2 w", says: ["mostly burst x5"])
+  }
+
+  @Test func timeoutsBehindACacheAfterPacketLoss_areDueToIt() throws {
+    var screen = try ScriptedScreen(builtIn: "web-tier")
+    screen.expect("+6 C +5 L +3 U +5 w", says: ["Packet loss"], not: ["no fault"])
+  }
+
+  @Test func exampleWithoutRetries_promisesNone() throws {
+    var screen = try ScriptedScreen(builtIn: "tail-at-scale")
+    screen.expect("+6 Down Down K +4 w Enter +0", says: ["has waited"], not: ["will retry"])
+  }
+
+  @Test func tailOfTheServiceTime_explainsLateReads() throws {
+    var screen = try ScriptedScreen(builtIn: "tail-at-scale")
+    screen.expect("+4 w", says: ["about 1.0s for 1% of its reads"])
+  }
+
+  @Test func unreachableServer_isNotBlamedWithThoseSlowedAlike() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    screen.expect(
+      "+10 P Enter +8 Y +6 w", says: ["Database overloaded"], not: ["worse with slow n3"])
+  }
 }

@@ -140,7 +140,12 @@ extension KeyTopic {
     guard simulation.traces.trace(number)?.server == nil, let lost else {
       let silence =
         request.silence.isEmpty ? replicaSentence(seenFrom: client, simulation) : request.silence
-      return ([], "Its last attempt failed, and the client will retry. \(silence)".trimmed)
+      let settings = simulation.settings.client
+      let next =
+        settings.retries > 0
+        ? "Its last attempt failed, and the client will retry."
+        : "It times out after \(settings.timeout)."
+      return ([], "\(next) \(silence)".trimmed)
     }
     return (
       [Call(from: client, to: lost.host, isToGroup: true)],

@@ -73,12 +73,13 @@ public enum PlainText {
   /// The throughput, the outcomes, the latency, and any stalled requests and lost writes.
   private static func service(_ scene: Scene) -> String {
     let recent = scene.simulation.metrics.recentTotal
-    let (stalled, lost) = (scene.diagnosis.stalledCount, scene.simulation.loss.writes)
+    let (stalled, lost) = (scene.diagnosis.stalledCount, scene.simulation.lostWrites.count)
     guard stalled > 0 || recent.availability.latest.isFinite else { return "no responses lately." }
     return "\(NumberFormat.compact(recent.operations.latest)) operations per second, "
       + shares(scene.diagnosis.outcomes)
       + (stalled > 0 ? "\(counted(stalled, "request")) waiting, " : "")
       + (lost > 0 ? "\(counted(lost, "write")) lost, " : "")
+      + scene.simulation.workLostInTiers.map { "\($0.count) \($0.text), " }.joined()
       + "99th percentile \(scene.diagnosis.latency(0.99))."
   }
 

@@ -26,7 +26,7 @@ extension Cause.Kind {
     switch self {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
-    case .noLeader: "no node was in charge of the key, or that node did not respond"
+    case .noLeader: "the request could not reach a working leader or primary"
     case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
@@ -81,8 +81,9 @@ extension Diagnosis.Finding {
   /// What follows the summary if many of the requests suffered only indirectly. Otherwise empty.
   public var sideEffect: String {
     guard fillsQueues else { return "" }
-    let queued = NumberFormat.count(count(with: .queued))
-    return ". That filled the queues, which held up or rejected \(queued) of these"
+    let queued = count(with: .queued)
+    let which = queued == count ? "these" : NumberFormat.count(queued) + " of these"
+    return ". That filled the queues, which held up or rejected " + which
   }
 
   /// Whether the suspected node had really been down.
@@ -119,11 +120,26 @@ extension Diagnosis.Finding {
     if kind == .noReplica, simulation.settings.storage.countsLocalReplicas {
       return "none of the key's replicas in the client's data center could respond"
     }
+    let service = simulation.settings.host.readService
+    if kind == .timeout, let tail = service.second?.mean,
+      tail >= Double(Outcomes.stallAfter.nanoseconds)
+    {
+      let time = NumberFormat.duration(nanoseconds: Int64(tail))
+      return
+        "even a healthy server takes about \(time) for \(NumberFormat.percent(1 - service.share)) of its reads"
+    }
     if kind == .timeout, simulation.settings.network.loss > 0 {
       let loss = NumberFormat.percent(simulation.settings.network.loss)
       return "no response came in time, on a network that loses \(loss) of its packets"
     }
-    return obstacle(simulation)?.text ?? lostLease(simulation.settings) ?? summary
+    return obstacle(simulation)?.text ?? lostLease(simulation.settings)
+      ?? summary(simulation.settings)
+  }
+
+  /// Like `summary`, with this database's word for a leader.
+  public func summary(_ settings: Settings) -> String {
+    kind == .noLeader && !isMostly(.replaying)
+      ? "the request could not reach a working " + settings.leaderWord : summary
   }
 
   /// Whether packet loss alone overloads a server. No client retries, so no more requests arrive.

@@ -37,11 +37,11 @@ public struct Diagnosis: Sendable {
       kind == .write ? count(with: .write) : count - count(with: .write)
     }
 
-    /// Whether 2% of these requests or more ran into other faults than `faults`. Replicas and caches
-    /// can be stale without any fault, so for them that counts as another.
+    /// Whether 2% of these requests or more ran into other faults than `faults`. Stale replicas, stale
+    /// caches and overloads need no fault, so for them having none counts as another.
     public var hasOtherFaults: Bool {
       let named = faults.map(\.number)
-      let needsNoFault = kind == .replica || kind == .cache
+      let needsNoFault = [.replica, .cache, .overloaded].contains(kind)
       let others = counts.filter { $0.cause.fault.map { !named.contains($0) } ?? needsNoFault }
       return others.total * 50 >= count
     }
@@ -294,13 +294,16 @@ public struct Diagnosis: Sendable {
   }
 
   /// Whether far fewer of the requests since the period can fail or stall, even if all those that are
-  /// still in flight do.
+  /// still in flight do, or hardly any has since its middle.
   public var isImproving: Bool {
     let since = window.upperBound..<max(window.upperBound, record.current + 1)
     let (newer, begun) = (record.outcomes(in: since), record.begun(in: since))
     let open = begun - (newer.succeeded - newer.late)
-    return begun >= Self.fewestRequests
-      && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
+    let recent = record.outcomes(in: window.suffix(window.count / 2)) + newer
+    let hasFaded = outcomes.waited == 0 && 50 * max(1, recent.unserved) < outcomes.failed
+    return hasFaded
+      || begun >= Self.fewestRequests
+        && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
   }
 
   /// The last whole second, up to which the diagnosis has followed its requests.

@@ -41,12 +41,17 @@ struct HarmSeries {
     guard kind != .slow else { return worstInterval }
     func isShared(_ range: Range<Int>) -> Bool { sum(range).harms(kind)[0].requests == nil }
     let own = of(worse).worstInterval
+    let other = of(worse.other).worstInterval
+    let isOtherLasting = other.upperBound == slices.count
     // If nearly all writes fail at once and the reads follow, the worst period is that of the reads.
-    if own.upperBound == slices.count {
-      let later = of(worse.other).worstInterval
-      if later.upperBound == slices.count, later.count < own.count, isShared(later) { return later }
+    if own.upperBound == slices.count, isOtherLasting, other.count < own.count, isShared(other) {
+      return other
     }
-    return isShared(own) ? worstInterval : own
+    if isShared(own) { return worstInterval }
+    // Writes can get better a little before the reads do, which is not yet the harm's end.
+    let endsLater =
+      !isOtherLasting && (0...own.count / 4).contains(other.upperBound - own.upperBound)
+    return endsLater ? own.lowerBound..<other.upperBound : own
   }
 
   /// The interval in which the share is above its `usual` value, and about even.

@@ -41,7 +41,7 @@ enum ShardText {
       behind.isEmpty ? .text : Style(.stale, .bold))
     writer.pair(
       "stale routes",
-      "\(routing.stale) requests rejected; directory requested \(routing.asked) times, received "
+      "\(counted(routing.stale, "request")) rejected; directory requested \(routing.asked) times, received "
         + "\(routing.told)")
     load(scene, &writer)
     moves(scene, &writer)
@@ -102,7 +102,7 @@ enum ShardText {
       writer.pair("s\(move.shard) g\(move.from) > g\(move.to)", text, style, column: 16)
       if let waited = move.writesWaited {
         writer.pair(
-          "", "writes waited \(waited.rough), \(move.refused) requests rejected", .soft,
+          "", "writes waited \(waited.rough), \(counted(move.refused, "request")) rejected", .soft,
           column: 16)
       }
     }

@@ -53,9 +53,12 @@ struct WhyDialog: Dialog {
     present = scene.diagnosis.merging(hidden)
     text = FindingText(diagnosis, present: present, since: fault, scene)
     // The present causes come first, whatever each has cost.
-    let current = (present.frequentFailures + present.mainFailures).map(\.kind)
+    let current = (present.frequentFailures + present.mainFailures + present.mainStaleReads).map(
+      \.kind)
     func rank(_ finding: Diagnosis.Finding) -> (Int, Int) {
-      let now = current.contains(finding.kind) ? scene.diagnosis.count(of: finding) : 0
+      let now =
+        current.contains(finding.kind) && !scene.isMeasuring
+        ? scene.diagnosis.count(of: finding) : 0
       return (-now, -finding.count)
     }
     let ranked = diagnosis.failures.sorted { rank($0) < rank($1) }
@@ -65,7 +68,7 @@ struct WhyDialog: Dialog {
     let failures = largest.filter {
       isShort || $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
     }
-    let stale = Array(diagnosis.staleReads.prefix(2))
+    let stale = Array(diagnosis.staleReads.sorted { rank($0) < rank($1) }.prefix(2))
     findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
   }
 
@@ -155,9 +158,11 @@ struct WhyDialog: Dialog {
     let older = present.stalledCount - diagnosis.outcomes.stalled
     let rest = all.filter { other in !findings.contains { $0.hasSameCause(as: other) } }
     let largest = hidesCause ? nil : rest.max { $0.count < $1.count }
-    let example = largest.map { ", such as '\(text.title(of: $0))'" } ?? ""
+    let others = largest.map(text.title).map {
+      rest.count == 1 ? "Other causes: " + $0 : "Other causes, such as '\($0)'"
+    }
     let counts = [
-      (rest.reduce(0) { $0 + $1.count }, "Other causes" + example),
+      (rest.reduce(0) { $0 + $1.count }, others ?? "Other causes"),
       (older, "Waiting since before this period"),
       (
         simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed,
@@ -314,7 +319,11 @@ struct WhyDialog: Dialog {
       let count = NumberFormat.count(diagnosis.count(of: finding, in: location))
       canvas.textRight(Self.firstColumn + columnWidth * (location + 1), y, count, .text)
     }
-    let share = isMeasuring ? nil : present.share(of: finding)
+    // Requests that are waiting may yet be rejected, or succeed late.
+    let isOpen =
+      2 * present.outcomes.stalled > present.outcomes.total && present.count(of: finding) == 0
+      && (finding.isLate || finding.kind == .overloaded)
+    let share = isMeasuring || isOpen ? nil : present.share(of: finding)
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
     Bar(share ?? 0, look: .solid, style: Style(role, on: .track))

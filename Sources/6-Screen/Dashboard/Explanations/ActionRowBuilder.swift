@@ -55,6 +55,12 @@ struct ActionRowBuilder {
     }
   }
 
+  /// Whether the row sets a value that still holds.
+  private var isPresentSetting: Bool {
+    guard case .set(let path, let value) = action else { return false }
+    return lastValue(of: path, before: simulation.pastActions.count) == value
+  }
+
   /// The value that the run's actions before the index `end` last gave a setting, if any did.
   private func lastValue(of path: String, before end: Int) -> String? {
     for pastAction in simulation.pastActions[..<end].reversed() {
@@ -153,7 +159,8 @@ struct ActionRowBuilder {
       let incident = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
       let isRecent = !action.isSetting && !scene.disruptions.isEmpty && first.at >= incident
       row.relevance =
-        row.relevance == .inEffect ? .costly : isRecent ? .harmedEarlier : .explainsPast
+        row.relevance == .inEffect || isPresentSetting && scene.diagnosis.affectsClients
+        ? .costly : isRecent ? .harmedEarlier : .explainsPast
     }
     if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
     if cost.lostWrites != nil {
@@ -171,13 +178,17 @@ struct ActionRowBuilder {
     let moved = (next?.keysMoved ?? simulation.keysMoved) - first.keysMoved
     let limit = next.map { " before \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
     if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(limit) }
-    if case .decommission(let node) = first.action, moved == 0,
-      simulation.hostID(named: node).map(simulation.host)?.state != .left
+    if case .decommission(let node) = first.action,
+      let host = simulation.hostID(named: node).map(simulation.host), host.state != .left
     {
-      row.effect = simulation.movement == nil ? "has no keys; draining" : "not done yet"
+      if moved == 0 {
+        row.effect = simulation.movement == nil ? "off the ring, but not gone yet" : "not done yet"
+      } else if host.ringRole == .leaving, simulation.movement == nil || next != nil {
+        row.label += .soft(", not gone yet")
+      }
     }
     if next == nil, simulation.movement?.isBlocked == true {
-      row.label += .soft(" (stalled)")
+      row.label += .soft(", stalled")
       row.effect = "waits for unavailable replicas"
     }
   }

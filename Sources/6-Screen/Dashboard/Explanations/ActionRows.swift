@@ -158,6 +158,8 @@ extension Scene {
     // due to writes in flight.
     let hasRecovered =
       simulation.activeFaultTimelines.isEmpty && simulation.lastEndedFault?.recovered != nil
+    // But TCP can hold messages back for seconds after packet loss, and replicas then fall behind again.
+    if hasRecovered, diagnosis.mainFailures.first?.kind == .packetLoss { return nil }
     return hasRecovered ? 0 : counterfactuals.recovery.counts.last
   }
 }

@@ -67,6 +67,7 @@ struct CacheText {
     else { return nil }
     let cache: Phrase =
       names.count == 1 ? "The cache" : .bold(names[worst].capitalizedFirst, .location(worst))
+    guard scene.usable[worst] > 0 else { return cache + " can't load any key." }
     return cache + " can load only \(NumberFormat.percent(scene.usable[worst])) of keys."
   }
 

@@ -59,6 +59,7 @@ extension CauseText {
   /// Explains a leader that a partition separates from its clients or from its voters.
   private func acrossPartition(_ host: HostView, _ fault: FaultTimeline) -> [String]? {
     let role = settings.leaderWord
+    if settings.storage.engine == .raft, scene.leaders.leads.isEmpty { return nil }
     let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
     let isReplaced = simulation.leaderships.contains { $0.from > fault.at && $0.host != host.id }
     let apart = lackingLocations
@@ -126,9 +127,13 @@ extension CauseText {
           "\(who) couldn't reach it across the partition; \(change)", "partitioned; " + change,
         ]
       }
-      let obstacle = "\(who) can't reach it across the partition"
+      // Among several leaders, "it" could be any.
+      let isOneOfSeveral =
+        scene.leaders.groups > 1 && finding.hosts.count == 1 && !unreplaced.isEmpty
+      let lack = "\(who) can't reach " + (isOneOfSeveral ? host.name : "it")
+      let obstacle = lack + " across the partition"
       return (scene.leaders.isSplit ? [] : ["a key has one \(role), and \(obstacle)"]) + [
-        obstacle, "\(who) can't reach it",
+        obstacle, lack,
       ]
     }
     return nil
@@ -245,9 +250,12 @@ extension CauseText {
     }.first { simulation.host($0.host).gray && scene.now - $0.from > .seconds(3) }
     if isChurning, let grayLeader {
       let gray = scene.name(grayLeader.host)
+      let groups = lateElections.map(\.group).uniqued
+      let churn =
+        (groups.count == 1 ? "group \(groups[0]) keeps" : "other groups keep") + " electing"
       return [
-        "\(gray) leads but never responds, and other groups keep electing new leaders",
-        "\(gray) never responds; other leaders keep changing",
+        "\(gray) leads but never responds, and \(churn) new leaders",
+        "\(gray) never responds; \(churn)",
         "\(gray) is \(role) but unresponsive",
       ]
     }
@@ -294,7 +302,7 @@ extension CauseText {
       } else if !unreplaced.flatMap({ simulation.replicaGroups[$0.group - 1] }).contains(
         where: \.isRunning)
       {
-        "its replicas are down too"
+        "no replica is left to take over"
       } else if let promoted {
         "the promoted \(scene.name(promoted)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

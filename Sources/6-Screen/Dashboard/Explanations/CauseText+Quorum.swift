@@ -138,7 +138,11 @@ extension CauseText {
     let need = "\(kind.plural) need \(max(storage.r, storage.w)) of \(replicas)"
     let other = "\(kind.other.plural) need \(min(storage.r, storage.w))"
     let lack = "\(need), but \(shortage.full)"
-    return ["\(lack); \(other)", lack, "\(need) (\(shortage.brief))", need]
+    let brief = "\(need) (\(shortage.brief))"
+    let hot = blockedHotKey.map {
+      ["\(lack), and that blocks the hot key \($0)", "\(brief); \($0) is hot"]
+    }
+    return (hot ?? []) + ["\(lack); \(other)", lack, brief, need]
   }
 
   var noQuorum: [String]? {
@@ -163,7 +167,9 @@ extension CauseText {
       if storage.usesNumericQuorum, storage.quorum == .strict { needed = max(storage.r, storage.w) }
     case .raft:
       (needed, replicas) = (scene.rules.votesNeeded, scene.rules.voters)
-      rule = "a leader needs \(needed!) of \(counted(replicas, "replica"))"
+      // A gray node still votes and confirms reads.
+      let isGray = blamedShortages.contains { $0.action.degradation == .gray }
+      rule = "a \(isGray ? "write" : "leader") needs \(needed!) of \(counted(replicas, "replica"))"
     default:
       if case .majority(let size) = scene.rules.write, scene.diagnosis.onlyAffected == .write {
         let members = max(size, scene.rules.votingMembers.count)
@@ -205,7 +211,7 @@ extension CauseText {
     guard let key = simulation.mostPopularKey, simulation.hottestShare > least else { return nil }
     let isBlocked = scene.usable.indices.contains {
       scene.diagnosis.count(of: finding, in: $0) > 0 && scene.usable[$0] > 0
-        && simulation.availability(key: key, location: $0)?.reads == false
+        && simulation.availability(key: key, location: $0).map { $0.reads && $0.writes } == false
     }
     return isBlocked ? key : nil
   }
@@ -260,7 +266,9 @@ extension CauseText {
     let worst = failing.map { scene.usable[$0] }.min()!
     let best = failing.map { scene.usable[$0] }.max()!
     let least = best == worst ? "" : NumberFormat.percent(1 - best) + " to "
-    let keys = best == 0 ? "any key" : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
+    let count = settings.workload.keys
+    let all = count > 1 && scene.hasFewKeys ? "any of the \(count) keys" : "any key"
+    let keys = best == 0 ? all : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
     let lack = "\(who) can't reach a quorum"
     let wordings = ["\(lack) (\(quorum)) for \(keys)", "\(lack) for \(keys)"]
     // A few popular keys can get nearly all requests, so that the share of keys would mislead.
@@ -277,6 +285,14 @@ extension CauseText {
     return ["\(lack) (\(quorum)) for \(popular)", "\(lack) for \(popular)"]
   }
 
+  var syncReplica: [String] {
+    guard isActive else {
+      return ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
+    }
+    let wait = "writes wait for " + hosts
+    return ["\(wait), but \(state)", wait]
+  }
+
   var noReplica: [String]? {
     guard isActive else { return fault == nil ? nil : inFlight }
     if scene.leaders.groups == 1, scene.situation.isPartitioned, let who = affectedLocations {
@@ -285,7 +301,8 @@ extension CauseText {
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {
       let isApart = scene.situation.isPartitioned && !settings.storage.countsLocalReplicas
-      let lack = "some keys have no \(isApart ? "reachable" : "working") \(replica)"
+      let keys = scene.nodes.contains { $0.state == .up } ? "some keys" : "the keys"
+      let lack = "\(keys) have no \(isApart ? "reachable" : "working") \(replica)"
       return ["\(shortage.full), so \(lack)", shortage.full, shortage.brief, lack]
     }
     return [

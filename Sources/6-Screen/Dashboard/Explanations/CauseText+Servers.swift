@@ -102,7 +102,10 @@ extension CauseText {
     switch host.kind {
     case .balancer, .tier:
       return ["requests depend on \(hosts), and \(state)", "requests depend on \(hosts)"]
-    case .storage where views.count == 1 && !unreplacedLeaderships(of: host).isEmpty:
+    // With several groups, a dead leader also gets requests that it would only have forwarded.
+    case .storage
+    where views.count == 1 && !unreplacedLeaderships(of: host).isEmpty
+      && (scene.leaders.groups == 1 || settings.client.routing != .roundRobin):
       return noLeader
     // Clients and coordinators each detect the failure by themselves, at different times.
     case .storage where faults.allSatisfy { $0.trafficMoved != nil }:
@@ -141,6 +144,9 @@ extension CauseText {
       }
       // With bounded loads, a key spills over to other cache servers.
       if host?.kind == .cache, settings.cache.bound > 0 { return ["\(key) overloads \(hosts)"] }
+      if isActive, faults.allSatisfy(\.action.isCrash) {
+        return ["\(state), and \(key) overloads \(hosts)", "\(key) overloads \(hosts)"]
+      }
       let holders = "which only \(names) \(plural(servers.count, "serves", "serve"))"
       return [
         "too many requests are for \(key), \(holders); adding servers helps little",

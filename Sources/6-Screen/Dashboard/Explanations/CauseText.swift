@@ -51,6 +51,8 @@ struct CauseText {
       finding.kind.isLackOfReplicas ? scene.blockingFaults(at: scene.diagnosis.end) : faults
     guard fault != nil, !finding.kind.isStale, !named.isEmpty else { return [summary] }
     let reason = FaultText.reason(named, simulation)
+    // Most of these requests never got as far as the fault.
+    if finding.fillsQueues, finding.isMostly(.queued) { return [reason, summary] }
     return ["\(summary) (\(reason))", reason, summary]
   }
 
@@ -73,7 +75,7 @@ struct CauseText {
     case .noQuorum: noQuorum
     case .noReplica: noReplica
     case .noLeader: finding.isMostly(.replaying) ? replaying : noLeader
-    case .syncReplica: ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
+    case .syncReplica: syncReplica
     case .tooFewInSync: nil
     case .falseSuspicion:
       [
@@ -126,7 +128,7 @@ struct CauseText {
     case .clockSkew:
       isActive
         ? ["\(state), so last-write-wins keeps older writes", "last-write-wins keeps older writes"]
-        : nil
+        : fault == nil ? nil : ["writes with skewed timestamps still win over newer ones"]
     case .lostWrite:
       (finding.forcedPromotion(simulation).map { ["\($0.text) discarded acknowledged writes"] }
         ?? []) + (areAllLossesStranded ? simulation.strandedWritesClauses : []) + [

@@ -33,15 +33,22 @@ struct ChoiceBars {
   private let isOutdated: Bool
   /// The writes that the opposite trade-off has destroyed, and this run has not. A bar can't show them.
   private let extraLosses: Int
-  /// Whether a failover has destroyed them.
+  /// Whether this run has lost some too.
+  private let hasLosses: Bool
+  /// Whether a failover has destroyed the extra ones.
   private var failsOver = false
+  /// Whether the other run allows a split brain, so that it is not CP even while it rejects requests.
+  private var isAlternativeUnfenced = false
   private let latestAction: Instant?
 
   init?(_ scene: Scene) {
     let simulation = scene.simulation
-    guard let fault = simulation.activeFaultTimelines.last, !scene.hidesCause else { return nil }
+    guard let fault = simulation.activeFaultTimelines.last, !scene.hidesCause,
+      !simulation.isQuiet || scene.diagnosis.outcomes.total > 0
+    else { return nil }
     let settings = simulation.settings
     now = scene.diagnosis
+    hasLosses = simulation.lostWrites.destroyed > 0
     let partition = simulation.activeFaultTimelines.last(where: \.action.isPartition)
     isEarly = partition.map { simulation.now - $0.at < .seconds(8) } ?? false
     let storage = settings.storage
@@ -95,7 +102,10 @@ struct ChoiceBars {
       fork = baseline?.fork.simulation
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
-      alternativeName = .strong("With ") + .key("a")
+      // A data center can have the key's name.
+      alternativeName =
+        .strong(simulation.locationNames.contains("a") ? "With key " : "With ") + .key("a")
+      isAlternativeUnfenced = settings.replication.fencing && !changed.replication.fencing
       fork = scene.counterfactuals.oppositeCAPRun(simulation)
       extraLosses = fork.map { $0.lostWrites.destroyed - simulation.lostWrites.destroyed } ?? 0
       failsOver = fork?.lostWrites.count(.failover) ?? 0 >= max(1, extraLosses)
@@ -196,8 +206,9 @@ struct ChoiceBars {
       rows.append((alternativeName + .strong(keyTime), alternativeLabel, alternative))
     }
     var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
+    if isAlternativeUnfenced, alternative?.tradeoff == .cp { notes[1] = "" }
     if extraLosses > 0, alternative?.tradeoff != .ap {
-      let long = "loses " + counted(extraLosses, "acknowledged write")
+      let long = "loses " + counted(extraLosses, hasLosses ? "more write" : "acknowledged write")
       let count = NumberFormat.compact(extraLosses)
       let short = failsOver && canvas.width >= 100 ? "failover loses \(count)" : "\(count) lost"
       notes[1] = .bold(isWide ? long : short, .failed)

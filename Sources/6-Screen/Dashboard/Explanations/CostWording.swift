@@ -16,6 +16,7 @@ enum CostWording {
     var kinds: [(Harm.Kind, String)] =
       tradesWaitsForFailures(cost) || waitsForTimeouts(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
+    if areServed, isHarmOfTheNextFault(cost, simulation) { kinds = [] }
     // Fewer reads are stale when more of them fail. That is a gain only if a setting was meant to do it.
     let areStaleOnesFailing =
       !areComparable && !cost.actions[0].isSetting && unserved[1] > unserved[0]
@@ -43,12 +44,12 @@ enum CostWording {
     var parts = phrases(.large) + phrases(.small)
     let changed = parts.count
     if changed > 0, includesLaterFault(cost, simulation) {
-      parts.append(.soft("some due to a later fault"))
+      parts.append(.soft("some hit by a later fault"))
     }
     let lost = cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += phrases(.unclear)
-    if parts.isEmpty, lost == nil, let doomed = cost.doomedWrites {
+    if parts.isEmpty, lost == nil, !cost.period.isEmpty, let doomed = cost.doomedWrites {
       let before = Phrase("conflicting writes \(NumberFormat.count(doomed.baseline)) → ")
       parts = [before + .strong(NumberFormat.count(doomed.actual))]
     }
@@ -68,12 +69,22 @@ enum CostWording {
     // A loss can show long after its write, so the losses have a period of their own.
     if let lost {
       let span = NumberFormat.duration(seconds: (lost.until - cost.at).seconds)
+      // The count includes a tier's own work, such as the bank's transfers. The panel's title names it.
+      let label = simulation.workLostInTiers.isEmpty ? "writes lost" : "lost"
       let pair =
-        Phrase("writes lost \(NumberFormat.count(lost.baseline)) → ")
+        Phrase("\(label) \(NumberFormat.count(lost.baseline)) → ")
         + .bold(NumberFormat.count(lost.actual), .failed)
       parts.insert(pair + .soft(lost.until > cost.at ? " in \(span)" : ""), at: changed)
     }
     return parts
+  }
+
+  /// Whether all of the harmed requests were in flight when the next fault ended the period.
+  private static func isHarmOfTheNextFault(_ cost: ActionCost, _ simulation: Simulation) -> Bool {
+    let harmed = Harm.Kind.failedOrWaited.count
+    let last = simulation.metrics.outcomes.outcomes(in: cost.period.suffix(1))[keyPath: harmed]
+    return last > 0 && last == cost.actual[keyPath: harmed]
+      && simulation.faults.contains { Diagnosis.slice(at: $0.at) == cost.period.upperBound }
   }
 
   /// Whether the requests that a later fault hit in flight are much of either run's harm.
@@ -128,9 +139,11 @@ enum CostWording {
       else { return nil }
       let whose = kind == .stale ? "" : after.requests.map { $0.plural + " " } ?? ""
       let style = after.share >= kind.threshold ? kind.style : .strong
-      let phrase =
-        Phrase("\(whose)\(word) \(NumberFormat.percent(before)) → ")
-        + Phrase(NumberFormat.percent(after.share), style)
+      let figures = [without, with].map {
+        with.total < Harm.fewestForShare && $0[keyPath: kind.count] > 0
+          ? "\($0[keyPath: kind.count])/\($0.total)" : NumberFormat.percent($0.share(kind.count))
+      }
+      let phrase = Phrase("\(whose)\(word) \(figures[0]) → ") + Phrase(figures[1], style)
       return (
         phrase + .soft(note),
         !isChanged ? .unclear : abs(after.share - before) < 0.05 ? .small : .large

@@ -24,7 +24,7 @@ enum FailureDetection {
       self =
         switch replication.decider {
         case .leaseStore: voters("Leases", "renewed in the lease store")
-        case .sentinels: voters("Sentinel pings", "seen by a majority")
+        case .sentinels: voters("Sentinel pings", "a majority decides")
         case .masters: voters("Cluster bus", "pings seen by the masters")
         case .members: voters("Heartbeats", "between the members")
         case .controllers: voters("Broker sessions", "heartbeats to the controllers")

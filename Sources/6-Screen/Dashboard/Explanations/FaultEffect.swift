@@ -19,7 +19,9 @@ enum FaultEffect {
     }
     if let time = simulation.detectionTime(of: fault) {
       // A time of zero means that an earlier fault had already taken the host out of service.
-      guard time > .zero, !simulation.hasHeadStart(at: fault.at) else { return nil }
+      guard time > .zero, !simulation.isDetectionSkewed(from: fault.at, to: fault.at + time) else {
+        return nil
+      }
       return Phrase("detected in \(NumberFormat.duration(seconds: time.seconds))")
     }
     // Only storage nodes send heartbeats, so a fault on any other host is not detected by gossip.

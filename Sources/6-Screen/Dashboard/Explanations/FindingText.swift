@@ -95,14 +95,38 @@ struct FindingText {
     let faults = isNamed ? faults(behind: finding) : jointFaults(behind: finding)
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
     let cause =
-      (finding.kind == .noLeader ? finding.summary : finding.summary(simulation))
+      (finding.kind == .noLeader
+        ? finding.summary(simulation.settings) : finding.summary(simulation))
       + (faults.isEmpty ? "" : " (\(faults))")
     let isStorm =
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
     let sentences =
       isStorm
       ? cause.capitalizedFirst + ", most of them retries." : addingQueues(to: cause, finding)
-    return sentences + waiting(in: finding) + (detail.map { " Now: \($0)." } ?? "")
+    return sentences + newcomer(behind: finding) + (detail == nil ? fencing(behind: finding) : "")
+      + waiting(in: finding)
+      + (detail.map { " Now: \($0)." } ?? "")
+  }
+
+  /// Names a primary that its packet loss has fenced, which fails far more requests than the loss.
+  private func fencing(behind finding: Diagnosis.Finding) -> String {
+    let fenced = simulation.leaderships.last {
+      $0.until == nil && $0.fencedAt != nil && finding.hosts.contains($0.host)
+    }
+    guard finding.kind == .packetLoss, !finding.isLate, let fenced else { return "" }
+    return " \(simulation.host(fenced.host).name) is fenced until it can renew its lease."
+  }
+
+  /// Explains why adding a node sends more requests to a dead one.
+  private func newcomer(behind finding: Diagnosis.Finding) -> String {
+    guard finding.kind == .unresponsive, simulation.settings.actsOnGossip,
+      !finding.isMostly(.moving),
+      finding.faults.first?.action.isCrash == true
+    else { return "" }
+    for case .join(let node, _, _, _) in aggravatingActions[finding.kind] ?? [] {
+      return " The new \(node) had to detect the failure by itself."
+    }
+    return ""
   }
 
   private func detail(of finding: Diagnosis.Finding) -> String? {
@@ -182,7 +206,13 @@ struct FindingText {
     let main = finding.blamedActions(simulation)
     let now = present.failures.filter { $0.hasSameCause(as: finding) }
       .flatMap { $0.blamedActions(simulation) }
-    let worse = finding.isLate ? [] : aggravatingActions[finding.kind] ?? []
+    // Servers that were slowed together share one cost, which says nothing about each of them.
+    let twins = simulation.faults.filter { other in
+      finding.faults.contains { $0.at == other.at && $0.action.isSameFault(as: other.action) }
+    }.map(\.action)
+    let worse = (finding.isLate ? [] : aggravatingActions[finding.kind] ?? []).filter {
+      $0.isCrash || !twins.contains($0)
+    }
     let labels = (main + now).map { $0.label(simulation) }.uniqued
     let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
     guard !labels.isEmpty else {

@@ -49,7 +49,7 @@ enum RecentEvents {
       }
     }
     if case .detected(let fault, let time)? = entry.milestone, !fault.isPartition,
-      simulation.hasHeadStart(at: entry.at - time)
+      simulation.isDetectionSkewed(from: entry.at - time, to: entry.at)
     {
       return false
     }
@@ -61,7 +61,8 @@ enum RecentEvents {
   /// uses the label from the list of actions.
   private static func text(_ entry: LogEntry, _ simulation: Simulation) -> String {
     switch entry.milestone {
-    case .detected(let fault, let time)? where simulation.hasHeadStart(at: entry.at - time):
+    case .detected(let fault, let time)?
+    where simulation.isDetectionSkewed(from: entry.at - time, to: entry.at):
       "detected: \(fault.label(simulation))"
     case .detected(let fault, let time)?:
       "detected in \(NumberFormat.duration(seconds: time.seconds)): \(fault.label(simulation))"
@@ -81,12 +82,16 @@ enum RecentEvents {
 }
 
 extension Simulation {
-  /// Whether the failure detector had a head start on a fault that began at this time, because a
-  /// partition or packet loss had silenced nodes already. The detection time then says nothing.
-  func hasHeadStart(at start: Instant) -> Bool {
-    faults.contains {
-      ($0.action.isPartition || $0.action.degradation == .lossy) && $0.at < start
-        && $0.endedAt ?? now > start
+  /// Whether other faults have made a detection time say nothing about the detector. A partition or
+  /// packet loss may have silenced nodes before, and a node that restarts meanwhile starts over.
+  func isDetectionSkewed(from start: Instant, to end: Instant) -> Bool {
+    let hasRestart = faults.contains {
+      $0.action.isCrash && $0.endedAt.map { start < $0 && $0 < end } == true
     }
+    return hasRestart && settings.actsOnGossip
+      || faults.contains {
+        ($0.action.isPartition || $0.action.degradation == .lossy) && $0.at < start
+          && $0.endedAt ?? now > start
+      }
   }
 }

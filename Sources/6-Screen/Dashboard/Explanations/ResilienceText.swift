@@ -16,17 +16,23 @@ struct ResilienceText {
     if case .healing(let keys) = scene.situation.status, keys > 0 { return catchingUp }
     let faults = scene.disruptions
     guard !faults.isEmpty || scene.situation.isRepaired, diagnosis.outcomes.total > 0 else {
-      return []
+      return remoteClients ?? []
     }
     if scene.bottleneck == .distance {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
-    guard let latest = faults.last else { return [] }
+    guard let latest = faults.last else { return remoteClients ?? [] }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     let lossy = faults.last { $0.action.degradation == .lossy && isSlow }
     // And any other fault explains more than a load that no server notices.
     let other = faults.last { $0.action.record?.group != .load && scene.bottleneck == nil }
     return wordings(for: lossy ?? other ?? latest)
+  }
+
+  private var remoteClients: [String]? {
+    scene.usable.indices.first(where: scene.usesRemoteNodes).map {
+      ["Clients in \(simulation.shortLocationNames[$0]) now use another data center."]
+    }
   }
 
   private var isSlow: Bool { diagnosis.outcomes.share(\.slow) >= Harm.Kind.slow.threshold }
@@ -41,7 +47,7 @@ struct ResilienceText {
       }
       let host = simulation.host(id)
       if host.state == .left || host.ringRole == .leaving, host.operationsPerSecond == 0 {
-        return ["\(host.name) is out of service, so it gets no requests."]
+        return ["\(host.name) is off the ring, so it gets no requests."]
       }
       if case .fault = fault.action, host.state == .up, !host.gray {
         return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault, on: host)
@@ -157,10 +163,7 @@ struct ResilienceText {
       if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
         return ["Every key has a sloppy quorum: other nodes stand in for missing replicas."]
       }
-      if let location = scene.usable.indices.first(where: scene.usesRemoteNodes) {
-        let name = simulation.shortLocationNames[location]
-        return ["Clients in \(name) now use another data center."]
-      }
+      if let remoteClients { return remoteClients }
       let enough =
         "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")
       let hasNoSpare = storage.usesNumericQuorum && max(storage.r, storage.w) == replicas - 1

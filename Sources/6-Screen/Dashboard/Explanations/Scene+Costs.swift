@@ -31,7 +31,8 @@ extension Scene {
       }
       let count = Harm.Kind.failedOrWaited.count
       let harm = part * cost.actual.share(count)
-      return part > 0.5 && harm >= Diagnosis.failingThreshold / 2
+      let isChance = isNoisy(cost) && harm - cost.baseline.share(count) < 0.1
+      return !isChance && part > 0.5 && harm >= Diagnosis.failingThreshold / 2
         && harm > 2 * cost.baseline.share(count)
         && cost.actual.differs(from: cost.baseline, in: count)
     }.flatMap(\.actions)

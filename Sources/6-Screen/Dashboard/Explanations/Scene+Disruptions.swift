@@ -36,11 +36,12 @@ extension Scene {
     }
   }
 
-  /// Whether a location's clients have failed over to other data centers, because all of its nodes are down.
+  /// Whether a location's clients use other data centers, because all of its nodes are down or removed.
   func usesRemoteNodes(in location: Int) -> Bool {
-    let own = nodes.filter { $0.location == location }
-    return settings.client.remoteFailover && usable[location] > 0 && !own.isEmpty
-      && !own.contains { $0.state == .up }
+    let own = simulation.storageViews.filter { $0.location == location }
+    guard usable[location] > 0, !own.isEmpty else { return false }
+    return own.allSatisfy { $0.state == .left }
+      || settings.client.remoteFailover && !own.contains { $0.state == .up }
   }
 
   /// The crashes of a group's voters, if they leave it without a majority.
@@ -73,9 +74,13 @@ extension Scene {
   var unmeasuredChange: Instant? {
     guard !hidesCause, lesson?.stage != .concluding else { return nil }
     // Caches refill gradually, so nothing changes at the moment when that counts as done.
-    // And when extra load ends, the other faults go on doing what they did.
+    // And when extra load ends, or the fault of a host that no request needs, the other faults go on
+    // doing what they did.
     let ended: Instant? = simulation.lastEndedFault.flatMap {
-      let isMinor = $0.action.record?.group == .load && !disruptions.isEmpty
+      let host = $0.host.flatMap(simulation.hostID).map(simulation.host)
+      let isAside =
+        host?.state == .left || host?.kind == .tier && OtherServerPanel.tier(simulation) != nil
+      let isMinor = ($0.action.record?.group == .load || isAside) && !disruptions.isEmpty
       return isMinor || $0.action.isColdCache ? nil : $0.endedAt
     }
     let begun = disruptions.last { simulation.fault(repeatedBy: $0) == nil }?.at

@@ -179,7 +179,8 @@ struct Why {
     if remaining > 0.9, !isNamed {
       let verb = other.isMostly(.stalled) ? "wait" : "fail"
       let cause = other.title(fork.simulation).lowercasedFirst
-      return Phrase(" Even without \(omitted.action.noun(simulation)), as many \(verb): \(cause).")
+      return Phrase(
+        " Without \(omitted.action.noun(simulation)), as many would \(verb) now (\(cause)).")
     }
     if other.faults.isEmpty, !isNamed, failedBeforeTheFaults == nil {
       return " Also: " + .strong(other.title(fork.simulation)) + "."
@@ -243,7 +244,15 @@ struct Why {
     else { return [] }
     let end = (client.retries > 0 ? "a retry or " : "") + "the \(client.timeout) timeout"
     let title = "Earlier requests: " + main.title(simulation).lowercased()
-    return ["\(title). They wait for \(end).", title + "."]
+    let record = simulation.metrics.outcomes
+    let finished = record.finished(in: diagnosis.window.lowerBound..<record.current + 1)
+    if finished.failed > finished.late + diagnosis.outcomes.failed {
+      return ["\(title). \(NumberFormat.count(finished.failed)) have just failed.", title + "."]
+    }
+    return [
+      "\(title). They wait for \(end).", "\(title). They wait up to \(client.timeout).",
+      title + ".",
+    ]
   }
 
   /// Explains how the present incident lost acknowledged work.

@@ -86,12 +86,13 @@ enum ClientsPanel: Panel {
     guard scene.diagnosis.affectsClients || scene.diagnosis.isWorsening, scene.lesson == nil else {
       return nil
     }
-    let ends = [scene.diagnosis.start, scene.diagnosis.end].map {
-      $0 == .second($0.second) ? NumberFormat.clock(wholeSeconds: $0) : NumberFormat.clock($0)
+    let ends = [scene.diagnosis.start, scene.diagnosis.end]
+    if ends.allSatisfy({ $0 == .second($0.second) }) {
+      return "sent " + ends.map { NumberFormat.clock(wholeSeconds: $0) }.joined(separator: "-")
     }
-    // With tenths, only the first time has room for the minutes: `sent 00:35.1-36.6`.
-    let hasTenths = ends.contains { $0.contains(".") }
-    return "sent \(ends[0])-\(hasTenths ? String(ends[1].split(separator: ":").last!) : ends[1])"
+    // With tenths, only the first time has room for the minutes: `sent 00:35.1-36.0`.
+    let times = ends.map { NumberFormat.clock($0) }
+    return "sent \(times[0])-\(times[1].split(separator: ":").last!)"
   }
 
   /// The columns that `drawNumbers` needs.
@@ -117,7 +118,7 @@ enum ClientsPanel: Panel {
     let isStale = diagnosis.isStale && !scene.isMeasuring
     let stale = NumberFormat.percent(diagnosis.outcomes.staleShare)
     put(stale, "stale", isStale ? Style(.stale, .bold) : nil, end: 24, y: 0)
-    let lost = simulation.loss.writes
+    let lost = simulation.lostWrites.count
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
     let bound = simulation.lostWrites.isExact && simulation.areLostWritesSettled ? "" : "+"
     put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)

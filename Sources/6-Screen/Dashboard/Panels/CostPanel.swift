@@ -159,7 +159,13 @@ enum CostPanel: Panel {
     let blamed = ranked.filter {
       isPlanned && rows[0].relevance < .costly && rows[$0].relevance == .blamed
     }
-    let shown = (blamed + latest + ranked).uniqued.prefix(1 + older).sorted().map { rows[$0] }
+    // And a planned heal without a figure says less than the row of the fault that it ended.
+    let isBare =
+      isPlanned && rows[0].relevance == .explainsPast && rows[0].costs.isEmpty
+      && rows[0].effect == nil
+    let shown = (blamed + (isBare ? [] : latest) + ranked).uniqued.prefix(1 + older).sorted().map {
+      rows[$0]
+    }
     for row in shown {
       row.draw(&canvas, y)
       y += 1

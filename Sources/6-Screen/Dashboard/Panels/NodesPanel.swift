@@ -206,12 +206,16 @@ enum NodesPanel: Panel {
     // The word must not depend on the share or the name, or neighbors would use different ones.
     let room =
       width - min(12, scene.simulation.shortLocationNames.map(\.columns).max()!) - " 100%".columns
-    let kind = room >= " writes ok".columns ? worse : nil
+    let kind = room >= " writes ok".columns && outcomes.of(worse).total > 0 ? worse : nil
     let requests = kind.map { outcomes[$0] } ?? outcomes
     guard requests.total > 0, !scene.isMeasuring else { return name }
     // Late requests count as available, which would contradict a headline that reports them.
     let all = scene.diagnosis.outcomes.of(kind)
-    let areLate = all.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
+    // And waiting ones are no outage while older ones succeed.
+    let finished = scene.simulation.metrics.outcomes.finished(in: scene.diagnosis.window)
+    let areLate =
+      all.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
+      || all.stalled > all.failed && finished.late > max(finished.failed, all.total / 10)
     let availability = requests.share(\.succeeded) - (areLate ? requests.share(in: .late)! : 0)
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let isCounted =
@@ -393,9 +397,11 @@ enum NodesPanel: Panel {
     case .dead?:
       guard node.state == .up else { return .bold("✗ dead", .failed) }
       guard scene.settings.actsOnGossip else {
-        return scene.situation.isPartitioned ? unreachable : .bold("? silent", .failed)
+        if scene.situation.isPartitioned { return unreachable }
+        return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ " + $0 } ?? "? silent", .failed)
       }
-      return isUnreachable(scene, index) ? unreachable : .bold("✗ dead", .failed)
+      return isUnreachable(scene, index)
+        ? unreachable : .bold(scene.hidesCause ? "✗ dead" : "✗ looks dead", .failed)
     case .left?: return .soft("○ left")
     case nil:
       guard case .heartbeats = scene.detection else { return .soft("· unknown") }

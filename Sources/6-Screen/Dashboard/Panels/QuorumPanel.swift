@@ -316,7 +316,8 @@ enum QuorumPanel: Panel {
         isLocal
         ? "\(local.count(where: side.contains))/\(local.count) local"
         : "\(reached)/\(scene.replicas.count)"
-      let count = Phrase(fraction + " ") + verdict
+      let isShare = verdict == served?.phrase
+      let count = Phrase(fraction + (isShare ? ", " : " ")) + verdict
       // Choose the long or short wording by the available width alone, so that every location's row
       // uses the same wording. `spare` is the width left over beside the longest possible status.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))

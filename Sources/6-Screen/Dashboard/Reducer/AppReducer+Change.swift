@@ -128,13 +128,16 @@ extension AppReducer {
       return say(.done, "Undone: " + labels.joined(separator: ", "))
     }
     say(.note, "nothing to undo")
+    state.limitRefusal(in: simulation)
   }
 
   mutating func healAll() {
     let named = context.lesson?.step?.faultsToHeal(in: simulation) ?? []
     let active = named.isEmpty ? simulation.activeFaultTimelines : named
     for fault in active { inject(.heal(fault: fault.number)) }
-    if active.isEmpty { say(.note, "nothing to heal") }
+    guard active.isEmpty else { return }
+    say(.note, "nothing to heal")
+    state.limitRefusal(in: simulation)
   }
 
   /// Switches between favoring availability and favoring consistency. With leaderless replication,

@@ -53,7 +53,7 @@ struct ReplicaTree {
   func draw(_ canvas: inout Canvas) {
     let replicas = members.filter { $0.host != leader?.host }
     let spares = scene.nodes.filter { node in
-      node.state != .left && !members.contains { $0.host == node.id }
+      node.state != .left && node.ringRole != .joining && !members.contains { $0.host == node.id }
     }
     let below = spares.isEmpty ? 0 : 1
     let step = max(1, min(3, (canvas.height - 3 - below) / max(1, replicas.count)))
@@ -124,7 +124,10 @@ struct ReplicaTree {
       return isRunning ? "\(NumberFormat.compact(entries)) behind" : "lag -"
     }
     // A former primary lacks only the new one's first writes, which says nothing about its own.
-    guard isRunning || member.age ?? .seconds(1) >= .seconds(1) else { return "lag -" }
+    let hasDiverged = scene.simulation.lostWrites.stranded.contains { $0.strandedOn == member.host }
+    guard isRunning || !hasDiverged && member.age ?? .seconds(1) >= .seconds(1) else {
+      return "lag -"
+    }
     return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
       ?? "\(NumberFormat.compact(entries)) behind"
   }

@@ -124,8 +124,7 @@ struct RingCaption {
       ? "\(nodes[0].name) is \(nodes[0].state == .killed ? "dead" : "frozen")"
       : "\(nodes.count) nodes down"
     let (some, all) = marks.model.shares(replicatedOn: marks.down)
-    // A handful of keys needn't be spread as the ring is.
-    let isSparse = marks.model.current.form == .ring && scene.settings.workload.keys < 20
+    let isSparse = marks.model.current.form == .ring && scene.hasFewKeys
     let whole = isSparse ? "ring" : "keys"
     var lines: [Phrase] = [
       .bold(who, .failed), Phrase("\(percent(some)) of \(isSparse ? "the ring" : "keys")"),
@@ -141,11 +140,15 @@ struct RingCaption {
     // A key counts as soon as it lacks the larger of its two quorums.
     let quorum =
       storage.engine == .raft ? scene.rules.votesNeeded : isStrict ? max(storage.r, storage.w) : 1
-    let unusable = marks.model.share(withFewerThan: quorum, besides: marks.down)
-    // A gray node takes quorums away too, so the dead ones' share would be too low.
-    if quorum > 1, unusable > all, !scene.nodes.contains(where: { $0.gray && $0.state == .up }) {
-      let verb =
+    // A gray node takes quorums away too, but a lesson may ask the learner to find it.
+    let gray = scene.nodes.filter { $0.gray && $0.state == .up }.map(\.id)
+    let unusable = marks.model.share(
+      withFewerThan: quorum, besides: marks.down.union(NodeSet(gray)))
+    if quorum > 1, unusable > all, gray.isEmpty || !scene.hidesCause {
+      let larger =
         !isStrict || storage.r == storage.w ? nil : storage.w > storage.r ? "write" : "read"
+      // In Raft, a gray node still votes and confirms reads.
+      let verb = storage.engine == .raft && !gray.isEmpty ? "write" : larger
       lines.append(
         .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
       let lacking = verb.map { $0 + " quorum" } ?? "quorum"
@@ -159,7 +162,11 @@ struct RingCaption {
 
   private static func sides(_ scene: Scene) -> RingCaption {
     let storage = scene.settings.storage
-    let shares = scene.simulation.locationNames.indices.map { percent(scene.usable[$0]) }
+    let keys = scene.settings.workload.keys
+    let isCounted = scene.hasFewKeys && keys > 0 && storage.engine == .leaderless
+    let shares = scene.usable.map {
+      isCounted ? "\(Int(($0 * Double(keys)).rounded()))/\(keys) keys" : percent($0)
+    }
     // With three locations or more, those with the most common share are named together.
     let common = shares.max { a, b in shares.count { $0 == a } < shares.count { $0 == b } }
     let isGrouped = shares.count > 2 && shares.count(where: { $0 == common }) > 1
@@ -230,6 +237,11 @@ struct RingCaption {
     }
     return RingCaption(lines, sentences, progress: isOver ? nil : rebalance.progress.share)
   }
+}
+
+extension Scene {
+  /// Whether the workload has so few keys that they needn't be spread as the ring is.
+  var hasFewKeys: Bool { settings.workload.keys < 20 }
 }
 
 extension MovementView {

@@ -163,7 +163,7 @@ extension Simulation.State {
       return databaseCause(
         reason == .timeout ? early : inquiry, at: host, target: target, reason: reason)
         ?? databaseCause(inquiry, at: host, target: target, reason: reason)
-        ?? retransmissionCause(of: operation) ?? Cause(.timeout, host: host)
+        ?? retransmissionCause(of: operation, through: host) ?? Cause(.timeout, host: host)
     case (.noCoordinator, _) where world.routesDirectly:
       return databaseCause(inquiry, at: world.clients[location].host, reason: reason)
         ?? Cause(.noLeader)
@@ -196,11 +196,15 @@ extension Simulation.State {
 
   /// Finds recent packet loss on a link that the request needed. TCP backs off after each lost
   /// message, so a connection can stay stalled for seconds after the loss has ended.
-  private mutating func retransmissionCause(of operation: Operation) -> Cause? {
+  private mutating func retransmissionCause(
+    of operation: Operation, through reporter: NodeID? = nil
+  ) -> Cause? {
     guard world.settings.network.transport == .tcp else { return nil }
     let client = world.clients[Int(operation.location)].host
+    // The route of a request ends at its cache, which asks a coordinator of its own.
+    let coordinator = operation.coordinator == .max ? nil : NodeID(operation.coordinator)
     let needed =
-      [NodeID(operation.server)] + operation.route.hosts
+      [NodeID(operation.server), reporter ?? coordinator].compactMap { $0 } + operation.route.hosts
       + groups.servers.replicaNodes(of: operation.key, world)
     let hosts = needed.filter { world.reachable(client, $0) }
     for fault in faults(since: (world.now - Self.aftermath).nanoseconds) {

@@ -121,6 +121,12 @@ public struct Counterfactuals {
     let step = Self.step(action, at: now, before)
     let isFault = after.injected.nextFault > before.injected.nextFault
     for index in entries.indices.dropLast(joinsLast ? 1 : 0) {
+      // A key press can repeat a planned fault, whose baseline must not get it that way.
+      if isFault, entries[index].cost.at == now,
+        before.haveSameEffect(entries[index].cost.actions[0], action)
+      {
+        continue
+      }
       entries[index].baseline?.schedule(step)
       // Simultaneous actions share their period.
       let isLater = !action.isOperation && entries[index].cost.at < now
@@ -294,6 +300,19 @@ extension Settings {
 extension Simulation {
   /// Whether the cluster is small enough to run the forks that measure an action's cost.
   public var canFork: Bool { hasRoom(forForks: Counterfactuals.forksNeeded) }
+
+  /// Whether two faults are the same, or are partitions of different shapes that cut the same links.
+  fileprivate func haveSameEffect(_ one: Action, _ two: Action) -> Bool {
+    guard case .partition(let first) = one, case .partition(let second) = two else {
+      return one == two
+    }
+    let cuts = [first, second].map { shape in
+      let links = (try? blockedLinks(of: shape)) ?? []
+      let members = storageNodes.filter(world.isMember)
+      return Set(links.map { [members.filter($0.from.contains), members.filter($0.to.contains)] })
+    }
+    return cuts[0] == cuts[1]
+  }
 
   /// Whether another run has the same faults, node count and settings.
   fileprivate func isEquivalent(_ other: Simulation) -> Bool {

@@ -1,0 +1,183 @@
+import ClusterSim
+import ScenarioFiles
+import Studies
+import Testing
+
+/// The screen says why a replica group has no leader or primary that can serve.
+@Suite struct LeaderCauseTests {
+  @Test func evenSplit_needsNoDeadVoter_butAMajorityNeedsThemAll() throws {
+    var even = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
+    even.expect(
+      "+2 K +2 P Enter +8 w", says: ["No quorum: clients can't reach a quorum"],
+      not: ["n1 is down, so", "but n1"])
+    var shards = try ScriptedScreen(builtIn: "shard-split")
+    shards.expect(
+      "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
+  }
+
+  @Test func primaryWhoseShardHasMoved_isNotWaitedFor() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+11 Down Down K +2", says: ["requests", "to n3"], not: ["failover timeout"])
+  }
+
+  @Test func grayPrimary_isNamedBesideAPartition() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+6 P Enter +11 Down Y +8", says: ["unavailable: n2 has a gray failure, and the"])
+  }
+
+  @Test func leadersThatAPartitionKeepsDeposing_areNotSaidToBeUnreachable() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect("+14 w", says: ["elections keep"], not: ["from the new leader"])
+  }
+
+  @Test func changeOfPrimaryAtAHeal_isNotBlamedOnAnEarlierKill() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect(
+      "+7 Down Down K +14", says: ["the network was partitioned"], not: ["(n3 is down)"])
+  }
+
+  @Test func restartedNodeWithAnOldShardMap_isNotCalledAChangeOfPrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+31", says: ["n2 is back, but"], not: ["a change of primary"])
+  }
+
+  @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect(
+      "+10 P Enter +10 P Enter +3 w", says: ["can't reach it across the partition"],
+      not: ["had yet to learn"])
+  }
+
+  /// n1 is partitioned from its peers, but serves until the node timeout fences it.
+  @Test func masterThatStillServes_lacksNoQuorum() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "dc=6", "workload.rate=600")
+    screen.expect(
+      "+8 P Down Enter +8 L +5", says: ["Why    Packet loss"], not: ["No quorum"])
+  }
+
+  @Test func primaryThatDiesBehindAPartition_isNamed() throws {
+    var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "east=2,west=1")
+    let text = screen.text(after: "+3 P Enter +5 P Enter +4 K +7")
+    #expect(text.contains(/Why [^\n]*n1 is down/), "\(text)")
+  }
+
+  @Test func endlessElections_areNoFinishedFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect(
+      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["had yet to learn"])
+  }
+
+  @Test func leadersThatWereNotReplaced_areNotCalledReplaced() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=1,b=1,c=1", "workload.rate=600")
+    screen.expect(
+      "+3 P Enter +4 H +7", says: ["clients in c can't reach it"], not: ["just replaced"])
+  }
+
+  @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "3")
+    screen.expect("+2 P Enter +8 Down Y +11", says: ["gray failure votes but stores nothing"])
+  }
+
+  /// n1 is fenced at 18s, after the diagnosed requests have begun.
+  @Test func fencing_explainsNoEarlierRequests() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
+    screen.expect("+5 Down K +13", says: ["clients in b can't reach it"], not: ["n1 is fenced"])
+  }
+
+  @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    let text = screen.text(after: "+10 L +3 C +8")
+    #expect(text.contains(/Why +Packet loss: [^\n]*(no primary|is fenced)/), "\(text)")
+  }
+
+  @Test func primaryThatPacketLossFences_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+10 Down L +2 Down L +4", says: ["n1 is fenced until it can renew its lease"])
+  }
+
+  @Test func failoverWithoutAMajority_namesEveryMissingVoter() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+6 B +8 K +6 S +7", says: ["n1 and n2 are down, and no replica can get"])
+  }
+
+  @Test func shortWhy_keepsTheFaultBehindRepeatedElections() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("raft-one-way", folder: nil))
+    screen.expect("+7 B +8 Down Y +7", says: ["replacing the leaders (n2 gray)"])
+  }
+
+  @Test func grayLeaderThatStays_outranksAnotherGroupsElections() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect(
+      "+2 P Enter +7 H +8 Down Y +9", says: ["n2 leads but never responds"], not: ["keep replacing"]
+    )
+  }
+
+  @Test func partition_isNotBlamedForTheClientsOfAGrayPrimary() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+10 P Enter +2 Down Y +11", says: ["keeps clients from"], not: ["all clients"])
+  }
+
+  @Test func primaryOnTheSideOfTheLeaseStore_saysWhyItStays() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3,b=3")
+    screen.expect("+2 P Enter +16", says: ["n1 still renews its lease"], not: ["fenced after"])
+  }
+
+  @Test func grayVoterBesideAPartition_sharesTheBlame() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    let text = screen.text(after: "+7 Down Y +7 Down Y +6 P Enter +3")
+    #expect(text.contains(/No quorum: .*partition/), "\(text)")
+  }
+
+  @Test func promotionWithoutReplicas_namesThem() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+11 a +9 Down Down K +9", says: ["needs a replica (n2 and n3 down)"])
+  }
+
+  @Test func deadSuccessor_isNotHiddenByTheDeposedMaster() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-redis")
+    screen.expect(
+      "+11 Down Down K +5", says: ["Master unavailable: n3 is down"], not: ["a key has one master"])
+  }
+
+  @Test func groupWithoutReplicas_doesNotBlameManualFailover() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+17", says: ["no replica is left to take over"], not: ["and failover is manual"])
+  }
+
+  @Test func primaryThatHasFallenBack_waitsForNoReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+7 L +7 w", says: ["Packet loss"], not: ["Replica unavailable"])
+  }
+
+  @Test func electionsUnderPacketLoss_areNotAHealedPartitions() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect("+12 S +13 L +2", says: ["n1 loses 20%"], not: ["was partitioned", "has healed"])
+  }
+
+  @Test func deadCoordinator_isNotExplainedByAnotherGroupsElection() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect(
+      "+4 Down Down K +6 K +5 Down Down K +4 u +2 w", says: ["No response"],
+      not: ["has been elected"])
+  }
+
+  @Test func oneUnstableGroup_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-split")
+    screen.expect("+8 C +7 Y +4", says: ["group 4 keeps electing"])
+  }
+
+  @Test func unreachableMasterAmongSeveral_isNamed() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "3")
+    screen.expect("+5 P Enter +9", says: ["can't reach n3"])
+  }
+
+  @Test func leaderlessGroups_haveNoLeaderAcrossThePartition() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    screen.expect("+5 L +2 P Enter +2 w", says: ["Leader unavailable"], not: ["has one leader"])
+  }
+
+  @Test func fencingByPacketLoss_isNamedWhileMeasuring() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+10 L +9 H +2 w", says: ["n1 is fenced until"])
+  }
+}
