@@ -370,4 +370,9 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "bridge")
     screen.expect("+18 U +3", says: ["partitioned"], not: ["nothing to heal"])
   }
+
+  @Test func noticeOfAnUndo_ends() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+7 L +7 u +7", says: ["kill n4 and n5"], not: ["Undone"])
+  }
 }

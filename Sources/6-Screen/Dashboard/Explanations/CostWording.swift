@@ -103,8 +103,10 @@ enum CostWording {
     let changes = [\Outcomes.failed, \.waited].map {
       cost.actual.share($0) - cost.baseline.share($0)
     }
+    // In a total outage, even `waited 100% → 99.6%` would say that some were served.
+    let isTotal = cost.actual.unserved == cost.actual.total
     return !cost.actions[0].isSetting && changes[0] * changes[1] < 0
-      && changes.allSatisfy { abs($0) >= Diagnosis.failingThreshold }
+      && (isTotal || changes.allSatisfy { abs($0) >= Diagnosis.failingThreshold })
   }
 
   /// Whether some requests have failed and others still wait, which may differ only in their age.

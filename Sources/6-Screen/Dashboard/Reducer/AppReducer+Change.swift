@@ -125,7 +125,8 @@ extension AppReducer {
       guard !ways.contains(.rewind) else { return commands.append(.revert(oldest)) }
       for case .actions(let inverse) in ways { commands += inverse.map { .inject($0) } }
       let labels = records.reversed().map { $0.action.label(simulation) }.uniqued
-      return say(.done, "Undone: " + labels.joined(separator: ", "))
+      say(.done, "Undone: " + labels.joined(separator: ", "))
+      return state.limitMessage(from: simulation.now)
     }
     say(.note, "nothing to undo")
     state.limitRefusal(in: simulation)
