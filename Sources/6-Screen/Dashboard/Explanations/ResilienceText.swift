@@ -47,7 +47,8 @@ struct ResilienceText {
       }
       let host = simulation.host(id)
       if host.state == .left || host.ringRole == .leaving, host.operationsPerSecond == 0 {
-        return ["\(host.name) is off the ring, so it gets no requests."]
+        let state = host.kind == .storage ? "off the ring" : "out of service"
+        return ["\(host.name) is \(state), so it gets no requests."]
       }
       if case .fault = fault.action, host.state == .up, !host.gray {
         return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault, on: host)

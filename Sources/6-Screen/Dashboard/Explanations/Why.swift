@@ -247,7 +247,7 @@ struct Why {
     let record = simulation.metrics.outcomes
     let finished = record.finished(in: diagnosis.window.lowerBound..<record.current + 1)
     if finished.failed > finished.late + diagnosis.outcomes.failed {
-      return ["\(title). \(NumberFormat.count(finished.failed)) have just failed.", title + "."]
+      return ["\(title). \(counted(finished.failed, "has", "have")) just failed.", title + "."]
     }
     return [
       "\(title). They wait for \(end).", "\(title). They wait up to \(client.timeout).",

@@ -148,7 +148,8 @@ struct RingCaption {
       let larger =
         !isStrict || storage.r == storage.w ? nil : storage.w > storage.r ? "write" : "read"
       // In Raft, a gray node still votes and confirms reads.
-      let verb = storage.engine == .raft && !gray.isEmpty ? "write" : larger
+      let isDueToGray = unusable > marks.model.share(withFewerThan: quorum, besides: marks.down)
+      let verb = storage.engine == .raft && isDueToGray ? "write" : larger
       lines.append(
         .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
       let lacking = verb.map { $0 + " quorum" } ?? "quorum"
@@ -163,7 +164,7 @@ struct RingCaption {
   private static func sides(_ scene: Scene) -> RingCaption {
     let storage = scene.settings.storage
     let keys = scene.settings.workload.keys
-    let isCounted = scene.hasFewKeys && keys > 0 && storage.engine == .leaderless
+    let isCounted = scene.hasFewKeys && keys > 1 && storage.engine == .leaderless
     let shares = scene.usable.map {
       isCounted ? "\(Int(($0 * Double(keys)).rounded()))/\(keys) keys" : percent($0)
     }
