@@ -366,15 +366,16 @@ extension Simulation.State {
     } && world.hosts[host.index].state != .up
   }
 
-  /// Picks one of several causes that could each have delayed a request. A slow host with no queue
-  /// adds little delay, so it is picked only if there is no other cause.
+  /// Picks one of several causes that could each have delayed a request, and a severe one if it can.
   mutating func likeliest(of causes: [Cause], _ inquiry: Inquiry) -> Cause? {
     guard causes.count > 1 else { return causes.first }
-    let severe = causes.filter { cause in
-      guard cause.kind == .slow, let index = cause.host?.index else { return true }
-      return world.hosts[index].slowFactor == 1 || !world.hosts[index].workers.waiting.isEmpty
-    }
-    return inquiry.pick(severe) ?? inquiry.pick(causes)
+    return inquiry.pick(causes.filter { isSevere($0) }) ?? inquiry.pick(causes)
+  }
+
+  /// False for a slow host that has no queue, which adds little delay.
+  mutating func isSevere(_ cause: Cause) -> Bool {
+    guard cause.kind == .slow, let index = cause.host?.index else { return true }
+    return world.hosts[index].slowFactor == 1 || !world.hosts[index].workers.waiting.isEmpty
   }
 
   /// Looks for an active or recently ended fault that affects requests from `sender` to `host`, and

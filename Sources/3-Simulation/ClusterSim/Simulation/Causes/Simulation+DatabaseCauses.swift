@@ -197,7 +197,10 @@ extension Simulation.State {
         // if that replica has died and the coordinator has not detected it yet.
         let table = world.members[coordinator.index]?.table
         let usable = troubles.filter { !$0.isBlocking || table?.isNotDead($0.host!) ?? false }
-        if troubles.count == servers.count { return inquiry.pick(usable) }
+        if troubles.count == servers.count {
+          return inquiry.pick(usable.filter { isSevere($0) }) ?? inquiry.pick(missing)
+            ?? inquiry.pick(usable)
+        }
         let location = world.hosts[coordinator.index].location
         let unnoticed = usable.filter {
           $0.isBlocking && world.hosts[$0.host!.index].location == location
