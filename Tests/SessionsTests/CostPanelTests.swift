@@ -22,7 +22,7 @@ import Testing
 
   @Test func removalThatIsStuck_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+15 Down Y +9 Down Down K +7", says: ["remove n1 (planned), stalled"])
+    screen.expect("+15 Down Y +9 Down Down K +7", says: ["remove n1 (planned, stalled)"])
   }
 
   /// With R=1 W=1, the dead node can be removed, which ends its fault in that run only.
@@ -144,7 +144,7 @@ import Testing
   }
 
   @Test func partOfTheLostWrites_isGivenWithTheirTotal() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("split-brain", folder: nil))
+    var screen = try ScriptedScreen(builtIn: "split-brain")
     let text = screen.text(after: "+4 Down Down K +11 Down K +6 H +6 w")
     let lost = screen.simulation.lostWrites.count
     #expect(
@@ -217,7 +217,7 @@ import Testing
 
   @Test func rowsWithoutRoom_areCounted_andAKillOfADeadNodeIsNotAnnounced() throws {
     var crowded = try ScriptedScreen(small: Catalog.find("default", folder: nil))
-    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +3", says: ["+2 hidden"])
+    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +3", says: ["hidden: kill n2, kill n1"])
     var planned = try ScriptedScreen(builtIn: "failover-async")
     planned.expect("+6 K +1", says: ["at 00:20: restart n1"], not: ["at 00:10: kill"])
   }
@@ -296,7 +296,7 @@ import Testing
 
   @Test func joinThatNeedsDeadReplicas_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "kill-one")
-    screen.expect("+7 K +14 A +9", says: ["add n9, stalled"])
+    screen.expect("+7 K +14 A +9", says: ["add n9 (stalled)"])
     screen.expect("U +5", says: ["add n9"], not: ["stalled"])
   }
 
@@ -328,7 +328,7 @@ import Testing
 
   @Test func removalThatNeedsDeadMembers_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "split-brain")
-    screen.expect("+12 D +8 Down K +3 Down K +8", says: ["remove n1, stalled"])
+    screen.expect("+12 D +8 Down K +3 Down K +8", says: ["remove n1 (stalled)"])
   }
 
   @Test func causeOfTheHarm_keepsItsRowBeforeAPlannedAction() throws {
@@ -348,7 +348,7 @@ import Testing
 
   @Test func stuckFetches_makeAComparisonNoisy() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+11 Y +6 B +8", says: ["may be noise (coalescing)"])
+    screen.expect("+11 Y +6 B +8", says: ["may be noise"])
   }
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {
@@ -368,7 +368,26 @@ import Testing
 
   @Test func nothingToHeal_endsWithAPlannedFault() throws {
     var screen = try ScriptedScreen(builtIn: "bridge")
-    screen.expect("+18 U +3", says: ["partitioned"], not: ["nothing to heal"])
+    screen.expect("+18 U +3", says: ["Partitioned."], not: ["nothing to heal"])
+  }
+
+  @Test func shardMoveWithoutAPrimary_isStalled() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("shard-move", folder: nil))
+    screen.expect(
+      "+10 K +7 Down Y +2 Down Down K +7", says: ["s3 moves", "stalled"], not: ["copying"])
+  }
+
+  /// Without the early kill, the planned one loses writes too, but only after the row's period.
+  @Test func killThatWasPlannedAnyway_comparesNoLosses() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+6 K +7 P Enter +12", says: ["anyway", " lost in "], not: ["writes lost 0 →"])
+  }
+
+  /// The first election after the partition follows the planned restart at 30s.
+  @Test func electionAfterARestart_isNoDetectionOfAPartition() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    let text = screen.text(after: "+25 P Enter +9")
+    #expect(text.contains("P partition") && !text.contains(/detected in [5-9]\./), "\(text)")
   }
 
   @Test func noticeOfAnUndo_ends() throws {

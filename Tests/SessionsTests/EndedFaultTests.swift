@@ -11,7 +11,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect(
       "+4 B +12 Down K +3 w", says: ["(burst x5, hot key)"],
-      not: ["include that overload", "Full queues held up"])
+      not: ["include that overload", "(kill n2). That filled"])
   }
 
   @Test func burstsRate_leavesTheTopRowAtOnce() throws {
@@ -27,9 +27,9 @@ import Testing
       "+10 Y +8 P Enter +13", says: ["Primary unavailable (the network is partitioned)"])
   }
 
-  @Test func healedPartition_leavesStaleReadsToTheDeadWriter() throws {
+  @Test func partitionWithADeadSide_isNotBlamedForStaleReads() throws {
     var screen = try small("multi-primary-conflict")
-    screen.expect("+9 B +7 Down K +5", says: ["n2 is down, with writes that other replicas lack"])
+    screen.expect("+9 B +7 Down K +5", says: ["Replica lag: replication is"], not: ["cross the"])
   }
 
   @Test func healedSplitBrain_leavesLostWrites() throws {
@@ -39,7 +39,8 @@ import Testing
 
   @Test func killOfARemovedNode_keepsItsRow() throws {
     var screen = try small("slow-store-backs-up")
-    screen.expect("+8 D +2 Down K +8 D +5", says: ["Too few replicas.", "kill n3", "+1 hidden"])
+    screen.expect(
+      "+8 D +2 Down K +8 D +5", says: ["Too few replicas.", "kill n3", "hidden: remove n1"])
   }
 
   @Test func hotKey_showsTheConflictsThatAPartitionLeftUndecided() throws {
@@ -73,9 +74,9 @@ import Testing
     screen.expect("+15 A +2 L +6", says: ["Replica lag: n3 is no longer slow"])
   }
 
-  @Test func kill_doesNotOverlapABurstThatFollowedItsFailures() throws {
+  @Test func kill_keepsItsFailures_whenABurstFollows() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["Full queues held up"], not: ["overlaps"])
+    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["(kill n2)", "queues"])
   }
 
   @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {

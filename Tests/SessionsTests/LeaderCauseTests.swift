@@ -5,6 +5,12 @@ import Testing
 
 /// The screen says why a replica group has no leader or primary that can serve.
 @Suite struct LeaderCauseTests {
+  @Test func minoritySide_isNotBlamedOnAGrayVoterOfTheMajority() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=2,c=2")
+    screen.expect(
+      "+11 Y +2 P Enter +6 w", says: ["c can't reach a quorum"], not: ["majority needs"])
+  }
+
   @Test func evenSplit_needsNoDeadVoter_butAMajorityNeedsThemAll() throws {
     var even = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
     even.expect(

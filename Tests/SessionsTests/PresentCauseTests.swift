@@ -8,7 +8,7 @@ import Testing
   /// The history has four timeouts at the kill, and 19 when the popular key expires.
   @Test func deadReplica_isNotBlamedForAStampede() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+3 K +7 w", says: ["19  Database overloaded", " 4  No response"])
+    screen.expect("+3 K +7 w", says: ["19  Overload", " 4  No response"])
   }
 
   @Test func retransmissions_overflowTheQueueOfASlowNode() throws {
@@ -39,8 +39,9 @@ import Testing
   /// The scenario adds a node at 15s, after the diagnosed requests.
   @Test func lostQuorum_keepsItsFaultsAfterAChange() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+5 Down K +4 P Enter +6", says: ["(the network is partitioned and n2 is down)"])
-    screen.expect("w", says: ["could respond (", "kill n2"])
+    screen.expect(
+      "+5 Down K +4 P Enter +6", says: ["No quorum: the network is partitioned and n2 is down"])
+    screen.expect("w", says: ["fenced (kill n2)"])
   }
 
   @Test func hotKeyWithoutAQuorum_isNamed() throws {
@@ -50,7 +51,7 @@ import Testing
 
   @Test func bottleneck_isNamedBesideAKill_butNotForItsFailedWrites() throws {
     var service = try ScriptedScreen(builtIn: "bigger-server")
-    service.expect("+2 H +5 Down Down K +2", says: ["Before any fault, 4"])
+    service.expect("+2 H +5 Down Down K +2", says: ["Without any fault, 4"])
     var cache = try ScriptedScreen(builtIn: "bounded-cache")
     cache.expect("+12 P Enter +3 Down K +4", says: ["n2", "of writes"], not: ["is the bottleneck"])
   }
@@ -62,7 +63,8 @@ import Testing
 
   @Test func isolatedCoordinator_isNamedBesideADeadNode() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+1 :partition_peers_n1 +4 Down Down K +5", says: ["use n1 as coordinator"])
+    screen.expect(
+      "+1 :partition_peers_n1 +4 Down Down K +5", says: ["coordinator n1 can't reach 2 replicas"])
   }
 
   @Test func writesLostWithACache_areNotBlamedOnANode() throws {
@@ -82,7 +84,8 @@ import Testing
 
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
-    screen.expect("+3 L +4 Y +2", says: ["Without gray n1, as many would wait now (packet loss)."])
+    screen.expect(
+      "+3 L +4 Y +2", says: ["Without gray n1, 100% of requests take over 1s (packet loss)."])
   }
 
   @Test func readsThatWaitAtTheCDN_haveTheCauseBehindIt() throws {
@@ -138,7 +141,7 @@ import Testing
 
   @Test func overloadFromBeforeTheFaults_isNotBlamedOnThem() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect("+5 L +4", says: ["Before any fault, 4"])
+    screen.expect("+5 L +4", says: ["Without any fault, 4"])
   }
 
   @Test func deadShardBesideAPartition_isNotTheOnlyCause() throws {
@@ -199,7 +202,8 @@ import Testing
   @Test func overlappingBursts_haveOneSize() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     screen.expect(
-      "+4 B +8 K +3 B +6", says: ["5x normal", "Worse with n1 down"], not: ["4x normal"])
+      "+4 B +8 K +3 B +6", says: ["overloaded: traffic is 5x normal and n1 is down"],
+      not: ["4x normal"])
   }
 
   @Test func deadMajority_outranksThePartition() throws {
@@ -231,7 +235,7 @@ import Testing
 
   @Test func overloadBeforeAnEarlyFault_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect("+2 L +4", says: ["Before any fault"])
+    screen.expect("+2 L +4", says: ["Without any fault"])
   }
 
   @Test func requestsThroughALeavingNode_runIntoThePartition() throws {
@@ -253,7 +257,7 @@ import Testing
 
   @Test func retryStorm_isNotBlamedOnALaterFault() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")
-    screen.expect("+20 Down S +6", says: ["Before 00:20, 100% of requests failed"])
+    screen.expect("+20 Down S +6", says: ["overloaded: the burst is over, but retries"])
   }
 
   @Test func lackOfAnyReplica_namesTheFaultsOnTheFailingSide() throws {
@@ -329,12 +333,19 @@ import Testing
 
   @Test func partitionThatLeavesOnlyALossyNode_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "power-failure")
-    screen.expect("+12 L +5 P Enter +8 Down Down K +9", says: ["Worse with partition"])
+    screen.expect("+12 L +5 P Enter +8 Down Down K +9", says: ["Worse with partition, n3 down"])
   }
 
-  @Test func faultThatAddsNothingToFullQueues_saysSo() throws {
+  @Test func faultThatAddsNothingToFullQueues_hasItsWhatIf() throws {
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
-    screen.expect("+2 A +14 L +7 w", says: ["% fail or wait too"])
+    screen.expect("+2 A +14 L +7 w", says: ["% without lossy n1"])
+  }
+
+  /// The scenario splits the key at 20s, after the diagnosed requests.
+  @Test func overloadBeforeAChange_keepsItsServers() throws {
+    var screen = try ScriptedScreen(builtIn: "split-key")
+    screen.expect(
+      "+11 Down Y +2 B +7 w", says: ["n4, n8 and n9 could handle, most of them for one key"])
   }
 
   @Test func uniformKeys_areNeverPopular() throws {

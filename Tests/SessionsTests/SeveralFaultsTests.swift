@@ -16,7 +16,7 @@ import Testing
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
     screen.expect("+2 Y +8 Down K +4", says: ["Worse with n2 down.", "◐ looks alive"])
-    screen.expect("w", says: ["(n1 gray failure; worse with kill n2)"])
+    screen.expect("w", says: ["(n1 gray failure)", "% without kill n2"])
   }
 
   /// Without either kill, the partition would still leave no side a quorum.

@@ -10,11 +10,6 @@ import Testing
     screen.expect("+8 Down K +6 w", says: ["No response", "web2"], not: ["Timeouts"])
   }
 
-  @Test func faultThatNoRequestRecords_isNamedByItsCost() throws {
-    var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+5 Y +8 L +7 w", says: ["worse with lossy n1"])
-  }
-
   @Test func burstThatReplacesAnother_beginsNoNewIncident() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     screen.expect("+10 B +8 w", says: ["since 00:10"], not: ["since 00:14", "since 00:15"])
@@ -22,12 +17,12 @@ import Testing
 
   @Test func earlierOverload_isNotBlamedOnTheKeyThatIsHotNow() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+3 B +15 w", says: ["Database overloaded", "burst x5"])
+    screen.expect("+3 B +15 w", says: ["Overload, now a hot key", "burst x5"])
   }
 
   @Test func overloadBeforeAPartition_keepsItsOwnFault() throws {
     var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=3,b=3")
-    screen.expect("+11 S +6 B +2 P Enter +8 w", says: ["burst x5"], not: ["worse with burst"])
+    screen.expect("+11 S +6 B +2 P Enter +8 w", says: ["burst x5"])
     // The partition strands the requests that were queued at n1, and only those of b.
     let text = screen.text(after: "+0")
     let row = try #require(
@@ -53,7 +48,7 @@ import Testing
 
   @Test func overloadDuringABurst_namesTheBurst() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    screen.expect("+8 L +3 Down K +8 w", says: ["(burst x4"])
+    screen.expect("+8 L +3 Down K +8 w", says: ["(mostly burst x4"])
   }
 
   /// The hot key has ended, and retries keep the burst's overload going.
@@ -91,9 +86,8 @@ import Testing
   /// With N=1, the dead node's keys have their own row.
   @Test func faultWithItsOwnRow_isNotSaidToWorsenAnother() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    screen.expect(
-      "+5 Down L +12 Down K +16 w", says: ["No replica responds", "Packet loss"],
-      not: ["worse with"])
+    screen.expect("+5 Down L +12 Down K +16", says: ["Why"], not: ["Worse with"])
+    screen.expect("w", says: ["No replica responds", "Packet loss"])
   }
 
   /// The node is lossy and then gray, which the exercise must not give away.
@@ -120,7 +114,8 @@ import Testing
 
   @Test func writesThatAreNotYetLost_areMissing() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=3")
-    screen.expect("+9 P Enter +5 B +8 Down K +3 w", says: ["Missing writes", " 0 lost"])
+    screen.expect("+9 P Enter +5 B +8 Down K +3", says: [" 0 lost"])
+    screen.expect("w", says: ["Missing writes"])
   }
 
   @Test func burstThatEndsAnother_getsItsOwnFailures() throws {
@@ -131,12 +126,13 @@ import Testing
 
   @Test func failoverWithoutAMajority_namesBothKills() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+8 Down K +3 S +8 K +4 w", says: ["(kill n1; worse with kill", "n2)."])
+    screen.expect("+8 Down K +3 S +8 K +4 w", says: ["(kill n1, kill n2)."])
   }
 
   @Test func overloadThatAFaultHides_isMentioned() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect("+4 L +5 w", says: ["Full queues held up", "Before any fault"])
+    screen.expect(
+      "+4 L +5 w", says: ["Full queues held up", "without any fault (service overloaded)"])
   }
 
   @Test func conflictsThatHintsDelay_areAnnounced() throws {
@@ -151,7 +147,7 @@ import Testing
 
   @Test func smallChangeUnderPacketLoss_isNoAggravation() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    screen.expect("+11 L +5 A +7 w", says: ["Packet loss"], not: ["worse with add"])
+    screen.expect("+11 L +5 A +7", says: ["Packet loss"], not: ["Worse with"])
   }
 
   @Test func overloadThatPrecedesABurst_isOnlyMostlyDueToIt() throws {
@@ -174,9 +170,4 @@ import Testing
     screen.expect("+4 w", says: ["about 1.0s for 1% of its reads"])
   }
 
-  @Test func unreachableServer_isNotBlamedWithThoseSlowedAlike() throws {
-    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
-    screen.expect(
-      "+10 P Enter +8 Y +6 w", says: ["Database overloaded"], not: ["worse with slow n3"])
-  }
 }

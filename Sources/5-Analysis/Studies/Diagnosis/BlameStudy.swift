@@ -1,41 +1,39 @@
 import ClusterSim
+import Formatting
 
-/// The result of a `BlameStudy`. Each set holds `FaultTimeline.number` values.
-public struct Blame: Equatable, Sendable {
-  /// The faults that matter: omitting one significantly reduces failures or stale reads.
-  var needed: Set<Int> = []
-  /// The subset of `needed` that affects failures or stalls, rather than only stale reads.
-  var neededForFailures: Set<Int> = []
-  /// The subset of `neededForFailures` that makes a difference even beside all other faults.
-  var aggravating: Set<Int> = []
-  /// The faults that were ruled out: omitting them barely changes the request outcomes.
-  var cleared: Set<Int> = []
-  /// The period that the experiments explain.
-  var start = Instant.zero
-  var end = Instant.zero
-
-  public init() {}
-}
-
-/// Finds out by experiment which faults are needed to explain what clients see.
+/// Finds out by experiment which actions are behind what clients get now.
 ///
 /// A request's `Cause` names only the fault that the request ran into. It can't name a fault that
 /// acted indirectly, such as a restart that emptied a cache, and for an overload it can only infer
-/// the fault. So the study replays the recent past in forks that omit faults. A fault stays omitted
-/// as long as the remaining ones still reproduce the failures and stale reads, as in delta
-/// debugging. The faults that remain are the ones to blame.
+/// the fault. So the study replays the recent past once without each action, once without all of the
+/// faults that made no difference alone, and once without any fault.
 public struct BlameStudy {
   /// The result of the latest finished round. It is empty if there was nothing to test.
   public private(set) var blame = Blame()
   /// The `Diagnosis.window` that was last examined.
   private var window: Range<Int>?
-  private var round: BlameRound?
+  private var round: Round?
   private var actions: RecentActions?
   /// A replay of the real run up to `RecentActions.start`. Every experiment forks from it.
   private var base: Fork?
   /// The experiments' forks, keyed by the suspects that they omit. They are reused across rounds, so
   /// that each round simulates only the time since the previous one.
-  private var forks: [Set<Int>: Fork] = [:]
+  private var forks: [[RecentActions.Suspect]: Fork] = [:]
+
+  /// The experiments for one diagnosis.
+  private struct Round {
+    let diagnosis: Diagnosis
+    /// The sets of suspects whose omission has yet to be tried.
+    var experiments: [[RecentActions.Suspect]]
+    var blame = Blame()
+    /// The faults that are active or have just ended, and have made no difference alone so far.
+    var idle: [RecentActions.Suspect] = []
+    var tried: Set<[RecentActions.Suspect]> = []
+  }
+
+  /// The simulations that one experiment holds: its fork, `base`, and the state that `base` began
+  /// with.
+  private static let forksNeeded = 3
 
   public init() {}
 
@@ -44,9 +42,10 @@ public struct BlameStudy {
   /// - Parameter earlier: Returns a fork that replays the run from some time before the given one.
   public mutating func advance(_ simulation: Simulation, earlier: (Instant) -> Fork) -> Bool {
     guard let round else { return beginRound(simulation, earlier) }
-    guard let omitted = round.nextOmission else {
+    guard let omitted = round.experiments.first else {
       forks = forks.filter { round.tried.contains($0.key) }
-      (blame, self.round) = (round.blame, nil)
+      blame = round.blame
+      self.round = nil
       return true
     }
     guard base!.run(until: actions!.start - .nanoseconds(1)) else { return true }
@@ -55,32 +54,76 @@ public struct BlameStudy {
       if !simulation.hasRoom(forForks: forks.count + Self.forksNeeded) { forks = [:] }
       forks[omitted] = actions!.fork(base!.simulation, omitting: omitted)
     }
-    if forks[omitted]!.run(until: round.diagnosis.observedUntil) {
-      let record = forks[omitted]!.simulation.metrics.outcomes
-      self.round!.judge(record.outcomes(in: round.diagnosis.window))
-    }
+    // By then, each of the diagnosed requests has finished or stalled.
+    if forks[omitted]!.run(until: round.diagnosis.end + Outcomes.stallAfter) { finishExperiment() }
     return true
   }
 
-  /// The simulations that one experiment holds: its fork, `base`, and the state that `base` began
-  /// with.
-  private static let forksNeeded = 3
+  private mutating func finishExperiment() {
+    var round = self.round!
+    defer { self.round = round }
+    let omitted = round.experiments.removeFirst()
+    round.tried.insert(omitted)
+    let fork = forks[omitted]!.simulation
+    var omission = Blame.Omission(
+      actions: omitted.flatMap(\.actions), faults: omitted.flatMap(\.faults),
+      run: Blame.Run(fork, Diagnosis(fork, slices: round.diagnosis.window)))
+    if Set(omitted) == actions!.allFaults.map(Set.init) { round.blame.withoutFaults = omission.run }
+    guard omitted.count == 1 else {
+      if Set(omitted) == Set(round.idle) { round.blame.joint = omission }
+      return
+    }
+    func isNeeded(_ omission: Blame.Omission, in blame: Blame) -> Bool {
+      round.diagnosis.measures.contains { blame.isNeeded(omission, for: $0) }
+    }
+    // The verdict leans toward the previous second's, so that a borderline fault doesn't flicker in
+    // and out of the explanation.
+    if blame.window.overlaps(round.blame.window),
+      let previous = blame.omissions.first(where: { $0.actions == omission.actions })
+    {
+      omission.limit += isNeeded(previous, in: blame) ? 0.08 : -0.05
+    }
+    let isActive = round.diagnosis.faults.contains {
+      omission.faults.contains($0.number)
+        && $0.endedAt.map { $0 > round.diagnosis.start - .seconds(5) } != false
+    }
+    if isActive, !isNeeded(omission, in: round.blame) { round.idle += omitted }
+    round.blame.omissions.append(omission)
+    guard round.experiments.isEmpty else { return }
+    round.experiments = [round.idle, actions!.allFaults ?? []].filter { $0.count > 1 }
+      .uniqued(by: Set.init)
+  }
 
   /// Plans the experiments for a new diagnosis. Returns false if there is nothing new to test.
   private mutating func beginRound(_ simulation: Simulation, _ earlier: (Instant) -> Fork) -> Bool {
     guard Diagnosis.window(simulation) != window else { return false }
     let diagnosis = Diagnosis(simulation)
     defer { window = diagnosis.window }
-    guard diagnosis.affectsClients, simulation.canFork,
+    guard !diagnosis.measures.isEmpty, simulation.canFork,
       let recent = RecentActions(simulation, until: diagnosis.end),
-      let next = BlameRound(diagnosis, recent, after: blame)
+      recent.suspects.count > 1 || diagnosis.leavesDoubt
     else {
       // If this discards a result, the screen needs to be redrawn.
       defer { self = BlameStudy() }
       return blame != Blame()
     }
-    if actions?.isSame(as: recent) != true { (base, forks) = (earlier(recent.start), [:]) }
-    (actions, round) = (recent, next)
+    if actions?.isSame(as: recent) != true {
+      base = earlier(recent.start)
+      forks = [:]
+    }
+    actions = recent
+    round = Round(diagnosis: diagnosis, experiments: recent.suspects.map { [$0] })
+    round!.blame.window = diagnosis.window
+    round!.blame.actual = Blame.Run(simulation, diagnosis)
     return true
+  }
+}
+
+extension Diagnosis {
+  /// Whether some of the harm might be there even without a lone fault.
+  fileprivate var leavesDoubt: Bool {
+    (mainFailures + mainLateRequests + mainStaleReads).contains {
+      $0.faults.isEmpty || $0.fillsQueues || $0.faults.contains(where: $0.infers)
+    }
   }
 }

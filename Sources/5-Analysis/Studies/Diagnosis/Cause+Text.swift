@@ -79,11 +79,14 @@ extension Diagnosis.Finding {
   public var fillsQueues: Bool { kind != .overloaded && count(with: .queued) * 5 >= count }
 
   /// What follows the summary if many of the requests suffered only indirectly. Otherwise empty.
-  public var sideEffect: String {
+  ///
+  /// - Parameter tier: Whose queues are full, if that is known.
+  public func sideEffect(tier: String? = nil) -> String {
     guard fillsQueues else { return "" }
     let queued = count(with: .queued)
     let which = queued == count ? "these" : NumberFormat.count(queued) + " of these"
-    return ". That filled the queues, which held up or rejected " + which
+    return ". That filled the \(tier.map { $0 + "'s " } ?? "")queues, which held up or rejected "
+      + which
   }
 
   /// Whether the suspected node had really been down.
@@ -106,6 +109,11 @@ extension Diagnosis.Finding {
     }
     if isBurstAtHeal(simulation.settings) {
       return "at the heal, the work that had been held back arrived all at once"
+    }
+    if kind == .overloaded, !isHotKey, (1...3).contains(hosts.count) {
+      let names = hosts.sorted().map { simulation.host($0).name }.listed
+      return "more requests arrived than \(names) could handle"
+        + (isMostly(.hotKey) ? ", most of them for one key" : "")
     }
     if kind == .lostWrite, !simulation.hasLostWrites {
       return "the latest acknowledged write was only on a dead node or a former primary"
@@ -155,11 +163,14 @@ extension Diagnosis.Finding {
       && faults.allSatisfy { $0.action.isPartition && !$0.isActive }
   }
 
-  /// With a lease store, the only quorum that a request can lack is that store's.
+  /// Explains a lack of quorum where a request needs none, but a primary does to keep its role.
   func lostLease(_ settings: Settings) -> String? {
-    kind == .noQuorum && settings.storage.engine == .primaryReplica
-      && settings.replication.decider == .leaseStore
-      ? "the primary reached no majority of the lease store, so it could not renew its lease" : nil
+    guard kind == .noQuorum, settings.storage.engine == .primaryReplica else { return nil }
+    if settings.replication.decider == .leaseStore {
+      return "the primary reached no majority of the lease store, so it could not renew its lease"
+    }
+    guard settings.replication.mode == .async else { return nil }
+    return "the \(settings.leaderWord) reached no majority of the voters, so it was fenced"
   }
 
   /// What keeps a group from getting a new primary, if these requests failed for the lack of one.

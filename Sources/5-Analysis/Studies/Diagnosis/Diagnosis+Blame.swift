@@ -6,36 +6,45 @@ extension Diagnosis {
   /// causes name come first, followed by those that only experiments have shown to matter.
   public var blamedFaults: [FaultTimeline] {
     guard affectsClients else { return [] }
-    let cleared = blame.cleared.subtracting(certainFaults.map(\.number))
-    let kept = countedFaults.filter { !cleared.contains($0.number) }
-    // An experiment omits a whole resize, so it says nothing about each of the restarts. One of them
-    // stands for the others.
-    return faults.filter { blame.needed.contains($0.number) }.reduce(kept) { named, fault in
-      named.contains { $0.number == fault.number || $0.isSameResize(as: fault) }
-        ? named : named + [fault]
-    }
-  }
-
-  /// The active faults without which clearly fewer requests would fail, although the main causes don't
-  /// name them. A dead node is one if its clients have moved to a node with a gray failure.
-  public var aggravatingFaults: [FaultTimeline] {
-    let named = mainFailures.flatMap(\.faults).map(\.number)
-    // In a fork, an election can end sooner by chance.
-    guard !named.isEmpty, mainFailures[0].kind != .noLeader else { return [] }
-    return faults.filter {
-      $0.isActive && blame.aggravating.contains($0.number) && !named.contains($0.number)
-    }
-  }
-
-  /// Whether an experiment has shown that clients fare no better without the fault.
-  public func isCleared(_ fault: FaultTimeline) -> Bool { blame.cleared.contains(fault.number) }
-
-  /// The blamed faults that need no experiment, because many requests ran into them.
-  var certainFaults: [FaultTimeline] {
     let met = (mainFailures + mainStaleReads).flatMap { finding in
       finding.faults.filter { !finding.infers($0) }.map(\.number)
     }
-    return countedFaults.filter { met.contains($0.number) }
+    let kept = countedFaults.filter { met.contains($0.number) || !isCleared($0) }
+    let needed = (blame.omissions + [blame.joint].compactMap { $0 }).filter { omission in
+      measures.contains { blame.isNeeded(omission, for: $0) }
+    }
+    return kept + faults(of: needed, besides: kept)
+  }
+
+  /// The actions without which there would clearly be less of this cause, and of its harm as a whole.
+  /// A dead node is one if its clients have moved to a node with a gray failure.
+  public func actions(behind finding: Finding) -> [Blame.Omission] {
+    // Of more than two, some may be harmless.
+    let pair = [blame.joint].compactMap { $0 }.filter { $0.actions.count == 2 }
+    return (blame.omissions + pair).filter {
+      blame.isNeeded($0, for: finding.measure)
+        && blame.isNeeded($0, for: finding.kind.isStale ? .stale : .failedOrWaited(nil))
+    }
+  }
+
+  /// Whether experiments have shown that clients fare no better without the fault.
+  public func isCleared(_ fault: FaultTimeline) -> Bool {
+    guard let omission = blame.omission(of: fault) else { return false }
+    return measures.allSatisfy { blame.isCleared(omission, of: $0) }
+  }
+
+  /// Whether a finding only infers this fault, and experiments have shown that its cause is as
+  /// frequent without it.
+  public func isCleared(_ fault: FaultTimeline, of finding: Finding) -> Bool {
+    guard finding.infers(fault), let omission = blame.omission(of: fault) else { return false }
+    return blame.isCleared(omission, of: finding.measure)
+  }
+
+  /// The harms that the headline reports.
+  public var measures: [Blame.Measure] {
+    let isHarmed = isDisrupted || !mainLateRequests.isEmpty
+    let harms = outcomes.harms(.failedOrWaited).filter { isHarmed && $0.share >= $0.kind.threshold }
+    return harms.map { .failedOrWaited($0.requests) } + (isStale ? [.stale] : [])
   }
 
   /// The faults that the requests' causes name, most harmful first. The list is empty if faults
@@ -49,72 +58,32 @@ extension Diagnosis {
     return main.isEmpty ? [] : (main + Self.mainFaults(stale, faults)).uniqued(by: \.number)
   }
 
-  /// Removes inferred faults that the experiments ruled out. If that leaves the main overload with no
-  /// fault, attributes it to the faults that the experiments confirmed.
-  mutating func apply(_ blame: Blame) {
-    var blame = failures.first?.kind == .overloaded ? withTwins(blame) : blame
-    // The experiments judge only the latest requests, so they can't clear a burst of earlier harm.
-    for fault in faults where fault.action.isBurst {
-      if let end = fault.endedAt, start < end, end <= blame.start {
-        blame.cleared.remove(fault.number)
-      }
+  /// The faults of those omissions that have none among `known`. One restart stands for a whole
+  /// resize.
+  public func faults(of omissions: [Blame.Omission], besides known: [FaultTimeline])
+    -> [FaultTimeline]
+  {
+    omissions.flatMap { omission -> [FaultTimeline] in
+      guard !known.contains(where: { omission.faults.contains($0.number) }) else { return [] }
+      let own = faults.filter { omission.faults.contains($0.number) }
+      if case .resize = omission.actions[0] { return own.suffix(1) }
+      return own
     }
+  }
+
+  /// Removes the faults that the findings only infer, if the experiments have cleared them.
+  mutating func apply(_ blame: Blame) {
     self.blame = blame
-    let tested = record.causes(in: Self.slice(at: blame.start)..<Self.slice(at: blame.end)).map(
-      \.cause.kind)
     func confirmed(_ finding: Finding) -> Finding {
-      // Nor do they say anything about a cause that those requests no longer have.
-      guard finding.isLate || tested.contains(finding.kind) else { return finding }
       var confirmed = finding
-      // An experiment counts all failures, so it can't tell that a burst adds a small overload.
-      let isTooSmall = finding.kind == .overloaded && finding.share < 0.25
-      confirmed.faults.removeAll { fault in
-        // And without a burst that ended another, the other one would go on.
-        let isSuccessor = faults.contains { $0.action.isBurst && $0.endedAt == fault.at }
-        return finding.infers(fault) && blame.cleared.contains(fault.number)
-          && !(fault.action.isBurst && (isTooSmall || isSuccessor))
-      }
+      confirmed.faults.removeAll { isCleared($0, of: finding) }
       confirmed.isHotKeyCleared =
         !confirmed.faults.isEmpty
-        && faults.contains {
-          $0.isActive && $0.action.isHotKey && blame.cleared.contains($0.number)
-        }
+        && faults.contains { $0.isActive && $0.action.isHotKey && isCleared($0, of: finding) }
       return confirmed
     }
-    let bursts = failures.first?.faults.filter { $0.isActive && $0.action.isBurst } ?? []
-    (failures, staleReads) = (failures.map(confirmed), staleReads.map(confirmed))
+    failures = failures.map(confirmed)
     lateRequests = lateRequests.map(confirmed)
-    guard failures.first?.kind == .overloaded, failures[0].faults.isEmpty else { return }
-    let named = failures.flatMap(\.faults).map(\.number)
-    let needed = faults.filter {
-      blame.neededForFailures.contains($0.number) && !named.contains($0.number)
-    }
-    // Without a burst, as many requests may fail for another reason, but it still is the load.
-    failures[0].faults = needed.isEmpty ? [] : bursts + needed
-  }
-
-  /// Returns `blame` with the same verdict for all faults that hit several hosts alike at one moment.
-  /// They share the load, so which of them an experiment can spare is a matter of chance.
-  private func withTwins(_ blame: Blame) -> Blame {
-    var result = blame
-    for fault in faults where blame.cleared.contains(fault.number) {
-      let hasBlamedTwin = faults.contains {
-        $0.at == fault.at && $0.action.isSameFault(as: fault.action)
-          && !blame.cleared.contains($0.number)
-      }
-      guard hasBlamedTwin else { continue }
-      result.cleared.remove(fault.number)
-      result.needed.insert(fault.number)
-    }
-    return result
-  }
-}
-
-extension FaultTimeline {
-  fileprivate func isSameResize(as other: FaultTimeline) -> Bool {
-    guard case .resize(_, let size) = action, case .resize(_, size) = other.action else {
-      return false
-    }
-    return true
+    staleReads = staleReads.map(confirmed)
   }
 }

@@ -37,11 +37,13 @@ public struct Diagnosis: Sendable {
       kind == .write ? count(with: .write) : count - count(with: .write)
     }
 
-    /// Whether 2% of these requests or more ran into other faults than `faults`. Stale replicas, stale
-    /// caches and overloads need no fault, so for them having none counts as another.
+    /// Whether the cause can occur in a cluster without faults.
+    private var needsNoFault: Bool { [.replica, .cache, .overloaded].contains(kind) }
+
+    /// Whether 2% of these requests or more ran into other faults than `faults`. If the cause needs no
+    /// fault, having none counts as another.
     public var hasOtherFaults: Bool {
       let named = faults.map(\.number)
-      let needsNoFault = [.replica, .cache, .overloaded].contains(kind)
       let others = counts.filter { $0.cause.fault.map { !named.contains($0) } ?? needsNoFault }
       return others.total * 50 >= count
     }
@@ -56,6 +58,8 @@ public struct Diagnosis: Sendable {
       (kind, tier, isLate) == (other.kind, other.tier, other.isLate)
     }
 
+    var measure: Blame.Measure { .cause(kind, tier: tier) }
+
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
     /// Whether requests for one key are what overloads the hosts, rather than their having been made
@@ -68,9 +72,9 @@ public struct Diagnosis: Sendable {
     }
 
     /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
-    /// host or a partition, but not into the reason for an overload or into extra traffic.
+    /// host or a partition, but not into extra traffic, or into the reason for an overload or a lag.
     func infers(_ fault: FaultTimeline) -> Bool {
-      kind == .overloaded || fault.action.record?.group == .load
+      needsNoFault || fault.action.record?.group == .load
     }
   }
 
@@ -105,7 +109,9 @@ public struct Diagnosis: Sendable {
   ///   the requests' recorded causes.
   /// - Parameter table: Each location's outcomes, if they are to be those of other requests.
   public init(_ simulation: Simulation, blame: Blame = .init(), table: [Outcomes]? = nil) {
-    self.init(simulation, slices: Self.window(simulation), blame: blame)
+    self.init(simulation, slices: Self.window(simulation))
+    // The forks fall behind a run that leaves them no CPU time.
+    if end - Self.start(of: blame.window.upperBound) <= .seconds(10) { apply(blame) }
     if let table { (byLocation, outcomes) = (table, table.reduce(Outcomes(), +)) }
     // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
     // thresholds, the previous verdict stands. Find that verdict by going back in time until the
@@ -119,13 +125,11 @@ public struct Diagnosis: Sendable {
     isStale = share >= Self.staleThreshold
   }
 
-  public init(_ simulation: Simulation, slices: Range<Int>, blame: Blame = .init()) {
+  public init(_ simulation: Simulation, slices: Range<Int>) {
     let record = simulation.metrics.outcomes
     self.init(
       record, slices, record.table(in: slices), record.causes(in: slices),
       simulation.faultsAndRestarts, tier: simulation.tierName)
-    // The forks fall behind a run that leaves them no CPU time.
-    if end - blame.end <= .seconds(10) { apply(blame) }
   }
 
   /// Diagnoses a run of which only the outcomes are known, so its tiers can't be told apart.
@@ -185,6 +189,13 @@ public struct Diagnosis: Sendable {
     let whole =
       finding.kind.isStale ? staleShare : Double(harmed(outcomes)) / Double(outcomes.total)
     return whole * own / Double(harmed(all))
+  }
+
+  /// The same diagnosis with other totals, for a run whose causes are known only for other slices.
+  public func with(_ outcomes: Outcomes) -> Diagnosis {
+    var result = self
+    result.outcomes = outcomes
+    return result
   }
 
   /// The same diagnosis with one finding for all of these kinds of cause, which gets the first kind.
@@ -304,11 +315,6 @@ public struct Diagnosis: Sendable {
     return hasFaded
       || begun >= Self.fewestRequests
         && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
-  }
-
-  /// The last whole second, up to which the diagnosis has followed its requests.
-  var observedUntil: Instant {
-    max(end, Self.start(of: record.current / Self.slicesPerSecond * Self.slicesPerSecond))
   }
 
   private static func start(of slice: Int) -> Instant {

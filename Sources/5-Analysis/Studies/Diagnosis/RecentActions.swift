@@ -1,29 +1,44 @@
 import ClusterSim
 
-/// The recent actions of a run, which can be repeated in a fork without some of the faults.
+/// The recent actions of a run, which can be repeated in a fork without some of them.
 struct RecentActions {
+  /// Actions that a fork omits together, because one would stand in for the other.
+  struct Suspect: Hashable {
+    /// Their indexes in the run's actions.
+    fileprivate var indexes: [Int]
+    var actions: [Action]
+    /// The numbers of the faults or restarts that they began. Empty for a change, such as a setting.
+    var faults: [Int]
+  }
+
   /// The time of the first action that a fork may omit or undo.
   let start: Instant
+  /// The latest faults and the changes since the first of them, oldest first.
+  let suspects: [Suspect]
+  /// The suspects that are faults. Nil if there are more faults than those.
+  let allFaults: [Suspect]?
   /// The run's actions, oldest first. Those before `start` are not repeated.
   private let actions: [TimedAction]
-  /// Maps each suspect to the numbers of the faults or restarts that it caused. A suspect is an
-  /// action that a fork may omit, and is identified by its index in `actions`.
-  private let faultsBySuspect: [Int: [Int]]
   private let timelines: [FaultTimeline]
 
   /// The actions cover between one and two of these periods. `start` moves only once per period, so
   /// that forks rarely need to be recreated.
   private static let period = SimDuration.seconds(60)
-  /// Each suspect can cost one fork, so only the latest ones are considered.
+  /// Each suspect costs one fork, so only the latest ones are considered.
   private static let maxSuspects = 6
 
   /// Returns nil if no fault has been active shortly before `end`.
   init?(_ simulation: Simulation, until end: Instant) {
     let period = Self.period.nanoseconds
     let horizon = Instant(nanoseconds: max(0, end.nanoseconds / period - 1) * period)
-    let actions = simulation.pastActions.filter { $0.at < end }.map {
+    let applied = simulation.pastActions.filter { $0.at < end }.map {
       TimedAction(at: $0.at, action: $0.action)
     }
+    // A fault can have prevented a planned repair or promotion, which a run without it has.
+    let prevented = simulation.configuration.actions.filter {
+      $0.at < end && !applied.contains($0) && !$0.action.stopsHost && $0.action.degradation == nil
+    }
+    let actions = (prevented + applied).sorted { $0.at < $1.at }
     timelines = simulation.faultsAndRestarts
     var faults: [Int: [Int]] = [:]
     for fault in timelines where fault.endedAt ?? end >= horizon {
@@ -34,20 +49,34 @@ struct RecentActions {
       if case .resize = fault.action, actions[index].at < horizon { continue }
       faults[index, default: []].append(fault.number)
     }
-    let latest = faults.keys.sorted().suffix(Self.maxSuspects)
-    guard let first = latest.first else { return nil }
+    func grouped(_ indexes: [Int]) -> [Suspect] {
+      indexes.reduce(into: []) { suspects, index in
+        let alike = suspects.firstIndex {
+          actions[$0.indexes.last!].goesWith(actions[index], in: simulation)
+        }
+        var suspect =
+          alike.map { suspects.remove(at: $0) } ?? .init(indexes: [], actions: [], faults: [])
+        suspect.indexes.append(index)
+        suspect.actions.append(actions[index].action)
+        suspect.faults += faults[index] ?? []
+        suspects.append(suspect)
+      }
+    }
+    let all = grouped(faults.keys.sorted())
+    let latest = Array(all.suffix(Self.maxSuspects))
+    guard let first = latest.map({ $0.indexes[0] }).min() else { return nil }
+    let start = max(horizon, actions[first].at)
+    let changes = actions.indices.filter {
+      let action = actions[$0].action
+      return actions[$0].at >= start && faults[$0] == nil && !action.endsFault
+        && !action.isOperation && !prevented.contains(actions[$0])
+    }
+    suspects = (latest + grouped(changes).suffix(Self.maxSuspects - latest.count)).sorted {
+      $0.indexes[0] < $1.indexes[0]
+    }
+    allFaults = latest.count == all.count ? latest : nil
     self.actions = actions
-    faultsBySuspect = faults.filter { latest.contains($0.key) }
-    start = max(horizon, actions[first].at)
-  }
-
-  /// The suspects, oldest first.
-  var suspects: [Int] { faultsBySuspect.keys.sorted() }
-
-  func faults(_ suspect: Int) -> [Int] { faultsBySuspect[suspect]! }
-
-  func suspect(behind fault: Int) -> Int? {
-    faultsBySuspect.first { $0.value.contains(fault) }?.key
+    self.start = start
   }
 
   /// Whether the forks made from `other` would also be made from these actions.
@@ -57,24 +86,18 @@ struct RecentActions {
   /// before `start`, the fork heals it at `start`.
   ///
   /// - Parameter base: The run just before `start`.
-  func fork(_ base: Simulation, omitting omitted: Set<Int>) -> Fork {
+  func fork(_ base: Simulation, omitting suspects: [Suspect]) -> Fork {
     var fork = Fork(base)
-    let omittedFaults = omitted.flatMap(faults)
-    func heal(at time: Instant, where matches: (FaultTimeline) -> Bool) {
-      for fault in timelines where matches(fault) && !omittedFaults.contains(fault.number) {
-        fork.scheduleHeal(of: fault.action, at: time)
-      }
-    }
+    let omitted = suspects.flatMap(\.indexes)
     for (index, past) in actions.enumerated() {
       if past.at < start {
         if omitted.contains(index) { fork.scheduleHeal(of: past.action, at: start) }
-      } else if omitted.contains(index) {
-        // A burst or a hot key replaces the previous one, which must end here in the fork too.
-        heal(at: past.at) { $0.endedAt == past.at && $0.action.replaces(past.action) }
       } else if case .heal(let number?) = past.action {
         // The fork numbers its faults differently.
-        heal(at: past.at) { $0.number == number }
-      } else {
+        if let fault = timelines.first(where: { $0.number == number }) {
+          fork.scheduleHeal(of: fault.action, at: past.at)
+        }
+      } else if !omitted.contains(index) {
         fork.schedule(past)
       }
     }
@@ -90,13 +113,22 @@ extension TimedAction {
     else { return at == fault.at && action == fault.action }
     return at <= fault.at && (target == host || simulation.hostID(named: target) == nil)
   }
-}
 
-extension Action {
-  fileprivate func replaces(_ other: Action) -> Bool {
-    switch (self, other) {
+  /// Whether a later action repeats or replaces this one, or does the same to another host or setting
+  /// at the same moment.
+  fileprivate func goesWith(_ later: TimedAction, in simulation: Simulation) -> Bool {
+    let kinds = [action, later.action].map {
+      $0.host.flatMap(simulation.hostID).map(simulation.host)?.kind
+    }
+    return switch (action, later.action) {
     case (.burst, .burst), (.hotKey, .hotKey): true
-    default: false
+    case (.set, .set): at == later.at
+    case (.fault(let verb, let host, _), .fault(let other, let target, _))
+    where verb == other && host == target:
+      true
+    default:
+      simulation.haveSameEffect(action, later.action)
+        || at == later.at && action.isSameFault(as: later.action) && kinds[0] == kinds[1]
     }
   }
 }

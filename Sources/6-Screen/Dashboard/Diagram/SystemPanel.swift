@@ -78,7 +78,10 @@ enum SystemPanel: Panel {
   /// include the diagram's legend and what pressing `A` would add.
   private static func notes(_ scene: Scene) -> [Phrase] {
     guard scene.state.focus == id else { return [.soft("bars: how busy")] }
-    let legends = ["bars: how busy; dotted: can be added", "dotted: can be added"].map(
+    let legends = [
+      "last 2s; bars: how busy; dotted: can be added", "bars: how busy; dotted: can be added",
+      "dotted: can be added",
+    ].map(
       Phrase.soft)
     let box = scene.diagramOutline.resolve(scene.state.diagram).box
     var offer: Phrase = .key("(") + " " + .key(")") + " lower/raise traffic"

@@ -18,13 +18,17 @@ struct WhyDialog: Dialog {
   private let fault: FaultTimeline?
   private let hidesCause: Bool
   private let isMeasuring: Bool
+  /// When the requests of `present` were sent.
+  private let period: String?
   private let text: FindingText
+  private let whatIfs: [String]
 
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     isMeasuring = scene.isMeasuring
+    period = ClientsPanel.period(scene)
     // A fault that begins as another ends continues its incident.
     let ends = simulation.faults.compactMap(\.endedAt)
     let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).filter { start in
@@ -48,10 +52,10 @@ struct WhyDialog: Dialog {
         ?? start
     }
     let hidden = hidesCause ? FindingText.revealingKinds : []
-    diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame).merging(
-      hidden)
+    diagnosis = Diagnosis(simulation, slices: start..<end).merging(hidden)
     present = scene.diagnosis.merging(hidden)
-    text = FindingText(diagnosis, present: present, since: fault, scene)
+    text = FindingText(diagnosis, present: present, scene)
+    whatIfs = scene.isInLesson ? [] : WhatIfText(scene)?.sentences ?? []
     // The present causes come first, whatever each has cost.
     let current = (present.frequentFailures + present.mainFailures + present.mainStaleReads).map(
       \.kind)
@@ -69,7 +73,9 @@ struct WhyDialog: Dialog {
       isShort || $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
     }
     let stale = Array(diagnosis.staleReads.sorted { rank($0) < rank($1) }.prefix(2))
-    findings = present.isStale && !present.isDisrupted ? stale + failures : failures + stale
+    let isMostlyStale =
+      present.isStale && present.staleShare > present.outcomes.worst.share(\.unserved)
+    findings = isMostlyStale ? stale + failures : failures + stale
   }
 
   var title: String {
@@ -84,7 +90,7 @@ struct WhyDialog: Dialog {
         diagnosis.window.lowerBound == 0 ? "since the start" : "last \(max(1, Int(seconds)))s")
     }
     return .soft(
-      "since " + NumberFormat.clock(diagnosis.start))
+      "sent since " + NumberFormat.clock(diagnosis.start))
   }
   var width: Int { 108 }
   func count(_ size: Size) -> Int { max(1, findings.count) }
@@ -93,7 +99,7 @@ struct WhyDialog: Dialog {
     let missing = findings.isEmpty ? "" : "No finished request with this cause is kept."
     return [
       ScreenKey(
-        "Enter", "an example's messages", .high, help: "Show the messages of one such request.",
+        "Enter", "show an example", .high, help: "Show the messages of one such request.",
         refusal: hidesCause ? "The messages would give away the fault." : hasExample ? nil : missing
       ) {
         showExample(&$1)
@@ -106,7 +112,7 @@ struct WhyDialog: Dialog {
     ]
   }
   func height(width: Int) -> Int {
-    let losses = closingLines(width: width).count + separation.count
+    let losses = closingBlocks(width: width).joined().count + separation.count
     return findings.isEmpty
       ? 4 + losses
       : Self.firstRow + findings.count + meanings(width: width).joined().count + 1 + losses
@@ -152,8 +158,8 @@ struct WhyDialog: Dialog {
     diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
   }
 
-  /// What stands below the findings: the count of those without a row, and the losses.
-  private func closingLines(width: Int) -> [Phrase] {
+  /// What stands below the findings: the count of those without a row, the what-if runs and the losses.
+  private func closingBlocks(width: Int) -> [[Phrase]] {
     // Panel 1 also counts the requests that have been waiting since before the period.
     let older = present.stalledCount - diagnosis.outcomes.stalled
     let rest = all.filter { other in !findings.contains { $0.hasSameCause(as: other) } }
@@ -170,10 +176,10 @@ struct WhyDialog: Dialog {
       ),
     ]
     .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
-    let earlier =
-      findings.contains(where: \.fillsQueues)
-      ? [] : text.earlierOverload.map { [Phrase($0 + " The rows include that overload.")] } ?? []
-    return counts + earlier + Why.failedQueries(simulation) + lossLines(width: width)
+    let comparisons = whatIfs.enumerated().map { index, sentence in
+      (index == 0 ? [""] : []) + Phrase.wrapped(sentence, .text, width: width - 3)
+    }
+    return [counts + Why.failedQueries(simulation)] + comparisons + [lossLines(width: width)]
   }
 
   /// A line on the side that clients are on, if a partition runs through their data center. It
@@ -184,12 +190,16 @@ struct WhyDialog: Dialog {
     }
     guard !apart.isEmpty, !hidesCause, present.isDisrupted else { return [] }
     let nodes = FaultText.list(apart.map(\.name), of: "node")
-    return [.soft("The partition also separates \(nodes) from the local clients.")]
+    return [.soft("A partition separates \(nodes) from the local clients.")]
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
   private func meanings(width: Int) -> [[String]] {
-    findings.map { TextWrap.lines(text.meaning(of: $0), width: width - 12) }
+    findings.map { finding in
+      let isRepeated = finding.isLate && findings.contains { $0.kind == finding.kind && !$0.isLate }
+      let late = "These succeeded, but took over \(Outcomes.stallAfter)."
+      return TextWrap.lines(isRepeated ? late : text.meaning(of: finding), width: width - 12)
+    }
   }
 
   private static let firstRow = 3
@@ -230,7 +240,7 @@ struct WhyDialog: Dialog {
       let aside = OtherServerPanel.tier(simulation).map { "Outside the \($0.name), no" } ?? "No"
       canvas.phrase(1, 1, .strong("\(aside) requests failed, and no reads were stale."))
       let note = lostWrite == nil ? "" : Phrase.key("Enter") + " shows how a write was lost."
-      canvas.lines(1, 3, closingLines(width: canvas.width))
+      canvas.lines(1, 3, Array(closingBlocks(width: canvas.width).joined()))
       canvas.phrase(
         1, 2,
         violation == nil
@@ -238,19 +248,7 @@ struct WhyDialog: Dialog {
           : .bold("But the history is not linearizable. ", .stale) + .key("Enter") + " shows how.")
       return
     }
-    // On a small screen, the selected finding is explained, and then those that harm most now.
-    let closing = closingLines(width: canvas.width)
-    var meanings = meanings(width: canvas.width)
-    var excess = height(width: canvas.width) - 1 - separation.count - canvas.height
-    let byNeed = meanings.indices.reversed().sorted {
-      present.share(of: findings[$0]) ?? 0 < present.share(of: findings[$1]) ?? 0
-    }
-    for index in byNeed where excess > 0 && index != chosen {
-      excess -= meanings[index].count
-      meanings[index] = []
-    }
-    let showsLosses =
-      Self.firstRow + findings.count + meanings.joined().count + closing.count <= canvas.height
+    let (meanings, closing, showsLosses) = fitted(to: canvas.bounds.size)
     let summaries = [false, true].map { summary(isShort: $0, withLosses: !showsLosses) }
     canvas.phrase(1, 1, .longest(summaries, within: canvas.width - 1))
     for (index, name) in simulation.shortLocationNames.prefix(3).enumerated() {
@@ -259,18 +257,51 @@ struct WhyDialog: Dialog {
         String(name.prefix(columnWidth - 1)),
         Style(.location(index), .bold))
     }
+    canvas.textRight(9, Self.firstRow - 1, "total", .soft)
+    canvas.text(11, Self.firstRow - 1, "cause", .soft)
+    canvas.textRight(presentColumn, Self.firstRow - 1, isMeasuring ? "then" : "now", .soft)
     let whole =
-      findings.contains(where: \.kind.isStale)
-      ? "% of requests (stale: of reads)" : "% of the latest requests"
-    canvas.text(1, Self.firstRow - 1, "now: " + whole, .soft)
-    canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
+      findings.contains(where: \.kind.isStale) ? "% of requests or reads" : "% of requests"
+    let wholes = [whole + (period.map { " " + $0 } ?? ""), period ?? whole]
+    let room = canvas.width - presentColumn - 4
+    canvas.text(
+      presentColumn + 3, Self.firstRow - 1, wholes.first { $0.columns <= room } ?? "", .soft)
     var y = Self.firstRow
     for (index, finding) in findings.enumerated() {
       draw(finding, meanings[index], isChosen: index == chosen, y, &canvas)
       canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
       y += 1 + meanings[index].count
     }
-    if showsLosses { canvas.lines(1, y, closing + separation) }
+    canvas.lines(1, y, closing)
+  }
+
+  /// The explanations and the closing lines that fit. The selected finding is always explained. The
+  /// lines on losses give way to the causes that harm clients now, and those to the what-if runs.
+  private func fitted(to size: Size) -> (meanings: [[String]], closing: [Phrase], hasLosses: Bool) {
+    let meanings = meanings(width: size.width)
+    var blocks = closingBlocks(width: size.width)
+    let room = size.height - Self.firstRow - findings.count
+    let shares = findings.map { present.share(of: $0) ?? 0 }
+    let needed = findings.indices.filter { $0 == chosen || shares[$0] >= Diagnosis.staleThreshold }
+    let hasLosses = needed.flatMap { meanings[$0] }.count + blocks.joined().count <= room
+    if !hasLosses {
+      // One line still gives their causes.
+      let brief = Losses.wordings(simulation).first { $0.columns < size.width - 2 }
+      blocks[blocks.count - 1] =
+        simulation.lostWrites.causes.count > 1 && !hidesCause ? brief.map { [$0 + "."] } ?? [] : []
+    }
+    while meanings[chosen].count + blocks.joined().count > room, !blocks.isEmpty {
+      blocks.removeLast()
+    }
+    var free = room - blocks.joined().count - meanings[chosen].count
+    var shown = [chosen]
+    for index in findings.indices.sorted(by: { shares[$0] > shares[$1] })
+    where index != chosen && meanings[index].count <= free {
+      free -= meanings[index].count
+      shown.append(index)
+    }
+    let kept = meanings.indices.map { shown.contains($0) ? meanings[$0] : [] }
+    return (kept, blocks.joined() + separation, hasLosses)
   }
 
   /// The totals of the period, such as `30 requests failed.  65 stale reads.`
@@ -300,7 +331,8 @@ struct WhyDialog: Dialog {
     }
     if withLosses, !hidesCause, simulation.lostWrites.count > 0 {
       let bound = simulation.lostWrites.isExact ? "" : "At least "
-      parts.append(.bold(bound + count(simulation.lostWrites.count, "write") + " lost.", .failed))
+      parts.append(
+        .bold(bound + count(simulation.lostWrites.count, "write") + " lost since 00:00.", .failed))
     }
     return parts.joined(isShort ? " " : "  ")
   }
@@ -323,8 +355,9 @@ struct WhyDialog: Dialog {
     let isOpen =
       2 * present.outcomes.stalled > present.outcomes.total && present.count(of: finding) == 0
       && (finding.isLate || finding.kind == .overloaded)
-    let share = isMeasuring || isOpen ? nil : present.share(of: finding)
-    canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
+    let share = isOpen ? nil : present.share(of: finding)
+    let isTiny = share.map { $0 > 0 && $0 < 0.0005 } ?? false
+    canvas.textRight(presentColumn, y, (isTiny ? "<" : "") + NumberFormat.percent(share), .text)
     let x = presentColumn + 3
     Bar(share ?? 0, look: .solid, style: Style(role, on: .track))
       .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)

@@ -76,7 +76,12 @@ extension Action {
   var shortLabel: String {
     switch self {
     case .coldCache: "cold caches"
+    case .hotKey: "hot key"
     case .ramp: "traffic"
+    case .join(let node, _, _, _): "add \(node)"
+    case .decommission(let node): "remove \(node)"
+    case .moveShard: "shard move"
+    case .splitShard: "shard split"
     case .kill(let host): "kill \(host)"
     case .fault(let verb, let host, _) where degradation != nil:
       verb + " " + (host.contains(" ") ? "servers" : host)
@@ -99,6 +104,10 @@ extension Action {
     case .outage: verb
     case .promote(let node, _), .transfer(let node, _): "the promotion of \(node)"
     case .coldCache: "cold caches"
+    case .moveShard: "the shard move"
+    case .splitShard: "the shard split"
+    case .join(let node, _, _, _): "adding \(node)"
+    case .decommission(let node): "removing \(node)"
     default: label(simulation)
     }
   }

@@ -13,6 +13,8 @@ struct ActionRowBuilder {
   private let first: PastAction
   /// One action that stands for all of them.
   private let action: Action
+  /// What stands in parentheses after the label.
+  private var notes: [String] = []
   private var simulation: Simulation { scene.simulation }
   private var isLatest: Bool { pastActions.upperBound == simulation.pastActions.count }
 
@@ -25,8 +27,9 @@ struct ActionRowBuilder {
       at: first.at, key: ActionRows.pressed(first, scene),
       label: action.styledLabel(scene.simulation), short: action.shortLabel)
     if case .set(let path, let value) = action { nameSetting(path, value) }
-    if first.isPlanned { row.label += .soft(" (planned)") }
+    if first.isPlanned { notes.append("planned") }
     if first.action.endsFault { describeRepair() } else { describeChange() }
+    if !notes.isEmpty { row.label += .soft(" (\(notes.joined(separator: ", ")))") }
   }
 
   // MARK: Settings
@@ -77,7 +80,7 @@ struct ActionRowBuilder {
       let lasting = scene.disruptions.first(where: { $0.host == host && $0.at < first.at })?.action
         .degradation
     {
-      row.label += .soft(" (still \(lasting))")
+      notes.append("still \(lasting)")
     }
     // The counts are those of the whole cluster, so another fault would add to them.
     guard isLatest, scene.disruptions.isEmpty, let now = scene.divergentKeys,
@@ -184,11 +187,11 @@ struct ActionRowBuilder {
       if moved == 0 {
         row.effect = simulation.movement == nil ? "off the ring, but not gone yet" : "not done yet"
       } else if host.ringRole == .leaving, simulation.movement == nil || next != nil {
-        row.label += .soft(", not gone yet")
+        notes.append("not gone yet")
       }
     }
     if next == nil, simulation.movement?.isBlocked == true {
-      row.label += .soft(", stalled")
+      notes.append("stalled")
       row.effect = "waits for unavailable replicas"
     }
   }
@@ -196,8 +199,8 @@ struct ActionRowBuilder {
   /// Says which earlier or planned fault this one replaces, repeats or adds to, and how long it lasted.
   private mutating func describeCircumstances(of fault: FaultTimeline) {
     if let earlier = simulation.fault(replacedBy: fault) {
-      row.label += .soft(" (was \(earlier))")
-      row.short = "kill \(earlier) \(fault.host!)"
+      notes.append("was \(earlier)")
+      row.short += " (\(earlier))"
     }
     let isAdded = simulation.faults.contains {
       $0.action.isPartition && $0.number < fault.number
@@ -209,7 +212,7 @@ struct ActionRowBuilder {
     }
     if let planned = simulation.plannedTime(of: fault) {
       row.short += " early"
-      row.label += .soft(" (planned for \(NumberFormat.clock(wholeSeconds: planned)) anyway)")
+      notes.append("planned for \(NumberFormat.clock(wholeSeconds: planned)) anyway")
     }
     if let original = simulation.fault(repeatedBy: fault) {
       // Only a load lasts longer for being repeated.

@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import Products
 import Studies
 
 // Explains requests whose key had no leader or primary that could serve them.
@@ -114,7 +115,7 @@ extension CauseText {
         ]
       }
       let who = separatedClients
-      if let takeover = simulation.leaderships.last,
+      if areAllReplaced, let takeover = simulation.leaderships.last,
         takeover.from > max(fault.at, scene.diagnosis.start),
         simulation.clientHosts.indices.contains(where: {
           scene.diagnosis.count(of: finding, in: $0) * 4 > finding.count
@@ -132,9 +133,9 @@ extension CauseText {
         scene.leaders.groups > 1 && finding.hosts.count == 1 && !unreplaced.isEmpty
       let lack = "\(who) can't reach " + (isOneOfSeveral ? host.name : "it")
       let obstacle = lack + " across the partition"
-      return (scene.leaders.isSplit ? [] : ["a key has one \(role), and \(obstacle)"]) + [
-        obstacle, lack,
-      ]
+      let named = isOneOfSeveral ? [] : ["\(who) can't reach the \(role)"]
+      return (scene.leaders.isSplit ? [] : ["a key has one \(role), and \(obstacle)"]) + [obstacle]
+        + named + [lack]
     }
     return nil
   }
@@ -171,7 +172,7 @@ extension CauseText {
       return [state, brief]
     }
     return [
-      "\(state), and \(obstacle)", state + ", so no failover", "no failover (\(brief))", obstacle,
+      "\(state), and \(obstacle)", "no majority for a failover (\(brief))", obstacle,
     ]
   }
 
@@ -200,6 +201,15 @@ extension CauseText {
     let subject =
       all == 1 ? "there is" : "\(unled) of \(all) groups \(plural(unled, "has", "have"))"
     return "\(subject) no \(scene.leaders.word)"
+  }
+
+  /// Some products fail over only well after their own timeout, which panel 3 shows.
+  private var pendingFailover: String {
+    let isTimerOver = ClusterTimer(settings).map { timer in
+      scene.contacts.contains { $0?.isSilent == true && $0!.silence > timer.value }
+    }
+    return isTimerOver == true
+      ? "the failover has yet to begin" : "the failover timeout has not expired"
   }
 
   /// A new primary that has yet to start serving.
@@ -309,7 +319,7 @@ extension CauseText {
         "failover is manual"
       } else {
         unreplaced.compactMap(simulation.failoverObstacle).first?.text
-          ?? (isUndetected ? "the failover timeout has not expired" : nil)
+          ?? (isUndetected ? pendingFailover : nil)
       }
     let brief = unreplaced.isEmpty ? "requests went to the old \(role)" : state
     // What blocks the failover makes no sense without what happened to the leader.

@@ -118,6 +118,12 @@ extension CauseText {
     guard let leader = simulation.leaderships.last?.host, simulation.host(leader).state == .up,
       let gray = grayVotersNeeded(by: leader)
     else { return nil }
+    // Clients that a partition keeps from the leader have no quorum, whoever is gray.
+    let served = simulation.clientHosts.indices.filter {
+      simulation.reachable(simulation.clientHosts[$0], leader)
+    }
+    let count = served.reduce(0) { $0 + scene.diagnosis.count(of: finding, in: $1) }
+    guard 2 * count > finding.count else { return nil }
     let need = "a majority needs " + gray
     let blocks = need + ", whose gray failure blocks writes"
     let wordings =
@@ -201,7 +207,7 @@ extension CauseText {
     // The reach is that under all faults, so the partition must not seem to be the only one.
     let alone = wordings + ["too few replicas are reachable"]
     guard !blamedShortages.allSatisfy(\.action.isPartition) else { return alone }
-    return wordings.map { "\(shortage.full), so \($0)" } + hot
+    return wordings.prefix(max(2, wordings.count - 1)).map { "\(shortage.full), so \($0)" } + hot
       + wordings.map { "\($0) (\(shortage.brief))" } + general
   }
 
@@ -233,8 +239,12 @@ extension CauseText {
       "clients still use \(who) as coordinator, which \(lack)",
       "\(plural(isolated.count, "coordinator", "coordinators")) \(who) \(lack)",
     ]
-    let rest = "; some keys have no quorum at all"
-    return (lackingLocations.isEmpty ? [] : wordings.map { $0 + rest }) + wordings
+    guard let worst = lackingLocations.min(by: { scene.usable[$0] < scene.usable[$1] }) else {
+      return wordings
+    }
+    let place = list(locations: [worst]).map { " in " + $0 } ?? ""
+    let rest = "; \(NumberFormat.percent(1 - scene.usable[worst])) of keys have no quorum\(place)"
+    return wordings.map { $0 + rest } + wordings
   }
 
   /// Says for how many keys the clients of the `failing` locations reach a quorum during a partition.
@@ -251,12 +261,10 @@ extension CauseText {
         abs($0 - (1 - $1.share(\.unserved))) > 0.08
       }
       let isSkewed = isUneven && simulation.hottestShare > 0.05
-      let mainSide = scene.usable.max()! > 0.8 ? scene.usable.firstIndex(of: 0) : nil
-      let brief = mainSide.map { FaultText.subject(location: names[$0]) + " has none for any key" }
       return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
         reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        brief ?? "both sides lack a quorum for some keys",
+        "\(names[0]) has one for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
       ]
     }
     let who =
@@ -279,7 +287,7 @@ extension CauseText {
       let hitRatio = simulation.metrics.caches.hitRatio(in: scene.diagnosis.window, of: 0) ?? 0
       guard names.count == 1, 2 * share < 1 - worst, hitRatio > 0.5 else { return wordings }
       let cached = ", but the cache serves \(NumberFormat.percent(hitRatio)) of reads"
-      return (wordings + ["for " + keys]).map { $0 + cached } + wordings
+      return (wordings + [keys + " lack one"]).map { $0 + cached } + wordings
     }
     let popular = blockedHotKey.map { "the hot key " + $0 } ?? "the most popular keys"
     return ["\(lack) (\(quorum)) for \(popular)", "\(lack) for \(popular)"]
@@ -297,6 +305,10 @@ extension CauseText {
     guard isActive else { return fault == nil ? nil : inFlight }
     if scene.leaders.groups == 1, scene.situation.isPartitioned, let who = affectedLocations {
       return ["clients in \(who) reach no working replica"]
+    }
+    // In a partial partition, a key's replicas can be reachable through one coordinator only.
+    if isPartition, lackingLocations.isEmpty {
+      return ["some coordinators reach none of a key's replicas"]
     }
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {

@@ -105,7 +105,8 @@ extension CauseText {
     // With several groups, a dead leader also gets requests that it would only have forwarded.
     case .storage
     where views.count == 1 && !unreplacedLeaderships(of: host).isEmpty
-      && (scene.leaders.groups == 1 || settings.client.routing != .roundRobin):
+      && (scene.leaders.groups == 1 || settings.client.routing != .roundRobin)
+      && !scene.diagnosis.mainFailures.contains { $0.kind == .noLeader }:
       return noLeader
     // Clients and coordinators each detect the failure by themselves, at different times.
     case .storage where faults.allSatisfy { $0.trafficMoved != nil }:
@@ -167,6 +168,16 @@ extension CauseText {
       let trigger = fault == nil ? "" : isActive ? "\(state), and " : "\(state), but "
       return ["\(trigger)\(storm) (\(rate) retries/s)", trigger + storm, storm]
     }
+    if finding.isBurstAtHeal(settings), finding.faults[0].endedAt! < scene.diagnosis.end {
+      return ["held-back work arrived all at once at the heal", "a backlog arrived at the heal"]
+    }
+    // A web server holds a worker for a whole request, so it can be full while it does little.
+    if finding.hosts.map(simulation.host).allSatisfy({
+      $0.kind == .web && $0.queue > 0 && $0.utilization < 0.5
+    }), host != nil {
+      let blocked = "the workers of \(some) all wait for other tiers"
+      return [blocked + because, blocked, "workers wait for other tiers"]
+    }
     guard let fault else { return [excess, "too much load on \(hosts)"] }
     let key = simulation.overloadingKey ?? "one key"
     let focus = "\(key) concentrates the load on \(hosts)"
@@ -175,9 +186,6 @@ extension CauseText {
         end < scene.diagnosis.end
           || finding.isMostly(.hotKey) && scene.disruptions.contains(where: \.action.isHotKey)
       else { return inFlight }
-      if finding.isBurstAtHeal(settings) {
-        return ["held-back work arrived all at once at the heal", "a backlog arrived at the heal"]
-      }
       let rest =
         finding.isMostly(.hotKey)
         ? focus : "\(hosts) \(plural(finding.hosts.count, "is", "are")) still overloaded"
@@ -198,7 +206,7 @@ extension CauseText {
       ]
     }
     return [
-      "\(state), so \(excess)", "\(state), which overloads \(hosts)", state,
+      "\(state), so \(excess)", "\(state); \(hosts) can't keep up", state,
       FaultText.brief(faults),
       "too much load on \(hosts)",
     ]

@@ -68,9 +68,6 @@ extension CauseText {
       return isEarlier ? ["reads miss writes made under earlier settings"] : nil
     }
     guard isActive else { return [rule, short] }
-    if faults.allSatisfy(\.action.stopsHost) {
-      return ["\(state), with writes that other replicas lack", state, short]
-    }
     guard !isPartition else {
       let blocked = "writes can't cross the partition"
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked, short]

@@ -18,18 +18,14 @@ struct CauseText {
     let crashes = scene.disruptions.filter {
       $0.action.isCrash && leaders.contains($0.host!) && $0.at < scene.diagnosis.end
     }
-    // An overload is due to a server's slowness and to a burst together, whichever one it records.
-    let overloaded =
-      finding.kind == .overloaded && !finding.faults.isEmpty ? finding.hosts.map(scene.name) : []
-    let slowdowns = scene.disruptions.filter {
-      $0.action.degradation == .slow && overloaded.contains($0.host!) && $0.at < scene.diagnosis.end
-    }
-    let bursts = scene.disruptions.filter {
-      $0.action.isBurst && !overloaded.isEmpty && $0.at < scene.diagnosis.end
-    }
-    faults = (finding.faults.map(scene.simulation.continuation) + crashes + slowdowns + bursts)
-      .uniqued(
-        by: \.number)
+    // A request records only one of the faults that overload a server or hold up a replica together.
+    // The texts on a hot key and on a partition have no place for the others.
+    let isGeneral =
+      finding.kind == .overloaded && !finding.isHotKey
+      || finding.kind == .replica && !finding.faults.contains(where: \.action.isPartition)
+    let behind = isGeneral ? scene.diagnosis.actions(behind: finding) : []
+    let known = finding.faults + scene.diagnosis.faults(of: behind, besides: finding.faults)
+    faults = (known.map(scene.simulation.continuation) + crashes).uniqued(by: \.number)
     self.scene = scene
   }
 
@@ -38,9 +34,9 @@ struct CauseText {
     let clauses = specifics ?? general
     guard finding.fillsQueues else { return clauses }
     // The queues matter more than the details of the longest clause.
-    return clauses.flatMap { clause in
-      ["; full queues delay or reject other requests", "; queues fill up"].map { clause + $0 }
-    } + clauses
+    let named = scene.queuedTier.map { ["; the \($0)'s queues fill up", "; \($0) queues fill"] }
+    let endings = named ?? ["; full queues delay or reject other requests", "; queues fill up"]
+    return clauses.flatMap { clause in endings.map { clause + $0 } } + clauses
   }
 
   /// The cause in general terms, with the faults that explain it.
@@ -53,7 +49,9 @@ struct CauseText {
     let reason = FaultText.reason(named, simulation)
     // Most of these requests never got as far as the fault.
     if finding.fillsQueues, finding.isMostly(.queued) { return [reason, summary] }
-    return ["\(summary) (\(reason))", reason, summary]
+    let load =
+      finding.kind == .overloaded && host != nil ? ["too much load on \(hosts) (\(reason))"] : []
+    return ["\(summary) (\(reason))"] + load + [reason, summary]
   }
 
   /// The details that are particular to this cluster, if there are any.

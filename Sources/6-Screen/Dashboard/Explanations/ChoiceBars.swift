@@ -113,9 +113,18 @@ struct ChoiceBars {
     // Only the opposite trade-off is labeled CP or AP, for which its faults must be known.
     let faults = changed == settings ? [] : fork?.faultsAndRestarts ?? []
     let divergence = max(fault.at, omitted.flatMap(simulation.plannedTime) ?? .zero)
+    // The baseline can lag by half a second. `w` quotes the same run for the very same requests.
+    let blame = scene.diagnosis.blame
+    let quoted = omitted.flatMap { fault in
+      blame.omission(of: fault).flatMap {
+        $0.faults.count == 1 && blame.window == scene.diagnosis.window
+          && simulation.plannedTime(of: fault) == nil ? $0.run.outcomes : nil
+      }
+    }
     alternative = (fork?.metrics.outcomes).flatMap { record in
       scene.diagnosis.window(in: record, after: divergence).map {
-        Diagnosis(record, slices: $0, faults: faults)
+        let lagging = Diagnosis(record, slices: $0, faults: faults)
+        return quoted.map(lagging.with) ?? lagging
       }
     }
     guard let fork, let alternative, now.outcomes.isWithinNoise(of: alternative.outcomes)

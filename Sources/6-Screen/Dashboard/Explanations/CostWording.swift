@@ -46,7 +46,11 @@ enum CostWording {
     if changed > 0, includesLaterFault(cost, simulation) {
       parts.append(.soft("some hit by a later fault"))
     }
-    let lost = cost.lostWrites
+    // The baseline of a kill that was planned anyway has yet to lose its writes.
+    let isEarly = simulation.faults.contains {
+      $0.at == cost.at && cost.actions.contains($0.action) && simulation.plannedTime(of: $0) != nil
+    }
+    let lost = isEarly ? nil : cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += phrases(.unclear)
     if parts.isEmpty, lost == nil, !cost.period.isEmpty, let doomed = cost.doomedWrites {
@@ -54,7 +58,7 @@ enum CostWording {
       parts = [before + .strong(NumberFormat.count(doomed.actual))]
     }
     let length = OutcomeRecord.slice * cost.period.count
-    if parts.isEmpty, lost == nil {
+    if parts.isEmpty, cost.lostWrites == nil {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
       guard length >= .seconds(2), cost.actual.total > 0 else { return [] }
       // The two runs aren't compared in the requests of a tier beside the database, such as the bank.

@@ -9,50 +9,34 @@ struct FindingText {
   private let diagnosis: Diagnosis
   private let present: Diagnosis
   private let hidesCause: Bool
+  private let queuedTier: String?
+  private let costs: [ActionCost]
   /// Whether several faults take replicas away.
   private let isJoint: Bool
-  /// For each kind of cause, the actions that multiplied its harm.
-  private var aggravatingActions: [Cause.Kind: [Action]] = [:]
   /// For each lack of replicas, the faults that had taken some away when the last of its own began.
   private var jointFaults: [Cause.Kind: [FaultTimeline]] = [:]
-  /// For each kind of cause whose fault adds nothing to full queues, the harm without that fault.
-  private var harmsAnyway: [Cause.Kind: Double] = [:]
+  /// The crashes that left a single group no majority for a failover.
+  private var lostVoters: [Action] = []
   /// What the row "Why" would say about each frequent cause if it had the room.
   private let details: [(finding: Diagnosis.Finding, text: String)]
-  /// Says that requests failed before the faults, whose causes now hide that.
-  let earlierOverload: String?
 
-  init(_ diagnosis: Diagnosis, present: Diagnosis, since fault: FaultTimeline?, _ scene: Scene) {
-    let why = Why(scene)
-    // If the row "Why" gives the share before a later fault, this is that same figure.
-    earlierOverload =
-      scene.hidesCause
-      ? nil
-      : why.overload(before: fault).map {
-        (why.overload(before: scene.disruptions.first) ?? $0).text
-      }
+  init(_ diagnosis: Diagnosis, present: Diagnosis, _ scene: Scene) {
     simulation = scene.simulation
     self.diagnosis = diagnosis
     self.present = present
     hidesCause = scene.hidesCause
+    queuedTier = scene.queuedTier
+    costs = scene.counterfactuals.costs
     let isJoint = scene.blockingFaults.count > 1
     self.isJoint = isJoint
-    for kind in diagnosis.failures.map(\.kind) {
-      aggravatingActions[kind] = scene.aggravatingActions(of: kind, in: diagnosis)
-    }
-    for finding in diagnosis.failures {
-      guard !finding.faults.isEmpty else { continue }
+    for finding in diagnosis.failures where !finding.faults.isEmpty {
       let last = (finding.faults + simulation.faults.filter(finding.isPartlyDue)).map(\.at).max()!
-      if finding.faults.count == 1 {
-        harmsAnyway[finding.kind] = scene.harm(evenWithout: finding.faults[0])
-      }
       let blocking = scene.blockingFaults(at: last + .milliseconds(1))
       if finding.kind.isLackOfReplicas { jointFaults[finding.kind] = finding.faults + blocking }
       if finding.kind == .noLeader, scene.leaders.groups == 1,
         scene.settings.replication.failsOverByItself
       {
-        let crashes = scene.crashesOfMajority(of: scene.rules, among: blocking)
-        aggravatingActions[.noLeader, default: []] += crashes.map(\.action)
+        lostVoters = scene.crashesOfMajority(of: scene.rules, among: blocking).map(\.action)
       }
     }
     let stale = present.isStale ? present.staleReads.filter { $0.share >= 0.05 } : []
@@ -79,7 +63,8 @@ struct FindingText {
     // But a key that is hot now must not get the blame for an earlier overload.
     let current = present.failures.first { $0.hasSameCause(as: finding) } ?? finding
     let named = current.isHotKey && !finding.isMostly(.hotKey) ? finding : current
-    let title = named.title(simulation)
+    let title =
+      named.isHotKey == current.isHotKey ? named.title(simulation) : "Overload, now a hot key"
     let outcome = finding.isLate ? "Late" : finding.kind.isStale ? "Stale" : ""
     return title.hasPrefix(outcome) ? title : "\(outcome): \(title)"
   }
@@ -102,9 +87,8 @@ struct FindingText {
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
     let sentences =
       isStorm
-      ? cause.capitalizedFirst + ", most of them retries." : addingQueues(to: cause, finding)
-    return sentences + newcomer(behind: finding) + (detail == nil ? fencing(behind: finding) : "")
-      + waiting(in: finding)
+      ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding)
+    return sentences + (detail == nil ? fencing(behind: finding) : "") + waiting(in: finding)
       + (detail.map { " Now: \($0)." } ?? "")
   }
 
@@ -117,18 +101,6 @@ struct FindingText {
     return " \(simulation.host(fenced.host).name) is fenced until it can renew its lease."
   }
 
-  /// Explains why adding a node sends more requests to a dead one.
-  private func newcomer(behind finding: Diagnosis.Finding) -> String {
-    guard finding.kind == .unresponsive, simulation.settings.actsOnGossip,
-      !finding.isMostly(.moving),
-      finding.faults.first?.action.isCrash == true
-    else { return "" }
-    for case .join(let node, _, _, _) in aggravatingActions[finding.kind] ?? [] {
-      return " The new \(node) had to detect the failure by itself."
-    }
-    return ""
-  }
-
   private func detail(of finding: Diagnosis.Finding) -> String? {
     let isHotNow = present.failures.contains { $0.hasSameCause(as: finding) && $0.isHotKey }
     return details.first { $0.finding.hasSameCause(as: finding) }?.text
@@ -138,31 +110,22 @@ struct FindingText {
   /// Makes a sentence of a cause, and says what harmed the requests that didn't need the faulty host.
   private func addingQueues(to cause: String, _ finding: Diagnosis.Finding) -> String {
     guard finding.fillsQueues else { return cause.capitalizedFirst + "." }
-    let without = harmsAnyway[finding.kind].map {
-      "Without that fault, \(NumberFormat.percent($0)) fail or wait too."
+    // A fault must not be said to have filled queues that were full without it.
+    let cost = costs.last { cost in
+      finding.faults.contains { $0.at == cost.at && cost.actions.contains($0.action) }
     }
-    // The fault must not be said to have filled queues that are full without it.
-    if let anyway = earlierOverload ?? without {
+    if let cost, 2 * cost.baseline.share(\.unserved) > cost.actual.share(\.unserved) {
       let queued = NumberFormat.count(finding.count(with: .queued))
-      return "Full queues held up or rejected \(queued) of these\(burst(during: finding)). "
-        + "In the other cases, \(cause). \(anyway)"
+      return "\(cause.capitalizedFirst). Full queues held up or rejected \(queued) of these."
     }
     let cache = simulation.metrics.caches.counts(in: diagnosis.window)
     let coalescing =
       2 * cache.coalesced > cache.misses && !hidesCause
       ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
-    return cause.capitalizedFirst + finding.sideEffect + burst(during: finding) + "." + coalescing
-  }
-
-  /// Names a burst that helped to fill the queues. The requests record only the other fault.
-  private func burst(during finding: Diagnosis.Finding) -> String {
-    guard !hidesCause, !finding.faults.isEmpty else { return "" }
-    let burst = simulation.faults.filter(\.action.isBurst).last {
-      let slices = Diagnosis.slice(at: $0.at)..<Diagnosis.slice(at: $0.endedAt ?? simulation.now)
-      return Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window)).count(of: finding)
-        * 10 > finding.count
-    }
-    return burst.map { " (overlaps \($0.action.label(simulation)))" } ?? ""
+    let tier =
+      present.failures.contains { $0.hasSameCause(as: finding) && $0.fillsQueues }
+      ? queuedTier : nil
+    return cause.capitalizedFirst + finding.sideEffect(tier: tier) + "." + coalescing
   }
 
   /// Says that a row has waiting requests, if others have failed. A count would lag behind the
@@ -203,24 +166,19 @@ struct FindingText {
 
   /// The faults behind most of a finding's requests, and those behind its present ones.
   private func faults(behind finding: Diagnosis.Finding) -> String {
-    let main = finding.blamedActions(simulation)
-    let now = present.failures.filter { $0.hasSameCause(as: finding) }
-      .flatMap { $0.blamedActions(simulation) }
-    // Servers that were slowed together share one cost, which says nothing about each of them.
-    let twins = simulation.faults.filter { other in
-      finding.faults.contains { $0.at == other.at && $0.action.isSameFault(as: other.action) }
+    let current = present.failures.first { $0.hasSameCause(as: finding) }
+    let cleared = finding.faults.filter { fault in
+      fault.isActive && current.map { present.isCleared(fault, of: $0) } == true
     }.map(\.action)
-    let worse = (finding.isLate ? [] : aggravatingActions[finding.kind] ?? []).filter {
-      $0.isCrash || !twins.contains($0)
-    }
-    let labels = (main + now).map { $0.label(simulation) }.uniqued
-    let others = worse.filter { !labels.contains($0.label(simulation)) }.map { $0.noun(simulation) }
-    guard !labels.isEmpty else {
-      return worse.map { $0.label(simulation) }.uniqued.joined(separator: ", ")
-    }
-    let list = labels.joined(separator: ", ")
-    guard others.isEmpty else { return list + "; worse with " + others.uniqued.listed }
-    return finding.hasOtherFaults && labels.count == main.count ? "mostly " + list : list
+    let main = finding.blamedActions(simulation).filter { !cleared.contains($0) }
+    let others =
+      (current?.blamedActions(simulation) ?? []) + (finding.kind == .noLeader ? lostVoters : [])
+    let labels = (main + others).map { $0.label(simulation) }.uniqued
+    let isPartial = finding.hasOtherFaults && !main.isEmpty && labels.count == main.count
+    guard isPartial else { return labels.joined(separator: ", ") }
+    // A label such as "n1 loses 20% of its messages" can't follow an adverb.
+    let names = main.map { $0.degradation == nil ? $0.label(simulation) : $0.noun(simulation) }
+    return "mostly " + names.joined(separator: ", ")
   }
 
   /// The faults that took replicas away together, unless the sentence after "Now" has them all.
@@ -238,7 +196,6 @@ struct FindingText {
       ? [.lostWrite, .clockSkew].contains(finding.kind)
       : !(isJoint && finding.kind.isLackOfReplicas)
   }
-
 }
 
 extension Diagnosis {

@@ -67,7 +67,8 @@ struct Headline {
       guard let harm = harms.first, harm.kind == .failed, harm.share >= diagnosis.staleShare,
         scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
       else { return ["Measuring."] }
-      let share = harm.requests == nil ? NumberFormat.percent(harm.share) : harm.countedSubject
+      let isOneKind = harm.requests != nil && diagnosis.onlyAffected != nil
+      let share = isOneKind ? harm.countedSubject : NumberFormat.percent(outcomes.share(\.failed))
       return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
     }
     if let trend { return trend }

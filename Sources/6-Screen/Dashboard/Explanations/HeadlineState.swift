@@ -82,8 +82,9 @@ struct HeadlineState {
 
   /// The faults must not take the blame for an overload or a slowness that is there without them.
   private var ownBottleneck: [String]? {
+    let blame = diagnosis.blame
     let isOwnOverload =
-      diagnosis.blamedFaults.isEmpty && diagnosis.blame != Blame()
+      blame.withoutFaults.map { blame.remainder(of: .failedOrWaited(nil), in: $0) > 0.8 } == true
       && diagnosis.isDisrupted && diagnosis.mainFailures.allSatisfy { $0.kind == .overloaded }
     guard isOwnOverload || wasAsSlowBefore, let bottleneck = scene.bottleneck else { return nil }
     let limit = bottleneck.title + " is the bottleneck"

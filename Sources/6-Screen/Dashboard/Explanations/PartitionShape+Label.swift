@@ -10,8 +10,15 @@ extension PartitionShape {
       locations.firstIndex(of: side).map { .bold(simulation.shortLocationNames[$0], .location($0)) }
         ?? Phrase.strong(side)
     }
-    guard self == .oneWay else { return sides[0] + .bold(" ╱ ", .failed) + sides[1] }
-    return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1] + .strong(" blocked")
+    let apart = sides[0] + .bold(" ╱ ", .failed) + sides[1]
+    switch self {
+    case .oneWay:
+      return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1]
+        + .strong(" blocked")
+    case .bridge(let node): return apart + .strong(", \(node) reaches both")
+    case .majoritiesRing: return .strong("partial, overlapping majorities")
+    default: return apart
+    }
   }
 
   /// Names the sides that all active partitions together leave, such as `n1 ╱ n2 n3 ╱ n4 n5`. Nil

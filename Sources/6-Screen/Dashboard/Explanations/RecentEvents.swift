@@ -88,7 +88,7 @@ extension Simulation {
     let hasRestart = faults.contains {
       $0.action.isCrash && $0.endedAt.map { start < $0 && $0 < end } == true
     }
-    return hasRestart && settings.actsOnGossip
+    return hasRestart && (settings.actsOnGossip || settings.storage.engine == .raft)
       || faults.contains {
         ($0.action.isPartition || $0.action.degradation == .lossy) && $0.at < start
           && $0.endedAt ?? now > start

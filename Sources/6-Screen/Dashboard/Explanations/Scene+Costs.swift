@@ -3,49 +3,6 @@ import Studies
 
 // Judges the measured costs of actions against the causes that the requests recorded.
 extension Scene {
-  /// The faults and settings that make a kind of cause much worse, whichever fault its requests recorded.
-  ///
-  /// - Parameter period: The requests in question, which may be those of a whole incident.
-  func aggravatingActions(of kind: Cause.Kind, in period: Diagnosis) -> [Action] {
-    // A fault with a sizable cause of its own adds that cause's requests, and needn't worsen these.
-    let apart = (period.failures + diagnosis.failures)
-      .filter { $0.share >= 0.1 && $0.kind != kind }
-      .flatMap { $0.blamedActions(simulation) }
-    let isMain = diagnosis.mainFailures.first?.kind == kind
-    let tested = isMain ? diagnosis.aggravatingFaults.map(\.action) : []
-    return tested.filter { !apart.contains($0) } + costlyActions(behind: kind, in: period.window)
-  }
-
-  /// The actions after which this kind of cause did most of the harm, and twice as much as all causes
-  /// did without the action. The requests may have recorded another fault: a lossy link
-  /// can fill the queues with requests that wait for a gray node.
-  private func costlyActions(behind kind: Cause.Kind, in slices: Range<Int>) -> [Action] {
-    counterfactuals.costs.filter { cost in
-      let own = blockingFaults.filter { $0.at == cost.at && cost.actions.contains($0.action) }.map(
-        \.number)
-      let isPresent = cost.period.overlaps(slices)
-      guard isPresent || !own.isEmpty else { return false }
-      // An earlier fault's own harm may be over, but it goes on leaving no way around another's.
-      let part = simulation.share(ofHarmIn: cost.period) {
-        $0.kind == kind && (isPresent || $0.fault.map(own.contains) == false)
-      }
-      let count = Harm.Kind.failedOrWaited.count
-      let harm = part * cost.actual.share(count)
-      let isChance = isNoisy(cost) && harm - cost.baseline.share(count) < 0.1
-      return !isChance && part > 0.5 && harm >= Diagnosis.failingThreshold / 2
-        && harm > 2 * cost.baseline.share(count)
-        && cost.actual.differs(from: cost.baseline, in: count)
-    }.flatMap(\.actions)
-  }
-
-  /// The share that failed or waited in the run without a fault, if the fault added hardly any.
-  func harm(evenWithout fault: FaultTimeline) -> Double? {
-    let cost = counterfactuals.costs.last { $0.at == fault.at && $0.actions.contains(fault.action) }
-    guard let cost, cost.period.overlaps(diagnosis.window) else { return nil }
-    let without = cost.baseline.share(\.unserved)
-    return without > 0.9 * cost.actual.share(\.unserved) ? without : nil
-  }
-
   /// Whether the two shares of a cost differ, and that may be chance.
   func isNoisy(_ cost: ActionCost) -> Bool {
     cost.actual.differs(from: cost.baseline, in: \.unserved)

@@ -51,6 +51,17 @@ extension Scene {
     return group.voters - crashes.uniqued(by: \.host).count < group.votesNeeded ? crashes : []
   }
 
+  /// The first tier on the requests' way whose queues are filling, such as `web tier`.
+  var queuedTier: String? {
+    let hosts = (simulation.otherServers.map(simulation.host) + nodes).filter {
+      $0.state == .up && !$0.gray && $0.queue > 0
+    }
+    let first = [HostKind.web, .cache, .storage].lazy.compactMap { kind in
+      hosts.first { $0.kind == kind }
+    }.first
+    return first.map { simulation.tierName(of: $0.id) }
+  }
+
   /// The requests of a period up to as long as the present one, just before a fault. Nil if they are no
   /// longer on record.
   func diagnosis(before fault: FaultTimeline) -> Diagnosis? {

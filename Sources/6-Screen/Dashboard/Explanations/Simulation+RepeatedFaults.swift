@@ -5,6 +5,8 @@ extension Simulation {
   /// Returns an earlier, identical fault that was still active when `fault` began, or nil if there
   /// is none.
   func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
+    // A host that is killed again has been restarted.
+    guard !fault.action.isCrash else { return nil }
     // After a change of members, the same shape of partition cuts other links.
     let change = pastActions.last { $0.at <= fault.at && $0.action.changesMembers }
     let earliest = fault.action.isPartition ? change?.at ?? .zero : .zero

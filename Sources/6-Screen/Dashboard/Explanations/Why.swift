@@ -27,8 +27,15 @@ struct Why {
     scene.isMeasuring ? 1 : groups.joined().count + Self.failedQueries(simulation).count
   }
 
+  /// What the what-if runs add to the main cause, in wordings from long to short.
+  var remark: [Phrase] {
+    (groups.first.flatMap { WhatIfText(scene)?.remark(on: $0[0]) } ?? []).map { Phrase($0) }
+  }
+
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
-  func lines(width: Int, rows: Int) -> [Phrase] {
+  ///
+  /// - Parameter withRemark: Whether `remark` joins the first line if there is room.
+  func lines(width: Int, rows: Int, withRemark: Bool = true) -> [Phrase] {
     guard !scene.hidesCause, rows > 0 else { return [] }
     guard !scene.isMeasuring else {
       return [beforeTheChange].filter { !$0.isEmpty }.map { .longest($0, within: width) }
@@ -38,13 +45,15 @@ struct Why {
     guard all.isEmpty else {
       let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]
       let queries = Self.failedQueries(simulation).filter { _ in diagnosis.isDisrupted }
-      guard split.count == rows, !queries.isEmpty else {
-        return split.map { line($0, width: width) } + queries
-      }
       // Far more queries fail than the headline's requests, so they keep a place in the last line.
-      let brief = " " + Self.failedQueries(simulation, isBrief: true)[0]
-      return split.dropLast().map { line($0, width: width) }
-        + [line(split.last!, width: width, adding: brief)]
+      let isFull = split.count == rows && !queries.isEmpty
+      let brief = isFull ? " " + Self.failedQueries(simulation, isBrief: true)[0] : ""
+      let lines = split.indices.map { index in
+        line(
+          split[index], width: width, remark: index == 0 && withRemark ? remark : [],
+          adding: index == split.count - 1 ? brief : "")
+      }
+      return lines + (isFull ? [] : queries)
     }
     if diagnosis.isWorsening {
       let newest = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
@@ -117,9 +126,9 @@ struct Why {
   /// Returns one line that explains the first cause in detail and only names the other causes.
   ///
   /// - Parameter sentence: What follows the causes in every wording.
-  private func line(_ findings: [Diagnosis.Finding], width: Int, adding sentence: Phrase = "")
-    -> Phrase
-  {
+  private func line(
+    _ findings: [Diagnosis.Finding], width: Int, remark: [Phrase] = [], adding sentence: Phrase = ""
+  ) -> Phrase {
     let first = findings[0]
     // Beside failures, a cause of stale reads would be taken for theirs.
     let hasBothHarms = findings.contains { $0.kind.isStale != first.kind.isStale }
@@ -136,17 +145,12 @@ struct Why {
     let endings = [others(\.because), others(\.whereabouts), others { _ in "" }]
     let details = CauseText(first, scene).details
     let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
-    let isMain = !first.isLate && first.kind == diagnosis.mainFailures.first?.kind
-    var joint: [Phrase] = []
-    if isMain, let remark = hiddenCause(behind: diagnosis.mainFailures + diagnosis.mainLateRequests)
-    {
-      // Curing the first cause would help few, which matters more than its details.
-      joint = (wordings + [title + "."]).map { $0 + remark }
-    } else if isMain, let remark = aggravation(of: first) {
-      // Much of the harm is due to that, which matters more than the titles of other failures.
-      let alone = hasBothHarms ? [] : details.map { title + ": \($0)." }
-      joint = (wordings + alone).map { $0 + remark }
+    // Curing this cause alone would leave much of the harm, which matters more than its details.
+    func remarking(_ starts: [Phrase]) -> [Phrase] {
+      remark.flatMap { remark -> [Phrase] in starts.map { $0 + " " + remark } }
     }
+    let bare: Phrase = title + "." + endings.last!
+    let joint = remarking(wordings) + remarking([bare])
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")
@@ -156,82 +160,6 @@ struct Why {
     let all =
       (joint + wordings).map { $0 + sentence } + alone + endings.map { title + "." + $0 + sentence }
     return all.first { $0.columns <= width } ?? .strong(titles + ".") + sentence
-  }
-
-  /// Names a cause that does most of the harm in the run without the latest fault too, if the first of
-  /// `named` is due to that fault. Requests run into only one of the two.
-  private func hiddenCause(behind named: [Diagnosis.Finding]) -> Phrase? {
-    guard let (cost, fork) = scene.counterfactuals.latestFaultBaseline,
-      let omitted = named[0].faults.first, named[0].faults.count == 1, omitted.isActive,
-      cost.actions.contains(omitted.action), simulation.fault(replacedBy: omitted) == nil,
-      simulation.load(replacedBy: omitted) == nil,
-      let slices = diagnosis.window(in: fork.simulation.metrics.outcomes, after: omitted.at)
-    else { return nil }
-    let without = Diagnosis(fork.simulation, slices: slices)
-    let remaining = without.outcomes.share(\.unserved) / diagnosis.outcomes.share(\.unserved)
-    guard remaining > 0.5, let other = without.mainFailures.first else { return nil }
-    let known = named.flatMap(\.faults).map(\.action)
-    // The other run can have a scheduled burst that this one's has outdone.
-    let faults = other.faults.filter {
-      $0.isActive && !known.contains($0.action) && !($0.action.isBurst && omitted.action.isBurst)
-    }
-    let isNamed = named.contains(where: other.hasSameCause)
-    if remaining > 0.9, !isNamed {
-      let verb = other.isMostly(.stalled) ? "wait" : "fail"
-      let cause = other.title(fork.simulation).lowercasedFirst
-      return Phrase(
-        " Without \(omitted.action.noun(simulation)), as many would \(verb) now (\(cause)).")
-    }
-    if other.faults.isEmpty, !isNamed, failedBeforeTheFaults == nil {
-      return " Also: " + .strong(other.title(fork.simulation)) + "."
-    }
-    // The text of a lost quorum has all of its faults.
-    guard !faults.isEmpty, !named[0].kind.isLackOfReplicas else { return nil }
-    return Phrase(" Also: \(FaultText.state(of: faults, fork.simulation)).")
-  }
-
-  /// Keeps the main cause from taking all the blame, by naming what makes it worse. A dead node does,
-  /// if quorums then have to wait for a slow one.
-  private func aggravation(of main: Diagnosis.Finding) -> Phrase? {
-    // The texts of these causes have all of their faults.
-    guard !main.kind.isLackOfReplicas else { return nil }
-    if let sentence = failedBeforeTheFaults { return Phrase(" " + sentence) }
-    let named = diagnosis.mainFailures.flatMap { CauseText($0, scene).faults }.map(\.action)
-    let worse = scene.aggravatingActions(of: main.kind, in: diagnosis).filter {
-      !named.contains($0)
-    }
-    let faults =
-      main.kind == .noLeader ? [] : scene.disruptions.filter { worse.contains($0.action) }
-    let names =
-      (faults.isEmpty ? [] : [FaultText.brief(faults)])
-      + worse.filter(\.isSetting).suffix(1).map { $0.label(simulation) }
-    return named.isEmpty || names.isEmpty ? nil : Phrase(" Worse with \(names.listed).")
-  }
-
-  /// The share of requests that an overload was harming when a fault began, and a sentence that
-  /// gives it.
-  func overload(before first: FaultTimeline?) -> (share: Double, text: String)? {
-    guard let first, let before = scene.diagnosis(before: first),
-      before.mainFailures.first?.kind == .overloaded,
-      simulation.metrics.outcomes.outcomes(in: before.window.suffix(2)).unserved > 0
-    else { return nil }
-    let outcomes = before.outcomes
-    let haveWaited = outcomes.waited > outcomes.failed
-    let share = outcomes.share(haveWaited ? Harm.Kind.failedOrWaited.count : \.failed)
-    let isFirst = first.number == simulation.faults.first?.number
-    // A burst that was renewed is still the cause, although its fault began later.
-    guard isFirst || !scene.disruptions.contains(where: \.action.isBurst) else { return nil }
-    let time = isFirst ? "any fault" : NumberFormat.clock(wholeSeconds: first.at)
-    let harm =
-      "\(NumberFormat.percent(share)) of requests failed" + (haveWaited ? " or waited" : "")
-    return (share, "Before \(time), \(harm).")
-  }
-
-  /// The sentence on an earlier overload, if that is much of the present harm.
-  private var failedBeforeTheFaults: String? {
-    overload(before: scene.disruptions.first).flatMap {
-      $0.share > diagnosis.outcomes.share(\.unserved) / 4 ? $0.text : nil
-    }
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.

@@ -105,7 +105,8 @@ struct DetectorText {
       }
       // A node that works has a full bar if any one of the leaders that it follows is silent.
       let bar = "━ each node's longest wait as a follower"
-      return [bar + timeout, bar + "  ┊ timeout " + range, bar].map(Phrase.soft)
+      return [bar + timeout, bar + "  ┊ timeout " + range, bar, "━ wait for a leader"].map(
+        Phrase.soft)
     }
     if let holder = leaseHolderDespitePartition {
       return [.soft("\(holder) still renews its lease, so no failover")]

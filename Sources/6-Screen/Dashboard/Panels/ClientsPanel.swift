@@ -78,15 +78,16 @@ enum ClientsPanel: Panel {
   }
 
   /// When the requests behind the numbers began. A harm can have changed since, within a second.
-  private static func period(_ scene: Scene) -> String? {
+  static func period(_ scene: Scene) -> String? {
     if let change = scene.unmeasuredChange {
       return "before " + NumberFormat.clock(wholeSeconds: change)
     }
     // A lesson's figures are those of the step's own period.
-    guard scene.diagnosis.affectsClients || scene.diagnosis.isWorsening, scene.lesson == nil else {
-      return nil
-    }
-    let ends = [scene.diagnosis.start, scene.diagnosis.end]
+    let diagnosis = scene.diagnosis
+    let isHarmed =
+      diagnosis.affectsClients || diagnosis.isWorsening || diagnosis.outcomes.failed > 0
+    guard isHarmed, scene.lesson == nil else { return nil }
+    let ends = [diagnosis.start, diagnosis.end]
     if ends.allSatisfy({ $0 == .second($0.second) }) {
       return "sent " + ends.map { NumberFormat.clock(wholeSeconds: $0) }.joined(separator: "-")
     }

@@ -58,16 +58,20 @@ enum CostPanel: Panel {
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
       let hidden = rows.count - shown.count
       let amount = rows.count < limit ? "+\(hidden)" : "more"
-      let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? amount + " hidden" : "")
+      // The faults that are in effect matter more than the number of rows.
+      let missed = rows.filter { row in
+        row.relevance >= .inEffect && !shown.contains { $0.at == row.at && $0.short == row.short }
+      }.map(\.short).uniqued
+      let rest = hidden > missed.count ? " +\(hidden - missed.count)" : ""
+      let list =
+        (1...2).contains(missed.count) ? "hidden: " + missed.joined(separator: ", ") + rest : nil
+      let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? list ?? amount + " hidden" : "")
       let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
-      let isLossy =
-        scene.settings.network.loss > 0
-        || scene.simulation.faults.contains { $0.action.degradation == .lossy }
-      let source = isLossy ? "packet loss" : "coalescing"
-      let warning: Phrase = isNoisy ? .soft("differences may be noise (\(source))") : ""
+      let warning: Phrase = isNoisy ? .soft("differences may be noise") : ""
+      let notes = [lead, hasPair ? legend : ""]
       drawTitle(
-        title, warning: warning, hidden: more, notes: [lead, hasPair ? legend : "", undo], scene,
-        &canvas)
+        title, warning: warning, hidden: more,
+        notes: (planned.next.isEmpty ? notes : notes.reversed()) + [undo], scene, &canvas)
     }
   }
 
@@ -142,10 +146,16 @@ enum CostPanel: Panel {
     var free = height - min(1, rows.count) - (bars?.height ?? 0)
     let isComplex = isCrowded || scene.disruptions.count > 1
     let wanted = count(of: rows, from: isComplex ? .past : .inEffect)
+    // The remark gets a line of its own if that displaces no action that matters.
+    let width = canvas.width - whyColumn(canvas) - 1
+    let hasSpareRow = free >= wanted + whyCount(scene)
+    let remark =
+      hasSpareRow ? Array(Why(scene).remark.filter { $0.columns <= width }.prefix(1)) : []
+    free -= remark.count
     let hasHints = free >= max(3, wanted + whyCount(scene)) && !hasMessage
     let keys = hasHints ? SuggestedKeys.keys(scene, choice: scene.choice) : []
     if !keys.isEmpty { free -= 1 }
-    let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: min(3, free))
+    let why = Why(scene).lines(width: width, rows: min(3, free), withRemark: remark.isEmpty)
     free -= why.count
     let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, max(3, wanted))))
     free -= older
@@ -155,9 +165,14 @@ enum CostPanel: Panel {
     let ranks = rows.map { ($0.relevance, $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0) }
     let ranked = rows.indices.sorted { ranks[$0] > ranks[$1] }
     // The user waits for the result of a key, but a planned action matters less than the harm's cause.
+    // So does a key that has done nothing for a while.
     let isPlanned = rows.first?.key == ActionRows.plannedMark && !scene.isMeasuring
-    let blamed = ranked.filter {
-      isPlanned && rows[0].relevance < .costly && rows[$0].relevance == .blamed
+    let blamed = ranked.filter { index in
+      let isIdle =
+        !rows[0].costs.isEmpty && abs(rows[0].addedHarm) < 0.02
+        && scene.now - rows[0].at > .seconds(5)
+      return (isPlanned || isIdle) && rows[0].relevance < .costly
+        && rows[index].relevance == .blamed
     }
     // And a planned heal without a figure says less than the row of the fault that it ended.
     let isBare =
@@ -170,8 +185,8 @@ enum CostPanel: Panel {
       row.draw(&canvas, y)
       y += 1
     }
-    drawWhy(why, &canvas, y)
-    y += why.count + (free > 0 ? 1 : 0)
+    drawWhy(why + remark, &canvas, y)
+    y += why.count + remark.count + (free > 0 ? 1 : 0)
     bars?.draw(&canvas, y)
     draw(keys, &canvas, min(height, y + (bars.map { $0.height + 1 } ?? 0)))
     return shown

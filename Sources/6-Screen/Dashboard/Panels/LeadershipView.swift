@@ -110,6 +110,12 @@ enum LeadershipView {
     // A fenced primary can still serve reads.
     let isFenced = groups[end.group]!.contains { $0.until == nil && $0.fencedAt != nil }
     let text = (isFenced ? "fenced" : "no " + scene.leaders.word) + " for " + length
+    // The time counts from the fencing, which can be long before the crash.
+    if scene.leaders.groups == 1, !isFenced, let last = groups[end.group]!.last,
+      last.fencedAt != nil
+    {
+      return ["\(scene.name(last.host)) was fenced \(length) ago", "fenced \(length) ago"]
+    }
     guard scene.leaders.groups > 1 else { return [text] }
     let brief =
       "none for "

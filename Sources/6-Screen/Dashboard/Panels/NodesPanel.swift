@@ -169,15 +169,17 @@ enum NodesPanel: Panel {
       columns.isBoxed
       || columns.frames.allSatisfy { $0.width >= fullRow } && (width >= fullRow || hasRoom)
     let showsHints = columns.isBoxed && width >= 36 && scene.settings.storage.engine == .leaderless
+    // All headings get the same room, so that they use the same words.
+    let narrowest = columns.frames.map(\.width).min()!
     for (location, frame) in columns.frames.enumerated() {
       canvas.inside(frame) { part in
         if columns.isBoxed {
           part.frame(Style(.location(location)))
-          part.phrase(2, 0, " " + heading(scene, location, width: part.width - 6) + " ")
+          part.phrase(2, 0, " " + heading(scene, location, width: narrowest - 6) + " ")
           part.phraseRight(
             part.width - 1, part.height - 1, .soft(showsHints ? " ops/s  hints " : " ops/s "))
         } else {
-          part.phrase(1, 0, heading(scene, location, width: part.width - (showsLoad ? 8 : 1)))
+          part.phrase(1, 0, heading(scene, location, width: narrowest - (showsLoad ? 8 : 1)))
           if showsLoad { part.textRight(part.width - 1, 0, "ops/s", .soft) }
         }
       }
@@ -208,6 +210,12 @@ enum NodesPanel: Panel {
       width - min(12, scene.simulation.shortLocationNames.map(\.columns).max()!) - " 100%".columns
     let kind = room >= " writes ok".columns && outcomes.of(worse).total > 0 ? worse : nil
     let requests = kind.map { outcomes[$0] } ?? outcomes
+    let totals = scene.simulation.metrics.outcomes.totals
+    if totals[location].total == 0, scene.diagnosis.outcomes.total > 100,
+      scene.diagnosis.stalledCount == 0
+    {
+      return .longest([name + .soft(" no clients"), name], within: width)
+    }
     guard requests.total > 0, !scene.isMeasuring else { return name }
     // Late requests count as available, which would contradict a headline that reports them.
     let all = scene.diagnosis.outcomes.of(kind)
@@ -231,7 +239,8 @@ enum NodesPanel: Panel {
         ?? " available"
     let fits = areLate || word.columns <= room
     var figures = [percent + Phrase(fits ? word : " ok", style)]
-    var shortest = percent + Phrase(kind == nil ? " ok" : word, style)
+    let brief = kind.map { " \($0.plural) ok" } ?? " ok"
+    var shortest = percent + Phrase(brief, style)
     let stale = outcomes.staleShare ?? 0
     // Beside a location with many stale reads, one without its share would seem to have none.
     let isAnyStale = scene.diagnosis.byLocation.contains {
@@ -358,10 +367,12 @@ enum NodesPanel: Panel {
     if node.state == .up, fault == nil, !isOneOfMany, let lead = scene.leaders.mark(node.id) {
       return lead
     }
+    let leads = !isOneOfMany && scene.leaders.leads[node.id]?.groups ?? 0 > 0
+    let degraded = fault.map { Phrase.strong("≈ " + $0 + (leads ? " ★" : "")) }
     var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
     switch scene.belief(index) {
     case .alive?:
-      if node.state == .up, let fault { return .strong("≈ " + fault) }
+      if node.state == .up, let degraded { return degraded }
       if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
       let isUnnoticed = node.state != .up && !scene.hidesCause
       let isDraining = scene.simulation.movement == nil
@@ -382,10 +393,11 @@ enum NodesPanel: Panel {
       // Raft's timers are random, and only a primary's silence leads to a failover.
       let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
       guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
-        if node.state == .up, let fault, !scene.hidesCause { return .strong("≈ " + fault) }
-        // A Raft follower's silence can have begun with its leader's.
+        if node.state == .up, let degraded, !scene.hidesCause { return degraded }
+        // A Raft follower's silence can have begun with its leader's, and any node's with the voters'.
         let length =
-          scene.settings.storage.engine == .raft ? "" : " \(Int(contact.silence.seconds))s"
+          scene.settings.storage.engine == .raft || scene.votersLackMajority
+          ? "" : " \(Int(contact.silence.seconds))s"
         return .bold("? silent" + length, .stale)
       }
       // Show how much of the timeout has passed.
@@ -397,7 +409,11 @@ enum NodesPanel: Panel {
     case .dead?:
       guard node.state == .up else { return .bold("✗ dead", .failed) }
       guard scene.settings.actsOnGossip else {
-        if scene.situation.isPartitioned { return unreachable }
+        // It has lost contact with its leader, but may be the only node that clients do reach.
+        let isApart = !scene.simulation.clientHosts.allSatisfy {
+          scene.simulation.reachable($0, node.id)
+        }
+        if isApart { return unreachable }
         return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ " + $0 } ?? "? silent", .failed)
       }
       return isUnreachable(scene, index)
@@ -405,7 +421,7 @@ enum NodesPanel: Panel {
     case .left?: return .soft("○ left")
     case nil:
       guard case .heartbeats = scene.detection else { return .soft("· unknown") }
-      if node.state == .up, let fault, !scene.hidesCause { return .strong("≈ " + fault) }
+      if node.state == .up, let degraded, !scene.hidesCause { return degraded }
       return .soft(scene.contacts[node.id.index] == nil ? "· no replica" : "· no leader")
     }
   }

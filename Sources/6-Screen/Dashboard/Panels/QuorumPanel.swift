@@ -290,8 +290,9 @@ enum QuorumPanel: Panel {
         scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation) ?? 0
       }
       let served = served(in: location, scene)
-      let isFailing =
-        scene.diagnosis.byLocation[location].share(\.unserved) >= Diagnosis.failingThreshold
+      let isFailing = scene.diagnosis.byLocation.contains {
+        $0.share(\.unserved) >= Diagnosis.failingThreshold
+      }
       let verdict: Phrase =
         switch (can.reads, can.writes) {
         case (true, true) where hasNoPrimary: .bold("✗ no \(scene.leaders.word)", .failed)
@@ -299,7 +300,7 @@ enum QuorumPanel: Panel {
           .bold("≈ gray \(scene.leaders.word)", .failed)
         // Where requests fail, a check mark needs a measurement of this key's.
         case (true, true) where served == nil && isFailing:
-          .soft(isQuorum && reached >= needed ? "(enough)" : "")
+          .soft(isQuorum && needed > 0 && !isLocal ? "(needs \(needed))" : "")
         case (true, true):
           served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)

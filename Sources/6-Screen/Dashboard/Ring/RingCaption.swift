@@ -54,10 +54,13 @@ struct RingCaption {
       self = Self.rebalance(rebalance, scene, marks)
     } else if let move = marks.shardMove {
       let keys = max(1, scene.simulation.shards[move.shard - 1].keys)
+      let isStalled = scene.leaders.groupLeaders.enumerated().contains { group, leader in
+        [move.from, move.to].contains(group + 1) && leader == nil
+      }
       self.init(
         [
           .strong("s\(move.shard) moves"), Phrase("group \(move.from) → \(move.to)"),
-          .soft(move.state.text),
+          isStalled ? .strong("stalled") : .soft(move.state.text),
         ],
         progress: move.state == .copying ? min(1, Double(move.keys) / Double(keys)) : nil)
     } else if let movement = scene.simulation.movement {
@@ -65,7 +68,9 @@ struct RingCaption {
       let node = scene.nodes.first { $0.ringRole == .joining || $0.ringRole == .leaving }
       let what = node.map { "\($0.name) \($0.ringRole == .joining ? "joins" : "leaves")" }
       let steps = "\(movement.done) of \(counted(movement.total, "step"))"
-      self.init([.strong(what ?? "rebalancing"), .soft(steps)], progress: movement.share)
+      self.init(
+        [.strong(what ?? "rebalancing"), .soft(steps)] + (movement.isBlocked ? ["stalled"] : []),
+        progress: movement.share)
     } else if marks.marksKey {
       let (key, replicas) = (scene.state.followedKey, RingPanel.replicas(scene, marks))
       let verb = marks.model.current.form == .ring ? " walks clockwise to" : " is stored on"

@@ -302,7 +302,7 @@ extension Simulation {
   public var canFork: Bool { hasRoom(forForks: Counterfactuals.forksNeeded) }
 
   /// Whether two faults are the same, or are partitions of different shapes that cut the same links.
-  fileprivate func haveSameEffect(_ one: Action, _ two: Action) -> Bool {
+  public func haveSameEffect(_ one: Action, _ two: Action) -> Bool {
     guard case .partition(let first) = one, case .partition(let second) = two else {
       return one == two
     }

@@ -1,0 +1,115 @@
+import ClusterSim
+
+/// What the diagnosed requests got in what-if runs that lack some of the actions. It is the result of a
+/// `BlameStudy`.
+public struct Blame: Equatable, Sendable {
+  /// The diagnosed requests in one run.
+  public struct Run: Equatable, Sendable {
+    public let outcomes: Outcomes
+    /// The kind and the title of the main cause of failures, if there are enough of them to explain.
+    public let mainKind: Cause.Kind?
+    public let mainTitle: String?
+    /// How many requests failed, waited or were stale for each cause.
+    fileprivate let counts: [Measure: Int]
+
+    init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
+      outcomes = diagnosis.outcomes
+      let main = diagnosis.mainFailures.first ?? diagnosis.mainLateRequests.first
+      mainKind = main?.kind
+      mainTitle = main?.title(simulation)
+      let findings = diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
+      counts = Dictionary(findings.map { ($0.measure, $0.count) }, uniquingKeysWith: +)
+    }
+  }
+
+  /// A run without one action, or without several that count as one.
+  public struct Omission: Equatable, Sendable {
+    public let actions: [Action]
+    /// The `FaultTimeline.number`s of the faults that the actions began.
+    public let faults: [Int]
+    public let run: Run
+    /// The actions matter if less than this share of a harm remains without them.
+    var limit = 0.8
+  }
+
+  /// The requests whose share a verdict is about.
+  public enum Measure: Hashable, Sendable {
+    /// Of one kind, or of all if that is nil.
+    case failedOrWaited(RequestKind?)
+    case stale
+    /// Those of a `Diagnosis.Finding`.
+    case cause(Cause.Kind, tier: String?)
+  }
+
+  /// The slices in which the requests began.
+  public internal(set) var window = 0..<0
+  /// The real run. Nil if nothing has been tested.
+  public internal(set) var actual: Run?
+  /// Oldest action first.
+  public internal(set) var omissions: [Omission] = []
+  /// Omits all of the active faults that make no difference alone, if there are several.
+  public internal(set) var joint: Omission?
+  /// Nil if there are too many faults to omit them all.
+  public internal(set) var withoutFaults: Run?
+
+  public init() {}
+
+  /// The part of the real run's harm that another run has too. It compares shares, not counts, or a
+  /// burst would be blamed just for adding requests while another fault makes them fail.
+  public func remainder(of measure: Measure, in run: Run) -> Double {
+    guard let actual, actual.share(measure) > 0 else { return 1 }
+    return run.share(measure) / actual.share(measure)
+  }
+
+  /// Whether the harm is clearly smaller without the actions, and by more than chance.
+  public func isNeeded(_ omission: Omission, for measure: Measure) -> Bool {
+    guard let actual else { return false }
+    // Under packet loss, two runs differ widely by chance.
+    let limit = actual.mainKind == .packetLoss ? omission.limit - 0.3 : omission.limit
+    let remainder = remainder(of: measure, in: omission.run)
+    let count = Double(actual.count(measure))
+    return remainder < limit && count * (1 - remainder) > 3 * count.squareRoot()
+  }
+
+  /// Whether the actions add nothing to the harm.
+  ///
+  /// Two faults that each fail every request look harmless when they are omitted one at a time. So
+  /// the harm must remain in the `joint` omission too, and the single omissions must account for most of
+  /// what all faults add.
+  public func isCleared(_ omission: Omission, of measure: Measure) -> Bool {
+    func remains(_ run: Run) -> Double { remainder(of: measure, in: run) }
+    guard actual?.count(measure) ?? 0 > 0, remains(omission.run) >= omission.limit else {
+      return false
+    }
+    if let joint, omission.faults.contains(where: joint.faults.contains), remains(joint.run) < 0.6 {
+      return false
+    }
+    let explained = omissions.reduce(0) { $0 + max(0, 1 - remains($1.run)) }
+    return explained + (withoutFaults.map(remains) ?? 0) > 0.6
+  }
+
+  public func omission(of fault: FaultTimeline) -> Omission? {
+    omissions.first { $0.faults.contains(fault.number) }
+  }
+}
+
+extension Blame.Measure {
+  /// The harm that is measured, or that a cause is a part of.
+  public func harm(in outcomes: Outcomes) -> Harm {
+    switch self {
+    case .failedOrWaited(let requests): Harm(.failedOrWaited, of: requests, in: outcomes)
+    case .stale: Harm(.stale, of: .read, in: outcomes)
+    case .cause(let kind, _): (kind.isStale ? Self.stale : .failedOrWaited(nil)).harm(in: outcomes)
+    }
+  }
+}
+
+extension Blame.Run {
+  fileprivate func count(_ measure: Blame.Measure) -> Int {
+    if case .cause = measure { counts[measure] ?? 0 } else { measure.harm(in: outcomes).count }
+  }
+
+  fileprivate func share(_ measure: Blame.Measure) -> Double {
+    Double(count(measure)) / Double(max(1, measure.harm(in: outcomes).total))
+  }
+}

@@ -1,0 +1,108 @@
+import ClusterSim
+import ScenarioFiles
+import Studies
+import Testing
+
+/// The what-if runs that `w` quotes are the runs that a user gets by not pressing a key.
+@Suite struct WhatIfTests {
+  /// A script, and for each name on the screen the actions that its run lacks, by their order.
+  private static let cases: [(scenario: String, keys: String, omissions: [String: [Int]])] = [
+    (
+      "default", "+3 P Enter +4 Down K +5 Down Y +6",
+      ["the partition": [0], "kill n2": [1], "gray n3": [2], "any fault": [0, 1, 2]]
+    ),
+    ("bigger-server", "+2 H +3 Y +5", ["the hot key": [0], "gray n1": [1], "any fault": [0, 1]]),
+    ("burst-overload", "+8 B +4 K +7", ["the bursts": [0, 2], "kill n1": [1]]),
+  ]
+
+  @Test(arguments: cases.indices)
+  func shares_areThoseOfTheHistoryOfASeparateRun(index: Int) throws {
+    let (scenario, keys, omissions) = Self.cases[index]
+    var screen = try ScriptedScreen(builtIn: scenario)
+    let lines = screen.text(after: keys + " w").split(separator: "\n").compactMap {
+      $0.dropFirst(7).prefix(106).split(separator: "│").first
+    }
+    let text = lines.joined(separator: " ").split(separator: " ").joined(separator: " ")
+    let run = screen.simulation
+    let diagnosis = Diagnosis(run)
+    var configuration = run.configuration
+    configuration.actions = []
+    for (name, omitted) in omissions {
+      let actions = run.pastActions.indices.filter { !omitted.contains($0) }.map {
+        TimedAction(at: run.pastActions[$0].at, action: run.pastActions[$0].action)
+      }
+      let history = try ExportedHistory(configuration, actions, until: run.now + .seconds(2))
+      let expected = history.percent(
+        "failed or waited", of: "requests", in: diagnosis.start.seconds..<diagnosis.end.seconds)
+      let shown = text.matches(of: /([\d.]+)% without ([a-z0-9 ]+[a-z0-9])/).first { $0.2 == name }
+      let share = try #require(shown.flatMap { Double($0.1) }, "\(name): \(text)")
+      #expect(abs(share - expected) <= 1, "\(name): \(text)")
+    }
+  }
+
+  /// Either fault alone makes every quorum need the lossy n1.
+  @Test func faultsThatStandInForEachOther_areOmittedTogether() throws {
+    var screen = try ScriptedScreen(builtIn: "power-failure")
+    let text = screen.text(after: "+12 L +5 P Enter +8 Down Down K +9 w")
+    #expect(
+      text.contains("100% without the partition") && text.contains(/[1-4]\d% with neither/),
+      "\(text)")
+  }
+
+  @Test func scenariosOwnOverload_isNotBlamedOnAKeyThatWasHot() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("bounded-cache", folder: nil))
+    screen.expect("+7 H +7 P Enter +5", says: ["Hot key: ", "Without any fault"])
+  }
+
+  @Test func partitionThatConcentratesAHotKey_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+5 B +9 P Enter +3 Down Down Down L +3", says: ["Worse with partition"])
+  }
+
+  @Test func slowReplicaBehindStaleReads_isNamedBesideAPartition() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
+    screen.expect("+9 Down L +3 P Down Enter +2", says: ["Replica lag", "Worse with n3 slow"])
+  }
+
+  @Test func staleReadsOfAHealthyCluster_areNotBlamedOnAFault() throws {
+    var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3", "workload.rate=600")
+    screen.expect("+6 S +11", says: ["Without any fault, 3% of reads are stale."])
+  }
+
+  /// The dead web servers overload the last one, but not the services behind it.
+  @Test func faultThatOverloadsOneTier_isNotBlamedForAnother() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    let text = screen.text(after: "+5 Down K +2 Down K +3 B +3")
+    #expect(text.contains("Web tier overloaded"), "\(text)")
+    #expect(!text.contains(/Service overloaded: [^.]*web2/), "\(text)")
+  }
+
+  /// The scenario restarts n2 at 18s and promotes it at 22s, which the second kill prevents.
+  @Test func promotionThatAFaultPrevents_happensWithoutIt() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+3 Down K +9 P Enter +6 K +8", says: ["100% of requests"], not: ["repeats"])
+    screen.expect("w", says: ["% without kill n2"], not: ["100% without kill n2"])
+  }
+
+  @Test func barAndSentence_haveOneValue() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    let dashboard = screen.text(after: "+5 P Enter +3 Down Y +3 K +5")
+    let bar = try #require(
+      dashboard.firstMatch(of: /stayed gray[^\n]* (\d+)% failed/), "\(dashboard)")
+    let dialog = screen.text(after: "w")
+    let sentence = try #require(
+      dialog.firstMatch(of: /(\d+)%[\s│]+without[^%]*kill n2/), "\(dialog)")
+    // The bar has only the reads, which are 98% of the requests.
+    #expect(abs(Int(bar.1)! - Int(sentence.1)!) <= 1, "\(dashboard)")
+  }
+
+  @Test func endedFaultUnderPacketLoss_isNotBlamedByChance() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+12 S +6 H +8 L +4 w", says: ["0% without lossy n1"], not: ["(ended)"])
+  }
+
+  @Test func lessonThatHidesItsFault_hasNoWhatIfRuns() throws {
+    var screen = try ScriptedScreen(lesson: "night-box-office")
+    screen.expect("+4 L +5 Y +5 w", says: ["Timeouts"], not: ["What-if"])
+  }
+}
