@@ -56,7 +56,7 @@ enum SmallScreen {
         let row = 1 + position % nodeRows
         part.phrase(x, row, scene.label(scene.nodes[index]), end: x + name)
         Heartbeats.draw(scene, &part, index, y: row, x: x + name, seconds: 8)
-        part.phrase(x + name + 9, row, NodesPanel.mark(scene, index))
+        part.phrase(x + name + 9, row, NodeMark.phrase(scene, index))
       }
     }
     canvas.inside(Rect(x: 0, y: canvas.height - 2, width: canvas.width, height: 2)) { part in
@@ -97,7 +97,7 @@ enum SmallScreen {
     for index in NodesPanel.order(scene) {
       let node = scene.nodes[index]
       guard x + node.name.columns + 1 < canvas.width else { break }
-      x = canvas.phrase(x, y, scene.label(node) + NodesPanel.symbol(scene, index)) + gap
+      x = canvas.phrase(x, y, scene.label(node) + NodeMark.symbol(scene, index)) + gap
     }
   }
 
@@ -125,7 +125,7 @@ enum SmallScreen {
     guard canvas.height > 0 else { return }
     canvas.phrase(0, 0, numbers(scene).reduce("") { $0 + $1.value + .soft(" \($1.name) ") })
     for y in 1..<canvas.height where y - 1 < scene.nodes.count {
-      canvas.phrase(0, y, scene.label(scene.nodes[y - 1]) + " " + NodesPanel.mark(scene, y - 1))
+      canvas.phrase(0, y, scene.label(scene.nodes[y - 1]) + " " + NodeMark.phrase(scene, y - 1))
     }
     canvas.placeCursor(0, 0)
   }

@@ -115,13 +115,13 @@ struct SilenceTable {
       return scene.leaders.mark(node.id)
         ?? (scene.silence(index) == nil ? "" : Phrase("●", scene.colors[node]) + " follower")
     }
-    guard scene.settings.actsOnGossip else { return NodesPanel.mark(scene, index) }
+    guard scene.settings.actsOnGossip else { return NodeMark.phrase(scene, index) }
     switch scene.belief(index) {
     case .suspect?: return .bold("? suspected", .stale)
     case .dead?: return .bold("✗ dead", .failed)
     case .alive? where index == scene.probed:
       return .strong(scene.silence(index)?.duration == .zero ? "● ping, ack" : "● ping…")
-    default: return NodesPanel.mark(scene, index)
+    default: return NodeMark.phrase(scene, index)
     }
   }
 }

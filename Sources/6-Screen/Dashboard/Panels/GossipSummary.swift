@@ -45,7 +45,7 @@ struct GossipSummary {
       let isPlain =
         scene.belief(index) == .alive && scene.leaders.leads[node.id] == nil
         && (node.state != .up || Situation.hostFault(node) == nil)
-      if !isPlain { canvas.phrase(x, frame.y, NodesPanel.symbol(scene, index)) }
+      if !isPlain { canvas.phrase(x, frame.y, NodeMark.symbol(scene, index)) }
     }
   }
 
@@ -57,7 +57,7 @@ struct GossipSummary {
       Phrase.bold(name, .location(location)) + "  \(NumberFormat.count(count(.alive))) alive"
     let unreachable = group.count {
       scene.belief($0) == .dead && scene.nodes[$0].state == .up
-        && NodesPanel.isUnreachable(scene, $0)
+        && NodeMark.isUnreachable(scene, $0)
     }
     let (suspected, dead) = (count(.suspect), count(.dead) - unreachable)
     if suspected > 0 { line += ", " + .bold("\(NumberFormat.count(suspected)) suspected", .stale) }

@@ -151,8 +151,7 @@ enum NodesPanel: Panel {
   /// The columns that the pointer, the shortest bar, the load and the gaps take in a node's row.
   private static let besideStatus = 14
   /// The width, without the name, in which a row has room for any status too.
-  private static let fullRow = besideStatus + unreachable.columns + 1
-  private static let unreachable = Phrase.bold("✗ unreachable", .failed)
+  private static let fullRow = besideStatus + NodeMark.unreachable.columns + 1
 
   private static func drawLocations(_ scene: Scene, _ columns: NodeColumns, _ canvas: inout Canvas)
   {
@@ -162,7 +161,7 @@ enum NodesPanel: Panel {
     var hasRoom: Bool {
       columns.rows.allSatisfy { index, _ in
         scene.nodes[index].state != .up
-          || max("● alive".columns, mark(scene, index).columns) + besideStatus <= width
+          || max("● alive".columns, NodeMark.phrase(scene, index).columns) + besideStatus <= width
       }
     }
     let showsLoad =
@@ -325,7 +324,7 @@ enum NodesPanel: Panel {
     let served = Int(node.servedPerSecond.rounded())
     let rates =
       node.state == .up ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
-    var status = hasWords ? mark(scene, index) : symbol(scene, index)
+    var status = hasWords ? NodeMark.phrase(scene, index) : NodeMark.symbol(scene, index)
     // Gossip's verdict tells who is across a partition, unless a leader's mark stands in its place.
     let isAcross =
       hasWords && (!scene.settings.actsOnGossip || status == scene.leaders.mark(node.id))
@@ -334,7 +333,7 @@ enum NodesPanel: Panel {
     if status.columns <= 11 { status += scissors }
     // The load of a running node is never left out. It gets shorter first, and then the status does.
     if load, node.state == .up, x + status.columns + rates[1].columns >= loadEnd {
-      status = symbol(scene, index) + (status == unreachable ? "" : scissors)
+      status = NodeMark.symbol(scene, index) + (status == NodeMark.unreachable ? "" : scissors)
     }
     x = canvas.phrase(x, 0, status)
     if load, let rate = rates.first(where: { loadEnd - $0.columns > x }) {
@@ -356,100 +355,5 @@ enum NodesPanel: Panel {
   static func drawPointer(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int)
   {
     if index == scene.selected { canvas.pointer(x, y) }
-  }
-
-  /// The status symbol and text for a node, as the failure detector sees it. If it believes
-  /// that the node is alive, any actual fault on the node is shown too.
-  static func mark(_ scene: Scene, _ index: Int) -> Phrase {
-    let node = scene.nodes[index]
-    let fault = Situation.hostFault(node)?.fault.verb ?? linkFault(of: node, scene)
-    let isOneOfMany = scene.settings.storage.engine == .multiPrimary
-    if node.state == .up, fault == nil, !isOneOfMany, let lead = scene.leaders.mark(node.id) {
-      return lead
-    }
-    let leads = !isOneOfMany && scene.leaders.leads[node.id]?.groups ?? 0 > 0
-    let degraded = fault.map { Phrase.strong("≈ " + $0 + (leads ? " ★" : "")) }
-    var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
-    switch scene.belief(index) {
-    case .alive?:
-      if node.state == .up, let degraded { return degraded }
-      if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
-      let isUnnoticed = node.state != .up && !scene.hidesCause
-      let isDraining = scene.simulation.movement == nil
-      let word =
-        switch node.ringRole {
-        case .joining: "joining"
-        case .leaving: isDraining ? "draining" : "leaving"
-        default: isUnnoticed ? "looks alive" : "alive"
-        }
-      // A narrow column has only the symbol.
-      return Phrase(isUnnoticed ? "◐" : "●", scene.colors[node]) + " \(word)"
-    case .suspect? where lacksMajority, .dead? where lacksMajority:
-      return .bold("● no majority", .stale)
-    case .suspect?:
-      guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
-        return .bold("? suspected", .stale)
-      }
-      // Raft's timers are random, and only a primary's silence leads to a failover.
-      let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
-      guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
-        if node.state == .up, let degraded, !scene.hidesCause { return degraded }
-        // A Raft follower's silence can have begun with its leader's, and any node's with the voters'.
-        let length =
-          scene.settings.storage.engine == .raft || scene.votersLackMajority
-          ? "" : " \(Int(contact.silence.seconds))s"
-        return .bold("? silent" + length, .stale)
-      }
-      // Show how much of the timeout has passed.
-      return .bold(
-        "? \(Int(contact.silence.seconds))s of \(Int(contact.timeout.seconds.rounded(.up)))s",
-        .stale)
-    case .dead? where node.state == .up && hasLostLease(scene, node):
-      return .bold("✗ no lease", .failed)
-    case .dead?:
-      guard node.state == .up else { return .bold("✗ dead", .failed) }
-      guard scene.settings.actsOnGossip else {
-        // It has lost contact with its leader, but may be the only node that clients do reach.
-        let isApart = !scene.simulation.clientHosts.allSatisfy {
-          scene.simulation.reachable($0, node.id)
-        }
-        if isApart { return unreachable }
-        return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ " + $0 } ?? "? silent", .failed)
-      }
-      return isUnreachable(scene, index)
-        ? unreachable : .bold(scene.hidesCause ? "✗ dead" : "✗ looks dead", .failed)
-    case .left?: return .soft("○ left")
-    case nil:
-      guard case .heartbeats = scene.detection else { return .soft("· unknown") }
-      if node.state == .up, let degraded, !scene.hidesCause { return degraded }
-      return .soft(scene.contacts[node.id.index] == nil ? "· no replica" : "· no leader")
-    }
-  }
-
-  /// The verb of an active fault on this node's own links, such as `lossy`.
-  private static func linkFault(of node: HostView, _ scene: Scene) -> String? {
-    guard !scene.hidesCause else { return nil }
-    return scene.simulation.activeFaultTimelines.last {
-      $0.action.host == node.name && $0.action.record?.group == .network && !$0.action.isPartition
-    }?.action.verb
-  }
-
-  /// The symbol for a node's status, which is the first character of its status text. That would make
-  /// an unreachable node look dead, so it gets scissors.
-  static func symbol(_ scene: Scene, _ index: Int) -> Phrase {
-    let mark = mark(scene, index)
-    guard mark != unreachable else { return .bold("✂", .failed) }
-    return mark.parts.first.map { Phrase(String($0.text.prefix(1)), $0.style) } ?? ""
-  }
-
-  /// Whether the failover voters hear a node but have given up on it, as they do if it lost data.
-  private static func hasLostLease(_ scene: Scene, _ node: HostView) -> Bool {
-    let voters = scene.simulation.voters(watching: node.id)
-    return 2 * voters.count(where: \.isInContact) > voters.count
-  }
-
-  static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
-    guard let observer = scene.observer else { return false }
-    return !scene.simulation.reachable(scene.nodes[observer].id, scene.nodes[index].id)
   }
 }

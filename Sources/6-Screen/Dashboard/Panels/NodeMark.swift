@@ -1,0 +1,102 @@
+import CellUI
+import ClusterSim
+
+/// Words a node's status, such as `? suspected`, for every panel that lists nodes.
+enum NodeMark {
+  static let unreachable = Phrase.bold("✗ unreachable", .failed)
+
+  /// The status symbol and text for a node, as the failure detector sees it. If it believes
+  /// that the node is alive, any actual fault on the node is shown too.
+  static func phrase(_ scene: Scene, _ index: Int) -> Phrase {
+    let node = scene.nodes[index]
+    let fault = Situation.hostFault(node)?.fault.verb ?? linkFault(of: node, scene)
+    let isOneOfMany = scene.settings.storage.engine == .multiPrimary
+    if node.state == .up, fault == nil, !isOneOfMany, let lead = scene.leaders.mark(node.id) {
+      return lead
+    }
+    let leads = !isOneOfMany && scene.leaders.leads[node.id]?.groups ?? 0 > 0
+    let degraded = fault.map { Phrase.strong("≈ " + $0 + (leads ? " ★" : "")) }
+    var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
+    switch scene.belief(index) {
+    case .alive?:
+      if node.state == .up, let degraded { return degraded }
+      if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
+      let isUnnoticed = node.state != .up && !scene.hidesCause
+      let isDraining = scene.simulation.movement == nil
+      let word =
+        switch node.ringRole {
+        case .joining: "joining"
+        case .leaving: isDraining ? "draining" : "leaving"
+        default: isUnnoticed ? "looks alive" : "alive"
+        }
+      // A narrow column has only the symbol.
+      return Phrase(isUnnoticed ? "◐" : "●", scene.colors[node]) + " \(word)"
+    case .suspect? where lacksMajority, .dead? where lacksMajority:
+      return .bold("● no majority", .stale)
+    case .suspect?:
+      guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
+        return .bold("? suspected", .stale)
+      }
+      // Raft's timers are random, and only a primary's silence leads to a failover.
+      let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
+      guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
+        if node.state == .up, let degraded, !scene.hidesCause { return degraded }
+        // A Raft follower's silence can have begun with its leader's, and any node's with the voters'.
+        let length =
+          scene.settings.storage.engine == .raft || scene.votersLackMajority
+          ? "" : " \(Int(contact.silence.seconds))s"
+        return .bold("? silent" + length, .stale)
+      }
+      // Show how much of the timeout has passed.
+      return .bold(
+        "? \(Int(contact.silence.seconds))s of \(Int(contact.timeout.seconds.rounded(.up)))s",
+        .stale)
+    case .dead? where node.state == .up && hasLostLease(scene, node):
+      return .bold("✗ no lease", .failed)
+    case .dead?:
+      guard node.state == .up else { return .bold("✗ dead", .failed) }
+      guard scene.settings.actsOnGossip else {
+        // It has lost contact with its leader, but may be the only node that clients do reach.
+        let isApart = !scene.simulation.clientHosts.allSatisfy {
+          scene.simulation.reachable($0, node.id)
+        }
+        if isApart { return unreachable }
+        return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ " + $0 } ?? "? silent", .failed)
+      }
+      return isUnreachable(scene, index)
+        ? unreachable : .bold(scene.hidesCause ? "✗ dead" : "✗ looks dead", .failed)
+    case .left?: return .soft("○ left")
+    case nil:
+      guard case .heartbeats = scene.detection else { return .soft("· unknown") }
+      if node.state == .up, let degraded, !scene.hidesCause { return degraded }
+      return .soft(scene.contacts[node.id.index] == nil ? "· no replica" : "· no leader")
+    }
+  }
+
+  /// The verb of an active fault on this node's own links, such as `lossy`.
+  private static func linkFault(of node: HostView, _ scene: Scene) -> String? {
+    guard !scene.hidesCause else { return nil }
+    return scene.simulation.activeFaultTimelines.last {
+      $0.action.host == node.name && $0.action.record?.group == .network && !$0.action.isPartition
+    }?.action.verb
+  }
+
+  /// The symbol for a node's status, which is the first character of its status text. That would make
+  /// an unreachable node look dead, so it gets scissors.
+  static func symbol(_ scene: Scene, _ index: Int) -> Phrase {
+    let mark = phrase(scene, index)
+    guard mark != unreachable else { return .bold("✂", .failed) }
+    return mark.parts.first.map { Phrase(String($0.text.prefix(1)), $0.style) } ?? ""
+  }
+
+  /// Whether the failover voters hear a node but have given up on it, as they do if it lost data.
+  private static func hasLostLease(_ scene: Scene, _ node: HostView) -> Bool {
+    let voters = scene.simulation.voters(watching: node.id)
+    return 2 * voters.count(where: \.isInContact) > voters.count
+  }
+
+  static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
+    guard let observer = scene.observer else { return false }
+    return !scene.simulation.reachable(scene.nodes[observer].id, scene.nodes[index].id)
+  }
+}
