@@ -353,7 +353,7 @@ import Testing
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    screen.expect("+10 Y +9 Down K +3", says: ["some hit by a later fault"])
+    screen.expect("+10 Y +9 Down K +3", says: ["the next fault hit some in flight"])
   }
 
   @Test func plannedPartitionThatAKeyRepeats_hasItsWholeCost() throws {

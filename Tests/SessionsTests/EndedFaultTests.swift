@@ -89,4 +89,9 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "etcd-stale")
     screen.expect("+9 P Enter +9 Down Down K +17", says: ["No requests are failing"])
   }
+
+  @Test func replicaThatStillAppliesItsLog_hasNotConverged() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+11 B +7 Down Down K +9", says: ["Replica lag"], not: ["converged"])
+  }
 }

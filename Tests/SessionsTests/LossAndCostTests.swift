@@ -54,7 +54,7 @@ import Testing
     var screen = try ScriptedScreen(
       product: "postgresql", nodes: "a=3", "replication.rejoin_diverged=true")
     screen.expect("+2 :partition_peers_n1 +5", says: [" 0 lost"])
-    screen.expect("+35", says: ["lost in the failover at", "stranded on n1", "when it resyncs"])
+    screen.expect("+35", says: ["lost in the failover at", "stranded on n1", "if it resyncs"])
     let lost = screen.simulation.lostWrites.count
     screen.expect("U +5", says: [" \(NumberFormat.count(lost)) lost"], not: ["stranded on n1"])
   }

@@ -338,7 +338,8 @@ import Testing
 
   @Test func faultThatAddsNothingToFullQueues_hasItsWhatIf() throws {
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
-    screen.expect("+2 A +14 L +7 w", says: ["% without lossy n1"])
+    let text = screen.whyText(after: "+2 A +14 L +7")
+    #expect(text.contains("% without lossy n1"), "\(text)")
   }
 
   /// The scenario splits the key at 20s, after the diagnosed requests.

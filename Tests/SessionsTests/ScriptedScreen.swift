@@ -72,6 +72,14 @@ struct ScriptedScreen {
     return rows.joined(separator: "\n")
   }
 
+  /// The words of `w` after these keys, without its line breaks.
+  mutating func whyText(after keys: String) -> String {
+    let lines = text(after: keys + " w").split(separator: "\n").compactMap {
+      $0.dropFirst(7).prefix(106).split(separator: "│").first
+    }
+    return lines.joined(separator: " ").split(separator: " ").joined(separator: " ")
+  }
+
   mutating func expect(
     _ keys: String, says wanted: [String], not unwanted: [String] = [],
     sourceLocation: SourceLocation = #_sourceLocation

@@ -16,7 +16,8 @@ import Testing
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
     screen.expect("+2 Y +8 Down K +4", says: ["Worse with n2 down.", "◐ looks alive"])
-    screen.expect("w", says: ["(n1 gray failure)", "% without kill n2"])
+    let text = screen.whyText(after: "")
+    #expect(text.contains("(n1 gray failure)") && text.contains("% without kill n2"), "\(text)")
   }
 
   /// Without either kill, the partition would still leave no side a quorum.
@@ -31,7 +32,9 @@ import Testing
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=5")
     screen.expect(
       "+3 Down Y +8 Down K +1 Down Y +3",
-      says: ["blocks writes but not reads", "n2 ≈ gray"])
+      says: [
+        "with n3 down, a majority needs n2 and n4", "blocks writes and delays reads", "n2 ≈ gray",
+      ])
   }
 
   @Test func narrowShareOfABar_hasItsWord() throws {
@@ -261,5 +264,58 @@ import Testing
   @Test func frozenPrimary_isNoPrimaryOnAnyPanel() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "3")
     screen.expect("+2 :freeze_n1 +6", says: ["✗ no primary", "no primary for 6.0s"])
+  }
+
+  @Test func grayNodeAcrossAPartition_takesNoQuorumFromThisSide() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "a=3,b=2")
+    screen.expect(
+      "+10 P Enter +2 Y +5", says: ["b can't reach a quorum (3 of 5 replicas) for any key."])
+  }
+
+  @Test func hotKeyThatWasSplit_isNotBlocked() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("split-key", folder: nil))
+    screen.expect("+6 P Enter +3 Down K +5 Down Down K +7", says: ["No quorum"], not: ["blocked"])
+  }
+
+  @Test func partitionThroughADataCenter_namesTheSideOfItsClients() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-redis")
+    screen.expect("+5 Y +8 P Enter +2", says: ["clients in b on n4's side can't reach n3"])
+  }
+
+  @Test func onlyNode_isNeverTakenOutOfRotation() throws {
+    var screen = try ScriptedScreen(builtIn: "metastable")
+    screen.expect("+25", says: ["no other node"], not: ["rotation", "not detected yet"])
+  }
+
+  @Test func settingThatWorsensAFault_namesIt() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+9 Down Y +8", says: ["on top of gray n2"])
+  }
+
+  @Test func plannedFreezes_shareARow() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-kafka")
+    screen.expect("+14", says: ["freeze 4 servers"], not: ["freeze n5 (planned)"])
+  }
+
+  @Test func sharesOfKeysOnTwoSides_addUp() throws {
+    var screen = try ScriptedScreen(product: "cockroachdb", nodes: "a=3,b=3")
+    let text = screen.text(after: "+2 P Enter +2")
+    let shares = try #require(text.firstMatch(of: /for (\d+)% of keys, b for (\d+)%/), "\(text)")
+    #expect(Int(shares.1)! + Int(shares.2)! == 100)
+  }
+
+  @Test func slowLeaderWithoutAQueue_isNotBlamedForALossyFollower() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=2,b=2,c=2")
+    screen.expect("+12 Down L +4 Down Down S +6", says: ["Packet loss"], not: ["Slow responses"])
+  }
+
+  @Test func hitRatio_isNoShareOfAllReadsIfManyFailEarlier() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    screen.expect("+3 P Enter +3 Y +6", says: ["of reads reaching it"], not: ["the cache serves"])
+  }
+
+  @Test func removalThatAvoidsAPlannedKill_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "rolling-restart")
+    screen.expect("+2 D +12", says: ["avoids planned kill n1"])
   }
 }

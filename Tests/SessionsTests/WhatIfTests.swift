@@ -19,10 +19,7 @@ import Testing
   func shares_areThoseOfTheHistoryOfASeparateRun(index: Int) throws {
     let (scenario, keys, omissions) = Self.cases[index]
     var screen = try ScriptedScreen(builtIn: scenario)
-    let lines = screen.text(after: keys + " w").split(separator: "\n").compactMap {
-      $0.dropFirst(7).prefix(106).split(separator: "│").first
-    }
-    let text = lines.joined(separator: " ").split(separator: " ").joined(separator: " ")
+    let text = screen.whyText(after: keys)
     let run = screen.simulation
     let diagnosis = Diagnosis(run)
     var configuration = run.configuration
@@ -43,7 +40,7 @@ import Testing
   /// Either fault alone makes every quorum need the lossy n1.
   @Test func faultsThatStandInForEachOther_areOmittedTogether() throws {
     var screen = try ScriptedScreen(builtIn: "power-failure")
-    let text = screen.text(after: "+12 L +5 P Enter +8 Down Down K +9 w")
+    let text = screen.whyText(after: "+12 L +5 P Enter +8 Down Down K +9")
     #expect(
       text.contains("100% without the partition") && text.contains(/[1-4]\d% with neither/),
       "\(text)")
@@ -104,5 +101,55 @@ import Testing
   @Test func lessonThatHidesItsFault_hasNoWhatIfRuns() throws {
     var screen = try ScriptedScreen(lesson: "night-box-office")
     screen.expect("+4 L +5 Y +5 w", says: ["Timeouts"], not: ["What-if"])
+  }
+
+  /// n3 is an async replica, so only the slow master delays requests.
+  @Test func slowness_isBlamedOnTheFaultWithoutWhichItIsGone() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "5", "workload.rate=600")
+    let text = screen.text(after: "+11 S +5 Down Down S +4 B +12")
+    let shown = try #require(text.firstMatch(of: /Without slow n1, ([\d.]+)% take over/), "\(text)")
+    let run = screen.simulation
+    let others = run.pastActions.dropFirst().map { TimedAction(at: $0.at, action: $0.action) }
+    let history = try ExportedHistory(run.configuration, others, until: run.now + .seconds(1))
+    #expect(abs(Double(shown.1)! - history.percent("slow", of: "requests", in: 30..<32)) <= 1)
+    #expect(!text.contains("n3 is slow and"), "\(text)")
+  }
+
+  @Test func faultsThatAreEachEnough_areBothNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "metastable")
+    screen.expect("+3 L +3 S +8", says: ["Either slow n1 or lossy n1"])
+  }
+
+  @Test func harmlessKill_doesNotDisplaceThePartitionFromWhy() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("shard-move", folder: nil))
+    screen.expect(
+      "+10 P Enter +7 Down Y +7", says: ["Primary unavailable: "], not: ["Without kill"])
+  }
+
+  /// Under packet loss, any other order of the planned kill's events gives other figures.
+  @Test func whatIfAfterAPlannedFault_isTheRunWithoutTheKey() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    let text = screen.whyText(after: "+10 Down Down L +2 Down Down Y +3")
+    let shown = try #require(text.firstMatch(of: /(\d+)% without gray n5/), "\(text)")
+    let run = screen.simulation
+    let loss = run.pastActions.filter { $0.action.degradation == .lossy }.map {
+      TimedAction(at: $0.at, action: $0.action)
+    }
+    let history = try ExportedHistory(run.configuration, loss, until: run.now + .seconds(2))
+    #expect(abs(Double(shown.1)! - history.percent("failed", of: "requests", in: 12.125..<14)) <= 1)
+  }
+
+  @Test func removedNode_givesNoSloppyQuorum() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak-healthy")
+    screen.expect("+3 D +7 B +4 P Enter +6", says: ["Worse with removing n1"], not: ["a 100%"])
+  }
+
+  @Test func overloadThatABurstLeft_isNoHotKey() throws {
+    for (name, keys) in [
+      ("cache-loss", "+5 B +5 Down Y +8 H +2"), ("default", "+12 C +5 B +8 S +8"),
+    ] {
+      var screen = try ScriptedScreen(builtIn: name)
+      screen.expect(keys, says: ["Database overloaded"], not: ["Hot key:", ": Hot key"])
+    }
   }
 }

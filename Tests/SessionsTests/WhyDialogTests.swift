@@ -170,4 +170,38 @@ import Testing
     screen.expect("+4 w", says: ["about 1.0s for 1% of its reads"])
   }
 
+  @Test func failuresThatHaveEnded_areInThePast() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+11 Down Down K +11", says: ["none since", "became primary only at 00:21"])
+    screen.expect("w", says: ["sent 00:20.1-22.0 failed.", "Then:"], not: ["Now:"])
+  }
+
+  @Test func lullInPacketLoss_isNoRecovery() throws {
+    var screen = try ScriptedScreen(builtIn: "read-write-back")
+    screen.expect("+12 Down K +7 K +9 L +4", says: ["are failing"], not: ["none since"])
+  }
+
+  @Test func causeWithoutRoom_stillNamesItsFaults() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
+    screen.expect("+5 Down K +4 Down Y +4 B +8 w", says: ["Faults: n2 down, n3 gray."])
+  }
+
+  @Test func lateRequestsThatOnlyQueued_lackNoReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    screen.expect("+6 Y +9 P Enter +6 B +8 w", says: ["Late: Full queues"], not: ["Late: No repl"])
+  }
+
+  @Test func readsThatWaitAtTheCDN_blameALossyWebServer() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+9 L +8 w", says: ["Packet loss"], not: ["Timeouts"])
+  }
+
+  /// A stale read violates linearizability, whatever becomes of the requests that still wait.
+  @Test func waitingRequests_holdBackNoVerdict() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak")
+    let text = screen.text(after: "+7 K +2 Down Down S +7 w Tab")
+    #expect(text.contains(/Fresh reads.* no, \d+ stale/), "\(text)")
+    #expect(text.contains(/Linearizability.* no, since/), "\(text)")
+    #expect(text.contains(/Durability.* unknown/), "\(text)")
+  }
 }

@@ -82,7 +82,10 @@ public final class DrawCache {
     access = memo.value(for: inputs) {
       let access = locations.map { simulation.keyAccess(location: $0) }
       usable = access.map { keys in
-        keys.isEmpty ? 1 : Double(keys.count { $0 != .unavailable }) / Double(keys.count)
+        guard !keys.isEmpty else { return 1 }
+        let percent = Double(100 * keys.count { $0 != .unavailable }) / Double(keys.count)
+        // Otherwise 37.5% and the other 62.5% would be printed as 38% and 63%.
+        return ((1...99).contains(percent) ? percent.rounded(.toNearestOrEven) : percent) / 100
       }
       pictures.update(nil)
       metricsChanged(simulation)

@@ -116,10 +116,10 @@ extension World {
     let side = reach[location].count
     switch settings.storage.quorum {
     case .sloppy:
-      // A joining node stands in for no replica until it is on the ring.
-      let joining =
-        pendingPlacement == nil ? 0 : nodes(.joining).count(where: reach[location].contains)
-      return min(side - joining, settings.storage.n) >= needed
+      // A node stands in for no replica until it is on the ring, nor after it has left the ring.
+      let outside = storageNodes.count == ringMemberCount ? [] : nodes(.joining) + nodes(.drained)
+      return min(side - outside.count(where: reach[location].contains), settings.storage.n)
+        >= needed
     case .strict:
       if side == ringMemberCount, pendingPlacement == nil {
         return min(side, settings.storage.n) >= needed

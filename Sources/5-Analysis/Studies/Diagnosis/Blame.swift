@@ -9,6 +9,8 @@ public struct Blame: Equatable, Sendable {
     /// The kind and the title of the main cause of failures, if there are enough of them to explain.
     public let mainKind: Cause.Kind?
     public let mainTitle: String?
+    /// Whether that cause is a hot key.
+    let hasHotKey: Bool
     /// How many requests failed, waited or were stale for each cause.
     fileprivate let counts: [Measure: Int]
 
@@ -16,6 +18,7 @@ public struct Blame: Equatable, Sendable {
       outcomes = diagnosis.outcomes
       let main = diagnosis.mainFailures.first ?? diagnosis.mainLateRequests.first
       mainKind = main?.kind
+      hasHotKey = main?.isHotKey ?? false
       mainTitle = main?.title(simulation)
       let findings = diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
       counts = Dictionary(findings.map { ($0.measure, $0.count) }, uniquingKeysWith: +)
@@ -37,6 +40,7 @@ public struct Blame: Equatable, Sendable {
     /// Of one kind, or of all if that is nil.
     case failedOrWaited(RequestKind?)
     case stale
+    case slow
     /// Those of a `Diagnosis.Finding`.
     case cause(Cause.Kind, tier: String?)
   }
@@ -67,6 +71,9 @@ public struct Blame: Equatable, Sendable {
     // Under packet loss, two runs differ widely by chance.
     let limit = actual.mainKind == .packetLoss ? omission.limit - 0.3 : omission.limit
     let remainder = remainder(of: measure, in: omission.run)
+    // The more actions a run lacks, the less its stalls have in common with the real run's.
+    let drop = actual.share(measure) * (1 - remainder)
+    if actual.mainKind == .packetLoss, omission.faults == joint?.faults, drop < 0.1 { return false }
     let count = Double(actual.count(measure))
     return remainder < limit && count * (1 - remainder) > 3 * count.squareRoot()
   }
@@ -99,6 +106,7 @@ extension Blame.Measure {
     switch self {
     case .failedOrWaited(let requests): Harm(.failedOrWaited, of: requests, in: outcomes)
     case .stale: Harm(.stale, of: .read, in: outcomes)
+    case .slow: Harm(.slow, of: nil, in: outcomes)
     case .cause(let kind, _): (kind.isStale ? Self.stale : .failedOrWaited(nil)).harm(in: outcomes)
     }
   }

@@ -14,7 +14,7 @@ public struct BlameStudy {
   private var window: Range<Int>?
   private var round: Round?
   private var actions: RecentActions?
-  /// A replay of the real run up to `RecentActions.start`. Every experiment forks from it.
+  /// A replay of the real run. Each experiment forks from it just before its first omitted action.
   private var base: Fork?
   /// The experiments' forks, keyed by the suspects that they omit. They are reused across rounds, so
   /// that each round simulates only the time since the previous one.
@@ -41,15 +41,17 @@ public struct BlameStudy {
   ///
   /// - Parameter earlier: Returns a fork that replays the run from some time before the given one.
   public mutating func advance(_ simulation: Simulation, earlier: (Instant) -> Fork) -> Bool {
-    guard let round else { return beginRound(simulation, earlier) }
+    guard let round else { return beginRound(simulation) }
     guard let omitted = round.experiments.first else {
       forks = forks.filter { round.tried.contains($0.key) }
       blame = round.blame
       self.round = nil
       return true
     }
-    guard base!.run(until: actions!.start - .nanoseconds(1)) else { return true }
     if forks[omitted] == nil {
+      let divergence = actions!.divergence(omitting: omitted)
+      if base?.simulation.now ?? divergence >= divergence { base = earlier(divergence) }
+      guard base!.run(until: divergence - .nanoseconds(1)) else { return true }
       // If memory is short, drop the other forks. They are replayed when they are needed again.
       if !simulation.hasRoom(forForks: forks.count + Self.forksNeeded) { forks = [:] }
       forks[omitted] = actions!.fork(base!.simulation, omitting: omitted)
@@ -95,7 +97,7 @@ public struct BlameStudy {
   }
 
   /// Plans the experiments for a new diagnosis. Returns false if there is nothing new to test.
-  private mutating func beginRound(_ simulation: Simulation, _ earlier: (Instant) -> Fork) -> Bool {
+  private mutating func beginRound(_ simulation: Simulation) -> Bool {
     guard Diagnosis.window(simulation) != window else { return false }
     let diagnosis = Diagnosis(simulation)
     defer { window = diagnosis.window }
@@ -108,7 +110,7 @@ public struct BlameStudy {
       return blame != Blame()
     }
     if actions?.isSame(as: recent) != true {
-      base = earlier(recent.start)
+      base = nil
       forks = [:]
     }
     actions = recent

@@ -78,6 +78,9 @@ extension Diagnosis.Finding {
   /// full of requests that do.
   public var fillsQueues: Bool { kind != .overloaded && count(with: .queued) * 5 >= count }
 
+  /// Whether most of these requests never got as far as the fault.
+  public var wasOnlyQueued: Bool { fillsQueues && isMostly(.queued) }
+
   /// What follows the summary if many of the requests suffered only indirectly. Otherwise empty.
   ///
   /// - Parameter tier: Whose queues are full, if that is known.

@@ -42,9 +42,12 @@ extension Diagnosis {
 
   /// The harms that the headline reports.
   public var measures: [Blame.Measure] {
+    if harms.isEmpty, !isDisrupted, isSlow { return [.slow] }
     let isHarmed = isDisrupted || !mainLateRequests.isEmpty
-    let harms = outcomes.harms(.failedOrWaited).filter { isHarmed && $0.share >= $0.kind.threshold }
-    return harms.map { .failedOrWaited($0.requests) } + (isStale ? [.stale] : [])
+    let shares = outcomes.harms(.failedOrWaited).filter {
+      isHarmed && $0.share >= $0.kind.threshold
+    }
+    return shares.map { .failedOrWaited($0.requests) } + (isStale ? [.stale] : [])
   }
 
   /// The faults that the requests' causes name, most harmful first. The list is empty if faults
@@ -77,9 +80,17 @@ extension Diagnosis {
     func confirmed(_ finding: Finding) -> Finding {
       var confirmed = finding
       confirmed.faults.removeAll { isCleared($0, of: finding) }
-      confirmed.isHotKeyCleared =
-        !confirmed.faults.isEmpty
-        && faults.contains { $0.isActive && $0.action.isHotKey && isCleared($0, of: finding) }
+      // The workload can have a hot key of its own.
+      confirmed.isHotKeyCleared = faults.contains {
+        $0.isActive && $0.action.isHotKey && isCleared($0, of: finding)
+          && (!confirmed.faults.isEmpty || blame.omission(of: $0)?.run.hasHotKey == false)
+      }
+      // But that one is not to blame if the cluster copes with it until a fault comes.
+      if confirmed.faults.isEmpty, !faults.contains(where: \.action.isHotKey),
+        let run = blame.withoutFaults, blame.remainder(of: finding.measure, in: run) == 0
+      {
+        confirmed.isHotKeyCleared = true
+      }
       return confirmed
     }
     failures = failures.map(confirmed)

@@ -33,6 +33,7 @@ extension Diagnosis {
       || outcomes.worst.share(\.unserved) >= 10 * Self.failingThreshold
   }
   public var affectsClients: Bool { isDisrupted || isStale }
+  public var isSlow: Bool { outcomes.share(\.slow) >= Harm.Kind.slow.threshold }
 
   /// The shares of failed, waiting and stale requests that are worth reporting, in that order.
   public var harms: [Harm] {

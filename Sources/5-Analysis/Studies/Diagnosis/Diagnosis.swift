@@ -289,7 +289,8 @@ public struct Diagnosis: Sendable {
   /// many would have at the period's share.
   public var endOfFailures: Instant? {
     let slices = window.lowerBound..<record.current + 1
-    guard let last = slices.last(where: { record.outcomes(in: $0..<$0 + 1).unserved > 0 }),
+    guard !comesAndGoes,
+      let last = slices.last(where: { record.outcomes(in: $0..<$0 + 1).unserved > 0 }),
       window.upperBound - last > Self.slicesPerSecond / 2
     else { return nil }
     let since = record.outcomes(in: last + 1..<window.upperBound).total
@@ -307,6 +308,7 @@ public struct Diagnosis: Sendable {
   /// Whether far fewer of the requests since the period can fail or stall, even if all those that are
   /// still in flight do, or hardly any has since its middle.
   public var isImproving: Bool {
+    guard !comesAndGoes else { return false }
     let since = window.upperBound..<max(window.upperBound, record.current + 1)
     let (newer, begun) = (record.outcomes(in: since), record.begun(in: since))
     let open = begun - (newer.succeeded - newer.late)
@@ -315,6 +317,18 @@ public struct Diagnosis: Sendable {
     return hasFaded
       || begun >= Self.fewestRequests
         && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
+  }
+
+  /// Whether a lull in the failures is no recovery, because their packet loss goes on.
+  private var comesAndGoes: Bool {
+    failures.first.map { $0.kind == .packetLoss && $0.faults.contains(where: \.isActive) } ?? false
+  }
+
+  /// Whether newer requests have already fared clearly otherwise than the diagnosed ones.
+  public var isOutdated: Bool {
+    let newer = record.outcomes(in: window.upperBound..<max(window.upperBound, record.current + 1))
+    let hasTurnedStale = !isStale && newer.stale >= 10 && newer.staleShare ?? 0 > 0.1
+    return hasTurnedStale || endOfFailures != nil || isWorsening || isImproving
   }
 
   private static func start(of slice: Int) -> Instant {

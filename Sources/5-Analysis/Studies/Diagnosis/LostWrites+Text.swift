@@ -19,6 +19,11 @@ extension LostWrite.Cause {
     }
   }
 
+  /// Like `summary`, with this database's word for a primary.
+  public func summary(_ settings: Settings) -> String {
+    summary.replacing("primary", with: settings.leaderWord)
+  }
+
   /// Says whom a conflict harms.
   public static let conflictCaveat = "That harms only a client that builds on what it read."
 }
@@ -71,7 +76,8 @@ extension Simulation {
     guard replication.rejoinsDiverged || replication.decider != .leaseStore else {
       return ["\(clause), which must be wiped to rejoin", clause]
     }
-    let resync = "when " + plural(holders.count, "it resyncs", "they resync")
+    // A holder can still become the primary again, and its writes then no longer count as lost.
+    let resync = "if " + plural(holders.count, "it resyncs", "they resync")
     return ["\(clause), to be discarded \(resync)", clause]
   }
 }

@@ -45,7 +45,7 @@ public struct Harm: Equatable, Sendable {
   /// The requests that `share` is a share of. Nil stands for reads and writes together.
   public let requests: RequestKind?
   public let share: Double
-  let count: Int
+  public let count: Int
   let total: Int
 
   /// Fewer requests are counted, as in `2 of 3`, because their share is mostly chance.

@@ -65,7 +65,11 @@ struct RecentActions {
     let all = grouped(faults.keys.sorted())
     let latest = Array(all.suffix(Self.maxSuspects))
     guard let first = latest.map({ $0.indexes[0] }).min() else { return nil }
-    let start = max(horizon, actions[first].at)
+    // A node that was removed shortly before a fault can be the one that a quorum then lacks.
+    let removal = actions[..<first].last {
+      if case .decommission = $0.action { $0.at >= horizon } else { false }
+    }
+    let start = max(horizon, (removal ?? actions[first]).at)
     let changes = actions.indices.filter {
       let action = actions[$0].action
       return actions[$0].at >= start && faults[$0] == nil && !action.endsFault
@@ -82,13 +86,20 @@ struct RecentActions {
   /// Whether the forks made from `other` would also be made from these actions.
   func isSame(as other: RecentActions) -> Bool { start == other.start && actions == other.actions }
 
+  /// When a run without these suspects first differs from the real one. A fork that began earlier would
+  /// repeat planned actions as typed ones, which draws other random numbers.
+  func divergence(omitting suspects: [Suspect]) -> Instant {
+    max(start, suspects.map { actions[$0.indexes[0]].at }.min()!)
+  }
+
   /// Returns a fork that repeats every action except the omitted suspects. If an omitted fault began
   /// before `start`, the fork heals it at `start`.
   ///
-  /// - Parameter base: The run just before `start`.
+  /// - Parameter base: The run just before their `divergence`.
   func fork(_ base: Simulation, omitting suspects: [Suspect]) -> Fork {
     var fork = Fork(base)
     let omitted = suspects.flatMap(\.indexes)
+    let start = divergence(omitting: suspects)
     for (index, past) in actions.enumerated() {
       if past.at < start {
         if omitted.contains(index) { fork.scheduleHeal(of: past.action, at: start) }

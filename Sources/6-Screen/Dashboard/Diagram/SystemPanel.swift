@@ -79,7 +79,8 @@ enum SystemPanel: Panel {
   private static func notes(_ scene: Scene) -> [Phrase] {
     guard scene.state.focus == id else { return [.soft("bars: how busy")] }
     let legends = [
-      "last 2s; bars: how busy; dotted: can be added", "bars: how busy; dotted: can be added",
+      "bars: how busy in the last 2s; dotted boxes can be added",
+      "bars: how busy; dotted: can be added",
       "dotted: can be added",
     ].map(
       Phrase.soft)

@@ -10,7 +10,9 @@ enum ConsistencyMenu {
   private enum Party { case database, clients }
 
   static func dialog(_ overlay: Overlay, _ scene: Scene) -> ListDialog {
-    let (simulation, checker) = (scene.simulation, scene.simulation.checker)
+    let simulation = scene.simulation
+    // Otherwise one waiting request would hold back the verdict on all later ones of its key.
+    let checker = simulation.checker.concluded()
     let promises = simulation.promisesOfRun
     let hasFront = Guarantee.allCases.contains {
       promises.clients[$0].hazards.contains(where: \.isInFrontOfDatabase)
@@ -22,7 +24,7 @@ enum ConsistencyMenu {
     var rows = parties.flatMap { party, title in
       Guarantee.allCases.reversed().map { guarantee in
         let promise = (party == .database ? promises.database : promises.clients)[guarantee]
-        let (answer, note) = observed(guarantee, by: party, simulation)
+        let (answer, note) = observed(guarantee, by: party, simulation, checker)
         // In an incident, a broken promise could give the fault away.
         let promised =
           scene.hidesCause ? "" : word(promise.holds.map { $0 ? .yes : .no } ?? .unknown)
@@ -96,7 +98,9 @@ enum ConsistencyMenu {
     + "the database prefers errors to stale data."
 
   /// Whether a guarantee has held so far and, if not, how often or since when.
-  private static func observed(_ guarantee: Guarantee, by party: Party, _ simulation: Simulation)
+  private static func observed(
+    _ guarantee: Guarantee, by party: Party, _ simulation: Simulation, _ checker: LiveChecker
+  )
     -> (Answer, note: String?)
   {
     func answer(_ count: Int, _ word: String) -> (Answer, note: String?) {
@@ -104,6 +108,8 @@ enum ConsistencyMenu {
     }
     let (total, lost) = (simulation.metrics.total, simulation.lostWrites)
     switch (guarantee, party) {
+    case (.durability, _) where lost.count == 0 && !simulation.areLostWritesSettled:
+      return (.unknown, "not settled")
     case (.durability, .clients): return answer(lost.count, "lost")
     case (.durability, .database):
       return answer(lost.count - lost.count(.cache) - lost.count(.queue), "lost")
@@ -113,8 +119,8 @@ enum ConsistencyMenu {
     case (.linearizability, .database): return (total.staleFromQuorum > 0 ? .no : .unknown, nil)
     case (.linearizability, .clients):
       guard simulation.settings.observe.verdict else { return (.unknown, nil) }
-      let since = simulation.checker.violatedSince.map { Instant(nanoseconds: $0) }
-      return (simulation.checker.linearizable, since.map { "since \(NumberFormat.clock($0))" })
+      let since = checker.violatedSince.map { Instant(nanoseconds: $0) }
+      return (checker.linearizable, since.map { "since \(NumberFormat.clock($0))" })
     }
   }
 

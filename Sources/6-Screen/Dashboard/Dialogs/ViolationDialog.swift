@@ -14,7 +14,7 @@ struct ViolationDialog: Dialog {
   init(_ index: Int, _ scene: Scene) {
     self.index = index
     simulation = scene.simulation
-    let all = simulation.checker.violations
+    let all = simulation.checker.concluded().violations
     violation = all.dropFirst(index).first
   }
 
@@ -26,7 +26,7 @@ struct ViolationDialog: Dialog {
   }
   var width: Int { 112 }
   var keys: [ScreenKey] {
-    let count = simulation.checker.violations.count
+    let count = simulation.checker.concluded().violations.count
     let query = query
     return [
       ScreenKey(

@@ -17,7 +17,6 @@ struct WhyDialog: Dialog {
   /// fault or if it began too long ago.
   private let fault: FaultTimeline?
   private let hidesCause: Bool
-  private let isMeasuring: Bool
   /// When the requests of `present` were sent.
   private let period: String?
   private let text: FindingText
@@ -27,8 +26,7 @@ struct WhyDialog: Dialog {
     self.overlay = overlay
     simulation = scene.simulation
     hidesCause = scene.hidesCause
-    isMeasuring = scene.isMeasuring
-    period = ClientsPanel.period(scene)
+    period = scene.lesson == nil ? scene.diagnosis.period : nil
     // A fault that begins as another ends continues its incident.
     let ends = simulation.faults.compactMap(\.endedAt)
     let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).filter { start in
@@ -141,7 +139,7 @@ struct WhyDialog: Dialog {
     var lines: [Phrase] = ["", .bold(total + (lost.breakdown.map { " (\($0))." } ?? "."), .failed)]
     let causes = lost.causes.map { cause in
       let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
-      return (NumberFormat.count(lost.count(cause)), cause.summary + caveat)
+      return (NumberFormat.count(lost.count(cause)), cause.summary(simulation.settings) + caveat)
     }
     for (count, text) in causes {
       lines += Phrase.wrapped(
@@ -197,8 +195,8 @@ struct WhyDialog: Dialog {
   private func meanings(width: Int) -> [[String]] {
     findings.map { finding in
       let isRepeated = finding.isLate && findings.contains { $0.kind == finding.kind && !$0.isLate }
-      let late = "These succeeded, but took over \(Outcomes.stallAfter)."
-      return TextWrap.lines(isRepeated ? late : text.meaning(of: finding), width: width - 12)
+      let meaning = isRepeated ? text.lateness(of: finding) : text.meaning(of: finding)
+      return TextWrap.lines(meaning, width: width - 12)
     }
   }
 
@@ -227,7 +225,7 @@ struct WhyDialog: Dialog {
   }
 
   private var violation: MessageQuery? {
-    simulation.checker.violations.first.flatMap { MessageQuery($0, in: simulation) }
+    simulation.checker.concluded().violations.first.flatMap { MessageQuery($0, in: simulation) }
   }
 
   private var lostWrite: MessageQuery? {
@@ -259,13 +257,10 @@ struct WhyDialog: Dialog {
     }
     canvas.textRight(9, Self.firstRow - 1, "total", .soft)
     canvas.text(11, Self.firstRow - 1, "cause", .soft)
-    canvas.textRight(presentColumn, Self.firstRow - 1, isMeasuring ? "then" : "now", .soft)
-    let whole =
-      findings.contains(where: \.kind.isStale) ? "% of requests or reads" : "% of requests"
-    let wholes = [whole + (period.map { " " + $0 } ?? ""), period ?? whole]
-    let room = canvas.width - presentColumn - 4
-    canvas.text(
-      presentColumn + 3, Self.firstRow - 1, wholes.first { $0.columns <= room } ?? "", .soft)
+    canvas.textRight(presentColumn, Self.firstRow - 1, text.isOutdated ? "then" : "now", .soft)
+    canvas.phrase(
+      presentColumn + 2, Self.firstRow - 1,
+      .longest(shareLegends.map(Phrase.soft), within: canvas.width - presentColumn - 2))
     var y = Self.firstRow
     for (index, finding) in findings.enumerated() {
       draw(finding, meanings[index], isChosen: index == chosen, y, &canvas)
@@ -273,6 +268,17 @@ struct WhyDialog: Dialog {
       y += 1 + meanings[index].count
     }
     canvas.lines(1, y, closing)
+  }
+
+  /// Says which requests the shares are of, in wordings from long to short.
+  private var shareLegends: [String] {
+    let isStale = findings.map(\.kind.isStale)
+    let whole = isStale.contains(false) ? "of all requests" : "of reads"
+    let exception = Set(isStale).count > 1 ? " (stale: of reads)" : ""
+    let sent = period.map { " sent " + $0 } ?? ""
+    // The headline then has the share of only one kind.
+    let brief = present.worseKind == nil ? period ?? "" : "reads+writes"
+    return ["% \(whole)\(sent)\(exception)", "% \(whole)\(exception)", brief, ""]
   }
 
   /// The explanations and the closing lines that fit. The selected finding is always explained. The
@@ -294,13 +300,21 @@ struct WhyDialog: Dialog {
       blocks.removeLast()
     }
     var free = room - blocks.joined().count - meanings[chosen].count
-    var shown = [chosen]
-    for index in findings.indices.sorted(by: { shares[$0] > shares[$1] })
-    where index != chosen && meanings[index].count <= free {
-      free -= meanings[index].count
-      shown.append(index)
+    var kept = meanings.indices.map { $0 == chosen ? meanings[$0] : [] }
+    let others = findings.indices.filter { $0 != chosen }.sorted { shares[$0] > shares[$1] }
+    func show(_ lines: [String], for index: Int) {
+      let added = lines.count - kept[index].count
+      guard added <= free else { return }
+      kept[index] = lines
+      free -= added
     }
-    let kept = meanings.indices.map { shown.contains($0) ? meanings[$0] : [] }
+    // Every cause names its faults before a minor one is explained in full.
+    for index in others where needed.contains(index) { show(meanings[index], for: index) }
+    for index in others where kept[index].isEmpty {
+      guard let brief = text.briefMeaning(of: findings[index]) else { continue }
+      show(TextWrap.lines(brief, width: size.width - 12), for: index)
+    }
+    for index in others { show(meanings[index], for: index) }
     return (kept, blocks.joined() + separation, hasLosses)
   }
 

@@ -82,7 +82,7 @@ extension Action {
     case .decommission(let node): "remove \(node)"
     case .moveShard: "shard move"
     case .splitShard: "shard split"
-    case .kill(let host): "kill \(host)"
+    case .kill(let host), .freeze(let host): "\(verb) \(host)"
     case .fault(let verb, let host, _) where degradation != nil:
       verb + " " + (host.contains(" ") ? "servers" : host)
     case .fault: record?.name ?? verb

@@ -105,7 +105,8 @@ struct ActionRowBuilder {
       let isKilled = scene.disruptions.contains {
         $0.action.isCrash && $0.host == fault.host && $0.at > fault.at
       }
-      return (fault.at == first.at || fault.action.isSameLoad(as: action)) && !isKilled
+      let began = [fault, simulation.fault(repeatedBy: fault)].map { $0?.at }
+      return (began.contains(first.at) || fault.action.isSameLoad(as: action)) && !isKilled
     }
     if isActive || action.changesMembers { row.relevance = .inEffect }
     if let cost {
@@ -118,9 +119,10 @@ struct ActionRowBuilder {
       let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     else { return }
     row.effect = FaultEffect.phrase(of: fault, cost: cost, scene)
+    let continuation = simulation.continuation(of: fault)
     // Once all faults have ended, there is no other that could be mistaken for the cause.
     if !scene.disruptions.isEmpty,
-      scene.diagnosis.blamedFaults.contains(where: { $0.at == fault.at })
+      scene.diagnosis.blamedFaults.contains(where: { [fault.at, continuation.at].contains($0.at) })
     {
       row.relevance = .blamed
     }
@@ -137,16 +139,37 @@ struct ActionRowBuilder {
       row.label += .strong(", read from any")
       row.short += ", reads=any"
     }
+    if let other = underlyingAction(cost)?.shortLabel {
+      row.costs.append(.soft("on top of " + (other == action.shortLabel ? "the other" : other)))
+    }
+    // The baseline still has the node, and with it the node's planned faults.
+    if case .decommission(let node) = action,
+      let skipped = simulation.configuration.actions.first(where: {
+        $0.action.host == node && cost.period.contains(Diagnosis.slice(at: $0.at))
+      }), simulation.refusedActions.contains(where: { $0.action == skipped.action.text })
+    {
+      row.costs.append(.soft("avoids planned " + skipped.action.shortLabel))
+    }
+    row.isNoisy = scene.isNoisy(cost)
+  }
+
+  /// Another action that both runs have, and without which the cost would be misread.
+  private func underlyingAction(_ cost: ActionCost) -> Action? {
+    let (without, with) = (cost.baseline.share(\.unserved), cost.actual.share(\.unserved))
     // Each of two simultaneous actions is in the other's baseline.
-    if cost.baseline.share(\.unserved) >= Diagnosis.failingThreshold,
+    if without >= Diagnosis.failingThreshold,
       let other = scene.counterfactuals.costs.first(where: {
         $0.at == cost.at && $0.actions != cost.actions && simulation.haveRequestsMet($0)
       })
     {
-      let name = ActionRows.combined(other.actions).shortLabel
-      row.costs.append(.soft("on top of " + (name == action.shortLabel ? "the other" : name)))
+      return ActionRows.combined(other.actions)
     }
-    row.isNoisy = scene.isNoisy(cost)
+    // An action that is harmless alone can send far more requests into an earlier fault.
+    guard with > 2 * without + Diagnosis.failingThreshold else { return nil }
+    return simulation.faults.last { fault in
+      fault.at < cost.at && fault.endedAt ?? scene.now > cost.at
+        && simulation.share(ofHarmIn: cost.period) { $0.fault == fault.number } > 0.9
+    }?.action
   }
 
   private mutating func rank(by cost: ActionCost) {
@@ -202,6 +225,12 @@ struct ActionRowBuilder {
       notes.append("was \(earlier)")
       row.short += " (\(earlier))"
     }
+    // The restart between two kills may have no room.
+    if fault.action.isCrash,
+      simulation.faults.contains(where: { $0.action == fault.action && $0.at < fault.at })
+    {
+      row.label += .strong(" again")
+    }
     let isAdded = simulation.faults.contains {
       $0.action.isPartition && $0.number < fault.number
         && $0.endedAt.map { $0 > fault.at } ?? true
@@ -216,7 +245,10 @@ struct ActionRowBuilder {
     }
     if let original = simulation.fault(repeatedBy: fault) {
       // Only a load lasts longer for being repeated.
-      if fault.action.record?.group != .load { row.costs = [] }
+      if fault.action.record?.group != .load {
+        row.costs = []
+        row.relevance = .past
+      }
       row.effect = .soft(
         "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
     } else if let earlier = simulation.load(replacedBy: fault) {

@@ -90,6 +90,7 @@ struct ActionRows {
     let hosts = FaultText.list(actions.compactMap(\.host), of: "server")
     return switch actions.last! {
     case .kill: .kill(host: hosts)
+    case .freeze: .freeze(host: hosts)
     case .restart where actions.allSatisfy({ $0.restartedHost != nil }):
       .restart(host: FaultText.list(actions.compactMap(\.restartedHost), of: "server"))
     case .thaw where actions.allSatisfy({ $0.thawedHost != nil }):
@@ -159,7 +160,11 @@ extension Scene {
     let hasRecovered =
       simulation.activeFaultTimelines.isEmpty && simulation.lastEndedFault?.recovered != nil
     // But TCP can hold messages back for seconds after packet loss, and replicas then fall behind again.
-    if hasRecovered, diagnosis.mainFailures.first?.kind == .packetLoss { return nil }
+    // And a replica can have the whole log, but have yet to apply it.
+    let isLagging =
+      settings.storage.engine == .primaryReplica
+      && simulation.replicaGroups.joined().contains { $0.lag ?? .zero > .seconds(1) }
+    if hasRecovered, isLagging || diagnosis.mainFailures.first?.kind == .packetLoss { return nil }
     return hasRecovered ? 0 : counterfactuals.recovery.counts.last
   }
 }

@@ -130,7 +130,8 @@ extension CauseText {
       }
       // Among several leaders, "it" could be any.
       let isOneOfSeveral =
-        scene.leaders.groups > 1 && finding.hosts.count == 1 && !unreplaced.isEmpty
+        (scene.leaders.groups > 1 || scene.leaders.isSplit) && finding.hosts.count == 1
+        && !unreplaced.isEmpty
       let lack = "\(who) can't reach " + (isOneOfSeveral ? host.name : "it")
       let obstacle = lack + " across the partition"
       let named = isOneOfSeveral ? [] : ["\(who) can't reach the \(role)"]
@@ -140,17 +141,16 @@ extension CauseText {
     return nil
   }
 
-  /// The clients that have this finding's requests. If the partition runs through the only data center,
+  /// The clients that have this finding's requests. If a partition runs through their data center,
   /// nothing else on the screen says on which side they are.
   private var separatedClients: String {
-    guard simulation.clientHosts.count == 1 else {
-      let apart = list(locations: lackingLocations) ?? affectedLocations
-      return apart.map { "clients in " + $0 } ?? "clients"
-    }
-    let side = scene.nodes.filter {
-      $0.state != .left && simulation.reachable(simulation.clientHosts[0], $0.id)
-    }
-    return side.first.map { "clients on \($0.name)'s side" } ?? "clients"
+    let place = (list(locations: lackingLocations) ?? affectedLocations).map { " in " + $0 } ?? ""
+    let locations = simulation.clientHosts.count == 1 ? [0] : lackingLocations
+    guard locations.count == 1 else { return "clients" + place }
+    let local = scene.nodes.filter { $0.state != .left && $0.location == locations[0] }
+    let side = local.filter { simulation.reachable(simulation.clientHosts[$0.location], $0.id) }
+    guard let node = side.first, side.count < local.count else { return "clients" + place }
+    return "clients\(place) on \(node.name)'s side"
   }
 
   /// Explains a failover that several faults prevent together. One dead leader leaves a majority.
@@ -171,9 +171,12 @@ extension CauseText {
     if scene.situation.isPartitioned, scene.leaders.groupLeaders.contains(where: { $0 != nil }) {
       return [state, brief]
     }
-    return [
-      "\(state), and \(obstacle)", "no majority for a failover (\(brief))", obstacle,
-    ]
+    let lack = "no majority for a failover (\(brief))"
+    let wordings = ["\(state), and \(obstacle)", lack, obstacle]
+    guard let timer = ClusterTimer(settings), let fault, scene.now - fault.at < timer.value,
+      !isFailoverDue
+    else { return wordings }
+    return ["\(pendingFailover), and then there is \(lack)"] + wordings
   }
 
   /// Names the faults of the groups' running voters, which can keep an election from succeeding.
@@ -203,13 +206,15 @@ extension CauseText {
     return "\(subject) no \(scene.leaders.word)"
   }
 
-  /// Some products fail over only well after their own timeout, which panel 3 shows.
+  /// Whether a node has been silent for longer than the product's timeout, which panel 3 shows.
+  private var isFailoverDue: Bool {
+    guard let timer = ClusterTimer(settings) else { return false }
+    return scene.contacts.contains { $0?.isSilent == true && $0!.silence > timer.value }
+  }
+
+  /// Some products fail over only well after their own timeout.
   private var pendingFailover: String {
-    let isTimerOver = ClusterTimer(settings).map { timer in
-      scene.contacts.contains { $0?.isSilent == true && $0!.silence > timer.value }
-    }
-    return isTimerOver == true
-      ? "the failover has yet to begin" : "the failover timeout has not expired"
+    isFailoverDue ? "the failover has yet to begin" : "the failover timeout has not expired"
   }
 
   /// A new primary that has yet to start serving.
@@ -225,7 +230,13 @@ extension CauseText {
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     }
     if let fault, let end = fault.endedAt {
-      let unsettled = "nodes disagreed on the \(role)"
+      let takeover = simulation.leaderships.last { $0.from > max(end, scene.diagnosis.start) }
+      let unsettled =
+        vacancy(among: scene.leaders.groupsWithKeys)
+        ?? takeover.map {
+          "\(scene.name($0.host)) became \(role) only at \(NumberFormat.clock($0.from))"
+        }
+        ?? "nodes disagreed on the \(role)"
       return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
     }
     if let handover { return handover }

@@ -38,7 +38,7 @@ extension CauseText {
       return shortagesOnTheFailingSides
     }
     // Without leaders, every dead or gray node costs more keys their quorum during a partition.
-    if settings.storage.engine == .leaderless, isPartition { return scene.blockingFaults }
+    if settings.storage.engine == .leaderless, isPartition { return shortagesOnTheFailingSides }
     let met = scene.diagnosis.failures.flatMap(\.faults).map(\.number)
     if finding.kind == .noReplica, settings.storage.countsLocalReplicas {
       // Only the faults of the failing clients' own data centers take their local replicas away.
@@ -49,7 +49,7 @@ extension CauseText {
     }
     if let crashes = crashesOfEveryMajority { return crashes }
     let decisive = decisiveVoters?.map(scene.name)
-    return scene.blockingFaults.filter { fault in
+    return shortagesOnTheFailingSides.filter { fault in
       if let decisive, let host = fault.host { return decisive.contains(host) }
       return met.contains(fault.number) || !scene.diagnosis.isCleared(fault)
     }
@@ -63,7 +63,12 @@ extension CauseText {
       guard !fault.action.isPartition, let node = fault.host.flatMap(simulation.hostID) else {
         return true
       }
-      return clients.contains { simulation.reachable($0, node) }
+      // In a partial partition, they may reach it through a coordinator.
+      return clients.contains { client in
+        simulation.storageNodes.contains {
+          simulation.reachable(client, $0) && simulation.reachable($0, node)
+        }
+      }
     }
   }
 
@@ -126,12 +131,20 @@ extension CauseText {
     guard 2 * count > finding.count else { return nil }
     let need = "a majority needs " + gray
     let blocks = need + ", whose gray failure blocks writes"
+    let areReadsLate = scene.diagnosis.outcomes[.read].share(\.late) >= Diagnosis.failingThreshold
+    let reads =
+      areReadsLate
+      ? " and delays reads" : scene.diagnosis.onlyAffected == .write ? " but not reads" : nil
     let wordings =
       scene.diagnosis.outcomes.worseKind == .write
-      ? (scene.diagnosis.onlyAffected == .write ? [blocks + " but not reads"] : []) + [blocks]
+      ? (reads.map { [blocks + $0] } ?? []) + [blocks]
       : [need + ", and a node in gray failure votes but stores nothing", need + " (gray failure)"]
-    guard scene.situation.isPartitioned else { return wordings }
-    return (wordings + [need + " (gray)"]).map { "during the partition, " + $0 } + wordings
+    let crashes = blamedShortages.filter(\.action.isCrash)
+    let reasons =
+      (scene.situation.isPartitioned ? ["during the partition"] : [])
+      + (crashes.isEmpty ? [] : ["with " + FaultText.brief(crashes)])
+    guard !reasons.isEmpty else { return wordings }
+    return (wordings + [need + " (gray)"]).map { "\(reasons.listed), \($0)" } + wordings
   }
 
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
@@ -216,7 +229,9 @@ extension CauseText {
     let least = max(0.3, 2 / Double(settings.workload.keys))
     guard let key = simulation.mostPopularKey, simulation.hottestShare > least else { return nil }
     let isBlocked = scene.usable.indices.contains {
+      // A cache or a split can serve most of the key's requests without its replicas.
       scene.diagnosis.count(of: finding, in: $0) > 0 && scene.usable[$0] > 0
+        && scene.diagnosis.byLocation[$0].worst.share(\.unserved) > 0.7 * simulation.hottestShare
         && simulation.availability(key: key, location: $0).map { $0.reads && $0.writes } == false
     }
     return isBlocked ? key : nil
@@ -260,7 +275,7 @@ extension CauseText {
       let isUneven = zip(scene.usable, scene.diagnosis.byLocation).contains {
         abs($0 - (1 - $1.share(\.unserved))) > 0.08
       }
-      let isSkewed = isUneven && simulation.hottestShare > 0.05
+      let isSkewed = isUneven && finding.share > 0.9 && simulation.hottestShare > 0.05
       return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
         reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
@@ -285,9 +300,11 @@ extension CauseText {
     let share = direct * (scene.diagnosis.share(of: finding) ?? 0)
     guard best > 0, share >= 1 - worst + 0.2 else {
       let hitRatio = simulation.metrics.caches.hitRatio(in: scene.diagnosis.window, of: 0) ?? 0
-      guard names.count == 1, 2 * share < 1 - worst, hitRatio > 0.5 else { return wordings }
+      guard names.count == 1, 2 * share < 1 - worst, hitRatio > 0.5, !scene.failsReadsDespiteHits
+      else { return wordings }
       let cached = ", but the cache serves \(NumberFormat.percent(hitRatio)) of reads"
-      return (wordings + [keys + " lack one"]).map { $0 + cached } + wordings
+      return (wordings + [best == 0 ? "no key has one" : keys + " lack one"]).map { $0 + cached }
+        + wordings
     }
     let popular = blockedHotKey.map { "the hot key " + $0 } ?? "the most popular keys"
     return ["\(lack) (\(quorum)) for \(popular)", "\(lack) for \(popular)"]

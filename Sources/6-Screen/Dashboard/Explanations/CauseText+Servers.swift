@@ -100,6 +100,7 @@ extension CauseText {
       return ["requests still go to \(hosts) during the restart", "requests still go to \(hosts)"]
     }
     switch host.kind {
+    case .storage where scene.present == 1: return ["\(state), and there is no other node", state]
     case .balancer, .tier:
       return ["requests depend on \(hosts), and \(state)", "requests depend on \(hosts)"]
     // With several groups, a dead leader also gets requests that it would only have forwarded.
@@ -200,10 +201,7 @@ extension CauseText {
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
     if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {
-      return [
-        "\(state) and overloaded with requests", "\(state) and overloaded",
-        "too much load on \(hosts)",
-      ]
+      return ["\(state) and can't keep up", "too much load on \(hosts)"]
     }
     return [
       "\(state), so \(excess)", "\(state); \(hosts) can't keep up", state,

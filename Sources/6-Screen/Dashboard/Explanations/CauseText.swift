@@ -47,8 +47,7 @@ struct CauseText {
       finding.kind.isLackOfReplicas ? scene.blockingFaults(at: scene.diagnosis.end) : faults
     guard fault != nil, !finding.kind.isStale, !named.isEmpty else { return [summary] }
     let reason = FaultText.reason(named, simulation)
-    // Most of these requests never got as far as the fault.
-    if finding.fillsQueues, finding.isMostly(.queued) { return [reason, summary] }
+    if finding.wasOnlyQueued { return [reason, summary] }
     let load =
       finding.kind == .overloaded && host != nil ? ["too much load on \(hosts) (\(reason))"] : []
     return ["\(summary) (\(reason))"] + load + [reason, summary]
@@ -192,7 +191,8 @@ struct CauseText {
     let ending = servers.count > 1 ? "" : "s"
     if servers[0].kind == .storage, settings.storage.engine == .raft, scene.situation.isPartitioned
     {
-      return "\(names) vote\(ending) but never respond\(ending) to requests, and \(consequence)"
+      return
+        "\(names) vote\(ending) but store\(ending) and serve\(ending) nothing, and \(consequence)"
     }
     return servers[0].kind == .storage && scene.detection.exists && !scene.situation.isPartitioned
       ? "\(names) send\(ending) heartbeats but no responses, so \(consequence)"

@@ -210,7 +210,9 @@ struct ChoiceBars {
   /// Draws the bars in `height` rows from `y` on.
   func draw(_ canvas: inout Canvas, _ y: Int) {
     let isWide = isWide(canvas.width)
-    var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
+    var rows = [
+      (Phrase.strong(now.isOutdated && !isOutdated ? "Then" : "Now"), currentLabel, Optional(now))
+    ]
     if let alternativeName {
       rows.append((alternativeName + .strong(keyTime), alternativeLabel, alternative))
     }

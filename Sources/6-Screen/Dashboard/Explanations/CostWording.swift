@@ -44,7 +44,7 @@ enum CostWording {
     var parts = phrases(.large) + phrases(.small)
     let changed = parts.count
     if changed > 0, includesLaterFault(cost, simulation) {
-      parts.append(.soft("some hit by a later fault"))
+      parts.append(.soft("the next fault hit some in flight"))
     }
     // The baseline of a kill that was planned anyway has yet to lose its writes.
     let isEarly = simulation.faults.contains {
@@ -60,7 +60,8 @@ enum CostWording {
     let length = OutcomeRecord.slice * cost.period.count
     if parts.isEmpty, cost.lostWrites == nil {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
-      guard length >= .seconds(2), cost.actual.total > 0 else { return [] }
+      guard length >= .seconds(2) || simulation.now - cost.at > .seconds(3), cost.actual.total > 0
+      else { return [] }
       // The two runs aren't compared in the requests of a tier beside the database, such as the bank.
       let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
       let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
@@ -96,7 +97,8 @@ enum CostWording {
     let later = simulation.faults.filter { $0.at > cost.at }.map(\.number)
     let part = simulation.share(ofHarmIn: cost.period) { $0.fault.map(later.contains) == true }
     let share = part * cost.actual.share(\.unserved)
-    let isMuch = part > 0.2 || 5 * share > cost.baseline.share(\.unserved)
+    let baseline = cost.baseline.share(\.unserved)
+    let isMuch = part > 0.5 || baseline >= Diagnosis.failingThreshold / 2 && 5 * share > baseline
     return isMuch && cost.actual.differs(from: cost.baseline, in: \.unserved)
       && share >= Diagnosis.failingThreshold / 2
   }

@@ -29,7 +29,8 @@ enum FaultEffect {
     {
       return nil
     }
-    guard fault.isActive, simulation.settings.actsOnGossip else { return nil }
+    let hasObserver = scene.nodes.contains { $0.state == .up && $0.name != fault.host }
+    guard fault.isActive, simulation.settings.actsOnGossip, hasObserver else { return nil }
     // The failure detector has nothing to detect after a traffic burst, a hot key or a cold cache.
     switch fault.action {
     case .burst, .hotKey, .coldCache: return nil
@@ -45,8 +46,9 @@ enum FaultEffect {
 
   /// Explains a hot key that lowers the share of failures, by drawing requests away from other keys.
   private static func hotKeyRelief(_ cost: ActionCost) -> Phrase? {
-    guard cost.actions[0].isHotKey, cost.actual.differs(from: cost.baseline, in: \.unserved),
-      cost.actual.share(\.unserved) < 0.8 * cost.baseline.share(\.unserved)
+    let harmed = Harm.Kind.failedOrWaited.count
+    guard cost.actions[0].isHotKey, cost.actual.differs(from: cost.baseline, in: harmed),
+      cost.actual.share(harmed) < 0.8 * cost.baseline.share(harmed)
     else { return nil }
     return "that key fails less"
   }

@@ -10,6 +10,7 @@ extension FaultText {
       switch fault.action {
       case .kill(let host), .wipe(let host):
         states.append((host, fault.isActive ? "down" : "was down"))
+      case .freeze(let host): states.append((host, fault.isActive ? "frozen" : "was frozen"))
       case .fault(let verb, let host, _) where fault.action.degradation != nil:
         states.append((host, fault.isActive ? verb : "was " + verb))
       default:
@@ -25,7 +26,7 @@ extension FaultText {
     }
     func state(of host: String) -> String {
       let words = states.filter { $0.host == host }.map(\.word).uniqued
-      return words.contains("down") ? "down" : words.listed
+      return ["down", "frozen"].first(where: words.contains) ?? words.listed
     }
     let hosts = states.map(\.host).uniqued.sorted { ($0.count, $0) < ($1.count, $1) }
     let groups = hosts.map(state).uniqued.map { word in

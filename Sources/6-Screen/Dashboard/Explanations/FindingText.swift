@@ -9,6 +9,8 @@ struct FindingText {
   private let diagnosis: Diagnosis
   private let present: Diagnosis
   private let hidesCause: Bool
+  /// Whether the cluster or its clients' results have changed since the requests of `present`.
+  let isOutdated: Bool
   private let queuedTier: String?
   private let costs: [ActionCost]
   /// Whether several faults take replicas away.
@@ -25,6 +27,7 @@ struct FindingText {
     self.diagnosis = diagnosis
     self.present = present
     hidesCause = scene.hidesCause
+    isOutdated = scene.isMeasuring || present.isOutdated
     queuedTier = scene.queuedTier
     costs = scene.counterfactuals.costs
     let isJoint = scene.blockingFaults.count > 1
@@ -39,7 +42,10 @@ struct FindingText {
         lostVoters = scene.crashesOfMajority(of: scene.rules, among: blocking).map(\.action)
       }
     }
-    let stale = present.isStale ? present.staleReads.filter { $0.share >= 0.05 } : []
+    // A few stale reads need no more explanation if they come from a cache.
+    let stale = present.staleReads.filter {
+      $0.share >= 0.05 && (present.isStale || $0.kind == .replica && !present.isDisrupted)
+    }
     let explained =
       hidesCause || scene.isMeasuring ? [] : present.frequentFailures + stale
     details = explained.filter { !$0.isBurstAtHeal(scene.settings) }.compactMap { finding in
@@ -59,6 +65,7 @@ struct FindingText {
 
   func title(of finding: Diagnosis.Finding) -> String {
     if hidesCause, let symptom = Self.symptom(finding) { return symptom.title }
+    if finding.isLate, finding.wasOnlyQueued { return "Late: Full queues" }
     // A title depends on what most requests have in common, and must be that of the row "Why".
     // But a key that is hot now must not get the blame for an earlier overload.
     let current = present.failures.first { $0.hasSameCause(as: finding) } ?? finding
@@ -89,7 +96,25 @@ struct FindingText {
       isStorm
       ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding)
     return sentences + (detail == nil ? fencing(behind: finding) : "") + waiting(in: finding)
-      + (detail.map { " Now: \($0)." } ?? "")
+      + (detail.map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? "")
+  }
+
+  /// A cause's faults or its summary, for a screen that has no room for its `meaning`.
+  func briefMeaning(of finding: Diagnosis.Finding) -> String? {
+    guard !finding.isLate else { return lateness(of: finding) }
+    let faults = (jointFaults[finding.kind] ?? finding.faults).map(simulation.continuation)
+    guard !hidesCause else { return nil }
+    if faults.isEmpty || finding.kind.isStale { return finding.summary.capitalizedFirst + "." }
+    let label =
+      finding.hasOtherFaults
+      ? "Mostly" : plural(faults.uniqued(by: \.number).count, "Fault", "Faults")
+    return "\(label): \(FaultText.brief(faults))." + waiting(in: finding)
+  }
+
+  /// Explains late requests whose cause has another row.
+  func lateness(of finding: Diagnosis.Finding) -> String {
+    let late = "These succeeded, but took over \(Outcomes.stallAfter)."
+    return finding.wasOnlyQueued ? late + " They queued behind stuck requests." : late
   }
 
   /// Names a primary that its packet loss has fenced, which fails far more requests than the loss.
@@ -114,14 +139,15 @@ struct FindingText {
     let cost = costs.last { cost in
       finding.faults.contains { $0.at == cost.at && cost.actions.contains($0.action) }
     }
-    if let cost, 2 * cost.baseline.share(\.unserved) > cost.actual.share(\.unserved) {
-      let queued = NumberFormat.count(finding.count(with: .queued))
-      return "\(cause.capitalizedFirst). Full queues held up or rejected \(queued) of these."
-    }
     let cache = simulation.metrics.caches.counts(in: diagnosis.window)
     let coalescing =
       2 * cache.coalesced > cache.misses && !hidesCause
       ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
+    if let cost, 2 * cost.baseline.share(\.unserved) > cost.actual.share(\.unserved) {
+      let queued = NumberFormat.count(finding.count(with: .queued))
+      return "\(cause.capitalizedFirst). Full queues held up or rejected \(queued) of these."
+        + coalescing
+    }
     let tier =
       present.failures.contains { $0.hasSameCause(as: finding) && $0.fillsQueues }
       ? queuedTier : nil
@@ -173,12 +199,23 @@ struct FindingText {
     let main = finding.blamedActions(simulation).filter { !cleared.contains($0) }
     let others =
       (current?.blamedActions(simulation) ?? []) + (finding.kind == .noLeader ? lostVoters : [])
-    let labels = (main + others).map { $0.label(simulation) }.uniqued
+    let labels = (main + others + bursts(during: finding)).map { $0.label(simulation) }.uniqued
     let isPartial = finding.hasOtherFaults && !main.isEmpty && labels.count == main.count
     guard isPartial else { return labels.joined(separator: ", ") }
     // A label such as "n1 loses 20% of its messages" can't follow an adverb.
     let names = main.map { $0.degradation == nil ? $0.label(simulation) : $0.noun(simulation) }
     return "mostly " + names.joined(separator: ", ")
+  }
+
+  /// The bursts that sent most of the requests with which TCP overflowed a queue.
+  private func bursts(during finding: Diagnosis.Finding) -> [Action] {
+    guard finding.isRetransmissionBurst(simulation.settings) else { return [] }
+    return simulation.faults.filter(\.action.isBurst).filter { burst in
+      let slices =
+        Diagnosis.slice(at: burst.at)..<Diagnosis.slice(at: burst.endedAt ?? simulation.now)
+      let during = Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window))
+      return 2 * during.count(of: finding) > finding.count
+    }.map(\.action)
   }
 
   /// The faults that took replicas away together, unless the sentence after "Now" has them all.

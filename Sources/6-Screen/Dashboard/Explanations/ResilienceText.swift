@@ -22,6 +22,10 @@ struct ResilienceText {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
     guard let latest = faults.last else { return remoteClients ?? [] }
+    if let slowness = WhatIfText(scene)?.slowness {
+      let reasons = slowness.fault.map(wordings(for:)) ?? []
+      return reasons.map { $0 + " " + slowness.sentence } + [slowness.sentence]
+    }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     let lossy = faults.last { $0.action.degradation == .lossy && isSlow }
     // And any other fault explains more than a load that no server notices.
@@ -35,7 +39,7 @@ struct ResilienceText {
     }
   }
 
-  private var isSlow: Bool { diagnosis.outcomes.share(\.slow) >= Harm.Kind.slow.threshold }
+  private var isSlow: Bool { diagnosis.isSlow }
 
   private func wordings(for fault: FaultTimeline) -> [String] {
     switch fault.action {
@@ -90,7 +94,8 @@ struct ResilienceText {
   private func slowness(of host: HostView) -> [String] {
     let storage = scene.settings.storage
     let busy = "\(host.name) is \(NumberFormat.percent(host.utilization)) busy"
-    if host.kind == .storage, host.servedPerSecond == 0 {
+    // A replica can apply the log without its workers.
+    if host.kind == .storage, host.servedPerSecond == 0 || host.utilization == 0 {
       return ["\(host.name) is serving no client requests."]
     }
     let needed = max(storage.r, storage.w)
@@ -98,7 +103,7 @@ struct ResilienceText {
       needed < scene.replicationFactor, !isSlow, scene.blockingFaults.isEmpty
     else {
       let slow = "\(host.name) is slow and \(NumberFormat.percent(host.utilization)) busy"
-      return [slow + ", but responds within the timeout."]
+      return [slow + ", but responds within the timeout.", slow + "."]
     }
     let rule = "Requests wait only for the fastest \(needed) of \(scene.replicationFactor) replicas"
     return ["\(rule). \(busy).", rule + "."]

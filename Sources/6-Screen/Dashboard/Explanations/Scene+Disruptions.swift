@@ -62,6 +62,12 @@ extension Scene {
     return first.map { simulation.tierName(of: $0.id) }
   }
 
+  /// Whether so many reads fail on their way to the cache that fewer succeed than its hit ratio suggests.
+  var failsReadsDespiteHits: Bool {
+    let hitRatio = simulation.metrics.caches.counts(in: diagnosis.window).hitRatio ?? 0
+    return hitRatio + diagnosis.outcomes[.read].share(\.unserved) > 1.05
+  }
+
   /// The requests of a period up to as long as the present one, just before a fault. Nil if they are no
   /// longer on record.
   func diagnosis(before fault: FaultTimeline) -> Diagnosis? {

@@ -11,11 +11,13 @@ struct WhatIfText {
 
   /// From this part of the present harm on, what remains in another run is worth explaining.
   private static let largePart = 0.3
+  /// With fewer harmed requests, the runs differ mostly by chance.
+  private static let fewestRequests = 5
 
-  /// Nil unless the what-if runs are about the cluster as it is now.
+  /// Nil unless the what-if runs are about the requests that the dashboard describes.
   init?(_ scene: Scene) {
     let blame = scene.diagnosis.blame
-    guard !scene.hidesCause, !scene.isMeasuring, blame.window.overlaps(scene.diagnosis.window)
+    guard !scene.hidesCause, blame.window.overlaps(scene.diagnosis.window)
     else { return nil }
     self.scene = scene
     self.blame = blame
@@ -23,17 +25,20 @@ struct WhatIfText {
 
   // MARK: For `w`
 
-  /// One sentence for each harm, such as `67% of requests fail now. What-if runs: 18% without the
-  /// partition, 51% without lossy n1, 0% without any fault.`
+  /// One sentence for each harm, such as `67% of requests sent 00:13-00:15 failed. What-if runs:
+  /// 18% without the partition, 51% without lossy n1, 0% without any fault.`
   var sentences: [String] { diagnosis.measures.compactMap(sentence) }
 
   private func sentence(on measure: Blame.Measure) -> String? {
+    guard measure.harm(in: diagnosis.outcomes).count >= Self.fewestRequests else { return nil }
+    let named = measure == .stale ? diagnosis.mainStaleReads : diagnosis.mainFailures
     // Several sentences leave no room for the faults that add nothing, and noise makes them seem to.
     let isBrief = diagnosis.measures.count > 1
     let shown = blame.omissions.filter { omission in
       isActive(omission)
         && !((isBrief || isNoisy(measure)) && blame.isCleared(omission, of: measure))
         || matters(omission, for: measure)
+        || named.flatMap(\.faults).contains { omission.faults.contains($0.number) }
     }
     var runs = shown.map { (name: "without " + name(of: $0), run: $0.run) }
     func share(_ run: Blame.Run) -> Double { measure.harm(in: run.outcomes).share }
@@ -56,8 +61,10 @@ struct WhatIfText {
     guard !parts.isEmpty else { return nil }
     let separator = parts.contains { $0.contains(",") } ? "; " : ", "
     let noise = isNoisy(measure) && runs.count > 1 ? " (noisy)" : ""
-    return statement(measure, in: diagnosis.outcomes, comparedWith: runs.map(\.run))
-      + " now. What-if runs\(noise): \(parts.joined(separator: separator))."
+    let all = runs.map(\.run.outcomes).reduce(diagnosis.outcomes, +)
+    let period = measure == diagnosis.measures[0] ? " sent " + diagnosis.period : ""
+    return "\(measure.harm(in: diagnosis.outcomes).countedSubject)\(period) "
+      + "\(verb(measure, in: all).past). What-if runs\(noise): \(parts.joined(separator: separator))."
   }
 
   // MARK: For the row "Why"
@@ -66,32 +73,72 @@ struct WhatIfText {
   /// Empty if they deserve it.
   func remark(on main: Diagnosis.Finding) -> [String] {
     let measure: Blame.Measure = main.kind.isStale ? .stale : .failedOrWaited(nil)
-    func remaining(in run: Blame.Run, without name: String) -> [String] {
-      let statement = statement(measure, in: run.outcomes, comparedWith: [run])
-      let share = NumberFormat.percent(measure.harm(in: run.outcomes).share)
-      return [
-        "Without \(name), \(statement)\(otherCause(of: measure, in: run)).",
-        "Without \(name): \(share)\(otherCause(of: measure, in: run)).",
-      ]
-    }
     if let run = blame.withoutFaults, remains(measure, in: run) {
-      return remaining(in: run, without: "any fault")
+      return remaining(measure, in: run, without: "any fault")
     }
     // Requests run into only one of two faults that are each enough to harm them.
-    let redundant = main.faults.compactMap(blame.omission).last {
+    let own = main.faults.compactMap(blame.omission)
+    let redundant = own.last {
       blame.remainder(of: measure, in: $0.run) > 0.9 && !otherCause(of: measure, in: $0.run).isEmpty
     }
-    if let redundant { return remaining(in: redundant.run, without: name(of: redundant)) }
+    let harms = diagnosis.measures.filter { ($0 == .stale) == main.kind.isStale }
+    let isNeeded = own.contains { omission in harms.contains { blame.isNeeded(omission, for: $0) } }
+    if let redundant, !isNeeded {
+      return remaining(measure, in: redundant.run, without: name(of: redundant))
+    }
+    if own.count == 1, let joint = blame.joint, blame.isNeeded(joint, for: measure),
+      joint.faults.count == 2, joint.faults.contains(own[0].faults[0]),
+      blame.remainder(of: measure, in: own[0].run) > 0.9,
+      let other = blame.omissions.first(where: {
+        $0 != own[0] && $0.faults.contains(where: joint.faults.contains)
+      })
+    {
+      return ["Either \(name(of: own[0])) or \(name(of: other)) is enough for that."]
+    }
     // The text of a lack of replicas has all of its faults. And in a fork, an election can end sooner
     // by chance.
-    guard !main.kind.isLackOfReplicas, main.kind != .noLeader else { return [] }
+    guard main.kind != .noLeader else { return [] }
     let named = (diagnosis.mainFailures + [main]).flatMap { CauseText($0, scene).faults }
-    let others = diagnosis.actions(behind: main).filter { matters($0, for: measure) }
+    let others = diagnosis.actions(behind: main).filter {
+      matters($0, for: measure) && (!main.kind.isLackOfReplicas || $0.actions[0].changesMembers)
+    }
     let faults = diagnosis.faults(of: others, besides: named).map(simulation.continuation)
     // The text of stale reads has the setting that allows them.
     let changes = others.filter { $0.faults.isEmpty && !main.kind.isStale }.suffix(1).map(name)
     let names = (faults.isEmpty ? [] : [FaultText.brief(faults)]) + changes
     return names.isEmpty ? [] : ["Worse with \(names.listed)."]
+  }
+
+  /// What slows requests that all succeed, by the run in which the fewest are slow. Such requests
+  /// record no cause. `fault` is the one that this run omits, if it is still active.
+  var slowness: (fault: FaultTimeline?, sentence: String)? {
+    guard diagnosis.measures == [.slow], !scene.isInLesson else { return nil }
+    func rank(_ omission: Blame.Omission) -> Double {
+      blame.remainder(of: .slow, in: omission.run) + (isActive(omission) ? 0 : 1)
+    }
+    func sentence(_ run: Blame.Run, without name: String) -> String {
+      let share = NumberFormat.percent(run.outcomes.share(\.slow))
+      return "Without \(name), \(share) take over \(Outcomes.slowAfter)."
+    }
+    let needed = blame.omissions.filter { matters($0, for: .slow) }
+    guard let main = needed.min(by: { rank($0) < rank($1) }) else {
+      guard let run = blame.withoutFaults, remains(.slow, in: run) else { return nil }
+      return (nil, sentence(run, without: "any fault"))
+    }
+    let fault = scene.disruptions.last { main.faults.contains($0.number) }
+    return (fault, sentence(main.run, without: name(of: main)))
+  }
+
+  /// Such as `Without kill n1, 9% of requests fail.`, in full and in short.
+  private func remaining(_ measure: Blame.Measure, in run: Blame.Run, without name: String)
+    -> [String]
+  {
+    let harm = measure.harm(in: run.outcomes)
+    let cause = otherCause(of: measure, in: run)
+    return [
+      "Without \(name), \(harm.countedSubject) \(verb(measure, in: run.outcomes).present)\(cause).",
+      "Without \(name): \(NumberFormat.percent(harm.share))\(cause).",
+    ]
   }
 
   // MARK: Verdicts
@@ -118,22 +165,22 @@ struct WhatIfText {
 
   // MARK: Words
 
-  /// Such as `25% of writes fail`, with a verb that fits the other runs too.
-  private func statement(
-    _ measure: Blame.Measure, in outcomes: Outcomes, comparedWith runs: [Blame.Run]
-  ) -> String {
-    let all = runs.map(\.outcomes).reduce(outcomes, +)
-    let haveFailed = all.failed > 0 || diagnosis.endOfWaits == .failed
-    let wait = "take over \(Outcomes.stallAfter)"
-    let verb = all.waited == 0 ? "fail" : haveFailed ? "fail or " + wait : wait
-    return measure.harm(in: outcomes).countedSubject + " "
-      + (measure == .stale ? "are stale" : verb)
+  /// What the harmed ones among these requests do.
+  private func verb(_ measure: Blame.Measure, in outcomes: Outcomes) -> (
+    present: String, past: String
+  ) {
+    let limit = measure == .slow ? Outcomes.slowAfter : Outcomes.stallAfter
+    if measure == .stale { return ("are stale", "were stale") }
+    if measure != .slow, outcomes.waited == 0 { return ("fail", "failed") }
+    return measure != .slow && (outcomes.failed > 0 || diagnosis.endOfWaits == .failed)
+      ? ("fail or take over \(limit)", "failed or took over \(limit)")
+      : ("take over \(limit)", "took over \(limit)")
   }
 
   /// A run's main cause of failures in parentheses, if the real run hides it. Otherwise empty.
   private func otherCause(of measure: Blame.Measure, in run: Blame.Run) -> String {
     let known = (diagnosis.mainFailures + diagnosis.mainLateRequests).map(\.kind)
-    guard measure != .stale, let kind = run.mainKind, let title = run.mainTitle,
+    guard case .failedOrWaited = measure, let kind = run.mainKind, let title = run.mainTitle,
       !known.contains(kind), remains(measure, in: run)
     else { return "" }
     return " (\(title.lowercasedFirst))"

@@ -29,7 +29,8 @@ struct Why {
 
   /// What the what-if runs add to the main cause, in wordings from long to short.
   var remark: [Phrase] {
-    (groups.first.flatMap { WhatIfText(scene)?.remark(on: $0[0]) } ?? []).map { Phrase($0) }
+    guard !scene.isMeasuring, let main = groups.first?[0] else { return [] }
+    return (WhatIfText(scene)?.remark(on: main) ?? []).map { Phrase($0) }
   }
 
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
@@ -145,12 +146,9 @@ struct Why {
     let endings = [others(\.because), others(\.whereabouts), others { _ in "" }]
     let details = CauseText(first, scene).details
     let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
-    // Curing this cause alone would leave much of the harm, which matters more than its details.
-    func remarking(_ starts: [Phrase]) -> [Phrase] {
-      remark.flatMap { remark -> [Phrase] in starts.map { $0 + " " + remark } }
-    }
-    let bare: Phrase = title + "." + endings.last!
-    let joint = remarking(wordings) + remarking([bare])
+    let joint = remark.flatMap { remark -> [Phrase] in wordings.map { $0 + " " + remark } }
+    // If the cause has no fault, what the run would have anyway matters more than its details.
+    let bare = first.faults.isEmpty ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")
@@ -158,7 +156,8 @@ struct Why {
       findings.count > 1 && !hasBothHarms
       ? details.map { title + ": \($0)." + sentence + more } : []
     let all =
-      (joint + wordings).map { $0 + sentence } + alone + endings.map { title + "." + $0 + sentence }
+      (joint + bare + wordings).map { $0 + sentence } + alone
+      + endings.map { title + "." + $0 + sentence }
     return all.first { $0.columns <= width } ?? .strong(titles + ".") + sentence
   }
 
@@ -197,7 +196,8 @@ struct Why {
       return []
     }
     let count = counted(simulation.lostWrites.count(cause), "write")
-    return ["\(count) lost. \(cause.summary)", cause.summary]
+    let summary = cause.summary(scene.settings)
+    return ["\(count) lost. \(summary)", summary]
   }
 
   /// Explains the transfers that the bank lost in a crash, if nothing else was lost.

@@ -99,6 +99,9 @@ enum CachePanel: Panel {
     if scene.diagnosis.outcomes.retries * 5 > scene.diagnosis.outcomes.total {
       y += 1
       canvas.text(1, y, "counting retries", .soft)
+    } else if scene.failsReadsDespiteHits, !scene.isMeasuring {
+      y += 1
+      canvas.text(1, y, "of reads reaching it", .soft)
     }
     return y + 1
   }

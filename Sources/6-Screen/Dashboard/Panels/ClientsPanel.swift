@@ -86,14 +86,8 @@ enum ClientsPanel: Panel {
     let diagnosis = scene.diagnosis
     let isHarmed =
       diagnosis.affectsClients || diagnosis.isWorsening || diagnosis.outcomes.failed > 0
-    guard isHarmed, scene.lesson == nil else { return nil }
-    let ends = [diagnosis.start, diagnosis.end]
-    if ends.allSatisfy({ $0 == .second($0.second) }) {
-      return "sent " + ends.map { NumberFormat.clock(wholeSeconds: $0) }.joined(separator: "-")
-    }
-    // With tenths, only the first time has room for the minutes: `sent 00:35.1-36.0`.
-    let times = ends.map { NumberFormat.clock($0) }
-    return "sent \(times[0])-\(times[1].split(separator: ":").last!)"
+      || diagnosis.isSlow && !scene.simulation.faults.isEmpty
+    return isHarmed && scene.lesson == nil ? "sent " + diagnosis.period : nil
   }
 
   /// The columns that `drawNumbers` needs.
@@ -244,5 +238,15 @@ enum ClientsPanel: Panel {
       canvas.text(x, y, words, .soft)
     }
     if end > 12, canvas.width >= 60 { canvas.text(0, y, from, .soft) }
+  }
+}
+
+extension Diagnosis {
+  /// When the diagnosed requests began, such as `00:13-00:15` or `00:35.1-36.0`.
+  var period: String {
+    if [start, end].allSatisfy({ $0 == .second($0.second) }) {
+      return [start, end].map { NumberFormat.clock(wholeSeconds: $0) }.joined(separator: "-")
+    }
+    return "\(NumberFormat.clock(start))-\(NumberFormat.clock(end).split(separator: ":").last!)"
   }
 }

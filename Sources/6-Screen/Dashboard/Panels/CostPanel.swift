@@ -167,16 +167,17 @@ enum CostPanel: Panel {
     // The user waits for the result of a key, but a planned action matters less than the harm's cause.
     // So does a key that has done nothing for a while.
     let isPlanned = rows.first?.key == ActionRows.plannedMark && !scene.isMeasuring
+    let isOld = rows.first.map { scene.now - $0.at > .seconds(5) } ?? false
     let blamed = ranked.filter { index in
       let isIdle =
         !rows[0].costs.isEmpty && abs(rows[0].addedHarm) < 0.02
-        && scene.now - rows[0].at > .seconds(5)
+        && isOld
       return (isPlanned || isIdle) && rows[0].relevance < .costly
         && rows[index].relevance == .blamed
     }
-    // And a planned heal without a figure says less than the row of the fault that it ended.
+    // And such a heal without a figure says less than the row of the fault that it ended.
     let isBare =
-      isPlanned && rows[0].relevance == .explainsPast && rows[0].costs.isEmpty
+      (isPlanned || isOld) && rows[0].relevance == .explainsPast && rows[0].costs.isEmpty
       && rows[0].effect == nil
     let shown = (blamed + (isBare ? [] : latest) + ranked).uniqued.prefix(1 + older).sorted().map {
       rows[$0]

@@ -9,7 +9,10 @@ enum NodeMark {
   /// that the node is alive, any actual fault on the node is shown too.
   static func phrase(_ scene: Scene, _ index: Int) -> Phrase {
     let node = scene.nodes[index]
-    let fault = Situation.hostFault(node)?.fault.verb ?? linkFault(of: node, scene)
+    // Only one fault has room, and a bad link does more harm than slowness.
+    let own = Situation.hostFault(node)?.fault.verb
+    let link = linkFault(of: node, scene)
+    let fault = node.gray ? own : link ?? own
     let isOneOfMany = scene.settings.storage.engine == .multiPrimary
     if node.state == .up, fault == nil, !isOneOfMany, let lead = scene.leaders.mark(node.id) {
       return lead

@@ -325,9 +325,12 @@ enum NodesPanel: Panel {
     let rates =
       node.state == .up ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
     var status = hasWords ? NodeMark.phrase(scene, index) : NodeMark.symbol(scene, index)
-    // Gossip's verdict tells who is across a partition, unless a leader's mark stands in its place.
+    // Gossip's verdict tells who is across a partition, once it has one and that is shown.
+    let hasVerdict =
+      scene.settings.actsOnGossip && status != scene.leaders.mark(node.id)
+      && (scene.belief(index) != .alive || scene.hidesCause)
     let isAcross =
-      hasWords && (!scene.settings.actsOnGossip || status == scene.leaders.mark(node.id))
+      hasWords && !hasVerdict
       && !scene.simulation.reachable(scene.simulation.clientHosts[node.location], node.id)
     let scissors = Phrase.bold(isAcross ? " ✂" : "", .failed)
     if status.columns <= 11 { status += scissors }

@@ -243,11 +243,13 @@ enum QuorumPanel: Panel {
       let needsOne = scene.needsOneReplica || scene.settings.storage.partialQuorum && reached == 0
       return !needsOne ? "quorum" : reached == 0 ? "replica" : "local one"
     }
-    guard reached >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
-      return engine == .raft ? "quorum" : "replica"
-    }
     let leader = scene.leaders.leader(ofKey: scene.state.followedKey, scene.simulation)
     let isThere = leader.map { scene.simulation.reachable(client, $0) } ?? false
+    // A gray leader is not among the reached replicas, but it has its own vote.
+    let votes = reached + (isThere && scene.simulation.host(leader!).gray ? 1 : 0)
+    guard votes >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
+      return engine == .raft ? "quorum" : engine == .multiPrimary ? "replica" : scene.leaders.word
+    }
     return isThere ? "response" : scene.leaders.word
   }
 

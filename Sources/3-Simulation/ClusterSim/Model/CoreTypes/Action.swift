@@ -193,11 +193,11 @@ extension Action {
     }
   }
 
-  /// Whether both actions are kills, or both are slowdowns by the same factor. They may target
+  /// Whether both actions are kills, freezes, or slowdowns by the same factor. They may target
   /// different hosts.
   public func isSameFault(as other: Action) -> Bool {
     switch (self, other) {
-    case (.kill, .kill): true
+    case (.kill, .kill), (.freeze, .freeze): true
     case (.fault("slow", _, let one), .fault("slow", _, let two)): one == two
     default: false
     }

@@ -255,7 +255,7 @@ extension Simulation.State {
     return isCoalescing ? sharedCause(inquiry) : nil
   }
 
-  /// Finds a web server that has a backlog, or that was silent while it still got requests.
+  /// Finds a web server that has a backlog, or that was silent or lossy while it still got requests.
   private mutating func webCause(_ inquiry: Inquiry, at tier: NodeID) -> Cause? {
     let servers = webTier.balancers.flatMap(\.servers).map(\.host)
     let backlogs = servers.compactMap { world.hosts[$0.index].isRunning ? backlog(at: $0) : nil }
@@ -264,9 +264,10 @@ extension Simulation.State {
       $0.trafficMoved?.nanoseconds ?? .max >= start
     }
     let silent = servers.compactMap { obstacle(from: tier, to: $0, inquiry) }.filter { cause in
-      cause.isBlocking && inUse.contains { $0.number == cause.fault }
+      cause.kind == .packetLoss || cause.isBlocking && inUse.contains { $0.number == cause.fault }
     }
-    return inquiry.pick(backlogs) ?? inquiry.pick(silent)
+    return inquiry.pick(backlogs) ?? inquiry.pick(silent.filter(\.isBlocking))
+      ?? inquiry.pick(silent)
   }
 
   /// Returns the cause of the key's last failure, for a request that may have waited for that one.

@@ -235,8 +235,10 @@ extension Simulation.State {
     // Don't blame a slow host if the request was rejected immediately or was sent to a former
     // leader.
     let mayBeSlowness = leadership != nil && reason != .notEnoughReplicas
-    let delays = [ownTrouble, replication].compactMap { $0 }
-    if let cause = delays.first(where: { $0.kind != .slow || mayBeSlowness }) { return cause }
+    let delays = [ownTrouble, replication].compactMap { $0 }.filter {
+      $0.kind != .slow || mayBeSlowness
+    }
+    if let cause = delays.first(where: { isSevere($0) }) ?? delays.first { return cause }
     guard reason != nil else { return nil }
     if let move = groups.servers.moves.current,
       Int(world.sharded!.shardOfKey[Int(inquiry.key)]) == move.shard
