@@ -74,7 +74,10 @@ extension Risk.Cost {
   /// A clause on the lost writes, such as `5 writes are lost`.
   public var lossText: String {
     if losesAllData { return "all data is lost" }
-    if loss.writes > 0 { return bound + counted(loss.writes, "write is", "writes are") + " lost" }
+    if loss.writes > 0 {
+      return bound + counted(loss.writes, "write is", "writes are") + " lost"
+        + (keepsLosingWrites ? " in \(span)" : "")
+    }
     return areLostWritesExact ? "no write is lost" : "lost writes could not all be counted"
   }
 

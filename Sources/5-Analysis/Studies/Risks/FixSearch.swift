@@ -236,6 +236,7 @@ extension Risk {
     if settings.storage.engine == .primaryReplica, settings.replication.decider == .nobody,
       finding.kind == .noLeader || finding.hosts.contains(where: cluster.leaders.contains)
     {
+      if action.isPartition { return "clients across the partition can't reach the primary" }
       return "only an operator or a failover manager can promote a replica"
     }
     if let culprit, case .fault = action, cost.detectionTime == nil {

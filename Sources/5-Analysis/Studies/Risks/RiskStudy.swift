@@ -200,7 +200,7 @@ public struct RiskStudy {
       if !trial.fork.simulation.lostWrites.isExact { trial.cost!.areLostWritesExact = false }
       let span = trial.cost!.span
       trial.cost!.keepsLosingWrites = trial.fork.simulation.lostWrites.newest.contains {
-        lost[$0.cause] != nil && !$0.cause.isOverwrite && (end - $0.acknowledged) * 10 < span
+        lost[$0.cause] != nil && (end - $0.acknowledged) * 10 < span
       }
       let written = trial.fork.start.metrics.total.writeLatency.count
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
