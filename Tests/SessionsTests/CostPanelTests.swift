@@ -353,7 +353,7 @@ import Testing
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    screen.expect("+10 Y +9 Down K +3", says: ["the next fault hit some in flight"])
+    screen.expect("+10 Y +9 Down K +3", says: ["the next fault adds to both"])
   }
 
   @Test func plannedPartitionThatAKeyRepeats_hasItsWholeCost() throws {
@@ -393,5 +393,10 @@ import Testing
   @Test func noticeOfAnUndo_ends() throws {
     var screen = try ScriptedScreen(builtIn: "federation")
     screen.expect("+7 L +7 u +7", says: ["kill n4 and n5"], not: ["Undone"])
+  }
+
+  @Test func requestsThatACrashHasStuck_blameNoLaterPartition() throws {
+    var screen = try ScriptedScreen(product: "multi-primary", nodes: "5")
+    screen.expect("+9 Down Down K +6 P Enter +14", says: ["kill n3"], not: ["the next fault"])
   }
 }

@@ -169,7 +169,7 @@ import Testing
 
   @Test func oneUnstableGroup_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "shard-split")
-    screen.expect("+8 C +7 Y +4", says: ["group 4 keeps electing"])
+    screen.expect("+8 C +7 Y +4", says: ["forces elections"])
   }
 
   @Test func unreachableMasterAmongSeveral_isNamed() throws {
@@ -185,5 +185,26 @@ import Testing
   @Test func fencingByPacketLoss_isNamedWhileMeasuring() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
     screen.expect("+10 L +9 H +2 w", says: ["n1 is fenced until"])
+  }
+
+  @Test func leaderThatSteppedDownInOneGroup_isNotCalledUnreachable() throws {
+    var screen = try ScriptedScreen(
+      product: "cockroachdb", nodes: "east=3,west=2", "workload.rate=600")
+    screen.expect("+12 P Enter +3 L +7 w", says: ["n5 step down"], not: ["reach n5"])
+  }
+
+  @Test func restartBesideAPartition_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+10 P Enter +4 B +7", says: ["also, n1 restarted"])
+  }
+
+  @Test func leadersOnBothSides_waitForEachOthersNodes() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "east=3,west=3", "workload.rate=600")
+    screen.expect("+3 P Enter +4 Down L +5 w", says: ["both sides"], not: ["n1 and n5"])
+  }
+
+  @Test func followersThatALossyLeaderDoesNotHear_areNotCalledSilent() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "east=3,west=3", "workload.rate=600")
+    screen.expect("+6 L +3 B +9", says: ["? acks late"], not: ["? silent"])
   }
 }

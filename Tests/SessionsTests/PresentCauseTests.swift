@@ -378,4 +378,25 @@ import Testing
     var screen = try ScriptedScreen(product: "cassandra", nodes: "a=2,b=1")
     screen.expect("+2 Down Down K +6 D +5", says: ["Clients in b now use another data center"])
   }
+
+  @Test func sloppyQuorumThatNeedsALossyNode_blamesNoDetectedCrash() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "5")
+    screen.expect(
+      "+3 P Enter +2 Down K +3 Down L +5", says: ["every quorum needs"], not: ["No response"])
+  }
+
+  @Test func evenSplit_leavesNeitherSideAQuorum() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
+    screen.expect("+9 H +4 Y +9 P Enter +8", says: ["clients can't reach a quorum"])
+  }
+
+  @Test func causeThatTakesOverAfterThePeriod_isNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "cache-loss")
+    screen.expect("+6 Y +8 H +5 C +4", says: ["far more since", "Since 00:22.0: Hot key"])
+  }
+
+  @Test func sloppyQuorumThatNeedsAGrayNode_blamesNoDetectedPartition() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak")
+    screen.expect("+11 Down Y +7", says: ["No response"], not: ["Server unreachable"])
+  }
 }

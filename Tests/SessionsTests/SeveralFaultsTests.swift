@@ -28,7 +28,7 @@ import Testing
       not: ["Also:", "4 faults"])
   }
 
-  @Test func grayFollowers_explainWhyOnlyWritesFail() throws {
+  @Test func grayFollowers_blockWritesAndDelayReads() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=5")
     screen.expect(
       "+3 Down Y +8 Down K +1 Down Y +3",
@@ -190,7 +190,7 @@ import Testing
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
     #expect(text.contains(/am\S* \d+% stale +eu\S* \d+% \w+ +asia \d+% stale/), "\(text)")
     screen.expect(
-      "w", says: ["Now: the network is partitioned, so some keys", "working local replica"])
+      "w", says: ["Now: the network is partitioned, so some keys", "reachable local replica"])
   }
 
   @Test func promotedLeader_saysWhomItWaitsFor() throws {
@@ -311,7 +311,7 @@ import Testing
 
   @Test func hitRatio_isNoShareOfAllReadsIfManyFailEarlier() throws {
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
-    screen.expect("+3 P Enter +3 Y +6", says: ["of reads reaching it"], not: ["the cache serves"])
+    screen.expect("+3 P Enter +3 Y +6", says: ["of reads that arrive"], not: ["the cache serves"])
   }
 
   @Test func removalThatAvoidsAPlannedKill_saysSo() throws {

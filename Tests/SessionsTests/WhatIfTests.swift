@@ -88,7 +88,7 @@ import Testing
       dashboard.firstMatch(of: /stayed gray[^\n]* (\d+)% failed/), "\(dashboard)")
     let dialog = screen.text(after: "w")
     let sentence = try #require(
-      dialog.firstMatch(of: /(\d+)%[\s│]+without[^%]*kill n2/), "\(dialog)")
+      dialog.firstMatch(of: /(\d+)%[\s│]+if[^%]*stayed/), "\(dialog)")
     // The bar has only the reads, which are 98% of the requests.
     #expect(abs(Int(bar.1)! - Int(sentence.1)!) <= 1, "\(dashboard)")
   }
@@ -151,5 +151,15 @@ import Testing
       var screen = try ScriptedScreen(builtIn: name)
       screen.expect(keys, says: ["Database overloaded"], not: ["Hot key:", ": Hot key"])
     }
+  }
+
+  @Test func faultThatHelps_hasItsRun() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect("+4 Down S +3 H +5 Down Down K +4 w", says: ["(stale primary)"])
+  }
+
+  @Test func runWithoutAnEarlyKill_saysThatItLacksThePlannedOne() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+8 Down S +8 K +5 w", says: ["either kill"])
   }
 }

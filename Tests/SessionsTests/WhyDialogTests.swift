@@ -132,7 +132,7 @@ import Testing
   @Test func overloadThatAFaultHides_isMentioned() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
     screen.expect(
-      "+4 L +5 w", says: ["Full queues held up", "without any fault (service overloaded)"])
+      "+4 L +5 w", says: ["queues held up", "without any fault (service overloaded)"])
   }
 
   @Test func conflictsThatHintsDelay_areAnnounced() throws {
@@ -203,5 +203,11 @@ import Testing
     #expect(text.contains(/Fresh reads.* no, \d+ stale/), "\(text)")
     #expect(text.contains(/Linearizability.* no, since/), "\(text)")
     #expect(text.contains(/Durability.* unknown/), "\(text)")
+  }
+
+  @Test func lateRequests_shareTheRowOfTheirCause() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "3")
+    screen.expect(
+      "+6 Down Down L +8 P Enter +9 w", says: ["succeeded late"], not: ["Late: Leader unavailable"])
   }
 }

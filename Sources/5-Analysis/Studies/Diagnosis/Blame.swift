@@ -9,8 +9,12 @@ public struct Blame: Equatable, Sendable {
     /// The kind and the title of the main cause of failures, if there are enough of them to explain.
     public let mainKind: Cause.Kind?
     public let mainTitle: String?
+    /// The host that most requests of that cause ran into, if it leads a group in this run.
+    public let troubledLeader: NodeID?
     /// Whether that cause is a hot key.
     let hasHotKey: Bool
+    /// The title of the main cause of stale reads, if there are enough of them to explain.
+    public let staleTitle: String?
     /// How many requests failed, waited or were stale for each cause.
     fileprivate let counts: [Measure: Int]
 
@@ -18,6 +22,8 @@ public struct Blame: Equatable, Sendable {
       outcomes = diagnosis.outcomes
       let main = diagnosis.mainFailures.first ?? diagnosis.mainLateRequests.first
       mainKind = main?.kind
+      troubledLeader = main?.hosts.prefix(1).first(where: simulation.leaders.contains)
+      staleTitle = diagnosis.mainStaleReads.first?.title(simulation)
       hasHotKey = main?.isHotKey ?? false
       mainTitle = main?.title(simulation)
       let findings = diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads

@@ -60,7 +60,7 @@ extension Diagnosis.Finding {
     if isMostly(.breaker) { return "after many errors, calls to a service were paused" }
     if isMostly(.moving) {
       let which = count(with: .moving) == count ? "these" : NumberFormat.count(count(with: .moving))
-      return "\(which) were writes to moving keys, which also need their new replicas"
+      return "\(which) were writes to moving keys, which need the replicas that will keep them"
     }
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"

@@ -80,21 +80,25 @@ extension Diagnosis {
     func confirmed(_ finding: Finding) -> Finding {
       var confirmed = finding
       confirmed.faults.removeAll { isCleared($0, of: finding) }
-      // The workload can have a hot key of its own.
-      confirmed.isHotKeyCleared = faults.contains {
-        $0.isActive && $0.action.isHotKey && isCleared($0, of: finding)
-          && (!confirmed.faults.isEmpty || blame.omission(of: $0)?.run.hasHotKey == false)
-      }
-      // But that one is not to blame if the cluster copes with it until a fault comes.
-      if confirmed.faults.isEmpty, !faults.contains(where: \.action.isHotKey),
-        let run = blame.withoutFaults, blame.remainder(of: finding.measure, in: run) == 0
-      {
-        confirmed.isHotKeyCleared = true
-      }
+      confirmed.isHotKeyCleared = isHotKeyCleared(of: confirmed)
       return confirmed
     }
     failures = failures.map(confirmed)
     lateRequests = lateRequests.map(confirmed)
     staleReads = staleReads.map(confirmed)
+  }
+
+  /// Whether the experiments show that something else than its hottest key overloads a server.
+  private func isHotKeyCleared(of finding: Finding) -> Bool {
+    let injected = faults.filter(\.action.isHotKey)
+    guard !injected.isEmpty else {
+      // The workload's own hot key is not to blame if the cluster copes with it until a fault comes.
+      return finding.faults.isEmpty
+        && blame.withoutFaults.map { blame.remainder(of: finding.measure, in: $0) } == 0
+    }
+    return injected.contains {
+      $0.isActive && isCleared($0, of: finding)
+        && (!finding.faults.isEmpty || blame.omission(of: $0)?.run.hasHotKey == false)
+    }
   }
 }

@@ -50,7 +50,11 @@ public struct Diagnosis: Sendable {
 
     /// Whether 2% of these requests or more ran into this fault.
     public func isPartlyDue(to fault: FaultTimeline) -> Bool {
-      counts.filter { $0.cause.fault == fault.number }.total * 50 >= count
+      count(dueTo: fault) * 50 >= count
+    }
+
+    public func count(dueTo fault: FaultTimeline) -> Int {
+      counts.filter { $0.cause.fault == fault.number }.total
     }
 
     /// Whether the finding of another period would count these requests.
@@ -58,7 +62,7 @@ public struct Diagnosis: Sendable {
       (kind, tier, isLate) == (other.kind, other.tier, other.isLate)
     }
 
-    var measure: Blame.Measure { .cause(kind, tier: tier) }
+    public var measure: Blame.Measure { .cause(kind, tier: tier) }
 
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
@@ -301,8 +305,16 @@ public struct Diagnosis: Sendable {
   /// are still in flight succeed.
   public var isWorsening: Bool {
     let since = window.upperBound..<max(window.upperBound, record.current + 1)
-    let (failed, begun) = (record.outcomes(in: since).failed, record.begun(in: since))
-    return failed >= 10 && Double(failed) > Double(begun) * (outcomes.share(\.unserved) + 0.25)
+    func isWorse(_ slices: Range<Int>) -> Bool {
+      let (failed, begun) = (record.outcomes(in: slices).failed, record.begun(in: slices))
+      return failed >= 10 && Double(failed) > Double(begun) * (outcomes.share(\.unserved) + 0.25)
+    }
+    // The newest requests have had no time to fail yet.
+    let (older, newer) = (
+      since.prefix(Self.slicesPerSecond / 2), since.dropFirst(Self.slicesPerSecond / 2)
+    )
+    return isWorse(since)
+      || !comesAndGoes && isWorse(older) && record.outcomes(in: newer).failed >= 10
   }
 
   /// Whether far fewer of the requests since the period can fail or stall, even if all those that are

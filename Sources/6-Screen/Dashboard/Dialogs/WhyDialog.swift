@@ -12,7 +12,10 @@ struct WhyDialog: Dialog {
   private let diagnosis: Diagnosis
   /// The requests that the dashboard describes now.
   private let present: Diagnosis
-  private let findings: [Diagnosis.Finding]
+  private let rows: [CauseRow]
+  /// The causes that get no row of their own.
+  private let rest: [CauseRow]
+  private var findings: [Diagnosis.Finding] { rows.map(\.finding) }
   /// The latest fault. The dialog covers the period since that fault began. Nil if there was no
   /// fault or if it began too long ago.
   private let fault: FaultTimeline?
@@ -54,26 +57,7 @@ struct WhyDialog: Dialog {
     present = scene.diagnosis.merging(hidden)
     text = FindingText(diagnosis, present: present, scene)
     whatIfs = scene.isInLesson ? [] : WhatIfText(scene)?.sentences ?? []
-    // The present causes come first, whatever each has cost.
-    let current = (present.frequentFailures + present.mainFailures + present.mainStaleReads).map(
-      \.kind)
-    func rank(_ finding: Diagnosis.Finding) -> (Int, Int) {
-      let now =
-        current.contains(finding.kind) && !scene.isMeasuring
-        ? scene.diagnosis.count(of: finding) : 0
-      return (-now, -finding.count)
-    }
-    let ranked = diagnosis.failures.sorted { rank($0) < rank($1) }
-    let large = ranked.dropFirst(3).filter { $0.share >= 0.1 || current.contains($0.kind) }
-    let largest = Array(ranked.prefix(3)) + large.prefix(2) + diagnosis.lateRequests.prefix(2)
-    let isShort = ranked.count + diagnosis.lateRequests.count <= 3
-    let failures = largest.filter {
-      isShort || $0.share >= 0.01 || current.contains($0.kind) && !$0.isLate
-    }
-    let stale = Array(diagnosis.staleReads.sorted { rank($0) < rank($1) }.prefix(2))
-    let isMostlyStale =
-      present.isStale && present.staleShare > present.outcomes.worst.share(\.unserved)
-    findings = isMostlyStale ? stale + failures : failures + stale
+    (rows, rest) = CauseRow.rows(of: diagnosis, present: present)
   }
 
   var title: String {
@@ -122,7 +106,9 @@ struct WhyDialog: Dialog {
     guard !hidesCause else { return [] }
     let items = simulation.lostItemText.prefix(1).flatMap { text -> [Phrase] in
       let total = "\(counted(simulation.items.lost, "acknowledged item")) lost since the start."
-      return ["", .bold(total, .failed)] + Phrase.wrapped(text, .soft, width: width - 3)
+      let meaning =
+        "An item is what an append adds to a value. Items are counted apart from writes. "
+      return ["", .bold(total, .failed)] + Phrase.wrapped(meaning + text, .soft, width: width - 3)
     }
     guard lost.count > 0 else {
       if items.isEmpty, simulation.loss.writes == 0, !simulation.areLostWritesSettled {
@@ -152,16 +138,11 @@ struct WhyDialog: Dialog {
     return lines + items
   }
 
-  private var all: [Diagnosis.Finding] {
-    diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
-  }
-
   /// What stands below the findings: the count of those without a row, the what-if runs and the losses.
   private func closingBlocks(width: Int) -> [[Phrase]] {
     // Panel 1 also counts the requests that have been waiting since before the period.
     let older = present.stalledCount - diagnosis.outcomes.stalled
-    let rest = all.filter { other in !findings.contains { $0.hasSameCause(as: other) } }
-    let largest = hidesCause ? nil : rest.max { $0.count < $1.count }
+    let largest = hidesCause ? nil : rest.max { $0.count < $1.count }?.finding
     let others = largest.map(text.title).map {
       rest.count == 1 ? "Other causes: " + $0 : "Other causes, such as '\($0)'"
     }
@@ -193,11 +174,7 @@ struct WhyDialog: Dialog {
 
   /// The explanation of each finding, wrapped for a dialog of this width.
   private func meanings(width: Int) -> [[String]] {
-    findings.map { finding in
-      let isRepeated = finding.isLate && findings.contains { $0.kind == finding.kind && !$0.isLate }
-      let meaning = isRepeated ? text.lateness(of: finding) : text.meaning(of: finding)
-      return TextWrap.lines(meaning, width: width - 12)
-    }
+    rows.map { TextWrap.lines(text.meaning(of: $0), width: width - 12) }
   }
 
   private static let firstRow = 3
@@ -216,12 +193,14 @@ struct WhyDialog: Dialog {
   /// The most recent request with the selected cause.
   private var example: OperationTrace? {
     guard !findings.isEmpty else { return nil }
+    let row = rows[chosen]
     let alike = simulation.traces.notableTraces(limit: 2000).filter {
       let isLate = $0.outcome == .ok && !$0.isStale
-      return $0.cause == findings[chosen].kind && isLate == findings[chosen].isLate
+      return $0.cause == row.finding.kind && (row.late != nil || isLate == row.finding.isLate)
     }
     // A cache hit never reaches the replicas, so it shows less than any other request.
-    return alike.first { !$0.isCacheHit } ?? alike.first
+    let deep = alike.filter { !$0.isCacheHit }
+    return deep.first { $0.outcome != .ok } ?? deep.first ?? alike.first
   }
 
   private var violation: MessageQuery? {
@@ -262,8 +241,8 @@ struct WhyDialog: Dialog {
       presentColumn + 2, Self.firstRow - 1,
       .longest(shareLegends.map(Phrase.soft), within: canvas.width - presentColumn - 2))
     var y = Self.firstRow
-    for (index, finding) in findings.enumerated() {
-      draw(finding, meanings[index], isChosen: index == chosen, y, &canvas)
+    for (index, row) in rows.enumerated() {
+      draw(row, meanings[index], isChosen: index == chosen, y, &canvas)
       canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
       y += 1 + meanings[index].count
     }
@@ -277,7 +256,7 @@ struct WhyDialog: Dialog {
     let exception = Set(isStale).count > 1 ? " (stale: of reads)" : ""
     let sent = period.map { " sent " + $0 } ?? ""
     // The headline then has the share of only one kind.
-    let brief = present.worseKind == nil ? period ?? "" : "reads+writes"
+    let brief = present.worseKind == nil ? period ?? "" : "of requests"
     return ["% \(whole)\(sent)\(exception)", "% \(whole)\(exception)", brief, ""]
   }
 
@@ -287,7 +266,7 @@ struct WhyDialog: Dialog {
     let meanings = meanings(width: size.width)
     var blocks = closingBlocks(width: size.width)
     let room = size.height - Self.firstRow - findings.count
-    let shares = findings.map { present.share(of: $0) ?? 0 }
+    let shares = rows.map { $0.share(in: present) ?? 0 }
     let needed = findings.indices.filter { $0 == chosen || shares[$0] >= Diagnosis.staleThreshold }
     let hasLosses = needed.flatMap { meanings[$0] }.count + blocks.joined().count <= room
     if !hasLosses {
@@ -295,6 +274,9 @@ struct WhyDialog: Dialog {
       let brief = Losses.wordings(simulation).first { $0.columns < size.width - 2 }
       blocks[blocks.count - 1] =
         simulation.lostWrites.causes.count > 1 && !hidesCause ? brief.map { [$0 + "."] } ?? [] : []
+    }
+    if meanings.joined().count + blocks.joined().count > room {
+      blocks = blocks.map { $0.filter { !$0.isEmpty } }
     }
     while meanings[chosen].count + blocks.joined().count > room, !blocks.isEmpty {
       blocks.removeLast()
@@ -308,12 +290,14 @@ struct WhyDialog: Dialog {
       kept[index] = lines
       free -= added
     }
-    // Every cause names its faults before a minor one is explained in full.
-    for index in others where needed.contains(index) { show(meanings[index], for: index) }
-    for index in others where kept[index].isEmpty {
-      guard let brief = text.briefMeaning(of: findings[index]) else { continue }
+    func showBriefly(_ index: Int) {
+      guard kept[index].isEmpty, let brief = text.briefMeaning(of: rows[index]) else { return }
       show(TextWrap.lines(brief, width: size.width - 12), for: index)
     }
+    // Every present cause names its faults before one is explained in full, and then the others do.
+    for index in others where needed.contains(index) { showBriefly(index) }
+    for index in others where needed.contains(index) { show(meanings[index], for: index) }
+    for index in others { showBriefly(index) }
     for index in others { show(meanings[index], for: index) }
     return (kept, blocks.joined() + separation, hasLosses)
   }
@@ -352,24 +336,25 @@ struct WhyDialog: Dialog {
   }
 
   private func draw(
-    _ finding: Diagnosis.Finding, _ meaning: [String], isChosen: Bool, _ y: Int,
+    _ row: CauseRow, _ meaning: [String], isChosen: Bool, _ y: Int,
     _ canvas: inout Canvas
   ) {
+    let finding = row.finding
     let role: Role = finding.kind.isStale ? .stale : finding.isMostly(.stalled) ? .text : .failed
-    canvas.textRight(9, y, NumberFormat.count(finding.count), Style(role, .bold))
+    canvas.textRight(9, y, NumberFormat.count(row.count), Style(role, .bold))
     canvas.text(11, y, text.title(of: finding), .strong)
-    for (row, line) in meaning.enumerated() {
-      canvas.text(11, y + 1 + row, line, isChosen ? .text : .soft, width: canvas.width - 12)
+    for (offset, line) in meaning.enumerated() {
+      canvas.text(11, y + 1 + offset, line, isChosen ? .text : .soft, width: canvas.width - 12)
     }
     for location in 0..<locations {
-      let count = NumberFormat.count(diagnosis.count(of: finding, in: location))
+      let count = NumberFormat.count(row.count(in: diagnosis, location: location))
       canvas.textRight(Self.firstColumn + columnWidth * (location + 1), y, count, .text)
     }
     // Requests that are waiting may yet be rejected, or succeed late.
     let isOpen =
-      2 * present.outcomes.stalled > present.outcomes.total && present.count(of: finding) == 0
+      2 * present.outcomes.stalled > present.outcomes.total && row.count(in: present) == 0
       && (finding.isLate || finding.kind == .overloaded)
-    let share = isOpen ? nil : present.share(of: finding)
+    let share = isOpen ? nil : row.share(in: present)
     let isTiny = share.map { $0 > 0 && $0 < 0.0005 } ?? false
     canvas.textRight(presentColumn, y, (isTiny ? "<" : "") + NumberFormat.percent(share), .text)
     let x = presentColumn + 3

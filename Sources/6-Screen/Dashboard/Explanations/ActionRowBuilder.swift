@@ -118,7 +118,8 @@ struct ActionRowBuilder {
     guard
       let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     else { return }
-    row.effect = FaultEffect.phrase(of: fault, cost: cost, scene)
+    row.effect = FaultEffect.phrase(of: fault, scene)
+    if let cost { explainRelief(cost) }
     let continuation = simulation.continuation(of: fault)
     // Once all faults have ended, there is no other that could be mistaken for the cause.
     if !scene.disruptions.isEmpty,
@@ -151,6 +152,20 @@ struct ActionRowBuilder {
       row.costs.append(.soft("avoids planned " + skipped.action.shortLabel))
     }
     row.isNoisy = scene.isNoisy(cost)
+  }
+
+  /// Explains a fault with which fewer requests suffer. The label of a single kill does that itself.
+  private mutating func explainRelief(_ cost: ActionCost) {
+    let harmed = Harm.Kind.failedOrWaited.count
+    guard cost.actual.share(harmed) < 0.9 * cost.baseline.share(harmed),
+      cost.actual.differs(from: cost.baseline, in: harmed),
+      !row.costs.isEmpty, !action.isCrash || pastActions.count > 1
+    else { return }
+    let faults = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
+    guard let reason = faults.compactMap({ FaultEffect.relief(by: $0, simulation) }).first else {
+      return
+    }
+    row.costs.insert(Phrase(reason), at: 1)
   }
 
   /// Another action that both runs have, and without which the cost would be misread.
@@ -224,6 +239,14 @@ struct ActionRowBuilder {
     if let earlier = simulation.fault(replacedBy: fault) {
       notes.append("was \(earlier)")
       row.short += " (\(earlier))"
+    }
+    // A host can lose more or fewer of its messages than before.
+    if case .fault("lossy", _, let amounts) = fault.action, let share = amounts.first?.number,
+      simulation.faults.contains(where: {
+        $0.action.degradation == .lossy && $0.host == fault.host && $0.action != fault.action
+      })
+    {
+      row.short += " (\(NumberFormat.percent(share)))"
     }
     // The restart between two kills may have no room.
     if fault.action.isCrash,

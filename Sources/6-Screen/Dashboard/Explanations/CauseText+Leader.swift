@@ -96,6 +96,17 @@ extension CauseText {
       }
       return ["\(fenced), and \(obstacle.text)", "\(fenced), and can't be replaced"]
     }
+    // A leader of several groups can have stepped down in one, which then needs an election.
+    let vacated = unreplaced.filter { $0.until.map { $0 < scene.diagnosis.end } == true }
+    if vacated.count < unreplaced.count, let led = vacated.first, settings.storage.engine == .raft {
+      let vacancy = "group \(led.group) has no leader"
+      let voters = hamperedVoters(vacated)
+      return [
+        "the partition made \(host.name) step down, and " + vacancy + voters, vacancy + voters,
+        vacancy,
+      ]
+      .suffix(isPartition ? 3 : 2)
+    }
     // After a failover, the new leader can be across a partition as well.
     let isStillApart =
       scene.situation.isPartitioned && areMostApart && !scene.leaders.groupLeaders.contains(nil)
@@ -161,14 +172,22 @@ extension CauseText {
     let voters = unreplaced.flatMap { simulation.replicaGroups[$0.group - 1] }.map {
       scene.name($0.host)
     }
-    let missing = blamedShortages.filter { $0.host.map(voters.contains) == true }
+    let hasLeaders = scene.leaders.groupLeaders.contains { $0 != nil }
+    let areMostDead = unreplaced.allSatisfy {
+      !scene.crashesOfMajority(
+        of: scene.promises.rules(ofGroup: $0.group - 1), among: scene.blockingFaults
+      ).isEmpty
+    }
+    let missing =
+      blamedShortages.filter { $0.host.map(voters.contains) == true }
+      + scene.blockingFaults.filter { $0.action.isPartition && !areMostDead && !hasLeaders }
     let named = (faults + missing).uniqued(by: \.number)
     guard named.count > 1 else { return nil }
     let state = FaultText.state(of: named, simulation)
     let obstacle = FailoverObstacle.noMajority.text
     let brief = FaultText.brief(named)
     // The groups that still have a leader fail too, for the clients that can't reach it.
-    if scene.situation.isPartitioned, scene.leaders.groupLeaders.contains(where: { $0 != nil }) {
+    if scene.situation.isPartitioned, hasLeaders {
       return [state, brief]
     }
     let lack = "no majority for a failover (\(brief))"
@@ -237,7 +256,9 @@ extension CauseText {
           "\(scene.name($0.host)) became \(role) only at \(NumberFormat.clock($0.from))"
         }
         ?? "nodes disagreed on the \(role)"
-      return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
+      guard end < scene.diagnosis.end else { return inFlight }
+      let since = fault.action.isPartition ? "after the heal" : "(\(FaultText.brief(faults)))"
+      return ["\(state), but \(unsettled)", "\(unsettled) \(since)", unsettled]
     }
     if let handover { return handover }
     guard let host, let fault else {
@@ -274,6 +295,18 @@ extension CauseText {
       let groups = lateElections.map(\.group).uniqued
       let churn =
         (groups.count == 1 ? "group \(groups[0]) keeps" : "other groups keep") + " electing"
+      // A gray follower drops its leader's heartbeats, so its timer keeps expiring.
+      let isDisruptive =
+        !settings.raft.preVote
+        && groups.allSatisfy {
+          scene.promises.rules(ofGroup: $0 - 1).votingMembers.contains(grayLeader.host)
+        }
+      if isDisruptive {
+        return [
+          "\(gray) leads but never responds; as a follower, it drops heartbeats and forces elections",
+          "\(gray) never responds, and forces elections", "\(gray) is \(role) but unresponsive",
+        ]
+      }
       return [
         "\(gray) leads but never responds, and \(churn) new leaders",
         "\(gray) never responds; \(churn)",

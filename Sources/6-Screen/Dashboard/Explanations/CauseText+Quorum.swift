@@ -188,7 +188,8 @@ extension CauseText {
       (needed, replicas) = (scene.rules.votesNeeded, scene.rules.voters)
       // A gray node still votes and confirms reads.
       let isGray = blamedShortages.contains { $0.action.degradation == .gray }
-      rule = "a \(isGray ? "write" : "leader") needs \(needed!) of \(counted(replicas, "replica"))"
+      let subject = !isGray ? "leader" : scene.diagnosis.worseKind == .write ? "write" : "quorum"
+      rule = "a \(subject) needs \(needed!) of \(counted(replicas, "replica"))"
     default:
       if case .majority(let size) = scene.rules.write, scene.diagnosis.onlyAffected == .write {
         let members = max(size, scene.rules.votingMembers.count)
@@ -198,7 +199,10 @@ extension CauseText {
       }
     }
     let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief, rule]
-    let failing = lackingLocations
+    // An even split takes the quorum even of the clients whose requests end at a gray node first.
+    let failing =
+      decisiveVoters == [] && scene.usable.allSatisfy { $0 == 0 }
+      ? Array(scene.usable.indices) : lackingLocations
     if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
     let hot =
       blockedHotKey.map {
@@ -314,6 +318,13 @@ extension CauseText {
     guard isActive else {
       return ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
     }
+    // With a leader on each side, each waits for the other side's nodes.
+    if isPartition, finding.hosts.contains(where: { !simulation.reachable(finding.hosts[0], $0) }) {
+      let wait = "writes waited for replicas across the partition"
+      let rest = faults.filter { !$0.action.isPartition }
+      let others = rest.isEmpty ? "" : " (also \(FaultText.brief(rest)))"
+      return ["on both sides, \(wait)\(others)", wait]
+    }
     let wait = "writes wait for " + hosts
     return ["\(wait), but \(state)", wait]
   }
@@ -329,7 +340,12 @@ extension CauseText {
     }
     let replica = settings.storage.countsLocalReplicas ? "local replica" : "replica"
     guard isPartition, faults.count == 1, !isJoint else {
-      let isApart = scene.situation.isPartitioned && !settings.storage.countsLocalReplicas
+      let isApart =
+        settings.storage.countsLocalReplicas
+        ? scene.nodes.contains {
+          $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
+        }
+        : scene.situation.isPartitioned
       let keys = scene.nodes.contains { $0.state == .up } ? "some keys" : "the keys"
       let lack = "\(keys) have no \(isApart ? "reachable" : "working") \(replica)"
       return ["\(shortage.full), so \(lack)", shortage.full, shortage.brief, lack]

@@ -4,7 +4,37 @@ import Studies
 
 // Explains requests whose servers were missing, silent, slow or overloaded.
 extension CauseText {
+  /// Whether other faults have left so few nodes that no quorum can do without the delaying one.
+  private var isInEveryQuorum: Bool {
+    let isOneGroup = settings.storage.engine == .raft && scene.leaders.groups == 1
+    let isRing =
+      settings.storage.engine == .leaderless && !settings.storage.countsLocalReplicas
+
+    let needed =
+      isOneGroup ? scene.rules.votesNeeded : min(scene.promises.r ?? 0, scene.promises.w ?? 0)
+    guard isOneGroup || isRing, needed > 1, !scene.blockingFaults.isEmpty,
+      faults.count == 1, let node = faults[0].host.flatMap(simulation.hostID)
+    else { return false }
+    let members = isOneGroup ? scene.rules.votingMembers.map(simulation.host) : scene.nodes
+    let working = members.filter { $0.state == .up && !$0.gray }.map(\.id)
+    let coordinators = working.filter { other in
+      other != node
+        && (isOneGroup || simulation.clientHosts.contains { simulation.reachable($0, other) })
+    }
+    let reaches = coordinators.map { coordinator in
+      working.count { $0 != node && simulation.reachable(coordinator, $0) }
+    }
+    return working.contains(node) && reaches.max() == needed - 1
+  }
+
   var delayed: [String] {
+    if isInEveryQuorum {
+      let need = "\(state), and every quorum needs it"
+      return [
+        "\(need) (\(FaultText.brief(scene.blockingFaults)))", need,
+        "every quorum needs " + faults[0].action.noun(simulation),
+      ]
+    }
     guard finding.kind == .packetLoss, settings.network.transport == .tcp, isWaiting else {
       let groups = scene.leaders.groupsWithKeys
       // A group without a faulty server of this cause has another reason.
@@ -14,6 +44,7 @@ extension CauseText {
       }
       guard let vacant = vacancy(among: affected) else {
         return ["\(state), and requests wait too long", state]
+          + (finding.fillsQueues ? [FaultText.brief(faults)] : [])
       }
       let fenced = simulation.leaderships.filter { $0.until == nil && $0.fencedAt != nil }
       let names = fenced.map { scene.name($0.host) }.uniqued
@@ -129,6 +160,14 @@ extension CauseText {
     }
   }
 
+  private var tooMuchLoad: String { "too much load on \(hosts)" }
+  private static let bursts = "TCP releases delayed requests in bursts"
+
+  /// Whether one of the wordings of `overloaded` says no more than the cause's summary.
+  func onlyRestatesOverload(_ wording: String) -> Bool {
+    [tooMuchLoad, Self.bursts].contains(wording)
+  }
+
   var overloaded: [String] {
     let outcomes = scene.diagnosis.outcomes
     let some = finding.hosts.count > 3 ? counted(finding.hosts.count, "server") : hosts
@@ -136,7 +175,10 @@ extension CauseText {
     if finding.isHotKey, let key = simulation.overloadingKey {
       // Every replica of a leaderless database serves the key, whether or not it is overloaded.
       let isReplicated = host?.kind == .storage && settings.storage.engine == .leaderless
-      let running = simulation.replicas(ofKey: key).filter { simulation.host($0).state == .up }
+      let running = simulation.replicas(ofKey: key).filter { replica in
+        simulation.host(replica).state == .up && !simulation.host(replica).gray
+          && simulation.clientHosts.contains { simulation.reachable($0, replica) }
+      }
       let servers = (isReplicated && !running.isEmpty ? running : finding.hosts).sorted()
       let names = FaultText.list(servers.map(scene.name), of: "server")
       let loads = simulation.faults.filter(\.action.isHotKey)
@@ -179,7 +221,7 @@ extension CauseText {
       let blocked = "the workers of \(some) all wait for other tiers"
       return [blocked + because, blocked, "workers wait for other tiers"]
     }
-    guard let fault else { return [excess, "too much load on \(hosts)"] }
+    guard let fault else { return [excess, tooMuchLoad] }
     let key = simulation.overloadingKey ?? "one key"
     let focus = "\(key) concentrates the load on \(hosts)"
     if let end = fault.endedAt {
@@ -193,7 +235,7 @@ extension CauseText {
       return ["\(state), but \(rest)", rest]
     }
     if finding.isRetransmissionBurst(settings) {
-      let bursts = "TCP releases delayed requests in bursts"
+      let bursts = Self.bursts
       return ["\(state), and \(bursts) that overflow the queue", "\(state), and \(bursts)", bursts]
     }
     if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
@@ -201,12 +243,12 @@ extension CauseText {
     }
     let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
     if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {
-      return ["\(state) and can't keep up", "too much load on \(hosts)"]
+      return ["\(state) and can't keep up", tooMuchLoad]
     }
     return [
       "\(state), so \(excess)", "\(state); \(hosts) can't keep up", state,
       FaultText.brief(faults),
-      "too much load on \(hosts)",
+      tooMuchLoad,
     ]
   }
 }

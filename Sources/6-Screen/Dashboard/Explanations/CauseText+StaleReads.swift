@@ -69,13 +69,22 @@ extension CauseText {
     }
     guard isActive else { return [rule, short] }
     guard !isPartition else {
+      let blame = scene.diagnosis.blame
+      if let run = blame.omission(of: fault!)?.run, blame.remainder(of: .stale, in: run) > 0.9,
+        scene.disruptions.count(where: \.action.isPartition) == 1, !scene.leaders.isSplit
+      {
+        return [rule, short]
+      }
       let blocked = "writes can't cross the partition"
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked, short]
     }
     // If the fault is extra load, never describe the cause with `state` alone, which would blame
     // the load. Load makes stale reads more frequent, but their real cause is the behavior that
     // `rule` describes.
-    return ["\(state), and \(rule)", "\(state), and \(short)", isLoad ? short : state, short]
+    let brief = "\(short) (\(FaultText.brief(faults)))"
+    return [
+      "\(state), and \(rule)", "\(state), and \(short)", brief, isLoad ? short : state, short,
+    ]
   }
 
   /// How a hazard lets a replica answer without the latest write, in full and in short. Nil if it

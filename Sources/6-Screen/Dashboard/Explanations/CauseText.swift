@@ -32,11 +32,35 @@ struct CauseText {
   /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
   var details: [String] {
     let clauses = specifics ?? general
-    guard finding.fillsQueues else { return clauses }
+    guard finding.fillsQueues else {
+      return clauses.flatMap { clause in otherFaults.map { clause + $0 } } + clauses
+    }
     // The queues matter more than the details of the longest clause.
     let named = scene.queuedTier.map { ["; the \($0)'s queues fill up", "; \($0) queues fill"] }
     let endings = named ?? ["; full queues delay or reject other requests", "; queues fill up"]
     return clauses.flatMap { clause in endings.map { clause + $0 } } + clauses
+  }
+
+  /// Endings that name the lesser faults of requests that found no leader, from long to short. The
+  /// details are only about the main ones. Empty if they harm under 3% of all requests.
+  var otherFaults: [String] {
+    guard finding.kind == .noLeader, !faults.isEmpty else { return [] }
+    let candidates = faults.count == 1 ? simulation.faults : simulation.activeFaultTimelines
+    let others = candidates.filter { other in
+      !faults.contains {
+        $0.action == other.action || $0.action.isPartition && other.action.isPartition
+      }
+        && Double(finding.count(dueTo: other))
+          >= max(10, 0.03 * Double(scene.diagnosis.outcomes.total))
+    }
+    guard !others.isEmpty else { return [] }
+    if others.count == 1, others[0].action.isCrash, let end = others[0].endedAt,
+      end <= scene.diagnosis.start
+    {
+      let restart = "; also, \(others[0].host!) restarted"
+      return ["\(restart) at \(NumberFormat.clock(wholeSeconds: end))", restart]
+    }
+    return [FaultText.reason(others, simulation), FaultText.brief(others)].map { "; also, " + $0 }
   }
 
   /// The cause in general terms, with the faults that explain it.
@@ -67,7 +91,7 @@ struct CauseText {
 
   private var present: [String]? {
     switch finding.kind {
-    case _ where finding.isMostly(.moving):
+    case _ where finding.isMostly(.moving) || waitsForMovingKeys:
       ["keys are moving, so writes also need \(hosts)\(because)", "moving keys need \(hosts)"]
     case .noQuorum: noQuorum
     case .noReplica: noReplica
@@ -134,6 +158,14 @@ struct CauseText {
         ]
     case .shardMove, .rateLimited, .serviceError, .timeout, .proxy: nil
     }
+  }
+
+  /// Whether only writes wait for a silent replica, and would not without a change of members.
+  private var waitsForMovingKeys: Bool {
+    finding.kind == .unresponsive && settings.storage.engine == .leaderless
+      && simulation.movement != nil
+      && finding.count(with: .write) == finding.count
+      && scene.diagnosis.actions(behind: finding).contains(where: \.actions[0].movesKeys)
   }
 
   private var areAllLossesStranded: Bool {

@@ -5,8 +5,8 @@ import Studies
 
 /// Words what a fault did besides its cost to clients, such as `detected in 3.4s`.
 enum FaultEffect {
-  static func phrase(of fault: FaultTimeline, cost: ActionCost?, _ scene: Scene) -> Phrase? {
-    detection(fault, scene) ?? hitRatioDrop(fault, scene.simulation) ?? cost.flatMap(hotKeyRelief)
+  static func phrase(of fault: FaultTimeline, _ scene: Scene) -> Phrase? {
+    detection(fault, scene) ?? hitRatioDrop(fault, scene.simulation)
   }
 
   private static func detection(_ fault: FaultTimeline, _ scene: Scene) -> Phrase? {
@@ -44,13 +44,18 @@ enum FaultEffect {
     return fault.firstSuspicion == nil && !isKnown ? "not detected yet" : nil
   }
 
-  /// Explains a hot key that lowers the share of failures, by drawing requests away from other keys.
-  private static func hotKeyRelief(_ cost: ActionCost) -> Phrase? {
-    let harmed = Harm.Kind.failedOrWaited.count
-    guard cost.actions[0].isHotKey, cost.actual.differs(from: cost.baseline, in: harmed),
-      cost.actual.share(harmed) < 0.8 * cost.baseline.share(harmed)
-    else { return nil }
-    return "that key fails less"
+  /// How a fault has lowered the share of failures, for a caller who has measured that it did.
+  static func relief(by fault: FaultTimeline, _ simulation: Simulation) -> String? {
+    if fault.action.isHotKey { return "that key fails less" }
+    if let earlier = simulation.fault(replacedBy: fault) { return "\(fault.host!) was \(earlier)" }
+    guard fault.action.isPartition, fault.isActive else { return nil }
+    let isolated = simulation.activeFaultTimelines.first { other in
+      guard other.at < fault.at, other.action.degradation != nil,
+        let host = other.host.flatMap(simulation.hostID)
+      else { return false }
+      return simulation.clientHosts.allSatisfy { !simulation.reachable($0, host) }
+    }
+    return isolated.map { "it isolates " + $0.action.noun(simulation) }
   }
 
   /// How far the hit ratio fell after the caches were emptied.

@@ -58,8 +58,12 @@ struct FindingText {
       func repeatsFaults(_ wording: String) -> Bool {
         isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
       }
-      return text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
-        .map { (finding, $0) }
+      let wording = text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
+      let summary = diagnosis.failures.first(where: finding.hasSameCause)
+      guard let wording,
+        !(text.onlyRestatesOverload(wording) && summary.map { Set($0.hosts) } == Set(finding.hosts))
+      else { return nil }
+      return (finding, wording + (text.otherFaults.first ?? ""))
     }
   }
 
@@ -77,14 +81,22 @@ struct FindingText {
   }
 
   /// What the cause means, which faults are behind it, and what keeps it up now.
-  func meaning(of finding: Diagnosis.Finding) -> String {
-    if hidesCause, let symptom = Self.symptom(finding) { return symptom.meaning }
+  func meaning(of row: CauseRow) -> String {
+    let finding = row.finding
+    if hidesCause, let symptom = Self.symptom(finding) {
+      return symptom.meaning + lateness(in: row)
+    }
+    if finding.isLate, finding.wasOnlyQueued,
+      diagnosis.failures.contains(where: { $0.kind == finding.kind })
+    {
+      return "These queued behind stuck requests, and succeeded after over \(Outcomes.stallAfter)."
+    }
     let detail = detail(of: finding)
     // The sentence after "Now" names the partition behind stale reads, but only while they are many.
     let isUnexplained =
       finding.kind.isStale && finding.faults.first?.action.isPartition == true && detail == nil
     let isNamed = !hidesCause && (Self.namesFaults(finding, isJoint: isJoint) || isUnexplained)
-    let faults = isNamed ? faults(behind: finding) : jointFaults(behind: finding)
+    let faults = isNamed ? faults(behind: row) : jointFaults(behind: finding)
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
     let cause =
       (finding.kind == .noLeader
@@ -95,26 +107,26 @@ struct FindingText {
     let sentences =
       isStorm
       ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding)
-    return sentences + (detail == nil ? fencing(behind: finding) : "") + waiting(in: finding)
+    return sentences + (detail == nil ? fencing(behind: finding) : "") + waiting(in: row)
+      + lateness(in: row)
       + (detail.map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? "")
   }
 
   /// A cause's faults or its summary, for a screen that has no room for its `meaning`.
-  func briefMeaning(of finding: Diagnosis.Finding) -> String? {
-    guard !finding.isLate else { return lateness(of: finding) }
-    let faults = (jointFaults[finding.kind] ?? finding.faults).map(simulation.continuation)
+  func briefMeaning(of row: CauseRow) -> String? {
+    let finding = row.finding
+    let faults = ((jointFaults[finding.kind] ?? finding.faults) + (row.late?.faults ?? [])).map(
+      simulation.continuation)
     guard !hidesCause else { return nil }
     if faults.isEmpty || finding.kind.isStale { return finding.summary.capitalizedFirst + "." }
     let label =
       finding.hasOtherFaults
       ? "Mostly" : plural(faults.uniqued(by: \.number).count, "Fault", "Faults")
-    return "\(label): \(FaultText.brief(faults))." + waiting(in: finding)
+    return "\(label): \(FaultText.brief(faults))." + waiting(in: row) + lateness(in: row)
   }
 
-  /// Explains late requests whose cause has another row.
-  func lateness(of finding: Diagnosis.Finding) -> String {
-    let late = "These succeeded, but took over \(Outcomes.stallAfter)."
-    return finding.wasOnlyQueued ? late + " They queued behind stuck requests." : late
+  private func lateness(in row: CauseRow) -> String {
+    row.late.map { " \(NumberFormat.count($0.count)) succeeded late." } ?? ""
   }
 
   /// Names a primary that its packet loss has fenced, which fails far more requests than the loss.
@@ -143,24 +155,26 @@ struct FindingText {
     let coalescing =
       2 * cache.coalesced > cache.misses && !hidesCause
       ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
-    if let cost, 2 * cost.baseline.share(\.unserved) > cost.actual.share(\.unserved) {
-      let queued = NumberFormat.count(finding.count(with: .queued))
-      return "\(cause.capitalizedFirst). Full queues held up or rejected \(queued) of these."
-        + coalescing
-    }
     let tier =
       present.failures.contains { $0.hasSameCause(as: finding) && $0.fillsQueues }
       ? queuedTier : nil
+    if let cost, 2 * cost.baseline.share(\.unserved) > cost.actual.share(\.unserved) {
+      let queued = NumberFormat.count(finding.count(with: .queued))
+      let queues = tier.map { "The \($0)'s full queues" } ?? "Full queues"
+      return "\(cause.capitalizedFirst). \(queues) held up or rejected \(queued) of these."
+        + coalescing
+    }
     return cause.capitalizedFirst + finding.sideEffect(tier: tier) + "." + coalescing
   }
 
   /// Says that a row has waiting requests, if others have failed. A count would lag behind the
   /// summary's, because a stall is explained only twice a second.
-  private func waiting(in finding: Diagnosis.Finding) -> String {
+  private func waiting(in row: CauseRow) -> String {
+    let finding = row.finding
     let waiting = finding.count(with: .stalled)
     guard !finding.isLate, waiting > 0, diagnosis.outcomes.failed > 0 else { return "" }
     let who =
-      waiting == finding.count
+      waiting == row.count
       ? plural(waiting, "It still waits", "These still wait") : "Some still wait"
     let crash = simulation.activeFaultTimelines.first { crash in
       crash.action.isCrash && finding.faults.contains { $0.host == crash.host && $0.at < crash.at }
@@ -191,20 +205,34 @@ struct FindingText {
   // MARK: The faults behind a cause
 
   /// The faults behind most of a finding's requests, and those behind its present ones.
-  private func faults(behind finding: Diagnosis.Finding) -> String {
+  private func faults(behind row: CauseRow) -> String {
+    let finding = row.finding
     let current = present.failures.first { $0.hasSameCause(as: finding) }
     let cleared = finding.faults.filter { fault in
       fault.isActive && current.map { present.isCleared(fault, of: $0) } == true
     }.map(\.action)
     let main = finding.blamedActions(simulation).filter { !cleared.contains($0) }
     let others =
-      (current?.blamedActions(simulation) ?? []) + (finding.kind == .noLeader ? lostVoters : [])
-    let labels = (main + others + bursts(during: finding)).map { $0.label(simulation) }.uniqued
+      [current, row.late].flatMap { $0?.blamedActions(simulation) ?? [] }
+      + (finding.kind == .noLeader ? lostVoters : [])
+    let labels = (main + others + bursts(during: finding) + slowdowns(behind: current)).map {
+      $0.label(simulation)
+    }.uniqued
     let isPartial = finding.hasOtherFaults && !main.isEmpty && labels.count == main.count
     guard isPartial else { return labels.joined(separator: ", ") }
     // A label such as "n1 loses 20% of its messages" can't follow an adverb.
     let names = main.map { $0.degradation == nil ? $0.label(simulation) : $0.noun(simulation) }
     return "mostly " + names.joined(separator: ", ")
+  }
+
+  /// The faults that slow a presently overloaded server, unless it would be as overloaded without them.
+  private func slowdowns(behind finding: Diagnosis.Finding?) -> [Action] {
+    guard let finding, finding.kind == .overloaded else { return [] }
+    return present.blame.omissions.filter { present.blame.isNeeded($0, for: finding.measure) }
+      .flatMap(\.actions).filter {
+        $0.degradation == .slow
+          && $0.host.flatMap(simulation.hostID).map(finding.hosts.contains) == true
+      }
   }
 
   /// The bursts that sent most of the requests with which TCP overflowed a queue.

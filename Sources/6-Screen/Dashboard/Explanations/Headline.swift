@@ -53,13 +53,15 @@ struct Headline {
     // A share that is too small to report alone can still be much of the sum.
     let areAlike = !kinds.isSubset(of: [.stale]) && 4 * min(failed, waited) > max(failed, waited)
     guard kinds.isSuperset(of: [.failed, .waited]) || areAlike else { return all }
-    return diagnosis.outcomes.harms(.failedOrWaited) + all.filter { $0.kind == .stale }
+    return diagnosis.outcomes.harms(.failedOrWaited).filter { $0.count > 0 }
+      + all.filter { $0.kind == .stale }
   }
 
   /// What clients get, in wordings from long to short.
   private var results: [Phrase] {
     let (outcomes, waiting) = (diagnosis.outcomes, diagnosis.stalledCount)
     if outcomes.total == 0, waiting == 0, simulation.isQuiet {
+      guard scene.disruptions.isEmpty else { return ["No requests."] }
       return [Phrase("The key ") + .key(".") + " lets you send requests by hand.", "No requests."]
     }
     let harms = harms

@@ -36,8 +36,16 @@ struct HeadlineState {
 
   /// Wordings for several faults that have no room for all of their names, such as `3 faults`.
   var counts: [String] {
-    guard faults.count > 1, !scene.hidesCause else { return [] }
+    guard !scene.hidesCause else { return [] }
     let count = counted(faults.count, "fault")
+    if !scene.isMeasuring, !faults.isEmpty, !endedCauses.isEmpty {
+      let ended = FaultText.brief(endedCauses, capitalized: true)
+      return [
+        "\(ended), \(counted(faults.count, "active fault"))",
+        "\(count), \(endedCauses.count) more ended",
+      ]
+    }
+    guard faults.count > 1 else { return [] }
     let blamed = faults.filter { fault in
       diagnosis.blamedFaults.contains { $0.number == fault.number }
     }
@@ -63,18 +71,24 @@ struct HeadlineState {
     ]
   }
 
-  /// The active faults must not take the blame for one that has just ended.
-  private var withEndedFaults: [String]? {
-    let blamed = diagnosis.blamedFaults.map(simulation.continuation)
+  private var blamed: [FaultTimeline] { diagnosis.blamedFaults.map(simulation.continuation) }
+
+  /// The faults that have ended, but are behind the present harm.
+  private var endedCauses: [FaultTimeline] {
     // Omitting an old crash can change a fork by chance, so a request must have run into it.
     let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
     let isOverloaded = diagnosis.mainFailures.contains { $0.kind == .overloaded }
-    let ended = blamed.filter { fault in
+    return blamed.filter { fault in
       guard let end = fault.endedAt else { return false }
       // No request runs into a load, which matters while it lasts and in the overload that it leaves.
       let isLoad = fault.action.record?.group == .load
       return met.contains(fault.number) || isLoad && (isOverloaded || end > diagnosis.start)
     }
+  }
+
+  /// The active faults must not take the blame for one that has just ended.
+  private var withEndedFaults: [String]? {
+    let ended = endedCauses
     guard !faults.isEmpty, !ended.isEmpty else { return nil }
     return naming(faults + ended)
       + (blamed.contains(where: \.isActive) ? [FaultText.brief(faults, capitalized: true)] : [])

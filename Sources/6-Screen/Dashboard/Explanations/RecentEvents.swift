@@ -48,10 +48,17 @@ enum RecentEvents {
         $0.at <= entry.at && $0.endedAt ?? simulation.now > entry.at
       }
     }
-    if case .detected(let fault, let time)? = entry.milestone, !fault.isPartition,
-      simulation.isDetectionSkewed(from: entry.at - time, to: entry.at)
-    {
-      return false
+    if case .detected(let fault, let time)? = entry.milestone {
+      let start = entry.at - time
+      let isRepeated = simulation.faults.contains {
+        $0.at == start && $0.action == fault && simulation.fault(repeatedBy: $0) != nil
+      }
+      if isRepeated
+        || !fault.isPartition && !fault.isCrash
+          && simulation.isDetectionSkewed(from: start, to: entry.at)
+      {
+        return false
+      }
     }
     return [.ring, .storage].contains(entry.kind)
       || entry.kind == .membership && simulation.settings.actsOnGossip

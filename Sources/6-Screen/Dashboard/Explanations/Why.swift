@@ -15,8 +15,10 @@ struct Why {
   /// The main causes of each harm. The largest harm comes first, because a single line explains only
   /// its first cause.
   private var groups: [[Diagnosis.Finding]] {
-    [
-      (diagnosis.mainFailures, diagnosis.outcomes.worst.share(\.unserved)),
+    let harmed =
+      diagnosis.mainLateRequests.isEmpty ? Harm.Kind.failedOrWaited.count : \Outcomes.unserved
+    return [
+      (diagnosis.mainFailures, diagnosis.outcomes.worst.share(harmed)),
       (diagnosis.mainLateRequests, diagnosis.outcomes.share(in: .late) ?? 0),
       (diagnosis.mainStaleReads, diagnosis.staleShare),
     ].sorted { $0.1 > $1.1 }.map(\.0).filter { !$0.isEmpty }
@@ -27,10 +29,23 @@ struct Why {
     scene.isMeasuring ? 1 : groups.joined().count + Self.failedQueries(simulation).count
   }
 
-  /// What the what-if runs add to the main cause, in wordings from long to short.
+  /// What newer requests or the what-if runs add to the main cause, in wordings from long to short.
   var remark: [Phrase] {
     guard !scene.isMeasuring, let main = groups.first?[0] else { return [] }
+    if let newest = newestFailure, !diagnosis.mainFailures.contains(where: newest.hasSameCause) {
+      return [
+        Phrase("Since \(NumberFormat.clock(diagnosis.end)): ") + .strong(newest.title(simulation))
+          + "."
+      ]
+    }
     return (WhatIfText(scene)?.remark(on: main) ?? []).map { Phrase($0) }
+  }
+
+  /// The main cause since the diagnosed requests, if far more have failed since.
+  private var newestFailure: Diagnosis.Finding? {
+    guard diagnosis.isWorsening else { return nil }
+    let since = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
+    return Diagnosis(simulation, slices: since).failures.first
   }
 
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
@@ -56,12 +71,7 @@ struct Why {
       }
       return lines + (isFull ? [] : queries)
     }
-    if diagnosis.isWorsening {
-      let newest = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
-      return Diagnosis(simulation, slices: newest).failures.prefix(1).map {
-        line([$0], width: width)
-      }
-    }
+    if let newestFailure { return [line([newestFailure], width: width)] }
     // The headline reports failed requests even when they are too rare to be colored.
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
       return [line([rare], width: width)]

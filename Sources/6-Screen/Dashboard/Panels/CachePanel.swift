@@ -101,7 +101,7 @@ enum CachePanel: Panel {
       canvas.text(1, y, "counting retries", .soft)
     } else if scene.failsReadsDespiteHits, !scene.isMeasuring {
       y += 1
-      canvas.text(1, y, "of reads reaching it", .soft)
+      canvas.text(1, y, "of reads that arrive", .soft)
     }
     return y + 1
   }

@@ -62,7 +62,7 @@ enum CostPanel: Panel {
       let missed = rows.filter { row in
         row.relevance >= .inEffect && !shown.contains { $0.at == row.at && $0.short == row.short }
       }.map(\.short).uniqued
-      let rest = hidden > missed.count ? " +\(hidden - missed.count)" : ""
+      let rest = hidden > missed.count ? ", \(hidden - missed.count) more" : ""
       let list =
         (1...2).contains(missed.count) ? "hidden: " + missed.joined(separator: ", ") + rest : nil
       let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? list ?? amount + " hidden" : "")

@@ -44,6 +44,13 @@ enum NodeMark {
       let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
       guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
         if node.state == .up, let degraded, !scene.hidesCause { return degraded }
+        // The bar has the leader's silence, but here it is the leader that waits.
+        if scene.settings.storage.engine == .raft, node.state == .up, !scene.hidesCause,
+          !scene.leaders.leads.isEmpty,
+          !scene.situation.isPartitioned
+        {
+          return .bold("? acks late", .stale)
+        }
         // A Raft follower's silence can have begun with its leader's, and any node's with the voters'.
         let length =
           scene.settings.storage.engine == .raft || scene.votersLackMajority

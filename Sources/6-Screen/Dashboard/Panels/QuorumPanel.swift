@@ -121,6 +121,9 @@ enum QuorumPanel: Panel {
   private static func summary(of engine: EngineRecord, _ scene: Scene) -> String {
     let word = scene.leaders.word
     if scene.settings.storage.engine == .primaryReplica, scene.leaders.isSplit {
+      if case let deposed = scene.leaders.nodes(claims: true), deposed.count == 1 {
+        return "the deposed \(scene.name(deposed[0])) still acts as \(word)"
+      }
       let most = scene.simulation.replicaGroups.map {
         $0.count { $0.role == .primary && $0.isServing }
       }.max()!
@@ -302,7 +305,9 @@ enum QuorumPanel: Panel {
           .bold("≈ gray \(scene.leaders.word)", .failed)
         // Where requests fail, a check mark needs a measurement of this key's.
         case (true, true) where served == nil && isFailing:
-          .soft(isQuorum && needed > 0 && !isLocal ? "(needs \(needed))" : "")
+          .soft(
+            isQuorum && needed > 0 && !isLocal
+              ? "(\(reached < needed ? means : "needs \(needed)"))" : "")
         case (true, true):
           served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)

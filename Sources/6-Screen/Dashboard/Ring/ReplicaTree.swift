@@ -29,9 +29,14 @@ struct ReplicaTree {
   init(_ scene: Scene, _ marks: RingMarks, _ glyphs: Glyphs) {
     (self.scene, self.marks) = (scene, marks)
     let group = marks.model.target.ranges[0].shard?.group ?? 0
+    func mark(_ role: Mark, of host: NodeID) -> Mark {
+      scene.simulation.host(host).state == .frozen && !scene.hidesCause
+        ? Mark(glyph: role.glyph, word: "frozen", style: role.style) : role
+    }
     let raft = scene.simulation.raftGroups.dropFirst(group).first?.servers.map {
       Member(
-        host: $0.host, mark: Words.server($0, glyphs), leads: $0.state == .leader,
+        host: $0.host, mark: mark(Words.server($0, glyphs), of: $0.host),
+        leads: $0.state == .leader,
         entries: $0.lag.map { Int($0) })
     }
     members =
@@ -41,7 +46,8 @@ struct ReplicaTree {
         // A fenced primary holds writes that it can't commit, which is not lag.
         let isFenced = isPrimary && $0.isReady && !$0.isServing
         return Member(
-          host: $0.host, mark: Words.server($0, glyphs, leader: scene.leaders.word),
+          host: $0.host,
+          mark: mark(Words.server($0, glyphs, leader: scene.leaders.word), of: $0.host),
           leads: isPrimary && $0.isServing, isPrimary: isPrimary,
           entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
       }

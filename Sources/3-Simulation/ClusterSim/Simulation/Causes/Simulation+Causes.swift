@@ -176,7 +176,11 @@ extension Simulation.State {
       let servers = webTier.balancers[Int(world.hosts[balancer.index].location)].servers.map(\.host)
       return noServer(among: servers, from: balancer, inquiry)
     default:
-      return timeoutCause(of: operation, early) ?? timeoutCause(of: operation, inquiry)
+      // A coordinator has long stopped using the dead replica that an old request still waits for.
+      let stuck =
+        operation.attempt == 0 && operation.stallCause?.isBlocking == true
+        ? operation.stallCause : nil
+      return timeoutCause(of: operation, early) ?? stuck ?? timeoutCause(of: operation, inquiry)
         ?? operation.earlierCause ?? retransmissionCause(of: operation) ?? operation.stallCause
         ?? Cause(.timeout)
     }
@@ -244,7 +248,11 @@ extension Simulation.State {
       return behind
     }
     for host in route.dropFirst().reversed() where hasQueue(host) {
-      if let cause = backlog(at: host) { return cause }
+      guard let cause = backlog(at: host) else { continue }
+      let isLater = injected.activeFaults.contains {
+        $0.timeline.number == cause.fault && $0.timeline.at.nanoseconds > inquiry.until
+      }
+      if !isLater { return cause }
     }
     if let cause = likeliest(of: obstacles, inquiry) ?? behind { return cause }
     // A tier such as the CDN fetches from the web servers with a request of its own.

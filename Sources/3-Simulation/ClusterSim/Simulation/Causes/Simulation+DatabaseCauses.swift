@@ -67,12 +67,16 @@ extension Simulation.State {
       if world.settings.storage.quorum == .sloppy, reason != .notEnoughReplicas,
         !level.isLocationAware
       {
-        return inquiry.pick(unnoticed) ?? (reason == nil ? nil : newest)
+        return inquiry.pick(unnoticed) ?? hiddenTrouble(
+          from: coordinator, to: world.storageNodes, inquiry) ?? (reason == nil ? nil : newest)
       }
       // A coordinator that settles for a partial quorum waits only for a replica whose absence it
       // hasn't noticed, and rejects a request only if it has no replica at all.
       let isPartial = world.settings.storage.partialQuorum && !lacksLocation
-      if isPartial, missing.count < replicas.count { return inquiry.pick(unnoticed) ?? newest }
+      if isPartial, missing.count < replicas.count {
+        return inquiry.pick(unnoticed) ?? hiddenTrouble(from: coordinator, to: replicas, inquiry)
+          ?? newest
+      }
       let cause = noQuorum(missing, spare: spare, inquiry)
       return (isPartial || spare == replicas.count - 1) && !lacksLocation
         ? cause.with(.noReplica) : cause
@@ -85,7 +89,10 @@ extension Simulation.State {
     // While a key moves, a write may also have to wait for the key's new replicas.
     let next = inquiry.kind == .write ? world.pendingReplicas(of: inquiry.key) : []
     let incoming = self.troubles(from: coordinator, to: next, inquiry)
-    if var cause = inquiry.pick(incoming.filter(\.isBlocking)),
+    // A replica that is leaving no longer makes up for a missing one.
+    let isMoving = inquiry.kind == .write && world.pendingPlacement != nil
+    if var cause = inquiry.pick(incoming.filter(\.isBlocking))
+      ?? (isMoving ? inquiry.pick(missing) : nil),
       !world.isAvailableOnRing(.write, key: inquiry.key, location: Int(location))
     {
       cause.traits.insert(.moving)
@@ -350,6 +357,18 @@ extension Simulation.State {
     -> [Cause]
   {
     hosts.compactMap { trouble(from: sender, to: $0, inquiry) }
+  }
+
+  /// Finds a lossy or gray host, which a coordinator goes on using because its heartbeats arrive.
+  private mutating func hiddenTrouble(from sender: NodeID, to hosts: [NodeID], _ inquiry: Inquiry)
+    -> Cause?
+  {
+    let hidden = troubles(from: sender, to: hosts, inquiry).filter {
+      $0.kind == .packetLoss
+        || $0.kind == .unresponsive && world.hosts[$0.host!.index].gray
+          && world.hosts[$0.host!.index].isRunning
+    }
+    return inquiry.pick(hidden)
   }
 
   /// Picks the fault to blame for a missing quorum. It prefers a fault whose removal would restore

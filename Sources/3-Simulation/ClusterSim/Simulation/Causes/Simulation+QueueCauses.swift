@@ -281,8 +281,17 @@ extension Simulation.State {
         {
           triggering.append(cause)
         }
-        // A faulty link can also add load, because clients retry the requests that fail on it.
-        if world.settings.client.retries > 0, fault.timeline.at <= start { shifting.append(cause) }
+        // A faulty link can also add load, because clients retry the requests that fail on it, or
+        // have fewer nodes to send them to.
+        let hidesNodes =
+          kind == .storage && isActive
+          && world.storageNodes.contains {
+            world.hosts[$0.index].location == world.hosts[host.index].location
+              && fault.obstacle(from: client, to: $0) == .unreachable
+          }
+        if world.settings.client.retries > 0 || hidesNodes, fault.timeline.at <= start {
+          shifting.append(cause)
+        }
       }
     }
     let trigger = burst ?? inquiry.pick(triggering)
