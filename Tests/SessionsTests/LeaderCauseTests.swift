@@ -207,4 +207,9 @@ import Testing
     var screen = try ScriptedScreen(product: "consul", nodes: "east=3,west=3", "workload.rate=600")
     screen.expect("+6 L +3 B +9", says: ["? acks late"], not: ["? silent"])
   }
+
+  @Test func slowVoter_isNotBlamedForAnElectionThatHasYetToBegin() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "a=2,b=1")
+    screen.expect("+10 K +3 Down S +3", says: ["Leader unavailable"], not: ["(n2 slow)"])
+  }
 }

@@ -318,4 +318,11 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "rolling-restart")
     screen.expect("+2 D +12", says: ["avoids planned kill n1"])
   }
+
+  @Test func lossyNodeBehindAPartition_explainsNothing() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "3")
+    screen.expect(
+      "+11 P Enter +3 Down Down L +5", says: ["Every key still has"],
+      not: ["TCP", "heartbeats continue"])
+  }
 }

@@ -175,10 +175,12 @@ struct DiagramBox {
         canvas.phrase(0, 0, names)
         return 1
       }
+      // Without a name, a figure reads as that of the tier.
+      let busiest = machines.compactMap(\.utilization).max()
       let label: Phrase =
         selectedMachine != nil && !isCramped
         ? name(featured)
-        : Phrase(featured.utilization.map(Self.percent) ?? "")
+        : Phrase(busiest.map(Self.percent) ?? "")
       canvas.inside(canvas.bounds.inset(right: label.columns + 1)) { drawColumns(&$0) }
       canvas.phraseRight(canvas.width, 0, label)
       return 1

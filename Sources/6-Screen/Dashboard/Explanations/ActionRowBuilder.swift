@@ -166,6 +166,8 @@ struct ActionRowBuilder {
       return
     }
     row.costs.insert(Phrase(reason), at: 1)
+    // The reason can take the room of "lasted".
+    if !faults.contains(where: \.isActive) { notes.append("ended") }
   }
 
   /// Another action that both runs have, and without which the cost would be misread.

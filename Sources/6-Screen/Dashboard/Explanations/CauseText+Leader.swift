@@ -198,12 +198,16 @@ extension CauseText {
     return ["\(pendingFailover), and then there is \(lack)"] + wordings
   }
 
-  /// Names the faults of the groups' running voters, which can keep an election from succeeding.
+  /// Names the faults of the groups' running voters, if the what-if runs show that they delay the election.
   private func hamperedVoters(_ unreplaced: [Leadership]) -> String {
     let voters = unreplaced.flatMap { scene.promises.rules(ofGroup: $0.group - 1).votingMembers }
       .map(simulation.host).filter { $0.state == .up }.map(\.name)
+    let blame = scene.diagnosis.blame
+    let needed = blame.omissions.filter { blame.isNeeded($0, for: finding.measure) }.flatMap(
+      \.faults)
     let others = scene.disruptions.filter { fault in
-      fault.host.map(voters.contains) == true && !faults.contains { $0.number == fault.number }
+      fault.host.map(voters.contains) == true && needed.contains(fault.number)
+        && !faults.contains { $0.number == fault.number }
     }
     return others.isEmpty ? "" : " (\(FaultText.brief(others)))"
   }

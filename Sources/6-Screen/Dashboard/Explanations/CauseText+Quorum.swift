@@ -319,7 +319,9 @@ extension CauseText {
       return ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
     }
     // With a leader on each side, each waits for the other side's nodes.
-    if isPartition, finding.hosts.contains(where: { !simulation.reachable(finding.hosts[0], $0) }) {
+    let working = finding.hosts.map(simulation.host).filter { $0.state == .up && !$0.gray }.map(
+      \.id)
+    if isPartition, working.contains(where: { !simulation.reachable(working[0], $0) }) {
       let wait = "writes waited for replicas across the partition"
       let rest = faults.filter { !$0.action.isPartition }
       let others = rest.isEmpty ? "" : " (also \(FaultText.brief(rest)))"

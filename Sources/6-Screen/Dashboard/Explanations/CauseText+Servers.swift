@@ -9,7 +9,6 @@ extension CauseText {
     let isOneGroup = settings.storage.engine == .raft && scene.leaders.groups == 1
     let isRing =
       settings.storage.engine == .leaderless && !settings.storage.countsLocalReplicas
-
     let needed =
       isOneGroup ? scene.rules.votesNeeded : min(scene.promises.r ?? 0, scene.promises.w ?? 0)
     guard isOneGroup || isRing, needed > 1, !scene.blockingFaults.isEmpty,

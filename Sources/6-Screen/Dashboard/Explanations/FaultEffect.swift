@@ -35,8 +35,11 @@ enum FaultEffect {
     switch fault.action {
     case .burst, .hotKey, .coldCache: return nil
     case .fault(_, let host, _):
-      let isUp = simulation.hostID(named: host).map(simulation.host)?.state == .up
-      return isUp ? "heartbeats continue" : nil
+      guard let id = simulation.hostID(named: host), simulation.host(id).state == .up else {
+        return nil
+      }
+      let isHeard = scene.nodes.allSatisfy { simulation.reachable(id, $0.id) }
+      return isHeard ? "heartbeats continue" : nil
     default: break
     }
     // After an earlier fault, the nodes may already be marked down.

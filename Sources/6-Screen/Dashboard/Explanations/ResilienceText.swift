@@ -54,7 +54,8 @@ struct ResilienceText {
         let state = host.kind == .storage ? "off the ring" : "out of service"
         return ["\(host.name) is \(state), so it gets no requests."]
       }
-      if case .fault = fault.action, host.state == .up, !host.gray {
+      let isReached = simulation.clientHosts.contains { simulation.reachable($0, id) }
+      if case .fault = fault.action, host.state == .up, !host.gray, isReached {
         return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault, on: host)
       }
       if host.kind == .storage { return redundancy(fault) }
