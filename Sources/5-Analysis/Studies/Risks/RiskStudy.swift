@@ -298,12 +298,14 @@ public struct RiskStudy {
       isRising: outage?.isRising == true)
   }
 
+  /// The stale reads beside the failures, if they outnumber or outlast them.
   private func staleReads(in trial: Trial) -> WorstHarm? {
-    let all = trial.slices.reduce(Outcomes(), +)
-    guard trial.cost!.worstHarm?.kind != .stale, all.stale > all.failed + all.waited,
+    guard let worst = trial.cost!.worstHarm, worst.kind != .stale,
       let harm = worstHarm(in: trial, among: [.stale]), harm.kind == .stale
     else { return nil }
-    return harm
+    let all = trial.slices.reduce(Outcomes(), +)
+    let outlast = harm.until == nil && worst.until != nil
+    return outlast || all.stale > all.failed + all.waited ? harm : nil
   }
 
   /// The hazards of a failover count only if there was one, or if the cluster still needs one.

@@ -138,13 +138,10 @@ extension Simulation.State {
     of operation: Operation, _ reason: FailureReason, at site: FailureSite?
   ) -> Cause {
     let inquiry = Inquiry(operation)
-    // Don't blame a fault that began after the request was already overdue, because something else
-    // must have delayed the request. A coordinator gives up much sooner than a client.
+    // Don't blame a fault that began after the request was already slow, because something else
+    // must have delayed the request.
     var early = inquiry
-    let overdue = min(Outcomes.stallAfter, world.settings.client.timeout).nanoseconds / 2
-    if operation.attempt == 0 {
-      early.until = operation.invoked + (site == nil ? overdue : Outcomes.slowAfter.nanoseconds)
-    }
+    if operation.attempt == 0 { early.until = operation.invoked + Outcomes.slowAfter.nanoseconds }
     let location = Int(operation.location)
     switch (reason, site) {
     case (.overloaded, let site?):
@@ -210,7 +207,7 @@ extension Simulation.State {
     let needed =
       [NodeID(operation.server), reporter ?? coordinator].compactMap { $0 } + operation.route.hosts
       + groups.servers.replicaNodes(of: operation.key, world)
-    let hosts = needed.filter { world.reachable(client, $0) }
+    let hosts = needed.filter { world.reachable(client, $0) && !wasDown($0, at: operation.invoked) }
     for fault in faults(since: (world.now - Self.aftermath).nanoseconds) {
       if let host = hosts.first(where: { fault.obstacle(from: client, to: $0) == .packetLoss }) {
         return Cause(.packetLoss, host: host, fault: fault.timeline.number)
