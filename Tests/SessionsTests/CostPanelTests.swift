@@ -111,6 +111,37 @@ import Testing
     screen.expect("+2 Y +4", says: ["Generic model", "first 3.0s", "Why", "Without gray n1"])
   }
 
+  /// Without the kill, the later burst turns some of the same requests' waits into failures.
+  @Test func waitsThatALaterActionEnds_areOneShare() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "3", "workload.rate=600")
+    screen.expect("+10 L +9 K +8 B +7", says: ["failed or waited 33% → 0%"])
+  }
+
+  @Test func oppositeTradeoff_saysSinceWhen_ifItHasLostWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+4 Down Down K +9 P Enter +9", says: ["With a at 00:13"])
+  }
+
+  @Test func killThatPreventsAPlannedFreeze_saysWhatTheOtherRunHas() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("metastable", folder: nil))
+    screen.expect("+9 K +19", says: ["With the freeze at 00:20"], not: ["Without kill n1"])
+  }
+
+  @Test func hotKeyThatReplacesAPlannedOne_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+10 H +5", says: ["replaces a worse one", "(planned, replaced)"])
+  }
+
+  @Test func singleNode_isOfferedNoPartition() throws {
+    var screen = try ScriptedScreen(builtIn: "cache-metastable")
+    screen.expect("+3", says: ["kill n1"], not: ["partition the network"])
+  }
+
+  @Test func harmlessAction_givesWayToAHarmfulOne() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("etcd-stale", folder: nil))
+    screen.expect("+4 Y +6 H +8", says: ["hidden: hot key"])
+  }
+
   @Test func shortestWordingOfLosses_hasTheirTotal() throws {
     var screen = try ScriptedScreen(builtIn: "split-brain")
     _ = screen.text(after: "+15")

@@ -10,7 +10,7 @@ import Testing
   @Test func burst_keepsItsFailures_whenAHotKeyOutlastsIt() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect(
-      "+4 B +12 Down K +3 w", says: ["(burst x5, hot key)"],
+      "+4 B +12 Down K +3 w", says: ["(burst x5 and hot key)"],
       not: ["include that overload", "(kill n2). That filled"])
   }
 
@@ -81,7 +81,7 @@ import Testing
 
   @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "3", "workload.rate=600")
-    screen.expect("+9 Down K +7 Down K +2 P Enter +2", says: ["waited, but fewer since."])
+    screen.expect("+9 Down K +7 Down K +2 P Enter +2", says: ["waited, but far fewer since 00:"])
   }
 
   /// The only majority needs followers with 460 conflicting entries, at a round trip of 18ms.

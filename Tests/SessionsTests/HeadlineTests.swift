@@ -17,6 +17,12 @@ import Testing
     screen.expect("+2 Down K +7 a +3", says: ["n2 down, but the cache is the bottleneck"])
   }
 
+  @Test func lull_isDatedOnASmallScreenToo() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("bounded-cache", folder: nil))
+    screen.expect("+2 L +8 Down Y +8 P Enter +2", says: ["and far more since 00:19"])
+    screen.expect("w", says: ["What-if runs (noisy)"])
+  }
+
   @Test func fewWrites_areCounted() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
     let text = screen.text(after: "+7 B +4 Down L +7")
@@ -91,6 +97,6 @@ import Testing
 
   @Test func oneLaterFailure_doesNotReviveThoseThatEnded() throws {
     var screen = try ScriptedScreen(builtIn: "cache-loss")
-    screen.expect("+8 K +6 Y +9", says: ["failed, but fewer since"])
+    screen.expect("+8 K +6 Y +9", says: ["failed, but far fewer since"])
   }
 }

@@ -184,7 +184,7 @@ import Testing
 
   @Test func fencingByPacketLoss_isNamedWhileMeasuring() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+10 L +9 H +2 w", says: ["n1 is fenced until"])
+    screen.expect("+10 L +9 H +2 w", says: ["fenced until it can renew"])
   }
 
   @Test func leaderThatSteppedDownInOneGroup_isNotCalledUnreachable() throws {
@@ -200,7 +200,13 @@ import Testing
 
   @Test func leadersOnBothSides_waitForEachOthersNodes() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "east=3,west=3", "workload.rate=600")
-    screen.expect("+3 P Enter +4 Down L +5 w", says: ["both sides"], not: ["n1 and n5"])
+    screen.expect("+3 P Enter +4 Down L +5 w", says: ["across the partition"], not: ["n1 and n5"])
+  }
+
+  @Test func followerOfALeaderWithoutAMajority_hasALeader() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("etcd-stale", folder: nil))
+    let text = screen.text(after: "+8 Down L +3 P Enter +3 Down K +4")
+    #expect(text.contains(/n4 [^a-z\n]*· follower/), "\(text)")
   }
 
   @Test func followersThatALossyLeaderDoesNotHear_areNotCalledSilent() throws {

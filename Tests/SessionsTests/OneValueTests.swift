@@ -77,7 +77,7 @@ import Testing
     var cache = try ScriptedScreen(builtIn: "write-back-loss")
     cache.expect("+4 B +4 P Enter +8 w", says: ["had been lost (kill c-east)"])
     var web = try ScriptedScreen(builtIn: "web-tier")
-    web.expect("+2 B +3 A +5 Down Down K +8 w", says: ["(kill n3, kill web2)"])
+    web.expect("+2 B +3 A +5 Down Down K +8 w", says: ["(kill n3 and kill web2)"])
   }
 
   /// The heal comes just as the old primary's failure detector is about to be asked.
@@ -322,7 +322,7 @@ import Testing
     var screen = try ScriptedScreen(lesson: "who-scales-when")
     let text = screen.text(after: "Enter + +30 Enter Enter + +12 w")
     let headline = try #require(text.firstMatch(of: /(\d+%) of requests are failing/), "\(text)")
-    let cause = try #require(text.firstMatch(of: /Service overloaded +[\d,]+ +(\d+%)/), "\(text)")
+    let cause = try #require(text.firstMatch(of: /Service overloaded +(\d+%)/), "\(text)")
     #expect(cause.1 == headline.1)
   }
 
@@ -344,7 +344,7 @@ import Testing
 
   @Test func ring_countsAGrayNodeAgainstTheQuorum() throws {
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    screen.expect("+17 Y +2 Down K +4", says: ["100% no writes"])
+    screen.expect("+17 Y +2 Down K +4", says: ["100% no quorum", "n1 is gray"])
   }
 
   @Test func handfulOfKeys_isCountedOnTheRing() throws {

@@ -26,6 +26,33 @@ import Testing
     screen.expect("+6 P Down Enter +5 K +14", says: ["but n1 and n3 are down"])
   }
 
+  @Test func partitionWhoseOnlySideIsDead_takesNoReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "power-failure")
+    screen.expect(
+      "+2 Y +6 Down Down K +5 P Enter +4", says: ["but n1 has a gray failure and n3 is down"])
+  }
+
+  @Test func partition_isNotSaidToBringMoreRequests() throws {
+    var screen = try ScriptedScreen(builtIn: "bigger-server")
+    screen.expect("+5 P Enter +5 H +3 P Enter +6", says: ["overloaded"], not: ["so more requests"])
+  }
+
+  /// About as many fail without the kill, when the popular key expires during the burst.
+  @Test func queuesThatHaveJustFilled_areNotBlamedOnAKill() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+6 B +2 K +2", says: ["Full queues"], not: ["No response: n1 is down"])
+  }
+
+  @Test func deadNode_losesNoMessages() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=3,b=2", "workload.rate=600")
+    screen.expect("+10 L +2 K +8 P Enter +2", says: ["Server unreachable"], not: ["Packet loss"])
+  }
+
+  @Test func nodeThatIsSlowAgain_isNotSaidToHaveRecovered() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+12 B +4 Down Down S +7 S +9", says: ["Replica lag"], not: ["no longer slow"])
+  }
+
   @Test func remotePartition_takesNoLocalReplica() throws {
     var screen = try ScriptedScreen(builtIn: "global-write")
     screen.expect("+20 Down Y +5 w", says: ["No local replica"], not: ["partitioned and n2"])
@@ -40,7 +67,7 @@ import Testing
   @Test func lostQuorum_keepsItsFaultsAfterAChange() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
     screen.expect(
-      "+5 Down K +4 P Enter +6", says: ["No quorum: the network is partitioned and n2 is down"])
+      "+5 Down K +4 P Enter +6", says: ["No quorum: ", "(n2 is down)"])
     screen.expect("w", says: ["fenced (kill n2)"])
   }
 
@@ -85,7 +112,7 @@ import Testing
   @Test func causeThatIsAsBadWithoutTheLatestFault_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "a=3")
     screen.expect(
-      "+3 L +4 Y +2", says: ["Without gray n1, 100% of requests take over 1s (packet loss)."])
+      "+3 L +4 Y +2", says: ["Without gray n1, 100% of requests wait: packet loss"])
   }
 
   @Test func readsThatWaitAtTheCDN_haveTheCauseBehindIt() throws {
@@ -102,7 +129,7 @@ import Testing
 
   @Test func settingThatMultipliesTheHarmOfAFault_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+2 Y +23", says: ["Worse with cache.bound = 1.25."])
+    screen.expect("+2 Y +23", says: ["Without cache.bound = 1.25, "])
   }
 
   @Test func burstOnAHotKey_isNamed() throws {
@@ -118,7 +145,7 @@ import Testing
   /// The hot key is cleared first, so the kill is at first tried only together with it.
   @Test func faultThatMakesItWorse_isNamedAfterAHarmlessOne() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=3,b=2")
-    screen.expect("+5 H +9 Down Down K +5 Down Y +8", says: ["Worse with n3 down."])
+    screen.expect("+5 H +9 Down Down K +5 Down Y +8", says: ["Without kill n3"])
   }
 
   @Test func hotKeyThatHasJustEnded_isInThePast() throws {
@@ -196,7 +223,7 @@ import Testing
 
   @Test func killThatMakesQuorumsWaitForASlowNode_isNamed() throws {
     var screen = try ScriptedScreen(small: Catalog.find("read-write-back", folder: nil))
-    screen.expect("+3 S +2 Down Down K +8", says: ["Slow responses", "Worse with n3 down"])
+    screen.expect("+3 S +2 Down Down K +8", says: ["Slow responses", "Without kill n3, 0%"])
   }
 
   @Test func overlappingBursts_haveOneSize() throws {
@@ -230,7 +257,7 @@ import Testing
 
   @Test func outageOfTheLastSecond_isInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+10 H +3 Y +4", says: ["failed, and far more since."])
+    screen.expect("+10 H +3 Y +4", says: ["failed, and far more since 00:"])
   }
 
   @Test func overloadBeforeAnEarlyFault_isNamed() throws {
@@ -273,7 +300,7 @@ import Testing
     var small = try ScriptedScreen(product: "cassandra", nodes: "3")
     small.expect("+2 D +9", says: ["only 2 nodes"])
     var sparse = try ScriptedScreen(builtIn: "default", "workload.keys=5")
-    sparse.expect("+2 K +2", says: ["% of the ring", "lost a replica"], not: ["% of keys"])
+    sparse.expect("+2 K +2", says: ["% of ring", "lost a replica"], not: ["% of keys"])
   }
 
   @Test func conflictsThatABurstAdds_outrankAHarmlessSlowNode() throws {
@@ -333,13 +360,12 @@ import Testing
 
   @Test func partitionThatLeavesOnlyALossyNode_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "power-failure")
-    screen.expect("+12 L +5 P Enter +8 Down Down K +9", says: ["Worse with partition, n3 down"])
+    screen.expect("+12 L +5 P Enter +8 Down Down K +9", says: ["Without the partition and kill n3"])
   }
 
   @Test func faultThatAddsNothingToFullQueues_hasItsWhatIf() throws {
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
-    let text = screen.whyText(after: "+2 A +14 L +7")
-    #expect(text.contains("% without lossy n1"), "\(text)")
+    #expect(screen.whatIfs(after: "+2 A +14 L +7")["without lossy n1"] != nil)
   }
 
   /// The scenario splits the key at 20s, after the diagnosed requests.

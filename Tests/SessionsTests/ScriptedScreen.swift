@@ -80,6 +80,16 @@ struct ScriptedScreen {
     return lines.joined(separator: " ").split(separator: " ").joined(separator: " ")
   }
 
+  /// The rows of the table of what-if runs in `w` after these keys, by the runs' names.
+  mutating func whatIfs(after keys: String) -> [String: (percents: [Double], cause: String)] {
+    let row = /│ {4}((?:the real run|with|if )\S*(?: \S+)*)((?: +[\d.]+%)+) *([^│]*)│/
+    let rows = text(after: keys + " w").matches(of: row).map { match in
+      let percents = match.2.split(separator: " ").map { Double($0.dropLast())! }
+      return (String(match.1), (percents, match.3.split(separator: " ").joined(separator: " ")))
+    }
+    return Dictionary(uniqueKeysWithValues: rows)
+  }
+
   mutating func expect(
     _ keys: String, says wanted: [String], not unwanted: [String] = [],
     sourceLocation: SourceLocation = #_sourceLocation

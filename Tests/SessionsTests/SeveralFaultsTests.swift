@@ -15,9 +15,9 @@ import Testing
   /// The dead node's clients move to the gray one.
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
-    screen.expect("+2 Y +8 Down K +4", says: ["Worse with n2 down.", "◐ looks alive"])
+    screen.expect("+2 Y +8 Down K +4", says: ["Without kill n2, ", "◐ looks alive"])
     let text = screen.whyText(after: "")
-    #expect(text.contains("(n1 gray failure)") && text.contains("% without kill n2"), "\(text)")
+    #expect(text.contains("(gray n1)") && text.contains(/without kill n2 \d+%/), "\(text)")
   }
 
   /// Without either kill, the partition would still leave no side a quorum.
@@ -190,7 +190,7 @@ import Testing
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
     #expect(text.contains(/am\S* \d+% stale +eu\S* \d+% \w+ +asia \d+% stale/), "\(text)")
     screen.expect(
-      "w", says: ["Now: the network is partitioned, so some keys", "reachable local replica"])
+      "w", says: ["Now: the network is partitioned, so some keys", "local replica."])
   }
 
   @Test func promotedLeader_saysWhomItWaitsFor() throws {
@@ -220,7 +220,7 @@ import Testing
     screen.expect(
       "+2 S +2 P Enter +9",
       says: ["No replica responds", "11 alive, 9 unreachable"])
-    screen.expect("w", says: ["side of the partition"], not: ["down or"])
+    screen.expect("w", says: ["no working replica on their side"], not: ["down or"])
   }
 
   @Test func everyPartitionedNode_hasItsMark_andAPlannedKillKeepsTheEarlierCause() throws {

@@ -19,7 +19,7 @@ import Testing
   func shares_areThoseOfTheHistoryOfASeparateRun(index: Int) throws {
     let (scenario, keys, omissions) = Self.cases[index]
     var screen = try ScriptedScreen(builtIn: scenario)
-    let text = screen.whyText(after: keys)
+    let table = screen.whatIfs(after: keys)
     let run = screen.simulation
     let diagnosis = Diagnosis(run)
     var configuration = run.configuration
@@ -29,21 +29,22 @@ import Testing
         TimedAction(at: run.pastActions[$0].at, action: run.pastActions[$0].action)
       }
       let history = try ExportedHistory(configuration, actions, until: run.now + .seconds(2))
-      let expected = history.percent(
-        "failed or waited", of: "requests", in: diagnosis.start.seconds..<diagnosis.end.seconds)
-      let shown = text.matches(of: /([\d.]+)% without ([a-z0-9 ]+[a-z0-9])/).first { $0.2 == name }
-      let share = try #require(shown.flatMap { Double($0.1) }, "\(name): \(text)")
-      #expect(abs(share - expected) <= 1, "\(name): \(text)")
+      let period = diagnosis.start.seconds..<diagnosis.end.seconds
+      let shown = try #require(table["without " + name], "\(table)").percents
+      for (measure, share) in zip(diagnosis.measures, shown) where measure != .stale {
+        let requests = measure.harm(in: diagnosis.outcomes).requests?.plural ?? "requests"
+        let expected = history.percent("failed or waited", of: requests, in: period)
+        #expect(abs(share - expected) <= 1, "\(name): \(table)")
+      }
     }
   }
 
   /// Either fault alone makes every quorum need the lossy n1.
   @Test func faultsThatStandInForEachOther_areOmittedTogether() throws {
     var screen = try ScriptedScreen(builtIn: "power-failure")
-    let text = screen.whyText(after: "+12 L +5 P Enter +8 Down Down K +9")
-    #expect(
-      text.contains("100% without the partition") && text.contains(/[1-4]\d% with neither/),
-      "\(text)")
+    let table = screen.whatIfs(after: "+12 L +5 P Enter +8 Down Down K +9")
+    #expect(table["without the partition"]?.percents == [100], "\(table)")
+    #expect(table["without the partition and kill n3"]?.percents[0] ?? 100 < 50, "\(table)")
   }
 
   @Test func scenariosOwnOverload_isNotBlamedOnAKeyThatWasHot() throws {
@@ -53,12 +54,12 @@ import Testing
 
   @Test func partitionThatConcentratesAHotKey_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+5 B +9 P Enter +3 Down Down Down L +3", says: ["Worse with partition"])
+    screen.expect("+5 B +9 P Enter +3 Down Down Down L +3", says: ["Without the partition"])
   }
 
   @Test func slowReplicaBehindStaleReads_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
-    screen.expect("+9 Down L +3 P Down Enter +2", says: ["Replica lag", "Worse with n3 slow"])
+    screen.expect("+9 Down L +3 P Down Enter +2", says: ["Replica lag", "Without slow n3"])
   }
 
   @Test func staleReadsOfAHealthyCluster_areNotBlamedOnAFault() throws {
@@ -78,24 +79,26 @@ import Testing
   @Test func promotionThatAFaultPrevents_happensWithoutIt() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect("+3 Down K +9 P Enter +6 K +8", says: ["100% of requests"], not: ["repeats"])
-    screen.expect("w", says: ["% without kill n2"], not: ["100% without kill n2"])
+    let table = screen.whatIfs(after: "")
+    #expect(table["without kill n2"]?.percents[0] ?? 100 < 100, "\(table)")
   }
 
-  @Test func barAndSentence_haveOneValue() throws {
+  @Test func barAndTable_haveOneValue() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
     let dashboard = screen.text(after: "+5 P Enter +3 Down Y +3 K +5")
     let bar = try #require(
       dashboard.firstMatch(of: /stayed gray[^\n]* (\d+)% failed/), "\(dashboard)")
-    let dialog = screen.text(after: "w")
-    let sentence = try #require(
-      dialog.firstMatch(of: /(\d+)%[\s│]+if[^%]*stayed/), "\(dialog)")
+    let table = screen.whatIfs(after: "")
+    let row = try #require(table.first { $0.key.hasSuffix("stayed gray") }, "\(table)").value
     // The bar has only the reads, which are 98% of the requests.
-    #expect(abs(Int(bar.1)! - Int(sentence.1)!) <= 1, "\(dashboard)")
+    #expect(abs(Double(bar.1)! - row.percents[0]) <= 1, "\(dashboard)")
   }
 
   @Test func endedFaultUnderPacketLoss_isNotBlamedByChance() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+12 S +6 H +8 L +4 w", says: ["0% without lossy n1"], not: ["(ended)"])
+    let table = screen.whatIfs(after: "+12 S +6 H +8 L +4")
+    #expect(table["without lossy n1"]?.percents[0] == 0, "\(table)")
+    #expect(!table.keys.contains { $0.hasPrefix("without slow n3") }, "\(table)")
   }
 
   @Test func lessonThatHidesItsFault_hasNoWhatIfRuns() throws {
@@ -117,7 +120,7 @@ import Testing
 
   @Test func faultsThatAreEachEnough_areBothNamed() throws {
     var screen = try ScriptedScreen(builtIn: "metastable")
-    screen.expect("+3 L +3 S +8", says: ["Either slow n1 or lossy n1"])
+    screen.expect("+3 L +3 S +8", says: ["Without lossy n1 and slow n1"])
   }
 
   @Test func harmlessKill_doesNotDisplaceThePartitionFromWhy() throws {
@@ -129,19 +132,19 @@ import Testing
   /// Under packet loss, any other order of the planned kill's events gives other figures.
   @Test func whatIfAfterAPlannedFault_isTheRunWithoutTheKey() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    let text = screen.whyText(after: "+10 Down Down L +2 Down Down Y +3")
-    let shown = try #require(text.firstMatch(of: /(\d+)% without gray n5/), "\(text)")
+    let table = screen.whatIfs(after: "+10 Down Down L +2 Down Down Y +3")
+    let shown = try #require(table["without gray n5"], "\(table)").percents[0]
     let run = screen.simulation
     let loss = run.pastActions.filter { $0.action.degradation == .lossy }.map {
       TimedAction(at: $0.at, action: $0.action)
     }
     let history = try ExportedHistory(run.configuration, loss, until: run.now + .seconds(2))
-    #expect(abs(Double(shown.1)! - history.percent("failed", of: "requests", in: 12.125..<14)) <= 1)
+    #expect(abs(shown - history.percent("failed", of: "requests", in: 12.125..<14)) <= 1)
   }
 
   @Test func removedNode_givesNoSloppyQuorum() throws {
     var screen = try ScriptedScreen(builtIn: "jepsen-riak-healthy")
-    screen.expect("+3 D +7 B +4 P Enter +6", says: ["Worse with removing n1"], not: ["a 100%"])
+    screen.expect("+3 D +7 B +4 P Enter +6", says: ["Without removing n1, 0%"], not: ["a 100%"])
   }
 
   @Test func overloadThatABurstLeft_isNoHotKey() throws {
@@ -155,11 +158,43 @@ import Testing
 
   @Test func faultThatHelps_hasItsRun() throws {
     var screen = try ScriptedScreen(builtIn: "split-brain")
-    screen.expect("+4 Down S +3 H +5 Down Down K +4 w", says: ["(stale primary)"])
+    let table = screen.whatIfs(after: "+4 Down S +3 H +5 Down Down K +4")
+    #expect(table["without kill n4"]?.cause == "Stale primary", "\(table)")
   }
 
   @Test func runWithoutAnEarlyKill_saysThatItLacksThePlannedOne() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+8 Down S +8 K +5 w", says: ["either kill"])
+    screen.expect("+8 Down S +8 K +5 w", says: ["without any kill of n2"])
+  }
+
+  @Test func partitionsThatCutTheSameLinks_shareARun() throws {
+    var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
+    #expect(screen.whatIfs(after: "+5 B +3 B +5 P Enter +4")["without both partitions"] != nil)
+  }
+
+  /// No read is stale without the promotion, because none is answered.
+  @Test func runThatTradesOneHarmForAnother_showsBoth() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    let table = screen.whatIfs(after: "+12 B +8 Down Down K +7")
+    #expect(table["without the promotion of n2"]?.percents == [0, 100], "\(table)")
+  }
+
+  @Test func failuresOfAPlannedPromotion_areNotThoseOfAHealthyCluster() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect(
+      "+4 Down Y +7 B +6 H +7", says: ["With only the promotion of n2"], not: ["Without any fault"])
+  }
+
+  @Test func mainCauseWhoseFaultChangesNothing_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    let text = screen.text(after: "+9 S +3 P Enter +2 Down Y +3")
+    #expect(text.contains(/Why [^\n]*Without gray n2[,:] (99|100)/), "\(text)")
+  }
+
+  @Test func faultThatAddsNothingToALackOfReplicas_isNotNamed() throws {
+    var local = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
+    local.expect("+3 K +6 S +4 P Enter +7", says: ["No local replica: n1 is down"])
+    var spare = try ScriptedScreen(small: Catalog.find("failover-async", folder: nil))
+    spare.expect("+7 Down K +9 Down Down K +4", says: ["(n2 is down and n1 was down)"])
   }
 }

@@ -86,7 +86,8 @@ import Testing
   /// With N=1, the dead node's keys have their own row.
   @Test func faultWithItsOwnRow_isNotSaidToWorsenAnother() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    screen.expect("+5 Down L +12 Down K +16", says: ["Why"], not: ["Worse with"])
+    screen.expect(
+      "+5 Down L +12 Down K +16", says: ["Why"], not: ["Without kill n3, ", "Without kill n3: "])
     screen.expect("w", says: ["No replica responds", "Packet loss"])
   }
 
@@ -109,7 +110,7 @@ import Testing
 
   @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", "Failed before this period"])
+    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", "Failed before 00:"])
   }
 
   @Test func writesThatAreNotYetLost_areMissing() throws {
@@ -126,13 +127,14 @@ import Testing
 
   @Test func failoverWithoutAMajority_namesBothKills() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+8 Down K +3 S +8 K +4 w", says: ["(kill n1, kill n2)."])
+    screen.expect("+8 Down K +3 S +8 K +4 w", says: ["(kill n1 and kill n2)."])
   }
 
   @Test func overloadThatAFaultHides_isMentioned() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect(
-      "+4 L +5 w", says: ["queues held up", "without any fault (service overloaded)"])
+    let table = screen.whatIfs(after: "+4 L +5")
+    #expect(table["without lossy n1"]?.cause.hasPrefix("Service overloaded") == true, "\(table)")
+    screen.expect("", says: ["queues held up"])
   }
 
   @Test func conflictsThatHintsDelay_areAnnounced() throws {
@@ -147,7 +149,7 @@ import Testing
 
   @Test func smallChangeUnderPacketLoss_isNoAggravation() throws {
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    screen.expect("+11 L +5 A +7", says: ["Packet loss"], not: ["Worse with"])
+    screen.expect("+11 L +5 A +7", says: ["Packet loss"], not: ["Without adding"])
   }
 
   @Test func overloadThatPrecedesABurst_isOnlyMostlyDueToIt() throws {
@@ -173,7 +175,7 @@ import Testing
   @Test func failuresThatHaveEnded_areInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect("+11 Down Down K +11", says: ["none since", "became primary only at 00:21"])
-    screen.expect("w", says: ["sent 00:20.1-22.0 failed.", "Then:"], not: ["Now:"])
+    screen.expect("w", says: ["sent 00:20.1-22.0", "Then:"], not: ["Now:"])
   }
 
   @Test func lullInPacketLoss_isNoRecovery() throws {
@@ -183,7 +185,7 @@ import Testing
 
   @Test func causeWithoutRoom_stillNamesItsFaults() throws {
     var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
-    screen.expect("+5 Down K +4 Down Y +4 B +8 w", says: ["Faults: n2 down, n3 gray."])
+    screen.expect("+5 Down K +4 Down Y +4 B +8 w", says: ["Faults: kill n2 and gray n3."])
   }
 
   @Test func lateRequestsThatOnlyQueued_lackNoReplica() throws {
@@ -203,6 +205,27 @@ import Testing
     #expect(text.contains(/Fresh reads.* no, \d+ stale/), "\(text)")
     #expect(text.contains(/Linearizability.* no, since/), "\(text)")
     #expect(text.contains(/Durability.* unknown/), "\(text)")
+  }
+
+  /// The scenario kills two nodes at 15s, which hold requests that wait for the other side.
+  @Test func requestsThatWereStuckAlready_areNotBlamedOnAKill() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    _ = screen.text(after: "+4 B +3 P Enter +9")
+    let main = try #require(Diagnosis(screen.simulation).failures.first)
+    #expect(main.kind == .noQuorum && main.share > 0.95)
+  }
+
+  @Test func smallScreen_keepsTheTotalsAndTheLostWrites() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("wars", folder: nil))
+    screen.expect("+6 B +5 L +3 Down K +4 w", says: [" failed. ", "lost in conflicts"])
+  }
+
+  @Test func lateRequests_addUpToTheHistory_withTheStaleOnes() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak")
+    let text = screen.text(after: "+4 L +3 Down S +6 H +2 w")
+    let counts = text.matches(of: /(\d+) (?:late \(over|also late)/).map { Int($0.1)! }
+    // The exported history has 105 operations that succeeded after more than 1s.
+    #expect(counts.count == 2 && counts.reduce(0, +) == 105, "\(text)")
   }
 
   @Test func lateRequests_shareTheRowOfTheirCause() throws {

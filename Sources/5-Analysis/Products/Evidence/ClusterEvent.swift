@@ -44,7 +44,7 @@ public struct ClusterEvent: Equatable, Sendable {
       case .replicationFactor: "a new replication factor"
       case .load: "overload"
       case .other: "this action"
-      case .series: "this series of events"
+      case .series: "these faults together"
       }
     }
 

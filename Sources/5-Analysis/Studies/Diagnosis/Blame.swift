@@ -3,29 +3,39 @@ import ClusterSim
 /// What the diagnosed requests got in what-if runs that lack some of the actions. It is the result of a
 /// `BlameStudy`.
 public struct Blame: Equatable, Sendable {
+  public struct MainCause: Equatable, Sendable {
+    public let kind: Cause.Kind
+    public let measure: Measure
+    public let title: String
+    /// The name of the one host that the requests ran into, if there is one.
+    public let host: String?
+    let isHotKey: Bool
+
+    fileprivate init(_ finding: Diagnosis.Finding, _ simulation: Simulation) {
+      kind = finding.kind
+      measure = finding.measure
+      title = finding.title(simulation)
+      isHotKey = finding.isHotKey
+      // A lack of replicas or a stale read is not the doing of the one host that it records.
+      let isOfOneHost = finding.hosts.count == 1 && !kind.isLackOfReplicas && !kind.isStale
+      host = isOfOneHost ? simulation.host(finding.hosts[0]).name : nil
+    }
+  }
+
   /// The diagnosed requests in one run.
   public struct Run: Equatable, Sendable {
     public let outcomes: Outcomes
-    /// The kind and the title of the main cause of failures, if there are enough of them to explain.
-    public let mainKind: Cause.Kind?
-    public let mainTitle: String?
-    /// The host that most requests of that cause ran into, if it leads a group in this run.
-    public let troubledLeader: NodeID?
-    /// Whether that cause is a hot key.
-    let hasHotKey: Bool
-    /// The title of the main cause of stale reads, if there are enough of them to explain.
-    public let staleTitle: String?
+    /// The main causes of failures and of stale reads, if there are enough of them to explain.
+    public let failure: MainCause?
+    public let staleness: MainCause?
     /// How many requests failed, waited or were stale for each cause.
     fileprivate let counts: [Measure: Int]
 
     init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
       outcomes = diagnosis.outcomes
       let main = diagnosis.mainFailures.first ?? diagnosis.mainLateRequests.first
-      mainKind = main?.kind
-      troubledLeader = main?.hosts.prefix(1).first(where: simulation.leaders.contains)
-      staleTitle = diagnosis.mainStaleReads.first?.title(simulation)
-      hasHotKey = main?.isHotKey ?? false
-      mainTitle = main?.title(simulation)
+      failure = main.map { MainCause($0, simulation) }
+      staleness = diagnosis.mainStaleReads.first.map { MainCause($0, simulation) }
       let findings = diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
       counts = Dictionary(findings.map { ($0.measure, $0.count) }, uniquingKeysWith: +)
     }
@@ -75,11 +85,13 @@ public struct Blame: Equatable, Sendable {
   public func isNeeded(_ omission: Omission, for measure: Measure) -> Bool {
     guard let actual else { return false }
     // Under packet loss, two runs differ widely by chance.
-    let limit = actual.mainKind == .packetLoss ? omission.limit - 0.3 : omission.limit
+    let limit = actual.failure?.kind == .packetLoss ? omission.limit - 0.3 : omission.limit
     let remainder = remainder(of: measure, in: omission.run)
     // The more actions a run lacks, the less its stalls have in common with the real run's.
     let drop = actual.share(measure) * (1 - remainder)
-    if actual.mainKind == .packetLoss, omission.faults == joint?.faults, drop < 0.1 { return false }
+    if actual.failure?.kind == .packetLoss, omission.faults == joint?.faults, drop < 0.1 {
+      return false
+    }
     let count = Double(actual.count(measure))
     return remainder < limit && count * (1 - remainder) > 3 * count.squareRoot()
   }

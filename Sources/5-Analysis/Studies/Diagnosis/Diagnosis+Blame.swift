@@ -40,6 +40,17 @@ extension Diagnosis {
     return blame.isCleared(omission, of: finding.measure)
   }
 
+  /// The faults, without those that experiments have shown to add nothing at all to a cause. If that
+  /// would leave none, all of them.
+  public func faults(_ faults: [FaultTimeline], addingTo finding: Finding) -> [FaultTimeline] {
+    let kept = faults.filter { fault in
+      guard let omission = blame.omission(of: fault) else { return true }
+      return blame.remainder(of: finding.measure, in: omission.run) < 0.97
+        || !blame.isCleared(omission, of: finding.measure)
+    }
+    return kept.isEmpty ? faults : kept
+  }
+
   /// The harms that the headline reports.
   public var measures: [Blame.Measure] {
     if harms.isEmpty, !isDisrupted, isSlow { return [.slow] }
@@ -98,7 +109,8 @@ extension Diagnosis {
     }
     return injected.contains {
       $0.isActive && isCleared($0, of: finding)
-        && (!finding.faults.isEmpty || blame.omission(of: $0)?.run.hasHotKey == false)
+        && (!finding.faults.isEmpty
+          || blame.omission(of: $0).map { $0.run.failure?.isHotKey != true } == true)
     }
   }
 }

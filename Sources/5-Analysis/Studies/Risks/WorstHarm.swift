@@ -66,7 +66,7 @@ public struct WorstHarm: Equatable, Sendable {
 }
 
 extension Harm.Kind {
-  fileprivate var verb: String {
+  public var verb: String {
     switch self {
     case .failed: "fail"
     case .waited: "wait"

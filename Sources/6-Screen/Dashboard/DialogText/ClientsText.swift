@@ -27,7 +27,10 @@ enum ClientsText {
       "\(NumberFormat.count(metrics.begun)) started: \(NumberFormat.count(metrics.ok)) ok, "
         + "\(NumberFormat.count(metrics.fail)) failed, \(NumberFormat.count(metrics.info)) unknown")
     writer.pair("availability", NumberFormat.percent(metrics.availability, decimals: 2))
-    if metrics.stalled > 0 { writer.pair("waiting", counted(metrics.stalled, "request")) }
+    if metrics.stalled > 0 {
+      writer.pair(
+        "waiting", counted(metrics.stalled, "request") + ", for over \(Outcomes.stallAfter)")
+    }
     func latency(_ histogram: LatencyHistogram) -> String {
       "p50 \(NumberFormat.duration(nanoseconds: histogram.quantile(0.5)))"
         + "  p99 \(NumberFormat.duration(nanoseconds: histogram.quantile(0.99)))"
@@ -68,7 +71,7 @@ enum ClientsText {
   private static func quorumCost(_ cost: ConsistencyCost, _ writer: inout LineWriter) {
     for (name, latencies) in [("read quorum cost", cost.reads), ("write quorum cost", cost.writes)]
     {
-      guard let waited = latencies.waited else { continue }
+      guard let waited = latencies.waited, waited > 0 else { continue }
       func pair(_ quantile: Double) -> String {
         NumberFormat.millisecondDigits(nanoseconds: latencies.first.quantile(quantile)) + " to "
           + NumberFormat.millisecondDigits(nanoseconds: latencies.total.quantile(quantile))

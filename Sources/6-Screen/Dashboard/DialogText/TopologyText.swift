@@ -17,7 +17,9 @@ enum TopologyText {
         writer.pair("clients", NumberFormat.percent(outcomes.share(\.succeeded)) + " available")
       }
       let stalled = simulation.metrics.clientMetrics(of: index).stalled
-      if stalled > 0 { writer.pair("waiting", counted(stalled, "request")) }
+      if stalled > 0 {
+        writer.pair("waiting", counted(stalled, "request") + ", for over \(Outcomes.stallAfter)")
+      }
       for zone in nodes.map(\.zone).uniqued {
         let here = nodes.filter { $0.zone == zone }.map { node -> String in
           let truth = Words.truth(node, .ascii)

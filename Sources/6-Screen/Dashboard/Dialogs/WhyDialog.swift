@@ -23,7 +23,7 @@ struct WhyDialog: Dialog {
   /// When the requests of `present` were sent.
   private let period: String?
   private let text: FindingText
-  private let whatIfs: [String]
+  private let whatIfs: WhatIfTable?
 
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
@@ -56,7 +56,7 @@ struct WhyDialog: Dialog {
     diagnosis = Diagnosis(simulation, slices: start..<end).merging(hidden)
     present = scene.diagnosis.merging(hidden)
     text = FindingText(diagnosis, present: present, scene)
-    whatIfs = scene.isInLesson ? [] : WhatIfText(scene)?.sentences ?? []
+    whatIfs = scene.isInLesson ? nil : WhatIfRuns(scene).flatMap(WhatIfTable.init)
     (rows, rest) = CauseRow.rows(of: diagnosis, present: present)
   }
 
@@ -94,94 +94,49 @@ struct WhyDialog: Dialog {
     ]
   }
   func height(width: Int) -> Int {
-    let losses = closingBlocks(width: width).joined().count + separation.count
-    return findings.isEmpty
-      ? 4 + losses
-      : Self.firstRow + findings.count + meanings(width: width).joined().count + 1 + losses
+    let blocks = fitted(to: Size(width: width, height: 1000))
+    return Self.firstRow + findings.count + allBlocks.flatMap { blocks[$0] }.count + 1
   }
 
-  /// The run's lost writes by cause and its lost items, after an empty line. Empty if there are none.
-  private func lossLines(width: Int) -> [Phrase] {
-    let lost = simulation.lostWrites
-    guard !hidesCause else { return [] }
-    let items = simulation.lostItemText.prefix(1).flatMap { text -> [Phrase] in
-      let total = "\(counted(simulation.items.lost, "acknowledged item")) lost since the start."
-      let meaning =
-        "An item is what an append adds to a value. Items are counted apart from writes. "
-      return ["", .bold(total, .failed)] + Phrase.wrapped(meaning + text, .soft, width: width - 3)
-    }
-    guard lost.count > 0 else {
-      if items.isEmpty, simulation.loss.writes == 0, !simulation.areLostWritesSettled {
-        let text = "0 writes lost so far. " + simulation.unsettledLossText
-        return [""] + Phrase.wrapped(text, .soft, width: width - 3)
-      }
-      // A tier such as the bank keeps its own count.
-      guard items.isEmpty, let total = Losses.wordings(simulation).first else { return items }
-      let reason = Why.lostTransfers(simulation)?.last
-      return ["", total + "."]
-        + (reason.map { [.soft($0), .soft("Transfers don't count as requests here.")] } ?? [])
-    }
-    let total = "\(counted(lost.count, "acknowledged write")) lost since the start"
-    var lines: [Phrase] = ["", .bold(total + (lost.breakdown.map { " (\($0))." } ?? "."), .failed)]
-    let causes = lost.causes.map { cause in
-      let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
-      return (NumberFormat.count(lost.count(cause)), cause.summary(simulation.settings) + caveat)
-    }
-    for (count, text) in causes {
-      lines += Phrase.wrapped(
-        text, .soft, width: width - 12, after: .bold(count.rightAligned(8), .failed) + "  ")
-    }
-    let unsettled = simulation.areLostWritesSettled ? [] : [simulation.unsettledLossText]
-    for text in simulation.strandedWritesText.prefix(1) + unsettled {
-      lines += Phrase.wrapped(text, .soft, width: width - 3)
-    }
-    return lines + items
-  }
-
-  /// What stands below the findings: the count of those without a row, the what-if runs and the losses.
-  private func closingBlocks(width: Int) -> [[Phrase]] {
+  /// The counts of the requests that have no row.
+  private var counts: [Phrase] {
     // Panel 1 also counts the requests that have been waiting since before the period.
     let older = present.stalledCount - diagnosis.outcomes.stalled
     let largest = hidesCause ? nil : rest.max { $0.count < $1.count }?.finding
     let others = largest.map(text.title).map {
       rest.count == 1 ? "Other causes: " + $0 : "Other causes, such as '\($0)'"
     }
-    let counts = [
+    let start = NumberFormat.clock(diagnosis.start)
+    let earlier = simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed
+    return [
       (rest.reduce(0) { $0 + $1.count }, others ?? "Other causes"),
-      (older, "Waiting since before this period"),
-      (
-        simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed,
-        "Failed before this period"
-      ),
+      (older, "Waiting since before " + start), (earlier, "Failed before " + start),
     ]
     .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
-    let comparisons = whatIfs.enumerated().map { index, sentence in
-      (index == 0 ? [""] : []) + Phrase.wrapped(sentence, .text, width: width - 3)
-    }
-    return [counts + Why.failedQueries(simulation)] + comparisons + [lossLines(width: width)]
   }
 
-  /// A line on the side that clients are on, if a partition runs through their data center. It
-  /// comes last, and is the first that a small screen leaves out.
-  private var separation: [Phrase] {
+  /// Facts about the clients that the rows don't have.
+  private var notes: [Phrase] {
+    let queries = Why.failedQueries(simulation)
+    guard !hidesCause, present.affectsClients || present.hasBacklog else { return queries }
     let apart = simulation.storageViews.filter {
       $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
     }
-    guard !apart.isEmpty, !hidesCause, present.isDisrupted else { return [] }
     let nodes = FaultText.list(apart.map(\.name), of: "node")
-    return [.soft("A partition separates \(nodes) from the local clients.")]
-  }
-
-  /// The explanation of each finding, wrapped for a dialog of this width.
-  private func meanings(width: Int) -> [[String]] {
-    rows.map { TextWrap.lines(text.meaning(of: $0), width: width - 12) }
+    let separation = Phrase.soft("A partition separates \(nodes) from the local clients.")
+    let skipped = Phrase.soft("Each write follows a read, and is not sent if that fails.")
+    let areWritesSpared = simulation.settings.workload.readModifyWrite && present.worseKind == .read
+    return queries + (apart.isEmpty ? [] : [separation]) + (areWritesSpared ? [skipped] : [])
   }
 
   private static let firstRow = 3
   /// The width of the table's label area, in screen columns. The per-location counts follow it.
   private static let firstColumn = 38
 
-  private var locations: Int { min(3, simulation.locationNames.count) }
+  /// How many data centers have a column. That of a single one would repeat the totals.
+  private var locations: Int {
+    simulation.locationNames.count == 1 ? 0 : min(3, simulation.locationNames.count)
+  }
   private var columnWidth: Int {
     min(10, max(8, 1 + (simulation.shortLocationNames.prefix(3).map(\.columns).max() ?? 0)))
   }
@@ -212,12 +167,14 @@ struct WhyDialog: Dialog {
   }
 
   func draw(_ canvas: inout Canvas) {
+    let blocks = fitted(to: canvas.bounds.size)
+    let closing = Block.closing.flatMap { blocks[$0] }
     guard !findings.isEmpty else {
       // A tier beside the database, such as the bank, has requests of its own.
       let aside = OtherServerPanel.tier(simulation).map { "Outside the \($0.name), no" } ?? "No"
       canvas.phrase(1, 1, .strong("\(aside) requests failed, and no reads were stale."))
       let note = lostWrite == nil ? "" : Phrase.key("Enter") + " shows how a write was lost."
-      canvas.lines(1, 3, Array(closingBlocks(width: canvas.width).joined()))
+      canvas.lines(1, Self.firstRow, closing)
       canvas.phrase(
         1, 2,
         violation == nil
@@ -225,10 +182,9 @@ struct WhyDialog: Dialog {
           : .bold("But the history is not linearizable. ", .stale) + .key("Enter") + " shows how.")
       return
     }
-    let (meanings, closing, showsLosses) = fitted(to: canvas.bounds.size)
-    let summaries = [false, true].map { summary(isShort: $0, withLosses: !showsLosses) }
-    canvas.phrase(1, 1, .longest(summaries, within: canvas.width - 1))
-    for (index, name) in simulation.shortLocationNames.prefix(3).enumerated() {
+    let summaries = [false, true].map(summary)
+    canvas.phrase(1, 1, summaries.first { $0.columns < canvas.width } ?? summaries[1])
+    for (index, name) in simulation.shortLocationNames.prefix(locations).enumerated() {
       canvas.textRight(
         Self.firstColumn + columnWidth * (index + 1), Self.firstRow - 1,
         String(name.prefix(columnWidth - 1)),
@@ -242,9 +198,10 @@ struct WhyDialog: Dialog {
       .longest(shareLegends.map(Phrase.soft), within: canvas.width - presentColumn - 2))
     var y = Self.firstRow
     for (index, row) in rows.enumerated() {
-      draw(row, meanings[index], isChosen: index == chosen, y, &canvas)
-      canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
-      y += 1 + meanings[index].count
+      let meaning = blocks[.meaning(row: index)]
+      draw(row, meaning, isChosen: index == chosen, y, &canvas)
+      canvas.clickable(y: y, rows: 1 + meaning.count, .row(index))
+      y += 1 + meaning.count
     }
     canvas.lines(1, y, closing)
   }
@@ -257,53 +214,60 @@ struct WhyDialog: Dialog {
     let sent = period.map { " sent " + $0 } ?? ""
     // The headline then has the share of only one kind.
     let brief = present.worseKind == nil ? period ?? "" : "of requests"
-    return ["% \(whole)\(sent)\(exception)", "% \(whole)\(exception)", brief, ""]
+    // The table of what-if runs has the period too.
+    let dated = whatIfs == nil && exception.isEmpty && !sent.isEmpty ? ["%" + sent] : []
+    return ["% \(whole)\(sent)\(exception)"] + dated + ["% \(whole)\(exception)", brief, ""]
   }
 
-  /// The explanations and the closing lines that fit. The selected finding is always explained. The
-  /// lines on losses give way to the causes that harm clients now, and those to the what-if runs.
-  private func fitted(to size: Size) -> (meanings: [[String]], closing: [Phrase], hasLosses: Bool) {
-    let meanings = meanings(width: size.width)
-    var blocks = closingBlocks(width: size.width)
-    let room = size.height - Self.firstRow - findings.count
+  /// The parts of the dialog that can shrink.
+  private enum Block: Hashable {
+    case meaning(row: Int)
+    case counts, notes, whatIfs, losses
+
+    static let closing: [Block] = [.counts, .notes, .whatIfs, .losses]
+  }
+
+  private var allBlocks: [Block] { rows.indices.map(Block.meaning) + Block.closing }
+
+  /// Every block that says something about the present gets its shortest version, before any gets a
+  /// longer one.
+  private func fitted(to size: Size) -> RowBudget<Block> {
+    let meanings = rows.indices.map { index in
+      text.meanings(of: rows[index]).map { meaning in
+        TextWrap.lines(meaning, width: size.width - 12).map {
+          Phrase($0, index == chosen ? .text : .soft)
+        }
+      }
+    }
+    let tables = whatIfs?.versions(width: size.width - 2) ?? []
+    let losses = hidesCause ? [] : LossReport(simulation).versions(width: size.width - 3)
     let shares = rows.map { $0.share(in: present) ?? 0 }
-    let needed = findings.indices.filter { $0 == chosen || shares[$0] >= Diagnosis.staleThreshold }
-    let hasLosses = needed.flatMap { meanings[$0] }.count + blocks.joined().count <= room
-    if !hasLosses {
-      // One line still gives their causes.
-      let brief = Losses.wordings(simulation).first { $0.columns < size.width - 2 }
-      blocks[blocks.count - 1] =
-        simulation.lostWrites.causes.count > 1 && !hidesCause ? brief.map { [$0 + "."] } ?? [] : []
+    let ranked = rows.indices.sorted { shares[$0] > shares[$1] }
+    let current = ([chosen] + ranked.filter { shares[$0] >= Diagnosis.staleThreshold })
+      .filter(rows.indices.contains)
+    var budget = RowBudget<Block>(rows: size.height - Self.firstRow - rows.count)
+    func explain(_ indexes: some Sequence<Int>, versions count: Int) {
+      for index in indexes { budget.grow(.meaning(row: index), to: meanings[index].suffix(count)) }
     }
-    if meanings.joined().count + blocks.joined().count > room {
-      blocks = blocks.map { $0.filter { !$0.isEmpty } }
+    explain(current, versions: 1)
+    budget.grow(.losses, to: losses.suffix(1))
+    budget.grow(.whatIfs, to: tables.suffix(1))
+    explain(current.prefix(1), versions: .max)
+    budget.grow(.counts, to: [counts])
+    explain(current.dropFirst(), versions: 2)
+    budget.grow(.whatIfs, to: tables)
+    explain(ranked.filter { !current.contains($0) }, versions: 1)
+    budget.grow(.notes, to: [notes])
+    budget.grow(.losses, to: losses)
+    explain(ranked, versions: .max)
+    for block in [Block.whatIfs, .losses] where !budget[block].isEmpty {
+      budget.grow(block, to: [[""] + budget[block]])
     }
-    while meanings[chosen].count + blocks.joined().count > room, !blocks.isEmpty {
-      blocks.removeLast()
-    }
-    var free = room - blocks.joined().count - meanings[chosen].count
-    var kept = meanings.indices.map { $0 == chosen ? meanings[$0] : [] }
-    let others = findings.indices.filter { $0 != chosen }.sorted { shares[$0] > shares[$1] }
-    func show(_ lines: [String], for index: Int) {
-      let added = lines.count - kept[index].count
-      guard added <= free else { return }
-      kept[index] = lines
-      free -= added
-    }
-    func showBriefly(_ index: Int) {
-      guard kept[index].isEmpty, let brief = text.briefMeaning(of: rows[index]) else { return }
-      show(TextWrap.lines(brief, width: size.width - 12), for: index)
-    }
-    // Every present cause names its faults before one is explained in full, and then the others do.
-    for index in others where needed.contains(index) { showBriefly(index) }
-    for index in others where needed.contains(index) { show(meanings[index], for: index) }
-    for index in others { showBriefly(index) }
-    for index in others { show(meanings[index], for: index) }
-    return (kept, blocks.joined() + separation, hasLosses)
+    return budget
   }
 
   /// The totals of the period, such as `30 requests failed.  65 stale reads.`
-  private func summary(isShort: Bool, withLosses: Bool) -> Phrase {
+  private func summary(isShort: Bool) -> Phrase {
     let outcomes = diagnosis.outcomes
     func count(_ count: Int, _ noun: String, _ plural: String? = nil) -> String {
       isShort ? NumberFormat.count(count) : counted(count, noun, plural ?? noun + "s")
@@ -313,7 +277,8 @@ struct WhyDialog: Dialog {
       parts.append(.bold(count(outcomes.failed, "request") + " failed.", .failed))
     }
     if present.stalledCount > 0 {
-      parts.append(.strong(count(present.stalledCount, "request is", "requests are") + " waiting."))
+      let waiting = count(present.stalledCount, "request is", "requests are") + " waiting"
+      parts.append(.strong(waiting + (isShort ? "." : " (over \(Outcomes.stallAfter)).")))
     }
     if outcomes.failed == 0 {
       parts.append(.strong(parts.isEmpty ? "No requests failed." : "None failed."))
@@ -325,27 +290,22 @@ struct WhyDialog: Dialog {
     if outcomes.stale > 0 {
       let stale =
         isShort ? count(outcomes.stale, "") + " stale" : count(outcomes.stale, "stale read")
-      parts.append(.bold(stale + ".", .stale))
-    }
-    if withLosses, !hidesCause, simulation.lostWrites.count > 0 {
-      let bound = simulation.lostWrites.isExact ? "" : "At least "
-      parts.append(
-        .bold(bound + count(simulation.lostWrites.count, "write") + " lost since 00:00.", .failed))
+      let alsoLate =
+        outcomes.lateStale > 0 ? " (\(NumberFormat.count(outcomes.lateStale)) also late)" : ""
+      parts.append(.bold(stale + alsoLate + ".", .stale))
     }
     return parts.joined(isShort ? " " : "  ")
   }
 
   private func draw(
-    _ row: CauseRow, _ meaning: [String], isChosen: Bool, _ y: Int,
+    _ row: CauseRow, _ meaning: [Phrase], isChosen: Bool, _ y: Int,
     _ canvas: inout Canvas
   ) {
     let finding = row.finding
     let role: Role = finding.kind.isStale ? .stale : finding.isMostly(.stalled) ? .text : .failed
     canvas.textRight(9, y, NumberFormat.count(row.count), Style(role, .bold))
     canvas.text(11, y, text.title(of: finding), .strong)
-    for (offset, line) in meaning.enumerated() {
-      canvas.text(11, y + 1 + offset, line, isChosen ? .text : .soft, width: canvas.width - 12)
-    }
+    canvas.lines(11, y + 1, meaning)
     for location in 0..<locations {
       let count = NumberFormat.count(row.count(in: diagnosis, location: location))
       canvas.textRight(Self.firstColumn + columnWidth * (location + 1), y, count, .text)

@@ -123,7 +123,10 @@ struct ActionRowBuilder {
     let continuation = simulation.continuation(of: fault)
     // Once all faults have ended, there is no other that could be mistaken for the cause.
     if !scene.disruptions.isEmpty,
-      scene.diagnosis.blamedFaults.contains(where: { [fault.at, continuation.at].contains($0.at) })
+      scene.diagnosis.blamedFaults.contains(where: {
+        [fault.number, continuation.number].contains($0.number)
+          || $0.at == fault.at && $0.action.isSameFault(as: fault.action)
+      })
     {
       row.relevance = .blamed
     }
@@ -144,12 +147,15 @@ struct ActionRowBuilder {
       row.costs.append(.soft("on top of " + (other == action.shortLabel ? "the other" : other)))
     }
     // The baseline still has the node, and with it the node's planned faults.
-    if case .decommission(let node) = action,
-      let skipped = simulation.configuration.actions.first(where: {
-        $0.action.host == node && cost.period.contains(Diagnosis.slice(at: $0.at))
-      }), simulation.refusedActions.contains(where: { $0.action == skipped.action.text })
+    if let skipped = simulation.plannedAction(preventedBy: action, at: cost.at),
+      cost.period.contains(Diagnosis.slice(at: skipped.at))
     {
       row.costs.append(.soft("avoids planned " + skipped.action.shortLabel))
+    }
+    let age = scene.now - cost.at
+    if row.costs.isEmpty, (.seconds(1)...SimDuration.seconds(3)).contains(age), !simulation.isQuiet
+    {
+      row.remark = .soft("measuring")
     }
     row.isNoisy = scene.isNoisy(cost)
   }
@@ -279,6 +285,7 @@ struct ActionRowBuilder {
     } else if let earlier = simulation.load(replacedBy: fault) {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }
+    if fault.endedAt == fault.at, fault.action.record?.group == .load { notes.append("replaced") }
     guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
       return
     }

@@ -331,7 +331,11 @@ extension CauseText {
     // What keeps one group without a leader says nothing about the others.
     let areAlike = settings.storage.n == 1 && faults.allSatisfy(\.action.stopsHost)
     if scene.leaders.groups > 1, faults.count > 1, !areAlike {
-      return [state, FaultText.brief(faults)]
+      let isHealed = faults.contains { $0.action.isPartition && !$0.isActive }
+      let lag = "after the heal, nodes had yet to agree on each \(role)"
+      return (isHealed && !scene.situation.isPartitioned ? ["\(state); \(lag)"] : []) + [
+        state, FaultText.brief(faults),
+      ]
     }
     if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
       return [

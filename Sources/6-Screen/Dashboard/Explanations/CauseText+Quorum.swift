@@ -57,6 +57,9 @@ extension CauseText {
 
   /// The partitions, and the faults of the nodes that the failing clients could otherwise reach.
   private var shortagesOnTheFailingSides: [FaultTimeline] {
+    guard scene.blockingFaults.contains(where: \.action.isPartition) else {
+      return scene.blockingFaults
+    }
     let clients = simulation.clientHosts.indices
       .filter { scene.diagnosis.count(of: finding, in: $0) > 0 }.map { simulation.clientHosts[$0] }
     return scene.blockingFaults.filter { fault in
@@ -103,7 +106,9 @@ extension CauseText {
   /// What has taken the replicas away, in full and in short.
   private var shortage: (full: String, brief: String) {
     let blamed = blamedShortages
-    let named = blamed.isEmpty || !faults.allSatisfy(scene.isBlocking) && !isJoint ? faults : blamed
+    let all = blamed.isEmpty || !faults.allSatisfy(scene.isBlocking) && !isJoint ? faults : blamed
+    // The shares of keys that follow a lost quorum's faults are those under all of them.
+    let named = finding.kind == .noReplica ? scene.diagnosis.faults(all, addingTo: finding) : all
     return (FaultText.state(of: named, simulation), FaultText.brief(named))
   }
 
@@ -283,7 +288,7 @@ extension CauseText {
       return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
         reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "\(names[0]) has one for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
+        "keys with a quorum: \(shares[0]) in \(names[0]), \(shares[1]) in \(names[1])",
       ]
     }
     let who =
@@ -318,14 +323,12 @@ extension CauseText {
     guard isActive else {
       return ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
     }
-    // With a leader on each side, each waits for the other side's nodes.
-    let working = finding.hosts.map(simulation.host).filter { $0.state == .up && !$0.gray }.map(
-      \.id)
-    if isPartition, working.contains(where: { !simulation.reachable(working[0], $0) }) {
-      let wait = "writes waited for replicas across the partition"
+    // A working node is missed only by the leaders on the other side.
+    let working = finding.hosts.map(simulation.host).filter { $0.state == .up && !$0.gray }
+    if scene.situation.isPartitioned, !working.isEmpty, finding.hosts.count > 1 {
+      let wait = "writes wait for replicas across the partition"
       let rest = faults.filter { !$0.action.isPartition }
-      let others = rest.isEmpty ? "" : " (also \(FaultText.brief(rest)))"
-      return ["on both sides, \(wait)\(others)", wait]
+      return [wait + (rest.isEmpty ? "" : " (also \(FaultText.brief(rest)))"), wait]
     }
     let wait = "writes wait for " + hosts
     return ["\(wait), but \(state)", wait]

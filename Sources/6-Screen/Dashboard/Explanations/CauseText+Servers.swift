@@ -41,7 +41,7 @@ extension CauseText {
         let members = scene.promises.rules(ofGroup: group).votingMembers.map(scene.name)
         return groups.count == 1 || faults.contains { $0.host.map(members.contains) ?? true }
       }
-      guard let vacant = vacancy(among: affected) else {
+      guard vacancy(among: affected) != nil, let vacant = vacancy(among: groups) else {
         return ["\(state), and requests wait too long", state]
           + (finding.fillsQueues ? [FaultText.brief(faults)] : [])
       }
@@ -159,18 +159,36 @@ extension CauseText {
     }
   }
 
-  private var tooMuchLoad: String { "too much load on \(hosts)" }
-  private static let bursts = "TCP releases delayed requests in bursts"
+  private var overloadedHosts: String {
+    finding.hosts.count > 3 ? counted(finding.hosts.count, "server") : hosts
+  }
+  private var excess: String { "more requests arrive than \(overloadedHosts) can handle" }
 
-  /// Whether one of the wordings of `overloaded` says no more than the cause's summary.
-  func onlyRestatesOverload(_ wording: String) -> Bool {
-    [tooMuchLoad, Self.bursts].contains(wording)
+  /// An overload of which there is no more to say than its summary and its faults.
+  var plainOverload: [String] {
+    let load = "too much load on \(hosts)"
+    guard fault != nil else { return [excess, load] }
+    if finding.isBurstAtHeal(settings) {
+      return ["held-back work arrived all at once at the heal", "a backlog arrived at the heal"]
+    }
+    let reason = FaultText.reason(faults, simulation)
+    if finding.isRetransmissionBurst(settings) {
+      let bursts = "TCP releases delayed requests in bursts"
+      return [
+        "\(reason), and \(bursts) that overflow the queue", "\(reason), and \(bursts)", bursts,
+      ]
+    }
+    let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
+    if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {
+      return ["\(reason) and can't keep up", load]
+    }
+    // Only extra traffic is sure to bring more requests.
+    return (faults.allSatisfy(\.action.isBurst) ? ["\(reason), so \(excess)"] : [])
+      + ["\(reason); \(hosts) can't keep up", reason, FaultText.brief(faults), load]
   }
 
-  var overloaded: [String] {
+  var overloaded: [String]? {
     let outcomes = scene.diagnosis.outcomes
-    let some = finding.hosts.count > 3 ? counted(finding.hosts.count, "server") : hosts
-    let excess = "more requests arrive than \(some) can handle"
     if finding.isHotKey, let key = simulation.overloadingKey {
       // Every replica of a leaderless database serves the key, whether or not it is overloaded.
       let isReplicated = host?.kind == .storage && settings.storage.engine == .leaderless
@@ -211,16 +229,16 @@ extension CauseText {
       return ["\(trigger)\(storm) (\(rate) retries/s)", trigger + storm, storm]
     }
     if finding.isBurstAtHeal(settings), finding.faults[0].endedAt! < scene.diagnosis.end {
-      return ["held-back work arrived all at once at the heal", "a backlog arrived at the heal"]
+      return nil
     }
     // A web server holds a worker for a whole request, so it can be full while it does little.
     if finding.hosts.map(simulation.host).allSatisfy({
       $0.kind == .web && $0.queue > 0 && $0.utilization < 0.5
     }), host != nil {
-      let blocked = "the workers of \(some) all wait for other tiers"
+      let blocked = "the workers of \(overloadedHosts) all wait for other tiers"
       return [blocked + because, blocked, "workers wait for other tiers"]
     }
-    guard let fault else { return [excess, tooMuchLoad] }
+    guard let fault else { return nil }
     let key = simulation.overloadingKey ?? "one key"
     let focus = "\(key) concentrates the load on \(hosts)"
     if let end = fault.endedAt {
@@ -233,21 +251,7 @@ extension CauseText {
         ? focus : "\(hosts) \(plural(finding.hosts.count, "is", "are")) still overloaded"
       return ["\(state), but \(rest)", rest]
     }
-    if finding.isRetransmissionBurst(settings) {
-      let bursts = Self.bursts
-      return ["\(state), and \(bursts) that overflow the queue", "\(state), and \(bursts)", bursts]
-    }
-    if finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) {
-      return ["\(state), and \(focus)", "\(state), and \(key) is hot", state, focus]
-    }
-    let areSlow = faults.allSatisfy { $0.isActive && $0.action.degradation == .slow }
-    if areSlow, Set(faults.compactMap(\.host)) == Set(finding.hosts.map(scene.name)) {
-      return ["\(state) and can't keep up", tooMuchLoad]
-    }
-    return [
-      "\(state), so \(excess)", "\(state); \(hosts) can't keep up", state,
-      FaultText.brief(faults),
-      tooMuchLoad,
-    ]
+    guard finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) else { return nil }
+    return ["\(state), and \(focus)", "\(state), and \(key) is hot", state, focus]
   }
 }

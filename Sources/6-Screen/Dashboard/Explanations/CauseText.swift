@@ -60,21 +60,25 @@ struct CauseText {
       let restart = "; also, \(others[0].host!) restarted"
       return ["\(restart) at \(NumberFormat.clock(wholeSeconds: end))", restart]
     }
-    return [FaultText.reason(others, simulation), FaultText.brief(others)].map { "; also, " + $0 }
+    if others.count == 1, others[0].action.isCrash, others[0].isActive {
+      return ["; others went to the dead " + others[0].host!]
+    }
+    return [FaultText.reason(others, simulation), FaultText.brief(others)].map { " (also: \($0))" }
   }
 
   /// The cause in general terms, with the faults that explain it.
   private var general: [String] {
+    if finding.kind == .overloaded, host != nil, !finding.isHotKey { return plainOverload }
     let summary = finding.summary(simulation)
     // A request records only one of the faults that took its quorum.
     let named =
-      finding.kind.isLackOfReplicas ? scene.blockingFaults(at: scene.diagnosis.end) : faults
+      finding.kind.isLackOfReplicas
+      ? scene.diagnosis.faults(scene.blockingFaults(at: scene.diagnosis.end), addingTo: finding)
+      : faults
     guard fault != nil, !finding.kind.isStale, !named.isEmpty else { return [summary] }
     let reason = FaultText.reason(named, simulation)
     if finding.wasOnlyQueued { return [reason, summary] }
-    let load =
-      finding.kind == .overloaded && host != nil ? ["too much load on \(hosts) (\(reason))"] : []
-    return ["\(summary) (\(reason))"] + load + [reason, summary]
+    return ["\(summary) (\(reason))", reason, summary]
   }
 
   /// The details that are particular to this cluster, if there are any.

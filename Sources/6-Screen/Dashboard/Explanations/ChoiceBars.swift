@@ -39,7 +39,8 @@ struct ChoiceBars {
   private var failsOver = false
   /// Whether the other run allows a split brain, so that it is not CP even while it rejects requests.
   private var isAlternativeUnfenced = false
-  private let latestAction: Instant?
+  /// When the opposite trade-off was made in the other run.
+  private let forkTime: Instant?
 
   init?(_ scene: Scene) {
     let simulation = scene.simulation
@@ -62,7 +63,7 @@ struct ChoiceBars {
       || settings.replication.failsOverByItself
         && (hazards.contains(.splitBrain) || Self.hasDoomedPrimary(scene))
     let action = simulation.pastActions.last { !$0.action.isOperation }
-    latestAction = action?.at
+    forkTime = scene.counterfactuals.costs.last?.at
     isOutdated =
       scene.isMeasuring
       || action.map { scene.diagnosis.end <= $0.at && $0.at < simulation.now } == true
@@ -84,13 +85,14 @@ struct ChoiceBars {
       omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
       let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
       var name = "Without " + ActionRows.combined(actions).noun(simulation)
-      // "If n2 stayed slow" needs the row of the kill, unless the failures of a gray node need it more.
-      if let omitted, let earlier = simulation.fault(replacedBy: omitted),
-        omitted.at == action?.at || earlier == .gray
-      {
-        name = "If \(omitted.host!) stayed \(earlier)"
+      if let condition = omitted.flatMap(simulation.conditionWithout) {
+        name = condition.capitalizedFirst
       } else if let omitted, let planned = simulation.plannedTime(of: omitted) {
         name = "With the kill at " + NumberFormat.clock(wholeSeconds: planned)
+      } else if let omitted,
+        let planned = simulation.plannedAction(preventedBy: omitted.action, at: omitted.at)
+      {
+        name = "With the \(planned.action.verb) at " + NumberFormat.clock(wholeSeconds: planned.at)
       } else if let omitted, simulation.load(replacedBy: omitted) != nil {
         name = "With the earlier " + (omitted.action.record?.name ?? "load")
       } else if let omitted, omitted.at != action?.at {
@@ -179,15 +181,14 @@ struct ChoiceBars {
       && (discardsWrites || isEarly && key != nil && alternative?.tradeoff == .cp)
   }
 
-  /// The other run has had the key's settings since the latest action. That is worth saying if it
-  /// has lost writes, or fails for another reason than the trade-off, as it might not if the key were
+  /// The other run has had the key's settings since the latest fault or change. That is worth saying if
+  /// it has lost writes, or fails for another reason than the trade-off, as it might not if the key were
   /// pressed now.
   private var keyTime: String {
-    guard key != nil, let alternative, alternative.tradeoff == nil, let latestAction,
-      extraLosses > 0
-        || alternative.outcomes.share(\.unserved) > now.outcomes.share(\.unserved) + 0.03
-    else { return "" }
-    return " at " + NumberFormat.clock(wholeSeconds: latestAction)
+    guard key != nil, let alternative, alternative.tradeoff != .ap, let forkTime else { return "" }
+    let failsMore = alternative.outcomes.share(\.unserved) > now.outcomes.share(\.unserved) + 0.03
+    return extraLosses > 0 || failsMore && alternative.tradeoff == nil
+      ? " at " + NumberFormat.clock(wholeSeconds: forkTime) : ""
   }
 
   /// Whether the bars differ, and that may be chance.

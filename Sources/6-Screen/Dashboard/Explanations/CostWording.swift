@@ -14,7 +14,7 @@ enum CostWording {
     let areServed = unserved.allSatisfy { $0 < Diagnosis.failingThreshold }
     let areComparable = areServed || abs(unserved[0] - unserved[1]) < Diagnosis.failingThreshold
     var kinds: [(Harm.Kind, String)] =
-      tradesWaitsForFailures(cost) || waitsForTimeouts(cost)
+      mixesWaitsAndFailures(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
     if areServed, isHarmOfTheNextFault(cost, simulation) { kinds = [] }
     // Fewer reads are stale when more of them fail. That is a gain only if a setting was meant to do it.
@@ -103,24 +103,16 @@ enum CostWording {
       && share >= Diagnosis.failingThreshold / 2
   }
 
-  /// Whether an action raises one of the two shares and lowers the other, so that either alone would
-  /// mislead. For a setting such as a timeout, that exchange is the point.
-  private static func tradesWaitsForFailures(_ cost: ActionCost) -> Bool {
-    let changes = [\Outcomes.failed, \.waited].map {
-      cost.actual.share($0) - cost.baseline.share($0)
+  /// Whether the runs have both failures and waits. Which of the two a request ends in can depend on its
+  /// age or on a later action, so either share alone would mislead. For a setting such as a timeout,
+  /// that exchange is the point.
+  private static func mixesWaitsAndFailures(_ cost: ActionCost) -> Bool {
+    func occurs(_ count: KeyPath<Outcomes, Int>) -> Bool {
+      // In a total outage, even `waited 100% → 99.6%` would say that some were served.
+      let least = cost.actual.unserved == cost.actual.total ? 0 : Diagnosis.failingThreshold
+      return max(cost.baseline.share(count), cost.actual.share(count)) > least
     }
-    // In a total outage, even `waited 100% → 99.6%` would say that some were served.
-    let isTotal = cost.actual.unserved == cost.actual.total
-    return !cost.actions[0].isSetting && changes[0] * changes[1] < 0
-      && (isTotal || changes.allSatisfy { abs($0) >= Diagnosis.failingThreshold })
-  }
-
-  /// Whether some requests have failed and others still wait, which may differ only in their age.
-  private static func waitsForTimeouts(_ cost: ActionCost) -> Bool {
-    !cost.actions[0].isSetting
-      && [\Outcomes.failed, \.stalled].allSatisfy {
-        cost.actual.share($0) >= Diagnosis.failingThreshold
-      }
+    return !cost.actions[0].isSetting && occurs(\.failed) && occurs(\.waited)
   }
 
   /// A smaller share that is alike in both runs is mostly of requests that the next action hit.

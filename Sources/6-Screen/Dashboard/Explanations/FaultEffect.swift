@@ -49,6 +49,7 @@ enum FaultEffect {
 
   /// How a fault has lowered the share of failures, for a caller who has measured that it did.
   static func relief(by fault: FaultTimeline, _ simulation: Simulation) -> String? {
+    if simulation.load(replacedBy: fault) != nil { return "replaces a worse one" }
     if fault.action.isHotKey { return "that key fails less" }
     if let earlier = simulation.fault(replacedBy: fault) { return "\(fault.host!) was \(earlier)" }
     guard fault.action.isPartition, fault.isActive else { return nil }
@@ -58,7 +59,7 @@ enum FaultEffect {
       else { return false }
       return simulation.clientHosts.allSatisfy { !simulation.reachable($0, host) }
     }
-    return isolated.map { "it isolates " + $0.action.noun(simulation) }
+    return isolated.map { "isolates " + $0.action.noun(simulation) }
   }
 
   /// How far the hit ratio fell after the caches were emptied.

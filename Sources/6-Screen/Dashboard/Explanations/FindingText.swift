@@ -48,7 +48,7 @@ struct FindingText {
     }
     let explained =
       hidesCause || scene.isMeasuring ? [] : present.frequentFailures + stale
-    details = explained.filter { !$0.isBurstAtHeal(scene.settings) }.compactMap { finding in
+    details = explained.compactMap { finding in
       // A row that names its faults doesn't repeat them, and the stranded writes have their own line.
       let text = CauseText(finding, scene)
       let isNamed =
@@ -59,11 +59,7 @@ struct FindingText {
         isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
       }
       let wording = text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
-      let summary = diagnosis.failures.first(where: finding.hasSameCause)
-      guard let wording,
-        !(text.onlyRestatesOverload(wording) && summary.map { Set($0.hosts) } == Set(finding.hosts))
-      else { return nil }
-      return (finding, wording + (text.otherFaults.first ?? ""))
+      return wording.map { (finding, $0 + (text.otherFaults.first ?? "")) }
     }
   }
 
@@ -80,49 +76,47 @@ struct FindingText {
     return title.hasPrefix(outcome) ? title : "\(outcome): \(title)"
   }
 
-  /// What the cause means, which faults are behind it, and what keeps it up now.
-  func meaning(of row: CauseRow) -> String {
+  /// What the cause means, which faults are behind it, and what keeps it up now. The shorter versions
+  /// leave out the meaning, and then have only the faults.
+  func meanings(of row: CauseRow) -> [String] {
     let finding = row.finding
     if hidesCause, let symptom = Self.symptom(finding) {
-      return symptom.meaning + lateness(in: row)
+      return [symptom.meaning + lateness(in: row)]
     }
     if finding.isLate, finding.wasOnlyQueued,
       diagnosis.failures.contains(where: { $0.kind == finding.kind })
     {
-      return "These queued behind stuck requests, and succeeded after over \(Outcomes.stallAfter)."
+      return ["These queued behind stuck requests, and took over \(Outcomes.stallAfter)."]
     }
     let detail = detail(of: finding)
-    // The sentence after "Now" names the partition behind stale reads, but only while they are many.
-    let isUnexplained =
-      finding.kind.isStale && finding.faults.first?.action.isPartition == true && detail == nil
-    let isNamed = !hidesCause && (Self.namesFaults(finding, isJoint: isJoint) || isUnexplained)
-    let faults = isNamed ? faults(behind: row) : jointFaults(behind: finding)
+    let now = detail.map { "\(isOutdated ? "Then" : "Now"): \($0)." }
+    let (faults, isPartial) = faults(behind: row)
+    let list = (isPartial ? "mostly " : "") + faults.listed
+    // The sentence after "Now" has the faults of a lack of replicas, and the partition behind stale reads.
+    let areInDetail =
+      detail != nil && !Self.namesFaults(finding, isJoint: isJoint)
+      && jointFaults[finding.kind]?.allSatisfy(\.isActive) != false
+    let isImplied = finding.kind == .unreachable && finding.faults.count == 1 && partitionCount == 1
+    let named = faults.isEmpty || areInDetail || isImplied ? nil : list
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
-    let cause =
-      (finding.kind == .noLeader
-        ? finding.summary(simulation.settings) : finding.summary(simulation))
-      + (faults.isEmpty ? "" : " (\(faults))")
+    let summary =
+      finding.kind == .noLeader ? finding.summary(simulation.settings) : finding.summary(simulation)
+    let cause = summary + (named.map { " (\($0))" } ?? "")
     let isStorm =
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
-    let sentences =
-      isStorm
-      ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding)
-    return sentences + (detail == nil ? fencing(behind: finding) : "") + waiting(in: row)
-      + lateness(in: row)
-      + (detail.map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? "")
-  }
-
-  /// A cause's faults or its summary, for a screen that has no room for its `meaning`.
-  func briefMeaning(of row: CauseRow) -> String? {
-    let finding = row.finding
-    let faults = ((jointFaults[finding.kind] ?? finding.faults) + (row.late?.faults ?? [])).map(
-      simulation.continuation)
-    guard !hidesCause else { return nil }
-    if faults.isEmpty || finding.kind.isStale { return finding.summary.capitalizedFirst + "." }
-    let label =
-      finding.hasOtherFaults
-      ? "Mostly" : plural(faults.uniqued(by: \.number).count, "Fault", "Faults")
-    return "\(label): \(FaultText.brief(faults))." + waiting(in: row) + lateness(in: row)
+    let full =
+      (isStorm ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding))
+      + (detail == nil ? fencing(behind: finding) : "") + waiting(in: row) + lateness(in: row)
+    let blame =
+      finding.wasOnlyQueued
+      ? "Most met full queues, due to" : plural(faults.count, "Fault:", "Faults:")
+    let brief =
+      faults.isEmpty || finding.kind.isStale
+      ? finding.summary.capitalizedFirst + "." : "\(blame) \(list)."
+    guard let now else { return [full, brief] }
+    return [
+      "\(full) \(now)", named == nil && !finding.wasOnlyQueued ? now : "\(brief) \(now)", brief,
+    ]
   }
 
   private func lateness(in row: CauseRow) -> String {
@@ -173,13 +167,8 @@ struct FindingText {
     let finding = row.finding
     let waiting = finding.count(with: .stalled)
     guard !finding.isLate, waiting > 0, diagnosis.outcomes.failed > 0 else { return "" }
-    let who =
-      waiting == row.count
-      ? plural(waiting, "It still waits", "These still wait") : "Some still wait"
-    let crash = simulation.activeFaultTimelines.first { crash in
-      crash.action.isCrash && finding.faults.contains { $0.host == crash.host && $0.at < crash.at }
-    }
-    return " " + who + (crash.map { ", but \($0.host!) has died since." } ?? ".")
+    return waiting == row.count
+      ? plural(waiting, " It still waits.", " These still wait.") : " Some still wait."
   }
 
   // MARK: While a lesson asks for the fault
@@ -204,10 +193,18 @@ struct FindingText {
 
   // MARK: The faults behind a cause
 
-  /// The faults behind most of a finding's requests, and those behind its present ones.
-  private func faults(behind row: CauseRow) -> String {
+  /// The faults behind most of a row's requests, and those behind its present ones. They are partial if
+  /// some of the requests had others.
+  private func faults(behind row: CauseRow) -> (names: [String], isPartial: Bool) {
     let finding = row.finding
     let current = present.failures.first { $0.hasSameCause(as: finding) }
+    let isPartition = finding.faults.first?.action.isPartition == true
+    guard !hidesCause else { return ([], false) }
+    guard Self.namesFaults(finding, isJoint: isJoint) || finding.kind.isStale && isPartition else {
+      let joint = jointFaults[finding.kind] ?? []
+      let adding = current.map { present.faults(joint, addingTo: $0) } ?? joint
+      return (names(of: adding.map(\.action)), false)
+    }
     let cleared = finding.faults.filter { fault in
       fault.isActive && current.map { present.isCleared(fault, of: $0) } == true
     }.map(\.action)
@@ -215,14 +212,20 @@ struct FindingText {
     let others =
       [current, row.late].flatMap { $0?.blamedActions(simulation) ?? [] }
       + (finding.kind == .noLeader ? lostVoters : [])
-    let labels = (main + others + bursts(during: finding) + slowdowns(behind: current)).map {
-      $0.label(simulation)
+    let all = names(of: main + others + bursts(during: finding) + slowdowns(behind: current))
+    return (all, finding.hasOtherFaults && !main.isEmpty && all == names(of: main))
+  }
+
+  /// The names that the what-if runs have for these actions too.
+  private func names(of actions: [Action]) -> [String] {
+    actions.map {
+      !$0.isPartition
+        ? $0.noun(simulation) : partitionCount > 1 ? $0.label(simulation) : "the partition"
     }.uniqued
-    let isPartial = finding.hasOtherFaults && !main.isEmpty && labels.count == main.count
-    guard isPartial else { return labels.joined(separator: ", ") }
-    // A label such as "n1 loses 20% of its messages" can't follow an adverb.
-    let names = main.map { $0.degradation == nil ? $0.label(simulation) : $0.noun(simulation) }
-    return "mostly " + names.joined(separator: ", ")
+  }
+
+  private var partitionCount: Int {
+    simulation.faults.filter(\.action.isPartition).uniqued(by: \.action).count
   }
 
   /// The faults that slow a presently overloaded server, unless it would be as overloaded without them.
@@ -244,13 +247,6 @@ struct FindingText {
       let during = Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window))
       return 2 * during.count(of: finding) > finding.count
     }.map(\.action)
-  }
-
-  /// The faults that took replicas away together, unless the sentence after "Now" has them all.
-  private func jointFaults(behind finding: Diagnosis.Finding) -> String {
-    guard !hidesCause, let faults = jointFaults[finding.kind] else { return "" }
-    guard detail(of: finding) == nil || !faults.allSatisfy(\.isActive) else { return "" }
-    return faults.map { $0.action.label(simulation) }.uniqued.joined(separator: ", ")
   }
 
   /// A request records one fault, but a quorum is lost to all that take a replica away. So among

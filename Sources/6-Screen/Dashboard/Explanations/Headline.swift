@@ -36,7 +36,7 @@ struct Headline {
     // Figures from before a change must not look current, which matters more than the state's details.
     let dated =
       scene.isMeasuring
-      ? stating(names, [results[0]]) : stating(names, Array(trend?.prefix(2) ?? []))
+      ? stating(names, [results[0]]) : stating(names + state.counts, trend ?? []) + (trend ?? [])
     let wordings =
       dated + stating(names, results) + stating(names, isSecondSmall ? brief : [])
       + stating(state.counts, results) + results
@@ -102,17 +102,19 @@ struct Headline {
       return diagnosis.isWorsening ? [.bold("Failures are rising.", .failed)] : nil
     }
     func past(_ ending: String) -> [Phrase] {
-      let bare = first.requests == nil ? [NumberFormat.percent(first.share)] : []
+      let all = NumberFormat.percent(diagnosis.outcomes.share(kind.count))
+      let bare = first.requests == nil || harms.count > 1 ? [all] : []
       return ([harms.map(\.countedSubject).listed] + bare).map {
         Phrase("\($0) \(verb)", kind.style) + Phrase(ending)
       }
     }
     if kind == .failed, let end = diagnosis.endOfFailures {
       // The clock rounds down to tenths, which would make it too early.
-      return past(", but none since \(NumberFormat.clock(end + .milliseconds(99))).") + past(".")
+      return past(", but none since \(NumberFormat.clock(end + .milliseconds(99))).")
     }
-    if kind == .failed, diagnosis.isWorsening { return past(", and far more since.") + past(".") }
-    return diagnosis.isImproving ? past(", but fewer since.") : nil
+    let since = "since \(NumberFormat.clock(wholeSeconds: diagnosis.end))."
+    if kind == .failed, diagnosis.isWorsening { return past(", and far more \(since)") }
+    return diagnosis.isImproving ? past(", but far fewer \(since)") : nil
   }
 
   /// What is slow or behind although every request succeeds. Nil if nothing is.

@@ -15,7 +15,10 @@ extension PartitionShape {
     case .oneWay:
       return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1]
         + .strong(" blocked")
-    case .bridge(let node): return apart + .strong(", \(node) reaches both")
+    case .bridge(let node):
+      // Another partition can keep the bridge from either side.
+      let isAlone = simulation.activeFaultTimelines.count(where: \.action.isPartition) <= 1
+      return apart + .strong(isAlone ? ", \(node) reaches both" : ", except \(node)")
     case .majoritiesRing: return .strong("partial, overlapping majorities")
     default: return apart
     }

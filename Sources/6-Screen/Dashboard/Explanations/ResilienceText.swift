@@ -22,7 +22,7 @@ struct ResilienceText {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
     guard let latest = faults.last else { return remoteClients ?? [] }
-    if let slowness = WhatIfText(scene)?.slowness {
+    if let slowness = WhatIfRuns(scene)?.slowness {
       let reasons = slowness.fault.map(wordings(for:)) ?? []
       return reasons.map { $0 + " " + slowness.sentence } + [slowness.sentence]
     }

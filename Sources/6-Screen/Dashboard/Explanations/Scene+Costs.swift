@@ -13,14 +13,19 @@ extension Scene {
 }
 
 extension Simulation {
-  /// Whether packet loss causes much of the harm in these slices. Its stalls come and go for seconds
-  /// at a time, so two runs that both have it differ by chance. So do those of a gray node that now
-  /// and then gets the one fetch that many cache misses share.
+  /// Whether two runs that both have this fault differ by chance. The stalls of packet loss come and go
+  /// for seconds at a time. So do those of a gray node that now and then gets the one fetch that many
+  /// cache misses share.
+  func isErratic(_ fault: FaultTimeline) -> Bool {
+    fault.action.degradation == .lossy
+      || fault.action.degradation == .gray && settings.cache.coalesce
+  }
+
+  /// Whether erratic faults cause much of the harm in these slices.
   ///
   /// - Parameter compared: The faults that the other run lacks, whose harm is the point.
   func isNoisy(in slices: Range<Int>, besides compared: [FaultTimeline] = []) -> Bool {
-    let erratic: [Degradation?] = settings.cache.coalesce ? [.lossy, .gray] : [.lossy]
-    let numbers = faults.filter { erratic.contains($0.action.degradation) }.map(\.number)
+    let numbers = faults.filter(isErratic).map(\.number)
     let noise = share(ofHarmIn: slices) { cause in
       (cause.kind == .packetLoss || cause.fault.map(numbers.contains) == true)
         && !compared.contains { $0.number == cause.fault }

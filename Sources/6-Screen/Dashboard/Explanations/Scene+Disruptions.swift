@@ -27,13 +27,22 @@ extension Scene {
   func isBlocking(_ fault: FaultTimeline) -> Bool {
     switch fault.action {
     case .outage: true
-    // A partition around a dead node separates nothing.
-    case .partition: !nodes.contains { $0.name == fault.host && $0.state == .killed }
+    // A partition around dead nodes separates nothing.
+    case .partition:
+      !nodes.contains { $0.name == fault.host && $0.state == .killed } && !isOnlyAroundDeadNodes
     case .fault("gray", let host, _): nodes.contains { $0.name == host && $0.state == .up }
     case .kill(let host), .wipe(let host), .freeze(let host), .resize(let host, _):
       simulation.hostID(named: host).map(simulation.storageNodes.contains) ?? false
     default: false
     }
+  }
+
+  /// Whether all clients and all running nodes reach each other, whatever partitions there are.
+  private var isOnlyAroundDeadNodes: Bool {
+    guard nodes.count <= 16, nodes.contains(where: { $0.state == .killed }), situation.isPartitioned
+    else { return false }
+    let running = nodes.filter { $0.state == .up }.map(\.id) + simulation.clientHosts
+    return running.allSatisfy { one in running.allSatisfy { simulation.reachable(one, $0) } }
   }
 
   /// Whether a location's clients use other data centers, because all of its nodes are down or removed.

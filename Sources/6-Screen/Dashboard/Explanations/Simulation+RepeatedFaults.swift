@@ -40,15 +40,27 @@ extension Simulation {
   func load(replacedBy fault: FaultTimeline) -> FaultTimeline? {
     guard fault.action.record?.group == .load else { return nil }
     return faults.last {
-      $0.at < fault.at && $0.endedAt == fault.at && $0.action.verb == fault.action.verb
+      $0.number < fault.number && $0.endedAt == fault.at && $0.action.verb == fault.action.verb
     }
   }
 
-  /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has
-  /// replaced must not be described as over.
+  /// The active fault that replaced or repeats this one, or else the fault itself. A burst that a new
+  /// burst has replaced, or a node that is slow again, must not be described as over.
   func continuation(of fault: FaultTimeline) -> FaultTimeline {
     activeFaultTimelines.first {
-      $0.at == fault.endedAt && $0.action.verb == fault.action.verb && $0.host == fault.host
+      ($0.at == fault.endedAt || !fault.isActive && fault.action.degradation != nil)
+        && $0.action.verb == fault.action.verb && $0.host == fault.host
     } ?? fault
+  }
+
+  /// The planned action that the run has skipped, because this action had taken its host away.
+  func plannedAction(preventedBy action: Action, at time: Instant) -> TimedAction? {
+    let host: String? =
+      if case .decommission(let node) = action { node } else { action.isCrash ? action.host : nil }
+    return configuration.actions.first { planned in
+      host != nil && planned.action.host == host && planned.action != action
+        && planned.action.stopsHost && (time...now).contains(planned.at)
+        && refusedActions.contains { $0.action == planned.action.text }
+    }
   }
 }

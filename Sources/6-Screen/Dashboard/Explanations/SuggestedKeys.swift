@@ -36,8 +36,7 @@ enum SuggestedKeys {
       return [("I", "what would help most?")]
         + (isHotKey || scene.simulation.movement != nil ? [] : [("9", "add machines")]) + keys
     }
-    return keys + [
-      ("K", "kill \(scene.selectedName)"), ("P", "partition the network"), ("x", "list all faults"),
-    ]
+    return keys + [("K", "kill \(scene.selectedName)")]
+      + (scene.present > 1 ? [("P", "partition the network")] : []) + [("x", "list all faults")]
   }
 }

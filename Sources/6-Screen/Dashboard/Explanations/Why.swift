@@ -38,7 +38,7 @@ struct Why {
           + "."
       ]
     }
-    return (WhatIfText(scene)?.remark(on: main) ?? []).map { Phrase($0) }
+    return (WhatIfRuns(scene)?.remark(on: main) ?? []).map { Phrase($0) }
   }
 
   /// The main cause since the diagnosed requests, if far more have failed since.
@@ -46,6 +46,19 @@ struct Why {
     guard diagnosis.isWorsening else { return nil }
     let since = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
     return Diagnosis(simulation, slices: since).failures.first
+  }
+
+  /// Whether these newest requests only met full queues, and most fail without their fault too. No
+  /// `BlameStudy` has them yet.
+  private func fillsQueuesAnyway(_ newest: Diagnosis.Finding) -> Bool {
+    guard newest.wasOnlyQueued, let (cost, fork) = scene.counterfactuals.latestFaultBaseline,
+      newest.faults.allSatisfy({ $0.at == cost.at })
+    else { return false }
+    let since = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
+    let failed = [fork.simulation, simulation].map {
+      $0.metrics.outcomes.outcomes(in: since).failed
+    }
+    return 10 * failed[0] > 7 * failed[1]
   }
 
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
@@ -71,7 +84,10 @@ struct Why {
       }
       return lines + (isFull ? [] : queries)
     }
-    if let newestFailure { return [line([newestFailure], width: width)] }
+    if let newestFailure {
+      let queued = Phrase.strong("Full queues") + ": the run without the latest fault has them too."
+      return [fillsQueuesAnyway(newestFailure) ? queued : line([newestFailure], width: width)]
+    }
     // The headline reports failed requests even when they are too rare to be colored.
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
       return [line([rare], width: width)]
@@ -97,7 +113,10 @@ struct Why {
           scene.settings.storage.engine == .raft || scene.settings.replication.failsOverByItself
         let lacksVotes = isElected && blocking.count > 1 && scene.leaders.groupLeaders.contains(nil)
         let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && lacksVotes
-        let faults = isJoint ? blocking : CauseText($0, scene).faults.filter { $0.at < change }
+        let faults =
+          isJoint
+          ? diagnosis.faults(blocking, addingTo: $0)
+          : CauseText($0, scene).faults.filter { $0.at < change }
         let named =
           faults.isEmpty || $0.kind.isStale && !faults[0].action.isPartition ? [] : [naming(faults)]
         let reason = (($0.kind.isStale ? ["stale reads"] : []) + named).joined(separator: "; ")
@@ -156,7 +175,7 @@ struct Why {
     let endings = [others(\.because), others(\.whereabouts), others { _ in "" }]
     let details = CauseText(first, scene).details
     let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
-    let joint = remark.flatMap { remark -> [Phrase] in wordings.map { $0 + " " + remark } }
+    let joint = wordings.flatMap { wording -> [Phrase] in remark.map { wording + " " + $0 } }
     // If the cause has no fault, what the run would have anyway matters more than its details.
     let bare = first.faults.isEmpty ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")

@@ -111,11 +111,11 @@ struct DetectorText {
     if let holder = leaseHolderDespitePartition {
       return [.soft("\(holder) still renews its lease, so no failover")]
     }
-    let marks = all.map { "\($0.name) at \($0.value)" }
-    let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
-    // Without the word "silence", "fenced at 10s" would read like an event.
+    // "Fenced at 10s" would read like an event.
     let word = scene.settings.actsOnGossip ? "at" : "after"
-    let short = all.map { "\($0.name) \(word) \($0.value)" }.joined(separator: ", ")
+    let marks = all.map { "\($0.name) \(word) \($0.value)" }
+    let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
+    let short = marks.joined(separator: ", ")
     let means = meanTimer == nil ? [] : [full + " on average", short + " (mean)"]
     return (means + [full, short]).map(Phrase.soft)
   }

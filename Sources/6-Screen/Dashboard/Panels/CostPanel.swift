@@ -164,22 +164,17 @@ enum CostPanel: Panel {
     // Harms count in tenths, so that similar rows don't trade places by chance.
     let ranks = rows.map { ($0.relevance, $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0) }
     let ranked = rows.indices.sorted { ranks[$0] > ranks[$1] }
-    // The user waits for the result of a key, but a planned action matters less than the harm's cause.
-    // So does a key that has done nothing for a while.
-    let isPlanned = rows.first?.key == ActionRows.plannedMark && !scene.isMeasuring
-    let isOld = rows.first.map { scene.now - $0.at > .seconds(5) } ?? false
-    let blamed = ranked.filter { index in
-      let isIdle =
-        !rows[0].costs.isEmpty && abs(rows[0].addedHarm) < 0.02
-        && isOld
-      return (isPlanned || isIdle) && rows[0].relevance < .costly
-        && rows[index].relevance == .blamed
+    // The user waits for the result of a key. A planned or older action that has done nothing, or a heal
+    // without a figure, says less than the rows of the actions that have done harm.
+    let newest = latest.filter { index in
+      let row = rows[index]
+      let isPlanned = row.key == ActionRows.plannedMark && !scene.isMeasuring
+      let isIdle = row.relevance < .costly && abs(row.addedHarm) < 0.02
+      return !(isIdle && (isPlanned || scene.now - row.at > .seconds(5)))
     }
-    // And such a heal without a figure says less than the row of the fault that it ended.
-    let isBare =
-      (isPlanned || isOld) && rows[0].relevance == .explainsPast && rows[0].costs.isEmpty
-      && rows[0].effect == nil
-    let shown = (blamed + (isBare ? [] : latest) + ranked).uniqued.prefix(1 + older).sorted().map {
+    let harmful = ranked.filter { rows[$0].relevance >= .costly }
+    let described = latest.filter { !rows[$0].costs.isEmpty || rows[$0].effect != nil }
+    let shown = (newest + harmful + described + ranked).uniqued.prefix(1 + older).sorted().map {
       rows[$0]
     }
     for row in shown {
@@ -243,6 +238,7 @@ enum CostPanel: Panel {
       ("t", "learn CAP", "Short lessons: predict, break, measure"),
     ]
     if canvas.height >= 6 { suggestions.insert(("A", "add a node", "Which keys move?"), at: 2) }
+    if scene.present < 2 { suggestions.removeAll { $0.0 == "P" } }
     if isBuilding {
       suggestions = [
         (")", "increase the traffic", "Which tier saturates first?"),

@@ -47,6 +47,7 @@ enum LeadershipView {
       rows = rows.filter { !troubled.contains($0) } + troubled
     }
     let height = max(0, canvas.height - 2)
+    let hidden = isSingleGroup ? 0 : rows.count - height
     rows = isSingleGroup ? rows.suffix(height) : rows.suffix(height).sorted()
     let step = rows.count * 2 <= height ? 2 : 1
     for (index, row) in rows.enumerated() {
@@ -74,7 +75,9 @@ enum LeadershipView {
         canvas.phrase(left + width + 1, y, scene.label(last.host))
       }
     }
-    let wordings = currentGap(scene) ?? longestGap(leaderships, scene) ?? []
+    let gaps = currentGap(scene) ?? longestGap(leaderships, scene) ?? []
+    let more = hidden > 0 ? "+" + counted(hidden, "group") : nil
+    let wordings = (more.map { more in gaps.map { "\(more); \($0)" } } ?? []) + gaps + [more ?? ""]
     canvas.phrase(
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
   }

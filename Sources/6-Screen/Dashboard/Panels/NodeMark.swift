@@ -79,7 +79,13 @@ enum NodeMark {
     case nil:
       guard case .heartbeats = scene.detection else { return .soft("· unknown") }
       if node.state == .up, let degraded, !scene.hidesCause { return degraded }
-      return .soft(scene.contacts[node.id.index] == nil ? "· no replica" : "· no leader")
+      guard scene.contacts[node.id.index] != nil else { return .soft("· no replica") }
+      // A leader without a majority still has its followers.
+      let follows = scene.raftGroups.contains { group in
+        group.servers.contains { $0.host == node.id }
+          && group.leader.map { scene.simulation.reachable($0, node.id) } == true
+      }
+      return .soft(follows ? "· follower" : "· no leader")
     }
   }
 

@@ -132,7 +132,7 @@ struct RingCaption {
     let isSparse = marks.model.current.form == .ring && scene.hasFewKeys
     let whole = isSparse ? "ring" : "keys"
     var lines: [Phrase] = [
-      .bold(who, .failed), Phrase("\(percent(some)) of \(isSparse ? "the ring" : "keys")"),
+      .bold(who, .failed), Phrase("\(percent(some)) of \(whole)"),
     ]
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
     if all < some || some == 0 {
@@ -154,9 +154,15 @@ struct RingCaption {
         !isStrict || storage.r == storage.w ? nil : storage.w > storage.r ? "write" : "read"
       // In Raft, a gray node still votes and confirms reads.
       let isDueToGray = unusable > marks.model.share(withFewerThan: quorum, besides: marks.down)
-      let verb = storage.engine == .raft && isDueToGray ? "write" : larger
+      let verb =
+        storage.engine == .raft && isDueToGray && scene.diagnosis.onlyAffected == .write
+        ? "write" : larger
       lines.append(
         .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
+      if isDueToGray {
+        lines.append(
+          .soft(gray.count == 1 ? scene.name(gray[0]) + " is gray" : "\(gray.count) are gray"))
+      }
       let lacking = verb.map { $0 + " quorum" } ?? "quorum"
       sentences.append(.bold("\(percent(unusable)) of the keys have no \(lacking).", .failed))
     } else if all > 0 {

@@ -1,0 +1,52 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+/// The lines in `WhyDialog` on the acknowledged work that the run has lost.
+struct LossReport {
+  private let simulation: Simulation
+
+  init(_ simulation: Simulation) { self.simulation = simulation }
+
+  /// The full report, and then a single line if anything is lost. Empty if there is nothing to say.
+  func versions(width: Int) -> [[Phrase]] {
+    let brief = Losses.wordings(simulation).first { $0.columns < width }.map { [$0 + "."] }
+    let full = writes(width: width) + items(width: width)
+    if !full.isEmpty { return [full, brief ?? [full[0]]] }
+    // A tier such as the bank keeps its own count.
+    if let brief {
+      let reason = Why.lostTransfers(simulation)?.last
+      let more = reason.map { [$0, "Transfers don't count as requests here."] } ?? []
+      return [brief + more.map(Phrase.soft), brief]
+    }
+    guard !simulation.areLostWritesSettled else { return [] }
+    let text = "0 writes lost so far. " + simulation.unsettledLossText
+    return [Phrase.wrapped(text, .soft, width: width)]
+  }
+
+  private func writes(width: Int) -> [Phrase] {
+    let lost = simulation.lostWrites
+    guard lost.count > 0 else { return [] }
+    let total = "\(counted(lost.count, "acknowledged write")) lost since the start"
+    var lines: [Phrase] = [.bold(total + (lost.breakdown.map { " (\($0))." } ?? "."), .failed)]
+    for cause in lost.causes {
+      let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
+      let count = Phrase.bold(NumberFormat.count(lost.count(cause)).rightAligned(8), .failed)
+      lines += Phrase.wrapped(
+        cause.summary(simulation.settings) + caveat, .soft, width: width - 9, after: count + "  ")
+    }
+    let unsettled = simulation.areLostWritesSettled ? [] : [simulation.unsettledLossText]
+    for text in simulation.strandedWritesText.prefix(1) + unsettled {
+      lines += Phrase.wrapped(text, .soft, width: width)
+    }
+    return lines
+  }
+
+  private func items(width: Int) -> [Phrase] {
+    guard let text = simulation.lostItemText.first else { return [] }
+    let total = "\(counted(simulation.items.lost, "appended item")) lost since the start."
+    return [.bold(total, .failed) + .soft(" Items are counted apart from writes.")]
+      + Phrase.wrapped(text, .soft, width: width)
+  }
+}

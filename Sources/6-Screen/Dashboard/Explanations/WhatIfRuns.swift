@@ -1,0 +1,154 @@
+import ClusterSim
+import Formatting
+import Studies
+
+/// Names the what-if runs of a `BlameStudy`, and judges which of them matter.
+struct WhatIfRuns {
+  /// A run, and what sets it apart from the real one, such as `without kill n2`.
+  struct Named {
+    let name: String
+    let run: Blame.Run
+  }
+
+  let scene: Scene
+  let blame: Blame
+  var diagnosis: Diagnosis { scene.diagnosis }
+  var simulation: Simulation { scene.simulation }
+
+  /// From this part of the present harm on, what remains in another run is worth explaining.
+  private static let largePart = 0.3
+
+  /// Nil unless the what-if runs are about the requests that the dashboard describes.
+  init?(_ scene: Scene) {
+    let blame = scene.diagnosis.blame
+    guard !scene.hidesCause, blame.window.overlaps(scene.diagnosis.window) else { return nil }
+    self.scene = scene
+    self.blame = blame
+  }
+
+  /// The runs without each fault that the requests had or ran into, without the changes that matter, without
+  /// faults that stand in for each other, and without any fault.
+  var notable: [Named] {
+    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
+    let current = simulation.faultsAndRestarts.filter { $0.endedAt ?? scene.now > diagnosis.start }
+      .map(\.number)
+    let single = blame.omissions.filter { omission in
+      omission.faults.contains(where: current.contains) && !isOnDeadHost(omission)
+        || omission.faults.contains(where: met.contains)
+        || diagnosis.measures.contains { matters(omission, for: $0) }
+    }
+    let joint = blame.joint.flatMap { joint -> Named? in
+      let isNeeded = diagnosis.measures.contains { blame.isNeeded(joint, for: $0) }
+      return isNeeded && joint.run != blame.withoutFaults && parts(of: joint).count == 2
+        ? named(joint) : nil
+    }
+    let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
+    return single.map(named) + [joint, faultless].compactMap { $0 }
+  }
+
+  /// The run without any fault. A promotion fails some requests even there.
+  var faultless: Named? {
+    let handover = simulation.pastActions.last {
+      $0.action.handsOverLeadership && $0.at < diagnosis.end && diagnosis.end - $0.at < .seconds(3)
+    }
+    return blame.withoutFaults.map { run in
+      guard let handover, run.failure?.kind == .noLeader else {
+        return Named(name: "without any fault", run: run)
+      }
+      return Named(name: "with only " + handover.action.noun(simulation), run: run)
+    }
+  }
+
+  // MARK: Verdicts
+
+  func isActive(_ omission: Blame.Omission) -> Bool {
+    scene.disruptions.contains { omission.faults.contains($0.number) }
+  }
+
+  /// Whether the omitted fault degraded a host that has been killed since.
+  private func isOnDeadHost(_ omission: Blame.Omission) -> Bool {
+    omission.actions.allSatisfy { action in
+      action.degradation != nil
+        && scene.disruptions.contains {
+          $0.action.isCrash && $0.host == action.host && $0.at < diagnosis.start
+        }
+    }
+  }
+
+  /// The single omissions that a joint one consists of.
+  func parts(of joint: Blame.Omission) -> [Blame.Omission] {
+    blame.omissions.filter { $0.faults.contains(where: joint.faults.contains) }
+  }
+
+  /// Whether two runs can differ widely by chance. The real run may be in a lull of such a fault.
+  func isNoisy(_ measure: Blame.Measure) -> Bool {
+    guard measure != .stale else { return false }
+    let isLull =
+      scene.disruptions.contains(where: simulation.isErratic)
+      && blame.omissions.contains { blame.remainder(of: measure, in: $0.run) > 2 }
+    return isLull || simulation.isNoisy(in: diagnosis.window)
+  }
+
+  /// An ended fault must account for most of the harm, because omitting anything changes a run a little.
+  /// Under packet loss, even that can be chance.
+  func matters(_ omission: Blame.Omission, for measure: Blame.Measure) -> Bool {
+    blame.isNeeded(omission, for: measure)
+      && (isActive(omission) || omission.faults.isEmpty
+        || blame.remainder(of: measure, in: omission.run) < 0.4 && !isNoisy(measure))
+  }
+
+  func remains(_ measure: Blame.Measure, in run: Blame.Run) -> Bool {
+    blame.remainder(of: measure, in: run) > Self.largePart
+  }
+
+  // MARK: Names
+
+  func named(_ omission: Blame.Omission) -> Named {
+    let parts = omission == blame.joint ? parts(of: omission) : [omission]
+    let kill = scene.disruptions.first { omission.faults == [$0.number] }
+    let name = kill.flatMap(simulation.conditionWithout) ?? "without " + parts.map(noun).listed
+    return Named(name: name, run: omission.run)
+  }
+
+  /// Such as `No response (n2)`. A cause that the real run has too keeps its title.
+  func name(of cause: Blame.MainCause) -> String {
+    let same = (diagnosis.failures + diagnosis.staleReads).first { $0.measure == cause.measure }
+    let title = cause.kind == .overloaded ? same?.title(simulation) ?? cause.title : cause.title
+    return title + (cause.host.map { " (\($0))" } ?? "")
+  }
+
+  func noun(of omission: Blame.Omission) -> String {
+    let actions = omission.actions.uniqued
+    // The run lacks the planned kill too, unlike that of panel 6.
+    let faults = simulation.faults.filter { omission.faults.contains($0.number) }
+    if faults.count == 1, simulation.plannedTime(of: faults[0]) != nil {
+      return "any kill of " + faults[0].host!
+    }
+    let name =
+      switch actions.last! {
+      case .partition where actions.count > 1:
+        actions.count == 2 ? "both partitions" : "the partitions"
+      case .partition where blame.omissions.count(where: \.actions[0].isPartition) > 1:
+        actions.last!.label(simulation)
+      case .partition: "the partition"
+      case .burst where actions.count > 1: "the bursts"
+      case .hotKey: "the hot key"
+      case .set: actions.map { $0.label(simulation) }.joined(separator: " ")
+      case let action
+      where omission.faults.isEmpty && action.noun(simulation) == action.label(simulation):
+        "'\(action.label(simulation))'"
+      default: ActionRows.combined(actions.uniqued(by: \.host)).noun(simulation)
+      }
+    return isActive(omission) || omission.faults.isEmpty ? name : name + " (ended)"
+  }
+}
+
+extension Simulation {
+  /// Names the run without the kill of a gray or lossy node, which can be the worse run: `if n2
+  /// stayed gray`. Nil for any other fault.
+  func conditionWithout(_ kill: FaultTimeline) -> String? {
+    guard let earlier = fault(replacedBy: kill), earlier != .slow, plannedTime(of: kill) == nil
+    else { return nil }
+    return "if \(kill.host!) stayed \(earlier)"
+  }
+}
