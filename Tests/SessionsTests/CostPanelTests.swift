@@ -384,7 +384,7 @@ import Testing
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    screen.expect("+10 Y +9 Down K +3", says: ["the next fault adds to both"])
+    screen.expect("+10 Y +9 Down K +3", says: ["includes the next fault's harm"])
   }
 
   @Test func plannedPartitionThatAKeyRepeats_hasItsWholeCost() throws {

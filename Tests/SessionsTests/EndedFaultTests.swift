@@ -10,7 +10,7 @@ import Testing
   @Test func burst_keepsItsFailures_whenAHotKeyOutlastsIt() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect(
-      "+4 B +12 Down K +3 w", says: ["(burst x5 and hot key)"],
+      "+4 B +12 Down K +3 w", says: ["(burst x5 and the hot key)"],
       not: ["include that overload", "(kill n2). That filled"])
   }
 

@@ -12,6 +12,14 @@ import Testing
     #expect(text.contains("once settled") && !text.contains("without a further fault"), "\(text)")
   }
 
+  /// The old master goes on serving a's clients after the failover has ended the outage.
+  @Test func pageOfFailures_hasTheStaleReadsThatOutlastAnOutage() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "a=1,b=1,c=1", "workload.rate=600")
+    let text = screen.text(after: "+5 x +1")
+    #expect(
+      text.contains(/a is partitioned +\d+% fail for \d+s; \d+% of reads are stale/), "\(text)")
+  }
+
   /// The dead node's clients move to the gray one.
   @Test func faultThatDoublesTheHarm_isNamedToo() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")

@@ -167,6 +167,19 @@ import Testing
     screen.expect("+8 Down S +8 K +5 w", says: ["without any kill of n2"])
   }
 
+  /// Without the slow node, about 17% fail in every second but the two that the table is about.
+  @Test func runThatIsInALullOfPacketLoss_isLeftOut() throws {
+    var screen = try ScriptedScreen(builtIn: "skewed-clocks")
+    let table = screen.whatIfs(after: "+10 L +3 S +6 B +6")
+    #expect(table["without lossy n1"] != nil && table["without slow n1"] == nil, "\(table)")
+  }
+
+  @Test func runWhoseReadsWait_isNoCureForStaleReads() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "east=2,west=1")
+    let text = screen.text(after: "+2 Down Y +8 P Enter +4 K +9")
+    #expect(text.contains("Replica lag") && !text.contains(/stayed gray[,:]/), "\(text)")
+  }
+
   @Test func partitionsThatCutTheSameLinks_shareARun() throws {
     var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
     #expect(screen.whatIfs(after: "+5 B +3 B +5 P Enter +4")["without both partitions"] != nil)

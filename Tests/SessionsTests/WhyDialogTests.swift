@@ -110,7 +110,7 @@ import Testing
 
   @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", "Failed before 00:"])
+    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", " more failed."])
   }
 
   @Test func writesThatAreNotYetLost_areMissing() throws {

@@ -25,14 +25,17 @@ public struct Blame: Equatable, Sendable {
   /// The diagnosed requests in one run.
   public struct Run: Equatable, Sendable {
     public let outcomes: Outcomes
+    /// The requests of a longer period that ends with theirs.
+    fileprivate let longer: Outcomes
     /// The main causes of failures and of stale reads, if there are enough of them to explain.
     public let failure: MainCause?
     public let staleness: MainCause?
     /// How many requests failed, waited or were stale for each cause.
     fileprivate let counts: [Measure: Int]
 
-    init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
+    init(_ simulation: Simulation, _ diagnosis: Diagnosis, longer slices: Range<Int>) {
       outcomes = diagnosis.outcomes
+      longer = simulation.metrics.outcomes.outcomes(in: slices)
       let main = diagnosis.mainFailures.first ?? diagnosis.mainLateRequests.first
       failure = main.map { MainCause($0, simulation) }
       staleness = diagnosis.mainStaleReads.first.map { MainCause($0, simulation) }
@@ -79,6 +82,15 @@ public struct Blame: Equatable, Sendable {
   public func remainder(of measure: Measure, in run: Run) -> Double {
     guard let actual, actual.share(measure) > 0 else { return 1 }
     return run.share(measure) / actual.share(measure)
+  }
+
+  /// Whether a run's failures and waits compare with the real run's about as they do over a longer
+  /// period. Under packet loss, either run can be in a lull.
+  public func isSteady(_ run: Run) -> Bool {
+    let harm = Harm.Kind.failedOrWaited.count
+    guard let actual, actual.longer.share(harm) > 0 else { return true }
+    let longer = run.longer.share(harm) / actual.longer.share(harm)
+    return abs(remainder(of: .failedOrWaited(nil), in: run) - longer) < 0.35 * max(1, longer)
   }
 
   /// Whether the harm is clearly smaller without the actions, and by more than chance.

@@ -69,7 +69,9 @@ public struct BlameStudy {
     let fork = forks[omitted]!.simulation
     var omission = Blame.Omission(
       actions: omitted.flatMap(\.actions), faults: omitted.flatMap(\.faults),
-      run: Blame.Run(fork, Diagnosis(fork, slices: round.diagnosis.window)))
+      run: Blame.Run(
+        fork, Diagnosis(fork, slices: round.diagnosis.window), longer: round.diagnosis.longerWindow)
+    )
     if Set(omitted) == actions!.allFaults.map(Set.init) { round.blame.withoutFaults = omission.run }
     guard omitted.count == 1 else {
       if Set(omitted) == Set(round.idle) { round.blame.joint = omission }
@@ -116,12 +118,19 @@ public struct BlameStudy {
     actions = recent
     round = Round(diagnosis: diagnosis, experiments: recent.suspects.map { [$0] })
     round!.blame.window = diagnosis.window
-    round!.blame.actual = Blame.Run(simulation, diagnosis)
+    round!.blame.actual = Blame.Run(simulation, diagnosis, longer: diagnosis.longerWindow)
     return true
   }
 }
 
 extension Diagnosis {
+  /// Up to eight seconds that end with `window`, and in which no fault began.
+  fileprivate var longerWindow: Range<Int> {
+    let latest = faults.map(\.at).filter { $0 < start }.max() ?? .zero
+    let first = Self.slice(at: max(latest, end - .seconds(8)))
+    return min(first, window.lowerBound)..<window.upperBound
+  }
+
   /// Whether some of the harm might be there even without a lone fault.
   fileprivate var leavesDoubt: Bool {
     (mainFailures + mainLateRequests + mainStaleReads).contains {

@@ -37,9 +37,11 @@ struct WhatIfTable {
     let others = runs.notable.map {
       Row(name: $0.name, outcomes: $0.run.outcomes, cause: cause($0.run))
     }
-    let own = diagnosis.measures.filter {
-      $0.harm(in: diagnosis.outcomes).count >= Self.fewestRequests
-    }
+    // The headline reports failures even if they are too few to be a measure.
+    let own = (diagnosis.measures == [.slow] ? [.failedOrWaited(nil), .slow] : diagnosis.measures)
+      .filter {
+        $0.harm(in: diagnosis.outcomes).count >= Self.fewestRequests
+      }
     guard !others.isEmpty, !own.isEmpty else { return nil }
     // A run may have no stale reads only because its reads fail, or the other way around.
     func appears(_ measure: Blame.Measure) -> Bool {

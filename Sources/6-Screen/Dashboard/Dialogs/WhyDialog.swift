@@ -100,19 +100,19 @@ struct WhyDialog: Dialog {
 
   /// The counts of the requests that have no row.
   private var counts: [Phrase] {
-    // Panel 1 also counts the requests that have been waiting since before the period.
-    let older = present.stalledCount - diagnosis.outcomes.stalled
     let largest = hidesCause ? nil : rest.max { $0.count < $1.count }?.finding
     let others = largest.map(text.title).map {
       rest.count == 1 ? "Other causes: " + $0 : "Other causes, such as '\($0)'"
     }
-    let start = NumberFormat.clock(diagnosis.start)
-    let earlier = simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed
-    return [
-      (rest.reduce(0) { $0 + $1.count }, others ?? "Other causes"),
-      (older, "Waiting since before " + start), (earlier, "Failed before " + start),
-    ]
-    .filter { $0.0 > 0 }.map { Phrase.soft(NumberFormat.count($0).rightAligned(8) + "  " + $1) }
+    let count = NumberFormat.count(rest.reduce(0) { $0 + $1.count }).rightAligned(8)
+    // Panel 1 also counts the requests that have been waiting since before the period.
+    let earlier = [
+      (simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed, "more failed"),
+      (present.stalledCount - diagnosis.outcomes.stalled, "of the waiting ones began"),
+    ].filter { $0.0 > 0 }.map { "\(NumberFormat.count($0)) \($1)" }
+    let before = "Before \(NumberFormat.clock(diagnosis.start)), \(earlier.listed)."
+    return (rest.isEmpty ? [] : [.soft(count + "  " + (others ?? "Other causes"))])
+      + (earlier.isEmpty ? [] : [.soft(before)])
   }
 
   /// Facts about the clients that the rows don't have.

@@ -112,6 +112,15 @@ extension Action {
     }
   }
 
+  /// Like `noun`, with an article where a sentence needs one.
+  func definiteNoun(_ simulation: Simulation) -> String {
+    switch self {
+    case .partition: "the partition"
+    case .hotKey, .outage: "the " + noun(simulation)
+    default: noun(simulation)
+    }
+  }
+
   /// The action's label in the dashboard's list of actions.
   public func label(_ simulation: Simulation) -> String { styledLabel(simulation).text }
 }

@@ -280,10 +280,11 @@ extension CauseText {
     if settings.replication.fullCoverage, !isRaft, scene.usable.allSatisfy({ $0 == 0 }),
       scene.leaders.groups > 1
     {
-      let rule =
-        scene.diagnosis.outcomes.share(\.unserved) > 0.95
-        ? "every shard stops serving while one has no \(role)"
-        : "all shards just stopped, as one has no \(role)"
+      guard scene.diagnosis.outcomes.share(\.unserved) > 0.95 else {
+        let since = "\(state); since these requests, all shards have stopped"
+        return ["\(since), as one has no \(role)", since, "all shards have stopped since", state]
+      }
+      let rule = "every shard stops serving while one has no \(role)"
       return ["\(state), and \(rule)", rule, state]
     }
     let lateElections = simulation.leaderships.filter {

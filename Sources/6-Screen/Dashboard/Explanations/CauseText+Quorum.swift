@@ -301,7 +301,11 @@ extension CauseText {
     let count = settings.workload.keys
     let all = count > 1 && scene.hasFewKeys ? "any of the \(count) keys" : "any key"
     let keys = best == 0 ? all : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
-    let lack = "\(who) can't reach a quorum"
+    let storage = settings.storage
+    let larger =
+      !storage.usesNumericQuorum || storage.r == storage.w
+      ? "" : storage.w > storage.r ? "write " : "read "
+    let lack = "\(who) can't reach a \(larger)quorum"
     let wordings = ["\(lack) (\(quorum)) for \(keys)", "\(lack) for \(keys)"]
     // A few popular keys can get nearly all requests, so that the share of keys would mislead.
     // The requests that only met full queues were for any key.
@@ -310,7 +314,11 @@ extension CauseText {
     guard best > 0, share >= 1 - worst + 0.2 else {
       let hitRatio = simulation.metrics.caches.hitRatio(in: scene.diagnosis.window, of: 0) ?? 0
       guard names.count == 1, 2 * share < 1 - worst, hitRatio > 0.5, !scene.failsReadsDespiteHits
-      else { return wordings }
+      else {
+        let harmed = failing.map { scene.diagnosis.byLocation[$0].worst.share(\.unserved) }.max()!
+        let isSkewed = best > 0 && 2 * harmed < 1 - worst && simulation.hottestShare > 0.05
+        return (isSkewed ? wordings.map { $0 + ", which get few requests" } : []) + wordings
+      }
       let cached = ", but the cache serves \(NumberFormat.percent(hitRatio)) of reads"
       return (wordings + [best == 0 ? "no key has one" : keys + " lack one"]).map { $0 + cached }
         + wordings

@@ -30,7 +30,10 @@ struct CauseText {
   }
 
   /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
-  var details: [String] {
+  var details: [String] { completeDetails + (finding.wasOnlyQueued ? specifics ?? general : []) }
+
+  /// The details that don't leave out the queues, if those are all that most of the requests met.
+  var completeDetails: [String] {
     let clauses = specifics ?? general
     guard finding.fillsQueues else {
       return clauses.flatMap { clause in otherFaults.map { clause + $0 } } + clauses
@@ -38,7 +41,8 @@ struct CauseText {
     // The queues matter more than the details of the longest clause.
     let named = scene.queuedTier.map { ["; the \($0)'s queues fill up", "; \($0) queues fill"] }
     let endings = named ?? ["; full queues delay or reject other requests", "; queues fill up"]
-    return clauses.flatMap { clause in endings.map { clause + $0 } } + clauses
+    return clauses.flatMap { clause in endings.map { clause + $0 } }
+      + (finding.wasOnlyQueued ? [] : clauses)
   }
 
   /// Endings that name the lesser faults of requests that found no leader, from long to short. The

@@ -44,7 +44,7 @@ enum CostWording {
     var parts = phrases(.large) + phrases(.small)
     let changed = parts.count
     if changed > 0, includesLaterFault(cost, simulation) {
-      parts.append(.soft("the next fault adds to both"))
+      parts.append(.soft("includes the next fault's harm"))
     }
     // The baseline of a kill that was planned anyway has yet to lose its writes.
     let isEarly = simulation.faults.contains {

@@ -101,15 +101,18 @@ struct FindingText {
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
     let summary =
       finding.kind == .noLeader ? finding.summary(simulation.settings) : finding.summary(simulation)
-    let cause = summary + (named.map { " (\($0))" } ?? "")
+    let isOwnHotKey =
+      finding.isHotKey && faults.isEmpty && simulation.faults.contains(where: \.action.isHotKey)
+    let cause =
+      summary + (named.map { " (\($0))" } ?? (isOwnHotKey ? " (the workload's own key)" : ""))
     let isStorm =
       finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
     let full =
       (isStorm ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding))
       + (detail == nil ? fencing(behind: finding) : "") + waiting(in: row) + lateness(in: row)
-    let blame =
-      finding.wasOnlyQueued
-      ? "Most met full queues, due to" : plural(faults.count, "Fault:", "Faults:")
+    let queues =
+      "\(queuedTier(of: finding).map { "The \($0)'s queues" } ?? "Queues") filled up behind"
+    let blame = finding.wasOnlyQueued ? queues : plural(faults.count, "Fault:", "Faults:")
     let brief =
       faults.isEmpty || finding.kind.isStale
       ? finding.summary.capitalizedFirst + "." : "\(blame) \(list)."
@@ -138,6 +141,10 @@ struct FindingText {
       ?? (isHotNow && !finding.isMostly(.hotKey) && !hidesCause ? "a hot key" : nil)
   }
 
+  private func queuedTier(of finding: Diagnosis.Finding) -> String? {
+    present.failures.contains { $0.hasSameCause(as: finding) && $0.fillsQueues } ? queuedTier : nil
+  }
+
   /// Makes a sentence of a cause, and says what harmed the requests that didn't need the faulty host.
   private func addingQueues(to cause: String, _ finding: Diagnosis.Finding) -> String {
     guard finding.fillsQueues else { return cause.capitalizedFirst + "." }
@@ -149,9 +156,7 @@ struct FindingText {
     let coalescing =
       2 * cache.coalesced > cache.misses && !hidesCause
       ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
-    let tier =
-      present.failures.contains { $0.hasSameCause(as: finding) && $0.fillsQueues }
-      ? queuedTier : nil
+    let tier = queuedTier(of: finding)
     if let cost, 2 * cost.baseline.share(\.unserved) > cost.actual.share(\.unserved) {
       let queued = NumberFormat.count(finding.count(with: .queued))
       let queues = tier.map { "The \($0)'s full queues" } ?? "Full queues"
@@ -219,8 +224,7 @@ struct FindingText {
   /// The names that the what-if runs have for these actions too.
   private func names(of actions: [Action]) -> [String] {
     actions.map {
-      !$0.isPartition
-        ? $0.noun(simulation) : partitionCount > 1 ? $0.label(simulation) : "the partition"
+      $0.isPartition && partitionCount > 1 ? $0.label(simulation) : $0.definiteNoun(simulation)
     }.uniqued
   }
 

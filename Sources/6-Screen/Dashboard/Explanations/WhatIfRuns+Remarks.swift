@@ -17,7 +17,10 @@ extension WhatIfRuns {
   private func redundancy(of main: Diagnosis.Finding, _ measure: Blame.Measure) -> [String]? {
     let own = main.faults.compactMap(blame.omission)
     let harms = diagnosis.measures.filter { ($0 == .stale) == main.kind.isStale }
-    guard let idle = own.last(where: { blame.remainder(of: measure, in: $0.run) > 0.9 }),
+    guard
+      let idle = own.last(where: {
+        blame.remainder(of: measure, in: $0.run) > 0.9 && !isChance($0.run)
+      }),
       !own.contains(where: { omission in harms.contains { blame.isNeeded(omission, for: $0) } })
     else { return nil }
     if !main.kind.isStale, idle.run.failure?.kind != main.kind {
@@ -35,7 +38,11 @@ extension WhatIfRuns {
     func adds(_ omission: Blame.Omission) -> Bool {
       // The text of a lack of replicas has all of its faults, and that of stale reads has the setting.
       if main.kind.isLackOfReplicas { return omission.actions[0].changesMembers }
-      if main.kind.isStale { return !omission.faults.isEmpty }
+      // A read that fails is not stale, which is no gain.
+      if main.kind.isStale {
+        return !omission.faults.isEmpty
+          && omission.run.outcomes.share(\.unserved) < diagnosis.outcomes.share(\.unserved) + 0.05
+      }
       // In a fork, an election can end sooner by chance.
       return main.kind != .noLeader
         || omission.actions[0].isCrash && isActive(omission) && !remains(measure, in: omission.run)
@@ -91,8 +98,8 @@ extension WhatIfRuns {
     return [
       "\(condition), \(harm.countedSubject) \(verb)\(cause).",
       "\(condition), \(share) \(verb)\(cause).",
-      "\(condition), \(share) \(verb).", "\(condition): \(share).",
-    ]
+      "\(condition), \(share) \(verb).",
+    ] + (other.run == blame.withoutFaults ? ["\(condition): \(share)."] : [])
   }
 }
 

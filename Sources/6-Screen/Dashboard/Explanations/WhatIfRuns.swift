@@ -43,7 +43,7 @@ struct WhatIfRuns {
         ? named(joint) : nil
     }
     let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
-    return single.map(named) + [joint, faultless].compactMap { $0 }
+    return (single.map(named) + [joint, faultless].compactMap { $0 }).filter { !isChance($0.run) }
   }
 
   /// The run without any fault. A promotion fails some requests even there.
@@ -89,10 +89,21 @@ struct WhatIfRuns {
     return isLull || simulation.isNoisy(in: diagnosis.window)
   }
 
+  /// Whether a run that still has an erratic fault differs from the real one only for the moment.
+  func isChance(_ run: Blame.Run) -> Bool {
+    let omitted = (blame.omissions + [blame.joint].compactMap { $0 }).first { $0.run == run }?
+      .faults
+    guard let omitted, run != blame.withoutFaults else { return false }
+    let isErratic = scene.disruptions.contains {
+      simulation.isErratic($0) && !omitted.contains($0.number)
+    }
+    return isErratic && isNoisy(.failedOrWaited(nil)) && !blame.isSteady(run)
+  }
+
   /// An ended fault must account for most of the harm, because omitting anything changes a run a little.
   /// Under packet loss, even that can be chance.
   func matters(_ omission: Blame.Omission, for measure: Blame.Measure) -> Bool {
-    blame.isNeeded(omission, for: measure)
+    blame.isNeeded(omission, for: measure) && !isChance(omission.run)
       && (isActive(omission) || omission.faults.isEmpty
         || blame.remainder(of: measure, in: omission.run) < 0.4 && !isNoisy(measure))
   }
@@ -130,9 +141,8 @@ struct WhatIfRuns {
         actions.count == 2 ? "both partitions" : "the partitions"
       case .partition where blame.omissions.count(where: \.actions[0].isPartition) > 1:
         actions.last!.label(simulation)
-      case .partition: "the partition"
+      case .partition, .hotKey, .outage: actions.last!.definiteNoun(simulation)
       case .burst where actions.count > 1: "the bursts"
-      case .hotKey: "the hot key"
       case .set: actions.map { $0.label(simulation) }.joined(separator: " ")
       case let action
       where omission.faults.isEmpty && action.noun(simulation) == action.label(simulation):

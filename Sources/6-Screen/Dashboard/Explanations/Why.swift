@@ -173,9 +173,15 @@ struct Why {
       }
     }
     let endings = [others(\.because), others(\.whereabouts), others { _ in "" }]
-    let details = CauseText(first, scene).details
-    let wordings = endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
-    let joint = wordings.flatMap { wording -> [Phrase] in remark.map { wording + " " + $0 } }
+    let text = CauseText(first, scene)
+    let details = text.details
+    func sentences(_ details: [String]) -> [Phrase] {
+      endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
+    }
+    let wordings = sentences(details)
+    let joint = sentences(text.completeDetails).flatMap { wording -> [Phrase] in
+      remark.map { wording + " " + $0 }
+    }
     // If the cause has no fault, what the run would have anyway matters more than its details.
     let bare = first.faults.isEmpty ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")

@@ -169,8 +169,9 @@ enum CostPanel: Panel {
     let newest = latest.filter { index in
       let row = rows[index]
       let isPlanned = row.key == ActionRows.plannedMark && !scene.isMeasuring
-      let isIdle = row.relevance < .costly && abs(row.addedHarm) < 0.02
-      return !(isIdle && (isPlanned || scene.now - row.at > .seconds(5)))
+      let isKnown = isPlanned || !row.costs.isEmpty || row.relevance == .explainsPast
+      let isIdle = isKnown && row.relevance < .costly && abs(row.addedHarm) < 0.02
+      return !(isIdle && (isPlanned || scene.now - row.at >= .seconds(4)))
     }
     let harmful = ranked.filter { rows[$0].relevance >= .costly }
     let described = latest.filter { !rows[$0].costs.isEmpty || rows[$0].effect != nil }
