@@ -137,6 +137,16 @@ import Testing
     screen.expect("+3", says: ["kill n1"], not: ["partition the network"])
   }
 
+  @Test func refusal_goesWithThePlannedActionThatMakesItFalse() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+7 K +9 Y +4", says: ["restart n1"], not: ["already dead"])
+  }
+
+  @Test func hiddenRows_areCountedBesideTheLosses() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("split-brain", folder: nil))
+    screen.expect("+8 Down S +4 K +4 Down K +4", says: [" lost ", "hidden"])
+  }
+
   @Test func harmlessAction_givesWayToAHarmfulOne() throws {
     var screen = try ScriptedScreen(small: Catalog.find("etcd-stale", folder: nil))
     screen.expect("+4 Y +6 H +8", says: ["hidden: hot key"])

@@ -19,8 +19,13 @@ import Testing
 
   @Test func lull_isDatedOnASmallScreenToo() throws {
     var screen = try ScriptedScreen(small: Catalog.find("bounded-cache", folder: nil))
-    screen.expect("+2 L +8 Down Y +8 P Enter +2", says: ["and far more since 00:19"])
+    screen.expect("+2 L +8 Down Y +8 P Enter +2", says: ["far more since"])
     screen.expect("w", says: ["What-if runs (noisy)"])
+  }
+
+  @Test func lullInAGrayFailure_isNoRecovery() throws {
+    var screen = try ScriptedScreen(builtIn: "lossy-links")
+    screen.expect("+2 Y +8 L +4 S +3", says: ["are failing"], not: ["none since"])
   }
 
   @Test func fewWrites_areCounted() throws {

@@ -209,6 +209,16 @@ import Testing
     #expect(text.contains(/n4 [^a-z\n]*· follower/), "\(text)")
   }
 
+  @Test func grayPrimaryThatIsFenced_isNotSaidToRemain() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    screen.expect("+3 L +2 Y +4 B +4", says: ["fenced"], not: ["remains the primary"])
+  }
+
+  @Test func manualFailover_isNamedJustAfterAPromotion() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+11 P Enter +6 Down Down K +5", says: ["failover is manual"])
+  }
+
   @Test func followersThatALossyLeaderDoesNotHear_areNotCalledSilent() throws {
     var screen = try ScriptedScreen(product: "consul", nodes: "east=3,west=3", "workload.rate=600")
     screen.expect("+6 L +3 B +9", says: ["? acks late"], not: ["? silent"])

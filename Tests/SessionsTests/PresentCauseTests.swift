@@ -11,6 +11,17 @@ import Testing
     screen.expect("+3 K +7 w", says: ["19  Overload", " 4  No response"])
   }
 
+  /// The replicas' queues have almost drained when the last of the requests time out.
+  @Test func stampede_isAnOverload_besideASlowNodeToo() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect("+9 S +7 w", says: ["Database overloaded"], not: ["Timeouts", "Slow responses"])
+  }
+
+  @Test func staleReadsOfASideThatHasDied_areNotWritesThatCannotCross() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "a=1,b=1,c=1")
+    screen.expect("+11 P Enter +8 Down Down K +8 w", says: ["is now down"], not: ["can't cross"])
+  }
+
   @Test func retransmissions_overflowTheQueueOfASlowNode() throws {
     var screen = try ScriptedScreen(product: "redis", nodes: "3", "workload.rate=600")
     screen.expect("+12 S +5 H +5 L +7 w", says: ["TCP held requests back"])

@@ -195,7 +195,8 @@ import Testing
   @Test func failuresOfAPlannedPromotion_areNotThoseOfAHealthyCluster() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect(
-      "+4 Down Y +7 B +6 H +7", says: ["With only the promotion of n2"], not: ["Without any fault"])
+      "+4 Down Y +7 B +6 H +7", says: ["With the promotion of n2 but no fault"],
+      not: ["Without any fault"])
   }
 
   @Test func mainCauseWhoseFaultChangesNothing_saysSo() throws {

@@ -54,7 +54,9 @@ import Testing
   /// The hot key has ended, and retries keep the burst's overload going.
   @Test func retryStorm_hasOneTitle() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")
-    screen.expect("+4 S +3 H +7 K +4 w", says: ["Database overloaded"], not: ["Hot key"])
+    screen.expect(
+      "+4 S +3 H +7 K +4 w", says: ["Database overloaded"],
+      not: ["Hot key", "Requests for one key"])
   }
 
   /// Clients in b can't reach the lossy n1 at all.

@@ -118,8 +118,10 @@ extension Session {
   /// how a front end divides the run into calls.
   @discardableResult
   func advance(to end: Instant, while mayContinue: () -> Bool = { true }) -> Bool {
-    if state.message?.until.map({ $0 <= timeline.simulation.now }) == true { state.message = nil }
-    defer { showNews() }
+    defer {
+      if state.message?.until.map({ $0 <= timeline.simulation.now }) == true { state.message = nil }
+      showNews()
+    }
     if let stop = storyStop(before: end) {
       guard timeline.advance(to: stop, while: mayContinue) else { return false }
       state.isPaused = true

@@ -16,8 +16,9 @@ public struct Blame: Equatable, Sendable {
       measure = finding.measure
       title = finding.title(simulation)
       isHotKey = finding.isHotKey
-      // A lack of replicas or a stale read is not the doing of the one host that it records.
-      let isOfOneHost = finding.hosts.count == 1 && !kind.isLackOfReplicas && !kind.isStale
+      // The other causes record one of several hosts, or one that the sender wrongly took for the leader.
+      let isOfOneHost =
+        finding.hosts.count == 1 && [.unresponsive, .packetLoss, .slow, .overloaded].contains(kind)
       host = isOfOneHost ? simulation.host(finding.hosts[0]).name : nil
     }
   }

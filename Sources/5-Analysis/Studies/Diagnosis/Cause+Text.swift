@@ -149,8 +149,13 @@ extension Diagnosis.Finding {
 
   /// Like `summary`, with this database's word for a leader.
   public func summary(_ settings: Settings) -> String {
-    kind == .noLeader && !isMostly(.replaying)
-      ? "the request could not reach a working " + settings.leaderWord : summary
+    guard kind == .noLeader, !isMostly(.replaying) else { return summary }
+    let isManual =
+      settings.storage.engine == .primaryReplica && !settings.replication.failsOverByItself
+      && settings.storage.n > 1 && faults.contains(where: \.action.isCrash)
+    return isManual
+      ? "no working \(settings.leaderWord) was in reach, and failover is manual"
+      : "the request could not reach a working " + settings.leaderWord
   }
 
   /// Whether packet loss alone overloads a server. No client retries, so no more requests arrive.

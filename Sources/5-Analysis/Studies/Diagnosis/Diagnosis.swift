@@ -331,9 +331,12 @@ public struct Diagnosis: Sendable {
         && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
   }
 
-  /// Whether a lull in the failures is no recovery, because their packet loss goes on.
+  /// Whether a lull in the failures is no recovery, because their packet loss or gray failure goes on.
   private var comesAndGoes: Bool {
-    failures.first.map { $0.kind == .packetLoss && $0.faults.contains(where: \.isActive) } ?? false
+    guard let main = failures.first, [.packetLoss, .unresponsive].contains(main.kind) else {
+      return false
+    }
+    return main.faults.contains { $0.isActive && $0.action.degradation != nil }
   }
 
   /// Whether newer requests have already fared clearly otherwise than the diagnosed ones.

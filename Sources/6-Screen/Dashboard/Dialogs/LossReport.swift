@@ -11,7 +11,11 @@ struct LossReport {
 
   /// The full report, and then a single line if anything is lost. Empty if there is nothing to say.
   func versions(width: Int) -> [[Phrase]] {
-    let brief = Losses.wordings(simulation).first { $0.columns < width }.map { [$0 + "."] }
+    let subject: Phrase =
+      simulation.lostWork.count == 1 && simulation.items.lost == 0
+        && simulation.lostWrites.count > 0 ? "Writes: " : ""
+    let brief = Losses.wordings(simulation).map { subject + $0 + "." }.first { $0.columns <= width }
+      .map { [$0] }
     let full = writes(width: width) + items(width: width)
     if !full.isEmpty { return [full, brief ?? [full[0]]] }
     // A tier such as the bank keeps its own count.

@@ -182,8 +182,7 @@ struct WhyDialog: Dialog {
           : .bold("But the history is not linearizable. ", .stale) + .key("Enter") + " shows how.")
       return
     }
-    let summaries = [false, true].map(summary)
-    canvas.phrase(1, 1, summaries.first { $0.columns < canvas.width } ?? summaries[1])
+    canvas.phrase(1, 1, .longest(Length.allCases.map(summary), within: canvas.width - 2))
     for (index, name) in simulation.shortLocationNames.prefix(locations).enumerated() {
       canvas.textRight(
         Self.firstColumn + columnWidth * (index + 1), Self.firstRow - 1,
@@ -266,8 +265,11 @@ struct WhyDialog: Dialog {
     return budget
   }
 
+  private enum Length: CaseIterable { case full, short, shortest }
+
   /// The totals of the period, such as `30 requests failed.  65 stale reads.`
-  private func summary(isShort: Bool) -> Phrase {
+  private func summary(_ length: Length) -> Phrase {
+    let isShort = length != .full
     let outcomes = diagnosis.outcomes
     func count(_ count: Int, _ noun: String, _ plural: String? = nil) -> String {
       isShort ? NumberFormat.count(count) : counted(count, noun, plural ?? noun + "s")
@@ -285,7 +287,8 @@ struct WhyDialog: Dialog {
     }
     let late = diagnosis.lateRequests.reduce(0) { $0 + $1.count }
     if late > 0 {
-      parts.append(.strong("\(NumberFormat.count(late)) late (over \(Outcomes.stallAfter))."))
+      let limit = length == .shortest ? "" : " (over \(Outcomes.stallAfter))"
+      parts.append(.strong("\(NumberFormat.count(late)) late\(limit)."))
     }
     if outcomes.stale > 0 {
       let stale =
@@ -315,8 +318,7 @@ struct WhyDialog: Dialog {
       2 * present.outcomes.stalled > present.outcomes.total && row.count(in: present) == 0
       && (finding.isLate || finding.kind == .overloaded)
     let share = isOpen ? nil : row.share(in: present)
-    let isTiny = share.map { $0 > 0 && $0 < 0.0005 } ?? false
-    canvas.textRight(presentColumn, y, (isTiny ? "<" : "") + NumberFormat.percent(share), .text)
+    canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
     Bar(share ?? 0, look: .solid, style: Style(role, on: .track))
       .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)

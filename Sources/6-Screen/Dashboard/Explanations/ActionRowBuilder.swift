@@ -285,6 +285,7 @@ struct ActionRowBuilder {
     } else if let earlier = simulation.load(replacedBy: fault) {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }
+    if simulation.load(replacedBy: fault) != nil { row.short += " again" }
     if fault.endedAt == fault.at, fault.action.record?.group == .load { notes.append("replaced") }
     guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
       return

@@ -339,6 +339,11 @@ extension CauseText {
       ]
     }
     if host.gray, host.state == .up, unreplaced.contains(where: { $0.until == nil }) {
+      guard unreplaced.contains(where: { $0.until == nil && $0.fencedAt == nil }) else {
+        return [
+          "\(host.name) never responded, and has since been fenced", "\(host.name) is fenced",
+        ]
+      }
       return [
         grayFailure(of: [host], consequence: "it remains the \(role)"),
         "\(host.name) is \(role) but unresponsive",

@@ -284,7 +284,7 @@ extension CauseText {
       let isUneven = zip(scene.usable, scene.diagnosis.byLocation).contains {
         abs($0 - (1 - $1.share(\.unserved))) > 0.08
       }
-      let isSkewed = isUneven && finding.share > 0.9 && simulation.hottestShare > 0.05
+      let isSkewed = isUneven && finding.share > 0.5 && simulation.hottestShare > 0.05
       return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
         reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",

@@ -122,9 +122,7 @@ extension CauseText {
     if gray > 0 || views.contains(where: { $0.kind != host.kind })
       || !faults.allSatisfy(\.isActive)
     {
-      return [
-        "requests went to \(hosts)\(because)", FaultText.brief(faults), "requests went to \(hosts)",
-      ]
+      return ["requests went to \(hosts)\(because)", FaultText.brief(faults)]
     }
     if case .resize = fault.action {
       return ["requests still go to \(hosts) during the restart", "requests still go to \(hosts)"]

@@ -75,6 +75,12 @@ extension CauseText {
       {
         return [rule, short]
       }
+      if scene.separatesOnlyDeadNodes() {
+        return [
+          "some writes reached only the side of the partition that is now down",
+          "the side with some writes is down",
+        ]
+      }
       let blocked = "writes can't cross the partition"
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked, short]
     }

@@ -215,7 +215,8 @@ struct ChoiceBars {
       (Phrase.strong(now.isOutdated && !isOutdated ? "Then" : "Now"), currentLabel, Optional(now))
     ]
     if let alternativeName {
-      rows.append((alternativeName + .strong(keyTime), alternativeLabel, alternative))
+      let noise: Phrase = isNoisy && key == nil ? .soft(" (noisy)") : ""
+      rows.append((alternativeName + .strong(keyTime) + noise, alternativeLabel, alternative))
     }
     var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     if isAlternativeUnfenced, alternative?.tradeoff == .cp { notes[1] = "" }

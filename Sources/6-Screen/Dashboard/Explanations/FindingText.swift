@@ -99,8 +99,13 @@ struct FindingText {
     let isImplied = finding.kind == .unreachable && finding.faults.count == 1 && partitionCount == 1
     let named = faults.isEmpty || areInDetail || isImplied ? nil : list
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
+    // And the what-if runs may have shown that an overload is as bad without its hot key.
+    let isCleared =
+      finding.isHotKey && present.failures.contains { $0.hasSameCause(as: finding) && !$0.isHotKey }
     let summary =
-      finding.kind == .noLeader ? finding.summary(simulation.settings) : finding.summary(simulation)
+      finding.kind == .noLeader
+      ? finding.summary(simulation.settings)
+      : isCleared ? finding.kind.summary : finding.summary(simulation)
     let isOwnHotKey =
       finding.isHotKey && faults.isEmpty && simulation.faults.contains(where: \.action.isHotKey)
     let cause =
@@ -110,12 +115,12 @@ struct FindingText {
     let full =
       (isStorm ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding))
       + (detail == nil ? fencing(behind: finding) : "") + waiting(in: row) + lateness(in: row)
-    let queues =
-      "\(queuedTier(of: finding).map { "The \($0)'s queues" } ?? "Queues") filled up behind"
-    let blame = finding.wasOnlyQueued ? queues : plural(faults.count, "Fault:", "Faults:")
+    let queues = queuedTier(of: finding).map { "the \($0)'s queues" } ?? "the queues"
     let brief =
       faults.isEmpty || finding.kind.isStale
-      ? finding.summary.capitalizedFirst + "." : "\(blame) \(list)."
+      ? finding.summary.capitalizedFirst + "."
+      : "\(plural(faults.count, "Fault", "Faults")): \(list)."
+        + (finding.wasOnlyQueued ? " Stuck requests filled \(queues)." : "")
     guard let now else { return [full, brief] }
     return [
       "\(full) \(now)", named == nil && !finding.wasOnlyQueued ? now : "\(brief) \(now)", brief,

@@ -102,18 +102,19 @@ struct Headline {
       return diagnosis.isWorsening ? [.bold("Failures are rising.", .failed)] : nil
     }
     func past(_ ending: String) -> [Phrase] {
-      let all = NumberFormat.percent(diagnosis.outcomes.share(kind.count))
-      let bare = first.requests == nil || harms.count > 1 ? [all] : []
+      let bare = first.requests == nil ? [NumberFormat.percent(first.share)] : []
       return ([harms.map(\.countedSubject).listed] + bare).map {
         Phrase("\($0) \(verb)", kind.style) + Phrase(ending)
       }
     }
     if kind == .failed, let end = diagnosis.endOfFailures {
       // The clock rounds down to tenths, which would make it too early.
-      return past(", but none since \(NumberFormat.clock(end + .milliseconds(99))).")
+      return past(", but none since \(NumberFormat.clock(end + .milliseconds(99))).") + past(".")
     }
     let since = "since \(NumberFormat.clock(wholeSeconds: diagnosis.end))."
-    if kind == .failed, diagnosis.isWorsening { return past(", and far more \(since)") }
+    if kind == .failed, diagnosis.isWorsening {
+      return past(", and far more \(since)") + past(", far more since.")
+    }
     return diagnosis.isImproving ? past(", but far fewer \(since)") : nil
   }
 

@@ -16,9 +16,11 @@ extension PartitionShape {
       return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1]
         + .strong(" blocked")
     case .bridge(let node):
-      // Another partition can keep the bridge from either side.
-      let isAlone = simulation.activeFaultTimelines.count(where: \.action.isPartition) <= 1
-      return apart + .strong(isAlone ? ", \(node) reaches both" : ", except \(node)")
+      // The bridge can be down, and another partition can keep it from either side.
+      let isBridge =
+        simulation.hostID(named: node).map(simulation.host)?.state == .up
+        && simulation.activeFaultTimelines.count(where: \.action.isPartition) <= 1
+      return apart + .strong(isBridge ? ", \(node) reaches both" : ", except \(node)")
     case .majoritiesRing: return .strong("partial, overlapping majorities")
     default: return apart
     }

@@ -97,7 +97,10 @@ struct ResilienceText {
     let busy = "\(host.name) is \(NumberFormat.percent(host.utilization)) busy"
     // A replica can apply the log without its workers.
     if host.kind == .storage, host.servedPerSecond == 0 || host.utilization == 0 {
-      return ["\(host.name) is serving no client requests."]
+      let isReplica = storage.engine == .primaryReplica && scene.leaders.leads[host.id] == nil
+      return isReplica && scene.settings.replication.reads != .any
+        ? ["Clients use only the \(scene.leaders.word), and \(host.name) is a replica."]
+        : ["\(host.name) is serving no client requests."]
     }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,

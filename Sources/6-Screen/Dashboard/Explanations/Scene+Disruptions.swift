@@ -29,7 +29,8 @@ extension Scene {
     case .outage: true
     // A partition around dead nodes separates nothing.
     case .partition:
-      !nodes.contains { $0.name == fault.host && $0.state == .killed } && !isOnlyAroundDeadNodes
+      !nodes.contains { $0.name == fault.host && $0.state == .killed }
+        && !separatesOnlyDeadNodes(from: simulation.clientHosts)
     case .fault("gray", let host, _): nodes.contains { $0.name == host && $0.state == .up }
     case .kill(let host), .wipe(let host), .freeze(let host), .resize(let host, _):
       simulation.hostID(named: host).map(simulation.storageNodes.contains) ?? false
@@ -37,11 +38,11 @@ extension Scene {
     }
   }
 
-  /// Whether all clients and all running nodes reach each other, whatever partitions there are.
-  private var isOnlyAroundDeadNodes: Bool {
+  /// Whether all running nodes and these clients reach each other, despite a partition.
+  func separatesOnlyDeadNodes(from clients: [NodeID] = []) -> Bool {
     guard nodes.count <= 16, nodes.contains(where: { $0.state == .killed }), situation.isPartitioned
     else { return false }
-    let running = nodes.filter { $0.state == .up }.map(\.id) + simulation.clientHosts
+    let running = nodes.filter { $0.state == .up }.map(\.id) + clients
     return running.allSatisfy { one in running.allSatisfy { simulation.reachable(one, $0) } }
   }
 

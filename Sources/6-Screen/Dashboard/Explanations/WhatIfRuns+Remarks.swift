@@ -99,7 +99,7 @@ extension WhatIfRuns {
       "\(condition), \(harm.countedSubject) \(verb)\(cause).",
       "\(condition), \(share) \(verb)\(cause).",
       "\(condition), \(share) \(verb).",
-    ] + (other.run == blame.withoutFaults ? ["\(condition): \(share)."] : [])
+    ] + (other.run == blame.withoutFaults && !isOther ? ["\(condition): \(share)."] : [])
   }
 }
 

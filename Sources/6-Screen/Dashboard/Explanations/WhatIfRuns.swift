@@ -55,7 +55,7 @@ struct WhatIfRuns {
       guard let handover, run.failure?.kind == .noLeader else {
         return Named(name: "without any fault", run: run)
       }
-      return Named(name: "with only " + handover.action.noun(simulation), run: run)
+      return Named(name: "with \(handover.action.noun(simulation)) but no fault", run: run)
     }
   }
 
@@ -149,7 +149,8 @@ struct WhatIfRuns {
         "'\(action.label(simulation))'"
       default: ActionRows.combined(actions.uniqued(by: \.host)).noun(simulation)
       }
-    return isActive(omission) || omission.faults.isEmpty ? name : name + " (ended)"
+    let hadEnded = !faults.isEmpty && faults.allSatisfy { $0.endedAt ?? scene.now < diagnosis.end }
+    return hadEnded ? name + " (ended)" : name
   }
 }
 

@@ -65,12 +65,13 @@ enum CostPanel: Panel {
       let rest = hidden > missed.count ? ", \(hidden - missed.count) more" : ""
       let list =
         (1...2).contains(missed.count) ? "hidden: " + missed.joined(separator: ", ") + rest : nil
-      let more = Phrase.soft(hidden > 0 && !shown.isEmpty ? list ?? amount + " hidden" : "")
+      let wordings =
+        hidden > 0 && !shown.isEmpty ? [list, amount + " hidden"].compactMap { $0 } : []
       let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
       let warning: Phrase = isNoisy ? .soft("differences may be noise") : ""
       let notes = [lead, hasPair ? legend : ""]
       drawTitle(
-        title, warning: warning, hidden: more,
+        title, warning: warning, hidden: wordings.map(Phrase.soft),
         notes: (planned.next.isEmpty ? notes : notes.reversed()) + [undo], scene, &canvas)
     }
   }
@@ -105,7 +106,7 @@ enum CostPanel: Panel {
 
   /// Draws the title with the run's losses and the warning, and with those of the other notes that fit.
   private static func drawTitle(
-    _ title: String, warning: Phrase = "", hidden: Phrase = "", notes: [Phrase], _ scene: Scene,
+    _ title: String, warning: Phrase = "", hidden: [Phrase] = [], notes: [Phrase], _ scene: Scene,
     _ canvas: inout Canvas
   ) {
     let room = canvas.width - title.columns - 9
@@ -113,8 +114,12 @@ enum CostPanel: Panel {
     let left = room - (warning.isEmpty ? 0 : warning.columns + 3)
     // Panel 1 has the total of the losses, but nothing else warns.
     let fitting = wordings.filter { $0.columns <= left }
+    func fits(_ losses: Phrase, _ hidden: Phrase) -> Bool {
+      losses.columns + hidden.columns + 3 <= left
+    }
+    let hidden = hidden.first { fits(fitting.last ?? "", $0) } ?? hidden.last ?? ""
     let losses =
-      fitting.first { hidden.isEmpty || $0.columns + hidden.columns + 3 <= left } ?? fitting.first
+      fitting.first { hidden.isEmpty || fits($0, hidden) } ?? fitting.first
       ?? (warning.isEmpty ? wordings.last : nil)
     let note = ([warning, hidden] + notes).filter { !$0.isEmpty }.reduce(losses ?? "") {
       line, next in

@@ -76,7 +76,7 @@ enum LeadershipView {
       }
     }
     let gaps = currentGap(scene) ?? longestGap(leaderships, scene) ?? []
-    let more = hidden > 0 ? "+" + counted(hidden, "group") : nil
+    let more = hidden > 0 ? "+\(hidden) hidden" : nil
     let wordings = (more.map { more in gaps.map { "\(more); \($0)" } } ?? []) + gaps + [more ?? ""]
     canvas.phrase(
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))

@@ -66,6 +66,7 @@ enum NodeMark {
     case .dead?:
       guard node.state == .up else { return .bold("✗ dead", .failed) }
       guard scene.settings.actsOnGossip else {
+        if leads, let degraded, !scene.hidesCause { return degraded }
         // It has lost contact with its leader, but may be the only node that clients do reach.
         let isApart = !scene.simulation.clientHosts.allSatisfy {
           scene.simulation.reachable($0, node.id)

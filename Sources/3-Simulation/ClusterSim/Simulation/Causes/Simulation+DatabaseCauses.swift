@@ -99,13 +99,17 @@ extension Simulation.State {
       return cause
     }
     guard reason != nil || troubles.count > spare else { return nil }
-    if let cause = likeliest(of: troubles.filter { !$0.isBlocking }, inquiry) { return cause }
-    // The other replicas were enough for a quorum, so their queues explain more than the missing one.
+    let delayed = likeliest(of: troubles.filter { !$0.isBlocking }, inquiry)
+    if let delayed, troubles.count > spare { return delayed }
+    // The other replicas were enough for a quorum, so their queues explain more than the faulty one.
     let queued = replicas.filter { replica in
-      !missing.contains { $0.host == replica }
+      !troubles.contains { $0.host == replica }
         && world.hosts[replica.index].workers.waiting.count >= 3
     }
-    if !missing.isEmpty, let host = inquiry.pick(queued) { return Cause(.overloaded, host: host) }
+    if let host = inquiry.pick(queued) {
+      return troubles.isEmpty ? overload(of: host, inquiry) : Cause(.overloaded, host: host)
+    }
+    if let delayed { return delayed }
     return inquiry.pick(missing) ?? (reason == nil ? nil : inquiry.pick(incoming))
   }
 
