@@ -216,7 +216,7 @@ import Testing
 
   @Test func manualFailover_isNamedJustAfterAPromotion() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+11 P Enter +6 Down Down K +5", says: ["failover is manual"])
+    screen.expect("+11 P Enter +6 Down Down K +5 w", says: ["failover is manual"])
   }
 
   @Test func followersThatALossyLeaderDoesNotHear_areNotCalledSilent() throws {

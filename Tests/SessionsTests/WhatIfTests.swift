@@ -80,7 +80,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect("+3 Down K +9 P Enter +6 K +8", says: ["100% of requests"], not: ["repeats"])
     let table = screen.whatIfs(after: "")
-    #expect(table["without kill n2"]?.percents[0] ?? 100 < 100, "\(table)")
+    #expect(table["without any kill of n2"]?.percents[0] ?? 100 < 100, "\(table)")
   }
 
   @Test func barAndTable_haveOneValue() throws {
@@ -178,6 +178,18 @@ import Testing
     var screen = try ScriptedScreen(product: "couchdb", nodes: "east=2,west=1")
     let text = screen.text(after: "+2 Down Y +8 P Enter +4 K +9")
     #expect(text.contains("Replica lag") && !text.contains(/stayed gray[,:]/), "\(text)")
+  }
+
+  /// With other seeds, from 5% to 27% fail in these requests' second, with or without the burst.
+  @Test func otherQueries_areNoEffectOfABurst() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    screen.expect("+11 B +4 H +3 Y +2", says: ["No response"], not: ["Without burst x5, "])
+  }
+
+  @Test func runWithoutTwoKillsOfOneNode_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    let table = screen.whatIfs(after: "+7 S +3 Down Down K +3 K +2")
+    #expect(table["without any kill of n2 or n3"]?.percents[0] == 0, "\(table)")
   }
 
   @Test func partitionsThatCutTheSameLinks_shareARun() throws {

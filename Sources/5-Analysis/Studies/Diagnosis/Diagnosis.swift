@@ -333,10 +333,9 @@ public struct Diagnosis: Sendable {
 
   /// Whether a lull in the failures is no recovery, because their packet loss or gray failure goes on.
   private var comesAndGoes: Bool {
-    guard let main = failures.first, [.packetLoss, .unresponsive].contains(main.kind) else {
-      return false
-    }
-    return main.faults.contains { $0.isActive && $0.action.degradation != nil }
+    guard let main = failures.first, main.faults.contains(where: \.isActive) else { return false }
+    return main.kind == .packetLoss
+      || main.kind == .unresponsive && main.faults.allSatisfy { $0.action.degradation == .gray }
   }
 
   /// Whether newer requests have already fared clearly otherwise than the diagnosed ones.

@@ -74,7 +74,7 @@ struct WhatIfTable {
     }
     let room = width - columns.reduce(0) { $0 + $1[0].columns }
     let names = headings + rows.map { "  " + $0.name }
-    let widest = min(room, names.map(\.columns).max()!)
+    let widest = max(1, min(room, names.map(\.columns).max()!))
     columns.insert(
       names.enumerated().map { index, name in
         let text = name.columns > widest ? name.prefix(widest - 1) + "…" : name

@@ -261,6 +261,7 @@ struct ActionRowBuilder {
       simulation.faults.contains(where: { $0.action == fault.action && $0.at < fault.at })
     {
       row.label += .strong(" again")
+      row.short += " again"
     }
     let isAdded = simulation.faults.contains {
       $0.action.isPartition && $0.number < fault.number

@@ -88,43 +88,49 @@ struct FindingText {
     {
       return ["These queued behind stuck requests, and took over \(Outcomes.stallAfter)."]
     }
-    let detail = detail(of: finding)
-    let now = detail.map { "\(isOutdated ? "Then" : "Now"): \($0)." }
-    let (faults, isPartial) = faults(behind: row)
-    let list = (isPartial ? "mostly " : "") + faults.listed
-    // The sentence after "Now" has the faults of a lack of replicas, and the partition behind stale reads.
-    let areInDetail =
-      detail != nil && !Self.namesFaults(finding, isJoint: isJoint)
-      && jointFaults[finding.kind]?.allSatisfy(\.isActive) != false
-    let isImplied = finding.kind == .unreachable && finding.faults.count == 1 && partitionCount == 1
-    let named = faults.isEmpty || areInDetail || isImplied ? nil : list
-    // What keeps a group without a primary now says nothing about an earlier fault's requests.
-    // And the what-if runs may have shown that an overload is as bad without its hot key.
-    let isCleared =
-      finding.isHotKey && present.failures.contains { $0.hasSameCause(as: finding) && !$0.isHotKey }
-    let summary =
-      finding.kind == .noLeader
-      ? finding.summary(simulation.settings)
-      : isCleared ? finding.kind.summary : finding.summary(simulation)
-    let isOwnHotKey =
-      finding.isHotKey && faults.isEmpty && simulation.faults.contains(where: \.action.isHotKey)
-    let cause =
-      summary + (named.map { " (\($0))" } ?? (isOwnHotKey ? " (the workload's own key)" : ""))
-    let isStorm =
-      finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
-    let full =
-      (isStorm ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding))
-      + (detail == nil ? fencing(behind: finding) : "") + waiting(in: row) + lateness(in: row)
+    let (names, isPartial) = faults(behind: row)
+    let faults = (isPartial ? "mostly " : "") + names.listed
+    let isNamed = !names.isEmpty && !areFaultsEvident(finding)
+    let full = fullMeaning(of: row, faults: isNamed ? faults : nil, hasFaults: !names.isEmpty)
     let queues = queuedTier(of: finding).map { "the \($0)'s queues" } ?? "the queues"
     let brief =
-      faults.isEmpty || finding.kind.isStale
+      names.isEmpty || finding.kind.isStale
       ? finding.summary.capitalizedFirst + "."
-      : "\(plural(faults.count, "Fault", "Faults")): \(list)."
+      : "\(plural(names.count, "Fault", "Faults")): \(faults)."
         + (finding.wasOnlyQueued ? " Stuck requests filled \(queues)." : "")
-    guard let now else { return [full, brief] }
-    return [
-      "\(full) \(now)", named == nil && !finding.wasOnlyQueued ? now : "\(brief) \(now)", brief,
-    ]
+    guard let detail = detail(of: finding) else { return [full, brief] }
+    let now = "\(isOutdated ? "Then" : "Now"): \(detail)."
+    return ["\(full) \(now)", isNamed || finding.wasOnlyQueued ? "\(brief) \(now)" : now, brief]
+  }
+
+  /// Whether the cause can only be the one partition, or the sentence after "Now" has its faults.
+  private func areFaultsEvident(_ finding: Diagnosis.Finding) -> Bool {
+    if finding.kind == .unreachable, finding.faults.count == 1, partitionCount == 1 { return true }
+    return detail(of: finding) != nil && !Self.namesFaults(finding, isJoint: isJoint)
+      && jointFaults[finding.kind]?.allSatisfy(\.isActive) != false
+  }
+
+  private func fullMeaning(of row: CauseRow, faults: String?, hasFaults: Bool) -> String {
+    let finding = row.finding
+    let isOwnHotKey =
+      finding.isHotKey && !hasFaults && simulation.faults.contains(where: \.action.isHotKey)
+    let origin = isOwnHotKey ? "the workload's own key" : faults
+    let cause = summary(of: finding) + (origin.map { " (\($0))" } ?? "")
+    let isStorm =
+      finding.kind == .overloaded && diagnosis.outcomes.retries > diagnosis.outcomes.total
+    let sentences =
+      isStorm ? cause.capitalizedFirst + ". Most were retries." : addingQueues(to: cause, finding)
+    return sentences + (detail(of: finding) == nil ? fencing(behind: finding) : "")
+      + waiting(in: row) + lateness(in: row)
+  }
+
+  private func summary(of finding: Diagnosis.Finding) -> String {
+    // What keeps a group without a primary now says nothing about an earlier fault's requests.
+    if finding.kind == .noLeader { return finding.summary(simulation.settings) }
+    // The what-if runs may have shown that an overload is as bad without its hot key.
+    let isCleared =
+      finding.isHotKey && present.failures.contains { $0.hasSameCause(as: finding) && !$0.isHotKey }
+    return isCleared ? finding.kind.summary : finding.summary(simulation)
   }
 
   private func lateness(in row: CauseRow) -> String {

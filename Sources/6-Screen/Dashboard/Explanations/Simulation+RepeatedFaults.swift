@@ -59,7 +59,7 @@ extension Simulation {
       if case .decommission(let node) = action { node } else { action.isCrash ? action.host : nil }
     return configuration.actions.first { planned in
       host != nil && planned.action.host == host && planned.action != action
-        && planned.action.stopsHost && (time...now).contains(planned.at)
+        && planned.action.stopsHost && time <= planned.at && planned.at <= now
         && refusedActions.contains { $0.action == planned.action.text }
     }
   }

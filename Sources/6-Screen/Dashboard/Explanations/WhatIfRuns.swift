@@ -89,13 +89,18 @@ struct WhatIfRuns {
     return isLull || simulation.isNoisy(in: diagnosis.window)
   }
 
-  /// Whether a run that still has an erratic fault differs from the real one only for the moment.
+  /// Whether a run differs from the real one only by chance. One that still has an erratic fault can be
+  /// in a lull. And one with another load has other queries, each of which fails many reads at once.
   func isChance(_ run: Blame.Run) -> Bool {
-    let omitted = (blame.omissions + [blame.joint].compactMap { $0 }).first { $0.run == run }?
-      .faults
-    guard let omitted, run != blame.withoutFaults else { return false }
+    let omission = (blame.omissions + [blame.joint].compactMap { $0 }).first { $0.run == run }
+    guard let omission, run != blame.withoutFaults else { return false }
+    if scene.settings.workload.queryShare > 0, omission.actions.contains(where: \.isBurst),
+      diagnosis.mainFailures.first?.kind != .overloaded
+    {
+      return true
+    }
     let isErratic = scene.disruptions.contains {
-      simulation.isErratic($0) && !omitted.contains($0.number)
+      simulation.isErratic($0) && !omission.faults.contains($0.number)
     }
     return isErratic && isNoisy(.failedOrWaited(nil)) && !blame.isSteady(run)
   }
@@ -130,10 +135,11 @@ struct WhatIfRuns {
 
   func noun(of omission: Blame.Omission) -> String {
     let actions = omission.actions.uniqued
-    // The run lacks the planned kill too, unlike that of panel 6.
+    // The run lacks a planned or repeated kill of the same host too, unlike that of panel 6.
     let faults = simulation.faults.filter { omission.faults.contains($0.number) }
-    if faults.count == 1, simulation.plannedTime(of: faults[0]) != nil {
-      return "any kill of " + faults[0].host!
+    let isRepeated = actions[0].isCrash && actions.count < omission.actions.count
+    if isRepeated || faults.contains(where: { simulation.plannedTime(of: $0) != nil }) {
+      return "any kill of " + faults.compactMap(\.host).uniqued.listed(with: "or")
     }
     let name =
       switch actions.last! {
