@@ -14,7 +14,8 @@ import Testing
   /// The replicas' queues have almost drained when the last of the requests time out.
   @Test func stampede_isAnOverload_besideASlowNodeToo() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+9 S +7 w", says: ["overloaded the servers"], not: ["Timeouts", "Slow responses"])
+    screen.expect(
+      "+9 S +7 w", says: ["overloaded the servers"], not: ["Timeouts", "Slow responses"])
   }
 
   @Test func staleReadsOfASideThatHasDied_areNotWritesThatCannotCross() throws {
