@@ -38,6 +38,7 @@ struct SessionTests {
     #expect(try broken("1w1@1 2w2@2 2r1@1") == [.readYourWrites])
     #expect(try broken("1w1@1 1w2@2 2r2@2 2r1@1") == [.monotonicReads])
     #expect(try broken("1w1@2 1w2@1") == [.monotonicWrites])
+    #expect(try broken("1w1@2 1w2@1 1r1@2") == [.monotonicWrites, .readYourWrites])
     #expect(try broken("1w1@2 2r1@2 2w2@1") == [.writesFollowReads])
     // Another's newer write, an older read of another key, another process: all allowed.
     #expect(try broken("1w1@1 2w2@2 1r2@2") == [])

@@ -75,6 +75,8 @@ extension SessionCheck {
     var lacksWrite = false
     var newestWrite: (version: Int64, number: Int32)?
     var newestRead: (version: Int64, number: Int32)?
+    /// The last write, if it got a lower version than `newestWrite`, as under clock skew.
+    var rewrite: Int32?
   }
 
   private mutating func checkByVersion() {
@@ -116,6 +118,12 @@ extension SessionCheck {
     {
       found(Breach(guarantee: .readYourWrites, operations: [newest.number, number]))
     }
+    // A process that writes 1, writes 2 and reads 1 has missed its own write, whatever the versions.
+    if let newest = session.newestWrite, let rewrite = session.rewrite,
+      isSameWrite(newest.number, number)
+    {
+      found(Breach(guarantee: .readYourWrites, operations: [newest.number, rewrite, number]))
+    }
     if let newest = session.newestRead, newest.version > version,
       !isSameWrite(newest.number, number)
     {
@@ -141,8 +149,10 @@ extension SessionCheck {
       session.lacksWrite = true
       return
     }
+    session.rewrite = nil
     if let newest = session.newestWrite, newest.version > version {
       found(Breach(guarantee: .monotonicWrites, operations: [newest.number, number]))
+      session.rewrite = number
     }
     if let newest = session.newestRead, newest.version > version {
       found(Breach(guarantee: .writesFollowReads, operations: [newest.number, number]))

@@ -11,6 +11,8 @@ struct LiveSessions: Sendable {
     /// versions. Comparing versions alone could then wrongly report a read of that value as stale.
     var writtenValue: ValueTable.ID = -1
     var readValue: ValueTable.ID = -1
+    /// Whether a later write of this session got a lower version than `written`, as under clock skew.
+    var isRewritten = false
   }
 
   /// For each key, the client sessions that have used it.
@@ -74,12 +76,16 @@ struct LiveSessions: Sendable {
     if isWrite {
       if session.written > version { breaches[2] += 1 }
       if session.read > version { breaches[3] += 1 }
+      sessions[Int(key)][slot].isRewritten =
+        session.written > version && session.writtenValue != value
       if session.written < version {
         sessions[Int(key)][slot].written = version
         sessions[Int(key)][slot].writtenValue = value
       }
     } else {
-      if session.written > version, session.writtenValue != value { breaches[0] += 1 }
+      let missesWrite =
+        session.writtenValue == value ? session.isRewritten : session.written > version
+      if missesWrite { breaches[0] += 1 }
       if session.read > version, session.readValue != value { breaches[1] += 1 }
       if session.read < version {
         sessions[Int(key)][slot].read = version
