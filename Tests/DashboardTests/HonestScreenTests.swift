@@ -61,7 +61,7 @@ import Testing
       simulation, AppState(), width: 120, height: 40, counterfactuals: counterfactuals)
     let text = canvas.grid.text
     let other = try #require(
-      text.split(separator: "\n").first { $0.contains("With a") })
+      text.split(separator: "\n").first { $0.contains("With key a") })
     #expect(other.contains("not compared"))
     #expect(!text.contains("measuring a what-if") && !text.contains("side by side"))
     var state = AppState()

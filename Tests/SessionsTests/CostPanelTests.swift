@@ -28,7 +28,7 @@ import Testing
   /// With R=1 W=1, the dead node can be removed, which ends its fault in that run only.
   @Test func oppositeTradeoff_isMeasuredAfterARemoval() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
-    screen.expect("+10 Down K +4 P Enter +5 D +7", says: ["With a"], not: ["measuring"])
+    screen.expect("+10 Down K +4 P Enter +5 D +7", says: ["With key a"], not: ["measuring"])
   }
 
   @Test func warningOfChance_outranksThePlan() throws {
@@ -80,7 +80,7 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
     screen.expect(
       "+4 Y +10 L +4 P Enter +8",
-      says: ["Y gray n1", "No response: n1", "Primary unavailable: n1"], not: ["With a"])
+      says: ["Y gray n1", "No response: n1", "Primary unavailable: n1"], not: ["Key a"])
   }
 
   @Test func kill_outranksTheFaultThatItReplaced() throws {
@@ -119,7 +119,7 @@ import Testing
 
   @Test func oppositeTradeoff_saysSinceWhen_ifItHasLostWrites() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+4 Down Down K +9 P Enter +9", says: ["With a at 00:13"])
+    screen.expect("+4 Down Down K +9 P Enter +9", says: ["With key a at 00:13"])
   }
 
   @Test func killThatPreventsAPlannedFreeze_saysWhatTheOtherRunHas() throws {
@@ -129,7 +129,7 @@ import Testing
 
   @Test func hotKeyThatReplacesAPlannedOne_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+10 H +5", says: ["replaces a worse one", "(planned, replaced)"])
+    screen.expect("+10 H +5", says: ["replaces the one from 00:10", "(planned, replaced)"])
   }
 
   @Test func singleNode_isOfferedNoPartition() throws {

@@ -173,6 +173,6 @@ import Testing
   }
 
   @Test func writesThatACacheLost_doNotMakeTheDatabaseNeither() throws {
-    try Self.expect("write-back-loss", "+12 P Enter +4", says: "CAP trade-off", not: "Neither")
+    try Self.expect("write-back-loss", "+12 P Enter +4", says: "Now  ", not: "Neither")
   }
 }

@@ -81,7 +81,7 @@ import Testing
 
   @Test func oneWayPartition_namesTheBlockedDirection() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+1 :partition_one-way +1", says: ["n1…n4 → n5…n8 blocked"])
+    screen.expect("+1 :partition_one-way +1", says: ["blocking n1…n4 → n5…n8"])
     let (first, last) = (screen.simulation.storageNodes[0], screen.simulation.storageNodes[7])
     let links = try #require(screen.simulation.blockedLinks(of: .oneWay).first)
     #expect(links.from.contains(first) && links.to.contains(last))

@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "no replica can get a majority"),
+    ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "then no majority can vote"),
     ("redis", "a=3", ":kill_n1", "n1 is down, and the failover timeout has not expired."),
     ("postgresql", "a=3", ":kill_v1 :kill_v2 :kill_n1", "no replica can get a majority"),
   ])

@@ -76,7 +76,7 @@ import Testing
   @Test func leadersThatWereNotReplaced_areNotCalledReplaced() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=1,b=1,c=1", "workload.rate=600")
     screen.expect(
-      "+3 P Enter +4 H +7", says: ["clients in c can't reach it"], not: ["just replaced"])
+      "+3 P Enter +4 H +7", says: ["clients in c can't reach the leader"], not: ["just replaced"])
   }
 
   @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
@@ -87,7 +87,8 @@ import Testing
   /// n1 is fenced at 18s, after the diagnosed requests have begun.
   @Test func fencing_explainsNoEarlierRequests() throws {
     var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
-    screen.expect("+5 Down K +13", says: ["clients in b can't reach it"], not: ["n1 is fenced"])
+    screen.expect(
+      "+5 Down K +13", says: ["clients in b can't reach the primary"], not: ["n1 is fenced"])
   }
 
   @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
@@ -147,7 +148,7 @@ import Testing
 
   @Test func groupWithoutReplicas_doesNotBlameManualFailover() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+17", says: ["no replica is left to take over"], not: ["and failover is manual"])
+    screen.expect("+17", says: ["no replica is left to promote"], not: ["and failover is manual"])
   }
 
   @Test func primaryThatHasFallenBack_waitsForNoReplica() throws {

@@ -207,9 +207,9 @@ import Testing
     screen.expect("+1 P Enter +4", says: ["can be stale"])
   }
 
-  @Test func consul_namesItsTwoTimeoutsApart() throws {
+  @Test func consul_hasOneElectionTimeout() throws {
     var screen = try ScriptedScreen(product: "consul", nodes: "a=3")
-    screen.expect("+8", says: ["base election timeout 5s", "┊ election timeout, 6s to"])
+    screen.expect("+8", says: ["┊ election timeout, 6s to"], not: ["timeout 5s"])
   }
 
   @Test func fixThatIsStillSought_isNotSaidToBeMissing() throws {
@@ -355,6 +355,6 @@ import Testing
   @Test func lostTransfers_areNoLostWrites() throws {
     var screen = try ScriptedScreen(builtIn: "power-failure")
     screen.expect(
-      "+15", says: [" 0 lost", "acknowledged transfers are lost"], not: ["writes lost"])
+      "+15", says: ["acknowledged transfers are lost"], not: ["writes lost", " 0 lost"])
   }
 }

@@ -362,7 +362,7 @@ import Testing
 
   @Test func partitionThroughADataCenter_saysWhereItsClientsAre() throws {
     var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=2,b=2,c=2")
-    screen.expect("+2 P Enter +5 P Enter +6 w", says: ["separates n4 from the local clients"])
+    screen.expect("+2 P Enter +5 P Enter +6 w", says: ["separates n4 from the clients"])
   }
 
   @Test func stuckFetch_namesCoalescing() throws {

@@ -277,7 +277,7 @@ import Testing
   @Test func grayNodeAcrossAPartition_takesNoQuorumFromThisSide() throws {
     var screen = try ScriptedScreen(product: "consul", nodes: "a=3,b=2")
     screen.expect(
-      "+10 P Enter +2 Y +5", says: ["b can't reach a quorum (3 of 5 replicas) for any key."])
+      "+10 P Enter +2 Y +5", says: ["b can't reach a quorum for any key."])
   }
 
   @Test func hotKeyThatWasSplit_isNotBlocked() throws {

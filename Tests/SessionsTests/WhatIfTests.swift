@@ -194,7 +194,7 @@ import Testing
 
   @Test func partitionsThatCutTheSameLinks_shareARun() throws {
     var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
-    #expect(screen.whatIfs(after: "+5 B +3 B +5 P Enter +4")["without both partitions"] != nil)
+    #expect(screen.whatIfs(after: "+5 B +3 B +5 P Enter +4")["without the partitions"] != nil)
   }
 
   /// No read is stale without the promotion, because none is answered.

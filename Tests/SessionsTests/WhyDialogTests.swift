@@ -112,7 +112,7 @@ import Testing
 
   @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", " more failed."])
+    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", " more that failed."])
   }
 
   @Test func writesThatAreNotYetLost_areMissing() throws {

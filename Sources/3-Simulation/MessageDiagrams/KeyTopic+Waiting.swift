@@ -234,8 +234,8 @@ extension KeyTopic {
     let slowFactor = simulation.world.hosts[host.index].slowFactor
     if slowFactor > 1 { return "\(slowFactor) times slower" }
     for effect in effects {
-      if case .lossy = effect { return "behind a link that loses packets" }
-      if case .delay = effect { return "behind a slow link" }
+      if case .lossy = effect { return "across a link that loses packets" }
+      if case .delay = effect { return "across a slow link" }
     }
     return nil
   }

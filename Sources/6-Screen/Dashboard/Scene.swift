@@ -93,6 +93,15 @@ public final class Scene {
   private(set) lazy var selectedHost = state.target(in: simulation)
   /// The selected host as an index into `nodes`, or nil if it is not a storage node.
   private(set) lazy var selected: Int? = selectedHost.flatMap { index(of: $0.id) }
+  /// The followed key, such as `◆ user:1`. Of a split key, the panels follow only the first part.
+  var followedLabel: String {
+    var parts = 1
+    for case .split(state.followedKey, let count) in simulation.pastActions.map(\.action) {
+      parts = count
+    }
+    return "◆ " + state.followedKey + (parts > 1 ? " (part 1/\(parts))" : "")
+  }
+
   /// The replicas of the database key that the user is tracking on the dashboard, in preference
   /// order.
   private(set) lazy var replicas: [NodeID] = simulation.replicas(ofKey: state.followedKey)

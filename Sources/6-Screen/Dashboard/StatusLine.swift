@@ -156,8 +156,10 @@ enum StatusLine {
       }
       guard count == 1 else {
         let sides = isBrief ? nil : PartitionShape.sides(of: scene.simulation)
+        let isOneWay = scene.disruptions.contains { $0.action == .partition(.oneWay) }
         return .bold("✂ ", .failed)
           + .strong("partitioned " + (count == 2 ? "twice" : "\(count) times"))
+          + Phrase(isOneWay ? ", once one way" : "")
           + (sides.map { ": " + $0 } ?? "")
       }
       let seconds = scene.wholeSeconds(since: since)
@@ -168,7 +170,7 @@ enum StatusLine {
       let label =
         (haveMembersChanged ? PartitionShape.sides(of: scene.simulation) : nil)
         ?? shape.label(scene.simulation)
-      // A label such as `one way, n1 → n2 blocked` is a remark, which no verb can follow.
+      // A label such as `one way, blocking n1 → n2` is a remark, which no verb can follow.
       let verb = label.text.contains(",") ? "," : isBrief ? "" : " partitioned"
       return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"
     case .healing, .healed:

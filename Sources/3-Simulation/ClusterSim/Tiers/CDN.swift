@@ -247,3 +247,8 @@ struct CDN: ScalableTier {
     for index in edges.indices { edges[index].cached = [:] }
   }
 }
+
+extension Settings {
+  /// The share of the requests that are for static files, which never reach the database.
+  public var staticFileShare: Double { tiers.cdn.staticShare }
+}

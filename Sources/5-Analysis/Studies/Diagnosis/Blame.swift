@@ -19,7 +19,10 @@ public struct Blame: Equatable, Sendable {
       // The other causes record one of several hosts, or one that the sender wrongly took for the leader.
       let isOfOneHost =
         finding.hosts.count == 1 && [.unresponsive, .packetLoss, .slow, .overloaded].contains(kind)
-      host = isOfOneHost ? simulation.host(finding.hosts[0]).name : nil
+      // A request records the far end of a bad link, which can be the healthy one.
+      let link = finding.faults.first { $0.action.record?.group == .network }?.action.host
+      let isLink = [.packetLoss, .slow].contains(kind) && finding.faults.count == 1
+      host = isOfOneHost ? (isLink ? link : nil) ?? simulation.host(finding.hosts[0]).name : nil
     }
   }
 

@@ -87,6 +87,12 @@ public struct BlameStudy {
     {
       omission.limit += isNeeded(previous, in: blame) ? 0.08 : -0.05
     }
+    // A flush counts as active long after the popular keys are back, and changes any run a little.
+    let isOldFlush = round.diagnosis.faults.contains {
+      omission.faults == [$0.number] && $0.action.isColdCache
+        && $0.at < round.diagnosis.start - .seconds(8)
+    }
+    if isOldFlush { omission.limit -= 0.3 }
     let isActive = round.diagnosis.faults.contains {
       omission.faults.contains($0.number)
         && $0.endedAt.map { $0 > round.diagnosis.start - .seconds(5) } != false

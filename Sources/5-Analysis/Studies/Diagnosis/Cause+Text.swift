@@ -128,6 +128,9 @@ extension Diagnosis.Finding {
       let leader = simulation.settings.leaderWord
       return "two nodes acted as \(leader), and the one that answered lacked the other's write"
     }
+    if kind == .replica, simulation.areStaleReadsFromRetries {
+      return "a late attempt of an older write had overwritten the latest one"
+    }
     if kind == .noReplica, simulation.settings.storage.countsLocalReplicas {
       return "none of the key's replicas in the client's data center could respond"
     }
@@ -236,6 +239,7 @@ extension Diagnosis.Finding {
     case .cdn: return "CDN"
     case .proxy: return "Proxy cache"
     case .queue: return "Queue lag"
+    case .replica where simulation.areStaleReadsFromRetries: return "Late retry"
     case .replica:
       return simulation.areStaleReadsFromDeposedLeaders
         ? "Stale " + leader.lowercased() : "Replica lag"
@@ -268,6 +272,11 @@ extension Simulation {
     let hazards = Set(promisesOfRun.database.freshReads.hazards)
     return !hazards.isDisjoint(with: [.splitBrain, .lateFencing, .localReads])
       && hazards.isDisjoint(with: [.replicaReads, .highWatermark, .changedSetting])
+  }
+
+  /// Whether every read sees the newest version, which only a retry can give to an older write.
+  fileprivate var areStaleReadsFromRetries: Bool {
+    promisesOfRun.database.freshReads.hazards == [.retriedWrite]
   }
 
   /// The part of the system that a host belongs to, such as "database" or "web tier".

@@ -40,15 +40,15 @@ extension Diagnosis {
     return blame.isCleared(omission, of: finding.measure)
   }
 
-  /// The faults, without those that experiments have shown to add nothing at all to a cause. If that
-  /// would leave none, all of them.
+  /// The faults, without the one that experiments have shown to add nothing at all to a cause. Several
+  /// such faults may stand in for each other, so they stay.
   public func faults(_ faults: [FaultTimeline], addingTo finding: Finding) -> [FaultTimeline] {
     let kept = faults.filter { fault in
       guard let omission = blame.omission(of: fault) else { return true }
       return blame.remainder(of: finding.measure, in: omission.run) < 0.97
         || !blame.isCleared(omission, of: finding.measure)
     }
-    return kept.isEmpty ? faults : kept
+    return kept.isEmpty || kept.count < faults.count - 1 ? faults : kept
   }
 
   /// The harms that the headline reports.

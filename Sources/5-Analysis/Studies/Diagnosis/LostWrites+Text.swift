@@ -6,7 +6,7 @@ extension LostWrite.Cause {
   public var summary: String {
     switch self {
     case .clocks: "Clock skew: last-write-wins kept an earlier write."
-    case .wiped: "A disk that held those writes was wiped, and the database continued without them."
+    case .wiped: "A disk that held those writes was wiped, and no replica in use has them."
     case .unsynced: "Those writes were acknowledged before they were synced to disk."
     case .hints: "Those writes existed only as hints, which were dropped."
     case .message: "No disk kept those writes, and their messages never arrived."

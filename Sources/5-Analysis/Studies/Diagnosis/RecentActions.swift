@@ -49,6 +49,13 @@ struct RecentActions {
       if case .resize = fault.action, actions[index].at < horizon { continue }
       faults[index, default: []].append(fault.number)
     }
+    // Wiping a dead node begins no fault, but would kill the node in a run without its crash.
+    for (index, timed) in actions.enumerated() where faults[index] == nil {
+      guard case .wipe = timed.action, timed.at >= horizon, applied.contains(timed) else {
+        continue
+      }
+      faults[index] = []
+    }
     func grouped(_ indexes: [Int]) -> [Suspect] {
       indexes.reduce(into: []) { suspects, index in
         let alike = suspects.firstIndex {
@@ -133,6 +140,7 @@ extension TimedAction {
     }
     return switch (action, later.action) {
     case (.burst, .burst), (.hotKey, .hotKey): true
+    case (.kill(let host), .wipe(let target)): host == target
     case (.set, .set): at == later.at
     case (.fault(let verb, let host, _), .fault(let other, let target, _))
     where verb == other && host == target:

@@ -40,7 +40,10 @@ public struct GossipSpread {
     (self.faults, fork, due) = (
       faults, nil, isPartitioned ? nil : isNew ? death.at : simulation.now
     )
-    counts.removeAll { isNew || $0.at > simulation.now }
+    // Seconds can have passed since the change that made the prediction wrong.
+    let changes = [active.last?.at, simulation.lastEndedFault?.endedAt].compactMap { $0 }
+    let change = changes.max() ?? simulation.now
+    counts.removeAll { isNew || $0.at > change }
   }
 
   /// Whether news of the failure has finished spreading. This is true once all live nodes have

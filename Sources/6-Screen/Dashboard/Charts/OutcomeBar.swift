@@ -64,7 +64,10 @@ enum OutcomeBar {
       segments.append(segment)
       from = end
     }
-    let named = segments.filter { $0.share >= Diagnosis.staleThreshold }
+    // A share of 2% that had no label would read as none beside the other bar's 4%.
+    let detailed = segments.filter { $0.share >= 0.01 }
+    let named =
+      labels(detailed) != nil ? detailed : segments.filter { $0.share >= Diagnosis.staleThreshold }
     guard let labels = labels(named) else {
       // The words matter more than a bar that is too narrow for them.
       let harms = named.filter { $0.column != .fresh }

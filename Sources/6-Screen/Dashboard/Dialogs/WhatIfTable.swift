@@ -30,7 +30,7 @@ struct WhatIfTable {
     let diagnosis = runs.diagnosis
     func cause(_ run: Blame.Run) -> String? {
       let failing = run.outcomes.worst.share(Harm.Kind.failedOrWaited.count)
-      let isMostlyStale = run.outcomes.staleShare ?? 0 > failing
+      let isMostlyStale = run.outcomes.staleShare ?? 0 > failing + 0.01 || failing == 0
       return (isMostlyStale ? run.staleness ?? run.failure : run.failure ?? run.staleness).map(
         runs.name)
     }
@@ -53,7 +53,9 @@ struct WhatIfTable {
       + (!own.contains(.stale) && appears(.stale) ? [.stale] : [])
     let actual = runs.blame.actual.flatMap(cause)
     rows = [Row(name: "the real run", outcomes: diagnosis.outcomes, cause: actual)] + others
-    let isNoisy = own.contains(where: runs.isNoisy)
+    let isNoisy =
+      own.contains(where: runs.isNoisy)
+      || diagnosis.frequentFailures.contains { $0.kind == .packetLoss }
     headings = ["What-if runs" + (isNoisy ? " (noisy)" : ""), "sent " + diagnosis.period]
     endsInFailures = diagnosis.endOfWaits == .failed
   }
@@ -62,7 +64,8 @@ struct WhatIfTable {
   func versions(width: Int) -> [[Phrase]] {
     func shares(_ row: Row) -> [Double] { measures.map { $0.harm(in: row.outcomes).share } }
     let different = rows.dropFirst().filter { row in
-      zip(shares(row), shares(rows[0])).contains { abs($0 - $1) > 0.1 * $1 }
+      row.cause != rows[0].cause
+        || zip(shares(row), shares(rows[0])).contains { abs($0 - $1) > 0.1 * $1 }
     }
     let short = [rows[0]] + (different.isEmpty ? rows.dropFirst().prefix(3) : different.prefix(3))
     return [rows, short].map { lines($0, width: width) }

@@ -107,10 +107,10 @@ struct WhyDialog: Dialog {
     let count = NumberFormat.count(rest.reduce(0) { $0 + $1.count }).rightAligned(8)
     // Panel 1 also counts the requests that have been waiting since before the period.
     let earlier = [
-      (simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed, "more failed"),
-      (present.stalledCount - diagnosis.outcomes.stalled, "of the waiting ones began"),
+      (simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed, "more that failed"),
+      (present.stalledCount - diagnosis.outcomes.stalled, "of the waiting requests"),
     ].filter { $0.0 > 0 }.map { "\(NumberFormat.count($0)) \($1)" }
-    let before = "Before \(NumberFormat.clock(diagnosis.start)), \(earlier.listed)."
+    let before = "Sent before \(NumberFormat.clock(diagnosis.start)): \(earlier.listed)."
     return (rest.isEmpty ? [] : [.soft(count + "  " + (others ?? "Other causes"))])
       + (earlier.isEmpty ? [] : [.soft(before)])
   }
@@ -123,10 +123,17 @@ struct WhyDialog: Dialog {
       $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
     }
     let nodes = FaultText.list(apart.map(\.name), of: "node")
-    let separation = Phrase.soft("A partition separates \(nodes) from the local clients.")
+    let names = simulation.shortLocationNames
+    let places = FaultText.list(apart.map { names[$0.location] }.uniqued, of: "data center")
+    let clients = names.count == 1 ? "the clients" : "the clients in " + places
+    let separation = Phrase.soft("A partition separates \(nodes) from \(clients).")
     let skipped = Phrase.soft("Each write follows a read, and is not sent if that fails.")
     let areWritesSpared = simulation.settings.workload.readModifyWrite && present.worseKind == .read
-    return queries + (apart.isEmpty ? [] : [separation]) + (areWritesSpared ? [skipped] : [])
+    let share = simulation.settings.staticFileShare
+    let files = Phrase.soft(
+      "\(NumberFormat.percent(share)) of the requests are for static files, and count as reads.")
+    return queries + (share > 0 ? [files] : []) + (apart.isEmpty ? [] : [separation])
+      + (areWritesSpared ? [skipped] : [])
   }
 
   private static let firstRow = 3
@@ -212,7 +219,8 @@ struct WhyDialog: Dialog {
     let exception = Set(isStale).count > 1 ? " (stale: of reads)" : ""
     let sent = period.map { " sent " + $0 } ?? ""
     // The headline then has the share of only one kind.
-    let brief = present.worseKind == nil ? period ?? "" : "of requests"
+    let isUndated = present.worseKind != nil || whatIfs != nil && exception.isEmpty
+    let brief = isUndated ? "of requests" : period ?? ""
     // The table of what-if runs has the period too.
     let dated = whatIfs == nil && exception.isEmpty && !sent.isEmpty ? ["%" + sent] : []
     return ["% \(whole)\(sent)\(exception)"] + dated + ["% \(whole)\(exception)", brief, ""]

@@ -135,8 +135,9 @@ struct ActionRowBuilder {
   }
 
   private mutating func describe(_ cost: ActionCost) {
+    row.isNoisy = scene.isNoisy(cost)
     row.costs =
-      CostWording.parts(cost, in: simulation)
+      CostWording.parts(cost, in: simulation, isNoisy: row.isNoisy)
       + cost.sideEffects.map { Phrase("sets " + $0) }
     // Reading from replicas can matter more than the replica that was added, so it is never cut off.
     if cost.spreadsReads {
@@ -157,7 +158,6 @@ struct ActionRowBuilder {
     {
       row.remark = .soft("measuring")
     }
-    row.isNoisy = scene.isNoisy(cost)
   }
 
   /// Explains a fault with which fewer requests suffer. The label of a single kill does that itself.
@@ -165,7 +165,7 @@ struct ActionRowBuilder {
     let harmed = Harm.Kind.failedOrWaited.count
     guard cost.actual.share(harmed) < 0.9 * cost.baseline.share(harmed),
       cost.actual.differs(from: cost.baseline, in: harmed),
-      !row.costs.isEmpty, !action.isCrash || pastActions.count > 1
+      !row.costs.isEmpty, !action.stopsHost || pastActions.count > 1, !row.isNoisy
     else { return }
     let faults = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
     guard let reason = faults.compactMap({ FaultEffect.relief(by: $0, simulation) }).first else {
@@ -236,7 +236,10 @@ struct ActionRowBuilder {
         notes.append("not gone yet")
       }
     }
-    if next == nil, simulation.movement?.isBlocked == true {
+    // A spare takes no keys, so the move that has stalled is an earlier one.
+    if case .join(let node, _, _, _) = first.action, scene.isSpare(node) {
+      row.effect = "is a spare"
+    } else if next == nil, simulation.movement?.isBlocked == true {
       notes.append("stalled")
       row.effect = "waits for unavailable replicas"
     }
@@ -268,7 +271,7 @@ struct ActionRowBuilder {
         && $0.endedAt.map { $0 > fault.at } ?? true
     }
     if fault.action.isPartition, isAdded, simulation.fault(repeatedBy: fault) == nil {
-      row.short = "another partition"
+      row.short = fault.action == .partition(.oneWay) ? "one-way partition" : "another partition"
       row.label = .strong("another ") + row.label
     }
     if let planned = simulation.plannedTime(of: fault) {

@@ -52,7 +52,12 @@ struct ActionRows {
 
   static func mark(_ key: String) -> Phrase { key == plannedMark ? .soft(key) : .pressed(key) }
 
-  static let tooLarge = "not compared: that needs too much memory"
+  /// Says why there is no what-if run. A few nodes can be too large by their keys.
+  static func tooLarge(_ settings: Settings) -> String {
+    let keys = settings.workload.keys
+    let subject = keys >= 50_000 ? "\(NumberFormat.count(keys)) keys need" : "that needs"
+    return "not compared: \(subject) too much memory"
+  }
 
   /// Returns the rows for the list of actions, latest first. All changes made by one key press
   /// share a row.
@@ -122,6 +127,7 @@ struct ActionRows {
 
 extension Action {
   var restartedHost: String? { if case .restart(let host) = self { host } else { nil } }
+  var isWipe: Bool { if case .wipe = self { true } else { false } }
   fileprivate var thawedHost: String? { if case .thaw(let host) = self { host } else { nil } }
 
   var changesMachines: Bool {
@@ -153,6 +159,13 @@ extension Action {
 }
 
 extension Scene {
+  /// Whether a node has joined a cluster of primaries and replicas, but is in no group.
+  func isSpare(_ name: String) -> Bool {
+    let members = simulation.replicaGroups.joined().map(\.host)
+    return !members.isEmpty
+      && nodes.contains { $0.name == name && $0.ringRole != .joining && !members.contains($0.id) }
+  }
+
   /// The number of keys whose replicas differ, or nil if they are not being counted.
   var divergentKeys: Int? {
     // Report 0 once the cluster has recovered. Any remaining differences between replicas are only

@@ -69,7 +69,10 @@ extension CauseText {
     let areAllReplaced = finding.hosts.allSatisfy {
       unreplacedLeaderships(of: simulation.host($0)).isEmpty
     }
-    if isPartition, isReplaced, areAllReplaced, !areMostApart {
+    let hasSuccessors = scene.leaders.groupsWithKeys.allSatisfy { group in
+      simulation.leaderships.last { $0.group - 1 == group }?.until == nil
+    }
+    if isPartition, isReplaced, areAllReplaced, hasSuccessors, !areMostApart {
       return [
         "requests went to \(hosts), across the partition, until a new \(role) took over",
         "these requests began before the new \(role) took over", "it has just been replaced",
@@ -145,9 +148,9 @@ extension CauseText {
         && !unreplaced.isEmpty
       let lack = "\(who) can't reach " + (isOneOfSeveral ? host.name : "it")
       let obstacle = lack + " across the partition"
-      let named = isOneOfSeveral ? [] : ["\(who) can't reach the \(role)"]
-      return (scene.leaders.isSplit ? [] : ["a key has one \(role), and \(obstacle)"]) + [obstacle]
-        + named + [lack]
+      let named = isOneOfSeveral ? lack : "\(who) can't reach the \(role)"
+      return (scene.leaders.isSplit ? [] : ["a key has one \(role), and \(obstacle)"])
+        + [named + " across the partition", named, lack]
     }
     return nil
   }
@@ -160,7 +163,11 @@ extension CauseText {
     guard locations.count == 1 else { return "clients" + place }
     let local = scene.nodes.filter { $0.state != .left && $0.location == locations[0] }
     let side = local.filter { simulation.reachable(simulation.clientHosts[$0.location], $0.id) }
-    guard let node = side.first, side.count < local.count else { return "clients" + place }
+    // All clients of a data center are on one side, which matters only beside a leader of their own.
+    let hasLeader = local.contains { finding.hosts.contains($0.id) } || place.isEmpty
+    guard let node = side.first, side.count < local.count, hasLeader else {
+      return "clients" + place
+    }
     return "clients\(place) on \(node.name)'s side"
   }
 
@@ -195,7 +202,9 @@ extension CauseText {
     guard let timer = ClusterTimer(settings), let fault, scene.now - fault.at < timer.value,
       !isFailoverDue
     else { return wordings }
-    return ["\(pendingFailover), and then there is \(lack)"] + wordings
+    let outlook = "\(pendingFailover); then no majority can vote"
+    return ["\(pendingFailover), and then there is \(lack)"]
+      + (scene.situation.isPartitioned ? ["\(outlook) (\(brief))", outlook] : []) + wordings
   }
 
   /// Names the faults of the groups' running voters, if the what-if runs show that they delay the election.
@@ -281,8 +290,9 @@ extension CauseText {
       scene.leaders.groups > 1
     {
       guard scene.diagnosis.outcomes.share(\.unserved) > 0.95 else {
-        let since = "\(state); since these requests, all shards have stopped"
-        return ["\(since), as one has no \(role)", since, "all shards have stopped since", state]
+        let stop = "all shards have just stopped"
+        let reason = "\(stop), because one has no \(role)"
+        return ["\(state), and \(reason)", reason, stop]
       }
       let rule = "every shard stops serving while one has no \(role)"
       return ["\(state), and \(rule)", rule, state]
@@ -320,9 +330,13 @@ extension CauseText {
     }
     if isChurning {
       let churn = "elections keep replacing the " + plural(scene.leaders.groups, role, role + "s")
-      let brief = FaultText.brief(faults)
+      // A dead node causes one election at most.
+      let lasting = faults.filter { !$0.action.stopsHost }
+      let named = lasting.isEmpty ? faults : lasting
+      let brief = FaultText.brief(named)
       return [
-        "\(state), and \(churn)", "\(churn) (\(brief))", "repeated elections (\(brief))", churn,
+        "\(FaultText.state(of: named, simulation)), and \(churn)", "\(churn) (\(brief))",
+        "repeated elections (\(brief))", churn,
       ]
     }
     if let wordings = acrossPartition(host, fault) { return wordings }
@@ -370,7 +384,8 @@ extension CauseText {
       } else if !unreplaced.flatMap({ simulation.replicaGroups[$0.group - 1] }).contains(
         where: \.isRunning)
       {
-        "no replica is left to take over"
+        "no replica is left to "
+          + (settings.replication.failsOverByItself ? "take over" : "promote")
       } else if let promoted {
         "the promoted \(scene.name(promoted)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {

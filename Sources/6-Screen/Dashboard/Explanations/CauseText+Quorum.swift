@@ -50,7 +50,9 @@ extension CauseText {
     if let crashes = crashesOfEveryMajority { return crashes }
     let decisive = decisiveVoters?.map(scene.name)
     return shortagesOnTheFailingSides.filter { fault in
-      if let decisive, let host = fault.host { return decisive.contains(host) }
+      if let decisive, !fault.action.isPartition, let host = fault.host {
+        return decisive.contains(host)
+      }
       return met.contains(fault.number) || !scene.diagnosis.isCleared(fault)
     }
   }
@@ -145,11 +147,28 @@ extension CauseText {
       ? (reads.map { [blocks + $0] } ?? []) + [blocks]
       : [need + ", and a node in gray failure votes but stores nothing", need + " (gray failure)"]
     let crashes = blamedShortages.filter(\.action.isCrash)
+    let isSplit = scene.rules.votingMembers.contains { !simulation.reachable(leader, $0) }
     let reasons =
-      (scene.situation.isPartitioned ? ["during the partition"] : [])
+      (isSplit ? ["during the partition"] : [])
       + (crashes.isEmpty ? [] : ["with " + FaultText.brief(crashes)])
     guard !reasons.isEmpty else { return wordings }
     return (wordings + [need + " (gray)"]).map { "\(reasons.listed), \($0)" } + wordings
+  }
+
+  /// Explains clients whose side of a partition lacks the majority that serves the others.
+  private var deposedPrimary: [String]? {
+    guard settings.storage.engine == .primaryReplica, isPartition, scene.leaders.groups == 1,
+      let leader = scene.leaders.groupLeaders[0]
+    else { return nil }
+    let apart = simulation.clientHosts.indices.filter {
+      scene.diagnosis.count(of: finding, in: $0) > 0
+        && !simulation.reachable(simulation.clientHosts[$0], leader)
+    }
+    guard 2 * apart.reduce(0, { $0 + scene.diagnosis.count(of: finding, in: $1) }) > finding.count
+    else { return nil }
+    let clients = "clients" + (list(locations: apart).map { " in " + $0 } ?? "")
+    let lack = "\(clients) can't reach the \(settings.leaderWord) \(scene.name(leader))"
+    return [lack + ", and their side of the partition has no majority", lack]
   }
 
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
@@ -181,7 +200,7 @@ extension CauseText {
       return ["a quorum needs \(needed), but the ring has only \(left)", "too few nodes are left"]
     }
     guard isActive else { return fault == nil ? nil : inFlight }
-    if let wordings = oneSidedQuorum ?? grayVoters { return wordings }
+    if let wordings = oneSidedQuorum ?? grayVoters ?? deposedPrimary { return wordings }
     var replicas = scene.replicationFactor
     let rule: String
     var needed: Int?
@@ -196,19 +215,32 @@ extension CauseText {
       let subject = !isGray ? "leader" : scene.diagnosis.worseKind == .write ? "write" : "quorum"
       rule = "a \(subject) needs \(needed!) of \(counted(replicas, "replica"))"
     default:
-      if case .majority(let size) = scene.rules.write, scene.diagnosis.onlyAffected == .write {
+      if case .majority(let size) = scene.rules.write, finding.isMostly(.write) {
         let members = max(size, scene.rules.votingMembers.count)
         rule = "a write needs \(size) of \(counted(members, "replica"))"
       } else {
-        rule = "a primary needs a majority of votes"
+        rule = "a primary needs " + neededVotes
       }
     }
-    let general = ["\(rule), but \(shortage.full)", shortage.full, shortage.brief, rule]
+    let lack = "\(rule), but \(shortage.full)"
+    // A leader can still be elected.
+    let isVoteMisleading =
+      storage.engine == .raft && blamedShortages.contains { $0.action.degradation == .gray }
+    let general =
+      (isVoteMisleading ? [lack + "; a gray node only votes"] : [])
+      + [lack, "\(rule) (\(shortage.brief))", shortage.full, shortage.brief, rule]
     // An even split takes the quorum even of the clients whose requests end at a gray node first.
     let failing =
       decisiveVoters == [] && scene.usable.allSatisfy { $0 == 0 }
       ? Array(scene.usable.indices) : lackingLocations
-    if let needed, let wordings = isolatedCoordinators(needing: needed) { return wordings }
+    let isRing =
+      storage.engine == .leaderless && !storage.countsLocalReplicas && !storage.partialQuorum
+    let size = isRing ? max(scene.promises.r ?? 0, scene.promises.w ?? 0) : 0
+    if let wordings = isolatedCoordinators(needing: needed ?? size) {
+      let named = scene.diagnosis.faults(blamedShortages, addingTo: finding)
+      guard !named.allSatisfy(\.action.isPartition) else { return wordings }
+      return wordings.map { "\($0) (\(FaultText.brief(named)))" } + wordings
+    }
     let hot =
       blockedHotKey.map {
         [
@@ -231,6 +263,16 @@ extension CauseText {
     guard !blamedShortages.allSatisfy(\.action.isPartition) else { return alone }
     return wordings.prefix(max(2, wordings.count - 1)).map { "\(shortage.full), so \($0)" } + hot
       + wordings.map { "\($0) (\(shortage.brief))" } + general
+  }
+
+  /// Names the voters of a single group if some nodes have no vote, such as one that is joining.
+  private var neededVotes: String {
+    let (rules, voters) = (scene.rules, scene.rules.votingMembers.map(scene.name))
+    guard scene.leaders.groups == 1, voters.count == rules.voters, voters.count < scene.present,
+      voters.count <= 3
+    else { return "a majority of votes" }
+    let count = rules.votesNeeded < voters.count ? "\(rules.votesNeeded) of " : ""
+    return "\(count)the votes of \(voters.listed)"
   }
 
   /// The most popular key, if it lacks a quorum and gets so many requests that the share of keys misleads.
@@ -266,7 +308,8 @@ extension CauseText {
     guard let worst = lackingLocations.min(by: { scene.usable[$0] < scene.usable[$1] }) else {
       return wordings
     }
-    let place = list(locations: [worst]).map { " in " + $0 } ?? ""
+    let alike = scene.usable.indices.filter { scene.usable[$0] - scene.usable[worst] < 0.005 }
+    let place = list(locations: alike).map { " in " + $0 } ?? ""
     let rest = "; \(NumberFormat.percent(1 - scene.usable[worst])) of keys have no quorum\(place)"
     return wordings.map { $0 + rest } + wordings
   }
@@ -288,7 +331,7 @@ extension CauseText {
       return (isSkewed ? [reach + "; some keys get far more requests than others"] : []) + [
         reach,
         "\(first) has a quorum for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "keys with a quorum: \(shares[0]) in \(names[0]), \(shares[1]) in \(names[1])",
+        "only \(shares[0]) of keys have one in \(names[0]), \(shares[1]) in \(names[1])",
       ]
     }
     let who =
@@ -317,7 +360,9 @@ extension CauseText {
       else {
         let harmed = failing.map { scene.diagnosis.byLocation[$0].worst.share(\.unserved) }.max()!
         let isSkewed = best > 0 && 2 * harmed < 1 - worst && simulation.hottestShare > 0.05
-        return (isSkewed ? wordings.map { $0 + ", which get few requests" } : []) + wordings
+        let isPopular = best > 0 && share > 1 - worst + 0.08 && simulation.hottestShare > 0.05
+        guard isSkewed || isPopular else { return wordings }
+        return wordings.map { $0 + ", which get \(isSkewed ? "few" : "many") requests" } + wordings
       }
       let cached = ", but the cache serves \(NumberFormat.percent(hitRatio)) of reads"
       return (wordings + [best == 0 ? "no key has one" : keys + " lack one"]).map { $0 + cached }
@@ -328,9 +373,8 @@ extension CauseText {
   }
 
   var syncReplica: [String] {
-    guard isActive else {
-      return ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
-    }
+    let past = ["writes waited for \(hosts)\(because)", "writes waited for \(hosts)"]
+    guard isActive else { return past }
     // A working node is missed only by the leaders on the other side.
     let working = finding.hosts.map(simulation.host).filter { $0.state == .up && !$0.gray }
     if scene.situation.isPartitioned, !working.isEmpty, finding.hosts.count > 1 {
@@ -338,6 +382,12 @@ extension CauseText {
       let rest = faults.filter { !$0.action.isPartition }
       return [wait + (rest.isEmpty ? "" : " (also \(FaultText.brief(rest)))"), wait]
     }
+    if isPartition, !working.isEmpty, settings.replication.tracksInSyncSet {
+      return ["a partitioned \(settings.leaderWord) waited for its replica \(hosts)"]
+        + past
+    }
+    // The replica may have left the in-sync set since, and then holds up no more writes.
+    if settings.replication.tracksInSyncSet { return past }
     let wait = "writes wait for " + hosts
     return ["\(wait), but \(state)", wait]
   }

@@ -61,10 +61,14 @@ extension CauseText {
     ]
   }
 
-  /// A node that one of this cause's partitions separates from everyone, even from local clients.
+  /// A node that one of this cause's partitions separates from everyone, even from the failing clients
+  /// of its own data center.
   private var isolatedNode: String? {
     for fault in faults where fault.isActive {
-      if case .partition(.isolate(let node)) = fault.action { return node }
+      guard case .partition(.isolate(let name)) = fault.action,
+        let node = scene.nodes.first(where: { $0.name == name && $0.state == .up })
+      else { continue }
+      if 2 * scene.diagnosis.count(of: finding, in: node.location) > finding.count { return name }
     }
     return nil
   }
@@ -158,7 +162,12 @@ extension CauseText {
   }
 
   private var overloadedHosts: String {
-    finding.hosts.count > 3 ? counted(finding.hosts.count, "server") : hosts
+    guard finding.hosts.count > 3 else { return hosts }
+    let all = (simulation.otherServers.map(simulation.host) + scene.nodes).count {
+      $0.kind == host!.kind
+    }
+    return 2 * finding.hosts.count < all
+      ? counted(finding.hosts.count, "server") : "the " + simulation.tierName(of: host!.id)
   }
   private var excess: String { "more requests arrive than \(overloadedHosts) can handle" }
 
@@ -182,7 +191,10 @@ extension CauseText {
     }
     // Only extra traffic is sure to bring more requests.
     return (faults.allSatisfy(\.action.isBurst) ? ["\(reason), so \(excess)"] : [])
-      + ["\(reason); \(hosts) can't keep up", reason, FaultText.brief(faults), load]
+      + [reason, FaultText.brief(faults)].prefix(finding.hosts.count == 1 ? 2 : 1).map {
+        "\($0); \(overloadedHosts) can't keep up"
+      }
+      + [reason, FaultText.brief(faults), load]
   }
 
   var overloaded: [String]? {
@@ -241,12 +253,13 @@ extension CauseText {
     let focus = "\(key) concentrates the load on \(hosts)"
     if let end = fault.endedAt {
       guard
-        end < scene.diagnosis.end
+        end < scene.diagnosis.end || isWaiting
           || finding.isMostly(.hotKey) && scene.disruptions.contains(where: \.action.isHotKey)
       else { return inFlight }
-      let rest =
-        finding.isMostly(.hotKey)
-        ? focus : "\(hosts) \(plural(finding.hosts.count, "is", "are")) still overloaded"
+      let hasQueues = finding.hosts.contains { simulation.host($0).queue > 2 }
+      guard hasQueues || finding.isMostly(.hotKey) || finding.share > 0.5 else { return nil }
+      let verb = plural(finding.hosts.count, "is still", "are still")
+      let rest = finding.isMostly(.hotKey) ? focus : "\(hosts) \(verb) overloaded"
       return ["\(state), but \(rest)", rest]
     }
     guard finding.isMostly(.hotKey), faults.allSatisfy(\.action.isBurst) else { return nil }

@@ -78,7 +78,7 @@ extension CauseText {
       if scene.separatesOnlyDeadNodes() {
         return [
           "some writes reached only the side of the partition that is now down",
-          "the side with some writes is down",
+          "some writes are only on dead nodes",
         ]
       }
       let blocked = "writes can't cross the partition"
@@ -129,10 +129,13 @@ extension CauseText {
     case .splitBrain where isPartition:
       let deposed = scene.leaders.nodes(claims: true).map(scene.name)
       guard deposed.count == 1 else {
-        return ("the unfenced old primary still serves requests", "two primaries are active")
+        return (
+          "the unfenced old \(settings.leaderWord) still serves requests",
+          "two primaries are active"
+        )
       }
       return (
-        "the unfenced old primary \(deposed[0]) still serves requests",
+        "the unfenced old \(settings.leaderWord) \(deposed[0]) still serves requests",
         "the deposed \(deposed[0]) still serves"
       )
     case .lateFencing where isPartition:

@@ -36,18 +36,39 @@ struct CauseText {
   var completeDetails: [String] {
     let clauses = specifics ?? general
     guard finding.fillsQueues else {
-      return clauses.flatMap { clause in otherFaults.map { clause + $0 } } + clauses
+      return clauses.flatMap { clause in additions(to: clause).map { clause + $0 } } + clauses
     }
     // The queues matter more than the details of the longest clause.
     let named = scene.queuedTier.map { ["; the \($0)'s queues fill up", "; \($0) queues fill"] }
     let endings = named ?? ["; full queues delay or reject other requests", "; queues fill up"]
-    return clauses.flatMap { clause in endings.map { clause + $0 } }
+    let complete = clauses.map { $0 + additions(to: $0).last! }
+    return (complete + clauses).uniqued.flatMap { clause in endings.map { clause + $0 } }
       + (finding.wasOnlyQueued ? [] : clauses)
+  }
+
+  /// What must follow a clause so that it leaves out no fault that matters, from long to short.
+  func additions(to clause: String) -> [String] {
+    guard otherFaults.isEmpty else { return otherFaults }
+    let missing = neededFaults.filter { !FaultText.mentions($0, in: clause) }
+    guard !missing.isEmpty else { return [""] }
+    let hasOthers = (scene.blockingFaults + faults).contains { FaultText.mentions($0, in: clause) }
+    return [" (\(hasOthers ? "also " : "")\(FaultText.brief(missing)))"]
+  }
+
+  /// Among several active faults, those without which the what-if runs have clearly less of this cause.
+  private var neededFaults: [FaultTimeline] {
+    let kinds: [Cause.Kind] = [.noQuorum, .noReplica, .noLeader, .noServer, .packetLoss, .slow]
+    guard scene.disruptions.count > 1, kinds.contains(finding.kind) else { return [] }
+    let needed = scene.diagnosis.actions(behind: finding).filter {
+      $0 != scene.diagnosis.blame.joint
+    }
+    .flatMap(\.faults)
+    return scene.disruptions.filter { needed.contains($0.number) && scene.isBlocking($0) }
   }
 
   /// Endings that name the lesser faults of requests that found no leader, from long to short. The
   /// details are only about the main ones. Empty if they harm under 3% of all requests.
-  var otherFaults: [String] {
+  private var otherFaults: [String] {
     guard finding.kind == .noLeader, !faults.isEmpty else { return [] }
     let candidates = faults.count == 1 ? simulation.faults : simulation.activeFaultTimelines
     let others = candidates.filter { other in

@@ -14,6 +14,7 @@ struct ChoiceBars {
   /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
   /// to fork.
   let isMeasured: Bool
+  private let tooLarge: String
   /// Whether a packet loss that both runs have causes much of the harm in either.
   private var sharesPacketLoss = false
   /// The key that makes the opposite CAP trade-off, if that is what the other run does.
@@ -26,9 +27,9 @@ struct ChoiceBars {
   private let isEarly: Bool
   /// Whether requests will be served without overlapping quorums once the nodes have detected the partition.
   private let waivesQuorum: Bool
-  /// Whether acknowledged writes were destroyed, or a second primary or a skewed clock can discard
-  /// some. That is not CP.
-  private let discardsWrites: Bool
+  /// Whether acknowledged writes were destroyed, a second primary or a skewed clock can discard some,
+  /// or reads are fresh only by luck.
+  private let isNeverCP: Bool
   /// Whether the diagnosed requests began before the latest action, and time has passed since.
   private let isOutdated: Bool
   /// The writes that the opposite trade-off has destroyed, and this run has not. A bar can't show them.
@@ -58,8 +59,9 @@ struct ChoiceBars {
       && (storage.quorum == .sloppy || storage.partialQuorum
         || scene.needsOneReplica && now.tradeoff == .cp)
     let hazards = scene.promises.database.freshReads.hazards
-    discardsWrites =
-      hazards.contains(.skewedClock) || simulation.lostWrites.destroyed > 0
+    let inconsistent: Set<Hazard> = [.disjointQuorums, .sloppyQuorum, .localReads, .skewedClock]
+    isNeverCP =
+      !inconsistent.isDisjoint(with: hazards) || simulation.lostWrites.destroyed > 0
       || settings.replication.failsOverByItself
         && (hazards.contains(.splitBrain) || Self.hasDoomedPrimary(scene))
     let action = simulation.pastActions.last { !$0.action.isOperation }
@@ -75,6 +77,7 @@ struct ChoiceBars {
     }
     let costs = scene.counterfactuals.costs
     let latest = changed == settings ? costs.last { !$0.actions[0].isSetting } : costs.last
+    tooLarge = ActionRows.tooLarge(settings)
     isMeasured = latest?.isCompared != false
     let fork: Simulation?
     var omitted: FaultTimeline?
@@ -104,9 +107,7 @@ struct ChoiceBars {
       fork = baseline?.fork.simulation
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
-      // A data center can have the key's name.
-      alternativeName =
-        .strong(simulation.locationNames.contains("a") ? "With key " : "With ") + .key("a")
+      alternativeName = .strong("Key ") + .key("a")
       isAlternativeUnfenced = settings.replication.fencing && !changed.replication.fencing
       fork = scene.counterfactuals.oppositeCAPRun(simulation)
       extraLosses = fork.map { $0.lostWrites.destroyed - simulation.lostWrites.destroyed } ?? 0
@@ -166,6 +167,11 @@ struct ChoiceBars {
   /// Whether the other run is so alike that chance plays no part, and loses no more writes.
   var isAlternativeIdentical: Bool { isAlternative(within: 0.005) && extraLosses <= 0 }
 
+  /// Whether the bars show that the database has chosen, or what the other choice would change.
+  var showsTradeoff: Bool {
+    now.tradeoff != nil && !isUndecided || key != nil && isMeasured && !isAlternativeIdentical
+  }
+
   private func isAlternative(within margin: Double) -> Bool {
     alternative.map {
       abs($0.outcomes.worst.share(\.unserved) - now.outcomes.worst.share(\.unserved)) < margin
@@ -178,7 +184,7 @@ struct ChoiceBars {
   private var isUndecided: Bool {
     if isEarly, waivesQuorum { return now.tradeoff != .ap }
     return now.tradeoff == .cp
-      && (discardsWrites || isEarly && key != nil && alternative?.tradeoff == .cp)
+      && (isNeverCP || isEarly && key != nil && alternative?.tradeoff == .cp)
   }
 
   /// The other run has had the key's settings since the latest fault or change. That is worth saying if
@@ -216,7 +222,9 @@ struct ChoiceBars {
     ]
     if let alternativeName {
       let noise: Phrase = isNoisy && key == nil ? .soft(" (noisy)") : ""
-      rows.append((alternativeName + .strong(keyTime) + noise, alternativeLabel, alternative))
+      let start: Phrase =
+        key != nil && canvas.width >= 100 ? .strong("With key ") + .key("a") : alternativeName
+      rows.append((start + .strong(keyTime) + noise, alternativeLabel, alternative))
     }
     var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     if isAlternativeUnfenced, alternative?.tradeoff == .cp { notes[1] = "" }
@@ -238,7 +246,7 @@ struct ChoiceBars {
       canvas.text(labels, y + index, label, .soft)
       guard let diagnosis, diagnosis.outcomes.total > 0, !isOutdated else {
         let text =
-          index == 0 ? "measuring" : isMeasured ? "measuring a what-if" : ActionRows.tooLarge
+          index == 0 ? "measuring" : isMeasured ? "measuring a what-if" : tooLarge
         canvas.text(start + 1, y + index, text, .soft, width: width - 1)
         continue
       }

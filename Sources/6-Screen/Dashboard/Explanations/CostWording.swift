@@ -7,8 +7,10 @@ import Studies
 /// cover: `first 7.0s: failed 0% → 49%`.
 enum CostWording {
   /// The parts of the cost, with those that the action changed first. Empty if it is too early to tell.
-  static func parts(_ cost: ActionCost, in simulation: Simulation) -> [Phrase] {
-    guard cost.isCompared else { return [.soft(ActionRows.tooLarge)] }
+  static func parts(_ cost: ActionCost, in simulation: Simulation, isNoisy: Bool = false)
+    -> [Phrase]
+  {
+    guard cost.isCompared else { return [.soft(ActionRows.tooLarge(simulation.settings))] }
     // A request that fails or still waits has no latency, so the run with more would look faster.
     let unserved = [cost.baseline, cost.actual].map { $0.share(\.unserved) }
     let areServed = unserved.allSatisfy { $0 < Diagnosis.failingThreshold }
@@ -17,6 +19,8 @@ enum CostWording {
       mixesWaitsAndFailures(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
     if areServed, isHarmOfTheNextFault(cost, simulation) { kinds = [] }
+    // Extra load makes nothing better, so a gain that may be noise is noise.
+    if isNoisy, unserved[1] < unserved[0], cost.actions[0].record?.group == .load { kinds = [] }
     // Fewer reads are stale when more of them fail. That is a gain only if a setting was meant to do it.
     let areStaleOnesFailing =
       !areComparable && !cost.actions[0].isSetting && unserved[1] > unserved[0]
@@ -25,7 +29,10 @@ enum CostWording {
     let slowdown = cost.actual.share(\.slow) - cost.baseline.share(\.slow)
     // Only successes count as slow, so a share near that of the waits would seem to contradict it.
     let isMoreThanWaits = cost.actual.slow > 2 * cost.actual.waited || cost.actual.waited == 0
-    if isMoreThanWaits, areComparable || slowdown > abs(unserved[0] - unserved[1]) {
+    let isOnlyChange = areComparable && slowdown > minUnchanged
+    if isOnlyChange
+      || isMoreThanWaits && (areComparable || slowdown > abs(unserved[0] - unserved[1]))
+    {
       kinds.append((.slow, "over \(Outcomes.slowAfter)"))
     }
     // Beside the label CP, stale reads must say that they are not the database's.

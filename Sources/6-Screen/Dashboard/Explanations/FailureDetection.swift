@@ -49,7 +49,10 @@ enum FailureDetection {
     switch self {
     case .gossip: return []
     case .heartbeats(_, let watchers):
-      guard let timer = ClusterTimer(settings) else { return [.soft(watchers)] }
+      // For Raft, the legend has the range from which each node draws its timeout.
+      guard let timer = ClusterTimer(settings), settings.storage.engine != .raft else {
+        return [.soft(watchers)]
+      }
       let own = "\(timer.name) \(timer.value)"
       return ["\(watchers), \(own)", own, watchers].map(Phrase.soft)
     case .none:

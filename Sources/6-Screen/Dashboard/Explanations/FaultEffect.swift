@@ -22,6 +22,12 @@ enum FaultEffect {
       guard time > .zero, !simulation.isDetectionSkewed(from: fault.at, to: fault.at + time) else {
         return nil
       }
+      // A partition that the nodes can bridge or ignore shows only with the next fault.
+      let hasFollower = simulation.faults.contains {
+        ($0.action.isPartition || $0.action.stopsHost) && $0.at > fault.at
+          && $0.at < fault.at + time
+      }
+      if fault.action.isPartition, hasFollower { return nil }
       return Phrase("detected in \(NumberFormat.duration(seconds: time.seconds))")
     }
     // Only storage nodes send heartbeats, so a fault on any other host is not detected by gossip.
@@ -49,7 +55,8 @@ enum FaultEffect {
 
   /// How a fault has lowered the share of failures, for a caller who has measured that it did.
   static func relief(by fault: FaultTimeline, _ simulation: Simulation) -> String? {
-    if simulation.load(replacedBy: fault) != nil { return "replaces a worse one" }
+    // Its row says which one it replaces.
+    if simulation.load(replacedBy: fault) != nil { return nil }
     if fault.action.isHotKey { return "that key fails less" }
     if let earlier = simulation.fault(replacedBy: fault) { return "\(fault.host!) was \(earlier)" }
     guard fault.action.isPartition, fault.isActive else { return nil }

@@ -44,7 +44,8 @@ struct FindingText {
     }
     // A few stale reads need no more explanation if they come from a cache.
     let stale = present.staleReads.filter {
-      $0.share >= 0.05 && (present.isStale || $0.kind == .replica && !present.isDisrupted)
+      $0.share >= 0.05 && $0.kind != .clockSkew
+        && (present.isStale || $0.kind == .replica && !present.isDisrupted)
     }
     let explained =
       hidesCause || scene.isMeasuring ? [] : present.frequentFailures + stale
@@ -56,10 +57,17 @@ struct FindingText {
         && text.faults.count == finding.faults.count
       let stranded = scene.simulation.strandedWritesClauses
       func repeatsFaults(_ wording: String) -> Bool {
-        isNamed && (wording.contains(text.state) || wording == FaultText.brief(text.faults))
+        let brief = FaultText.brief(text.faults)
+        return isNamed
+          && (wording.contains(text.state) || wording == brief || wording.hasSuffix("(\(brief))"))
       }
-      let wording = text.specifics?.first { !stranded.contains($0) && !repeatsFaults($0) }
-      return wording.map { (finding, $0 + (text.otherFaults.first ?? "")) }
+      let summary = finding.summary(scene.settings)
+      let wording = text.specifics?.first {
+        !stranded.contains($0) && !repeatsFaults($0) && !summary.contains($0)
+      }
+      return wording.map {
+        (finding, $0 + text.additions(to: (isNamed ? text.state + " " : "") + $0)[0])
+      }
     }
   }
 
@@ -222,7 +230,10 @@ struct FindingText {
       return (names(of: adding.map(\.action)), false)
     }
     let cleared = finding.faults.filter { fault in
-      fault.isActive && current.map { present.isCleared(fault, of: $0) } == true
+      // An ended fault may have mattered to the earlier requests.
+      let wasHarmless = costs.contains { $0.at == fault.at && $0.actual.unserved == 0 }
+      return (fault.isActive || fault.action.isHotKey && wasHarmless)
+        && current.map { present.isCleared(fault, of: $0) } == true
     }.map(\.action)
     let main = finding.blamedActions(simulation).filter { !cleared.contains($0) }
     let others =

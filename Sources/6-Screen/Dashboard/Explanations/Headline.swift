@@ -83,18 +83,32 @@ struct Headline {
       return [.strong("\(counted(waiting, noun + " is", noun + "s are")) waiting.")]
     }
     if outcomes.total == 0 { return ["No requests have finished yet."] }
-    if outcomes.failed > 0 { return Self.sentences([outcomes.harms(.failed)[0]]) }
+    if outcomes.failed > 0 {
+      let harm = outcomes.harms(.failed)[0]
+      guard diagnosis.endOfFailures != nil else { return Self.sentences([harm]) }
+      return [Phrase(harm.countedSubject + " failed", harm.kind.style) + "."]
+    }
     if !scene.hidesCause, case .healing(let keys) = scene.situation.status, keys > 0 {
       let about = simulation.comparesAllKeys ? "" : "about "
       return [.bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)]
     }
-    return delay ?? ["No requests are failing."]
+    let scope = scene.disruptedTier.map { "Outside the \($0), no" } ?? "No"
+    return delay ?? [Phrase(scope + " requests are failing.")]
   }
 
   /// Puts the diagnosed requests in the past, if newer ones have already fared clearly otherwise.
   private var trend: [Phrase]? {
     let harms = harms
     let kind = harms.first?.kind ?? .failed
+    if scene.lesson == nil, harms.map(\.kind) == [.failed, .stale], diagnosis.endOfFailures != nil {
+      func wording(_ subject: String, isShort: Bool) -> Phrase {
+        Phrase(subject + " failed", kind.style) + (isShort ? ", " : ", and ")
+          + Self.sentence([harms[1]], isShort: isShort, ending: nil)
+      }
+      let subject = harms[0].countedSubject
+      let bare = harms[0].requests == nil ? NumberFormat.percent(harms[0].share) : subject
+      return [wording(subject, isShort: false), wording(bare, isShort: true)]
+    }
     guard scene.lesson == nil, harms.allSatisfy({ $0.kind == kind }),
       let verb = [Harm.Kind.failed: "failed", .waited: "waited"][kind]
     else { return nil }

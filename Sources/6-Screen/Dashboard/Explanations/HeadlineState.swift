@@ -37,6 +37,9 @@ struct HeadlineState {
   /// Wordings for several faults that have no room for all of their names, such as `3 faults`.
   var counts: [String] {
     guard !scene.hidesCause else { return [] }
+    // A host's other faults end with it.
+    let stopped = self.faults.filter(\.action.stopsHost).map(\.host)
+    let faults = self.faults.filter { $0.action.degradation == nil || !stopped.contains($0.host) }
     let count = counted(faults.count, "fault")
     if !scene.isMeasuring, !faults.isEmpty, !endedCauses.isEmpty {
       let ended = FaultText.brief(endedCauses, capitalized: true)

@@ -80,8 +80,9 @@ enum Losses {
       let earlier = simulation.failovers.map(\.promotedAt).filter { $0 <= write.at }
       let promotion = earlier.first { $0 >= write.acknowledged } ?? earlier.last
       // And the replicas of a wiped primary lose theirs only when they resync.
+      let wipe = simulation.pastActions.last { $0.action.isWipe && $0.at <= write.at }?.at
       let crash = simulation.faults.last { $0.action.isCrash && $0.at <= write.at }?.at
-      let origin = cause == .failover ? promotion : cause == .wiped ? crash : nil
+      let origin = cause == .failover ? promotion : cause == .wiped ? wipe ?? crash : nil
       return NumberFormat.clock(wholeSeconds: origin ?? write.at)
     }.uniqued
     // Only the newest losses are kept, and the others may be those of an earlier crash or failover.

@@ -13,8 +13,7 @@ extension PartitionShape {
     let apart = sides[0] + .bold(" ╱ ", .failed) + sides[1]
     switch self {
     case .oneWay:
-      return .strong("one way, ") + sides[0] + .bold(" → ", .failed) + sides[1]
-        + .strong(" blocked")
+      return .strong("one way, blocking ") + sides[0] + .bold(" → ", .failed) + sides[1]
     case .bridge(let node):
       // The bridge can be down, and another partition can keep it from either side.
       let isBridge =

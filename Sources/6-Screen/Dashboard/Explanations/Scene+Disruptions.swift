@@ -61,6 +61,12 @@ extension Scene {
     return group.voters - crashes.uniqued(by: \.host).count < group.votesNeeded ? crashes : []
   }
 
+  /// The tier beside the database, if it has a fault. The bank's transfers are not among the requests.
+  var disruptedTier: String? {
+    let hosts = disruptions.compactMap { $0.host.flatMap(simulation.hostID) }.map(simulation.host)
+    return hosts.contains { $0.kind == .tier } ? OtherServerPanel.tier(simulation)?.name : nil
+  }
+
   /// The first tier on the requests' way whose queues are filling, such as `web tier`.
   var queuedTier: String? {
     let hosts = (simulation.otherServers.map(simulation.host) + nodes).filter {
@@ -103,13 +109,15 @@ extension Scene {
     // Caches refill gradually, so nothing changes at the moment when that counts as done.
     // And when extra load ends, or the fault of a host that no request needs, the other faults go on
     // doing what they did.
-    let ended: Instant? = simulation.lastEndedFault.flatMap {
+    let last = simulation.lastEndedFault?.endedAt
+    let ended = simulation.faults.first {
+      guard last != nil, $0.endedAt == last else { return false }
       let host = $0.host.flatMap(simulation.hostID).map(simulation.host)
       let isAside =
         host?.state == .left || host?.kind == .tier && OtherServerPanel.tier(simulation) != nil
       let isMinor = ($0.action.record?.group == .load || isAside) && !disruptions.isEmpty
-      return isMinor || $0.action.isColdCache ? nil : $0.endedAt
-    }
+      return !isMinor && !$0.action.isColdCache
+    }?.endedAt
     let begun = disruptions.last { simulation.fault(repeatedBy: $0) == nil }?.at
     return [begun, ended].compactMap { $0 }.filter { diagnosis.end <= $0 }.min()
   }

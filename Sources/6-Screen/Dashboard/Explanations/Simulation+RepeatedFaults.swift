@@ -17,10 +17,10 @@ extension Simulation {
     }
   }
 
-  /// The gravest fault that a host had when it was killed. The run without the kill still has it, and
+  /// The gravest fault that a host had when it was stopped. The run without the kill still has it, and
   /// can be the worse one.
   func fault(replacedBy kill: FaultTimeline) -> Degradation? {
-    guard case .kill(let host) = kill.action else { return nil }
+    guard kill.action.stopsHost, let host = kill.host else { return nil }
     let earlier = faults.filter {
       $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
     }

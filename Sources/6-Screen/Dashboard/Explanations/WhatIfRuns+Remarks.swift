@@ -8,13 +8,26 @@ extension WhatIfRuns {
   /// Empty if they deserve it.
   func remark(on main: Diagnosis.Finding) -> [String] {
     let measure: Blame.Measure = main.kind.isStale ? .stale : .failedOrWaited(nil)
-    if let faultless, remains(measure, in: faultless.run) { return quote(faultless, beside: main) }
-    return redundancy(of: main, measure)
-      ?? aggravation(of: main, measure).map { quote(named($0), beside: main) } ?? []
+    let own = faultless.flatMap { remains(measure, in: $0.run) ? $0 : nil }
+    let isMostlyOwn = own.map { blame.remainder(of: measure, in: $0.run) > 0.7 } == true
+    let other = aggravation(of: main, measure).map(named)
+    let cure = other.flatMap { remains(measure, in: $0.run) ? nil : $0 }
+    let run = isMostlyOwn ? own : cure ?? redundancy(of: main, measure) ?? own ?? other
+    return run.map { quote($0, beside: main) } ?? []
+  }
+
+  /// Whether another cause would do as much harm without this one's fault.
+  func isReplaceable(_ main: Diagnosis.Finding) -> Bool {
+    // Separate shares for reads and writes leave a remark no room to name that cause.
+    guard diagnosis.worseKind == nil else { return false }
+    guard !main.kind.isStale, let other = redundancy(of: main, .failedOrWaited(nil)) else {
+      return false
+    }
+    return blame.remainder(of: .failedOrWaited(nil), in: other.run) > 0.9
   }
 
   /// Requests run into only one of two faults that are each enough to harm them.
-  private func redundancy(of main: Diagnosis.Finding, _ measure: Blame.Measure) -> [String]? {
+  private func redundancy(of main: Diagnosis.Finding, _ measure: Blame.Measure) -> Named? {
     let own = main.faults.compactMap(blame.omission)
     let harms = diagnosis.measures.filter { ($0 == .stale) == main.kind.isStale }
     guard
@@ -23,13 +36,11 @@ extension WhatIfRuns {
       }),
       !own.contains(where: { omission in harms.contains { blame.isNeeded(omission, for: $0) } })
     else { return nil }
-    if !main.kind.isStale, idle.run.failure?.kind != main.kind {
-      return quote(named(idle), beside: main)
-    }
+    if !main.kind.isStale, idle.run.failure?.kind != main.kind { return named(idle) }
     guard let joint = blame.joint, blame.isNeeded(joint, for: measure), parts(of: joint).count == 2,
       parts(of: joint).contains(idle)
     else { return nil }
-    return quote(named(joint), beside: main)
+    return named(joint)
   }
 
   /// The action that adds most to a cause, although the causes' texts don't name it.
@@ -94,11 +105,19 @@ extension WhatIfRuns {
     let cause =
       other.run.failure.flatMap { isOther ? ": " + name(of: $0).lowercasedFirst : nil } ?? ""
     let condition = other.name.capitalizedFirst
+    // A share of all requests would hide that nearly all writes still fail.
+    let byKind = outcomes.harms(harm.kind).filter { $0.count > 0 }
+    if !main.kind.isStale, byKind.first?.requests != nil, diagnosis.worseKind != nil {
+      let both = "\(condition), \(byKind.map(\.countedSubject).listed) \(verb)"
+      return [both + cause + ".", both + "."]
+    }
+    let still =
+      blame.remainder(of: measure, in: other.run) > 0.9 && !main.kind.isStale ? "still " : ""
     let share = NumberFormat.percent(harm.share)
     return [
       "\(condition), \(harm.countedSubject) \(verb)\(cause).",
       "\(condition), \(share) \(verb)\(cause).",
-      "\(condition), \(share) \(verb).",
+      "\(condition), \(share) \(still)\(verb).",
     ] + (other.run == blame.withoutFaults && !isOther ? ["\(condition): \(share)."] : [])
   }
 }

@@ -94,6 +94,14 @@ struct WhatIfRuns {
   func isChance(_ run: Blame.Run) -> Bool {
     let omission = (blame.omissions + [blame.joint].compactMap { $0 }).first { $0.run == run }
     guard let omission, run != blame.withoutFaults else { return false }
+    // The real run may be in a lull, and there is no longer period yet that would show it.
+    let isYoung = scene.disruptions.contains { diagnosis.end - $0.at < .seconds(4) }
+    if isYoung, scene.disruptions.contains(where: simulation.isErratic),
+      diagnosis.mainFailures.first?.kind == .packetLoss,
+      blame.remainder(of: .failedOrWaited(nil), in: run) > 1.5
+    {
+      return true
+    }
     if scene.settings.workload.queryShare > 0, omission.actions.contains(where: \.isBurst),
       diagnosis.mainFailures.first?.kind != .overloaded
     {
@@ -121,6 +129,10 @@ struct WhatIfRuns {
 
   func named(_ omission: Blame.Omission) -> Named {
     let parts = omission == blame.joint ? parts(of: omission) : [omission]
+    let partitions = blame.omissions.filter(\.actions[0].isPartition)
+    if parts.count == 2, parts == partitions {
+      return Named(name: "without both partitions", run: omission.run)
+    }
     let kill = scene.disruptions.first { omission.faults == [$0.number] }
     let name = kill.flatMap(simulation.conditionWithout) ?? "without " + parts.map(noun).listed
     return Named(name: name, run: omission.run)
@@ -143,10 +155,10 @@ struct WhatIfRuns {
     }
     let name =
       switch actions.last! {
-      case .partition where actions.count > 1:
-        actions.count == 2 ? "both partitions" : "the partitions"
       case .partition where blame.omissions.count(where: \.actions[0].isPartition) > 1:
-        actions.last!.label(simulation)
+        actions[0].label(simulation) + (omission.actions.count > 1 ? " and its repeat" : "")
+      case .partition where actions.count > 1: "the partitions"
+      case .wipe(let host) where actions.count > 1: "the kill and wipe of " + host
       case .partition, .hotKey, .outage: actions.last!.definiteNoun(simulation)
       case .burst where actions.count > 1: "the bursts"
       case .set: actions.map { $0.label(simulation) }.joined(separator: " ")

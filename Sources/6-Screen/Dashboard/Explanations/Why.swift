@@ -85,7 +85,7 @@ struct Why {
       return lines + (isFull ? [] : queries)
     }
     if let newestFailure {
-      let queued = Phrase.strong("Full queues") + ": the run without the latest fault has them too."
+      let queued = Phrase.strong("Full queues") + ": they fill without the latest fault too."
       return [fillsQueuesAnyway(newestFailure) ? queued : line([newestFailure], width: width)]
     }
     // The headline reports failed requests even when they are too rare to be colored.
@@ -182,8 +182,9 @@ struct Why {
     let joint = sentences(text.completeDetails).flatMap { wording -> [Phrase] in
       remark.map { wording + " " + $0 }
     }
-    // If the cause has no fault, what the run would have anyway matters more than its details.
-    let bare = first.faults.isEmpty ? remark.map { title + "." + endings.last! + " " + $0 } : []
+    // What the run would have anyway matters more than the details of a cause that no heal would end.
+    let isIncurable = first.faults.isEmpty || WhatIfRuns(scene)?.isReplaceable(first) == true
+    let bare = isIncurable ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")

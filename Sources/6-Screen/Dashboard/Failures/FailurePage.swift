@@ -27,6 +27,7 @@ struct FailurePage: Dialog {
     let fixes = page.fixes.count == 1 ? "the fix" : "\(page.fixes.count) fixes"
     let size = (name.map { "\($0), " } ?? "") + counted(scenario.configuration.nodes.count, "node")
     return (page.baseline.isEmpty ? size : page.baseline)
+      + (!isProposal && page.start > scene.now ? ", once settled" : "")
       + (page.fixes.isEmpty ? "" : ", with \(fixes)")
   }
   var note: Phrase {
@@ -39,7 +40,6 @@ struct FailurePage: Dialog {
     if !isProposal, simulation.plannedDone < simulation.configuration.actions.count {
       return .soft((isLater ? time + "; " : "") + "omits scheduled actions")
     }
-    if !isProposal, isLater { return .soft(time + ", once settled") }
     let all =
       isProposal || page.start == simulation.now ? "\(total) failures tried" : "\(total) \(time)"
     return .soft(results.isSampled ? "on a sample of nodes" : all)

@@ -116,7 +116,10 @@ enum ClientsPanel: Panel {
     let lost = simulation.lostWrites.count
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
     let bound = simulation.lostWrites.isExact && simulation.areLostWritesSettled ? "" : "+"
-    put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
+    // A zero would contradict the lost items or transfers that panel 6 reports.
+    if lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty {
+      put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
+    }
     for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
       let quoted = scene.lesson?.quotedValue(of: name, in: simulation)
       // A lesson's picture of the cluster has the medians, over a longer time.

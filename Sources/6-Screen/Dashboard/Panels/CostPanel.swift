@@ -39,7 +39,8 @@ enum CostPanel: Panel {
       let title =
         rows.isEmpty
         ? "Diagnosis"
-        : choice != nil && scene.situation.isPartitioned ? "CAP trade-off" : "What it cost"
+        : choice?.showsTradeoff == true && !isCrowded && scene.situation.isPartitioned
+          ? "CAP trade-off" : "What it cost"
       let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
       let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
       var shown = rows

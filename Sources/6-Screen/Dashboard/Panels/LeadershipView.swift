@@ -103,7 +103,11 @@ enum LeadershipView {
     guard let end = ends.filter({ (fault.at..<scene.now).contains($0.at) }).min(by: <) else {
       return nil
     }
-    let fenced = ends.flatMap { groups[$0.group]! }.filter { $0.until == nil && $0.fencedAt != nil }
+    let stopped = ends.flatMap { groups[$0.group]! }.filter {
+      $0.until == nil && $0.fencedAt != nil
+    }
+    // With full coverage, every shard stops while one has no primary, and that one matters.
+    let fenced = scene.settings.replication.fullCoverage ? [] : stopped
     if scene.leaders.groups > 1, let led = fenced.min(by: { $0.group < $1.group }) {
       return [
         "group \(led.group): \(scene.name(led.host)) is fenced", "group \(led.group): fenced",

@@ -44,6 +44,12 @@ enum NodeMark {
       let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
       guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
         if node.state == .up, let degraded, !scene.hidesCause { return degraded }
+        // Without a leader, nobody would ever find that a node is dead.
+        if node.state == .killed, !scene.hidesCause, scene.leaders.leads.isEmpty,
+          scene.settings.storage.engine == .raft, contact.silence > scene.settings.raft.electionMin
+        {
+          return .bold("✗ dead", .failed)
+        }
         // The bar has the leader's silence, but here it is the leader that waits.
         if scene.settings.storage.engine == .raft, node.state == .up, !scene.hidesCause,
           !scene.leaders.leads.isEmpty,
@@ -64,6 +70,7 @@ enum NodeMark {
     case .dead? where node.state == .up && hasLostLease(scene, node):
       return .bold("✗ no lease", .failed)
     case .dead?:
+      if node.state == .frozen, !scene.hidesCause { return .bold("✗ frozen", .failed) }
       guard node.state == .up else { return .bold("✗ dead", .failed) }
       guard scene.settings.actsOnGossip else {
         if leads, let degraded, !scene.hidesCause { return degraded }
@@ -78,7 +85,10 @@ enum NodeMark {
         ? unreachable : .bold(scene.hidesCause ? "✗ dead" : "✗ looks dead", .failed)
     case .left?: return .soft("○ left")
     case nil:
-      guard case .heartbeats = scene.detection else { return .soft("· unknown") }
+      guard case .heartbeats = scene.detection else {
+        let isOwnDeath = index == scene.observer && node.state == .killed && !scene.hidesCause
+        return isOwnDeath ? .bold("✗ dead", .failed) : .soft("· unknown")
+      }
       if node.state == .up, let degraded, !scene.hidesCause { return degraded }
       guard scene.contacts[node.id.index] != nil else { return .soft("· no replica") }
       // A leader without a majority still has its followers.

@@ -252,9 +252,15 @@ enum NodesPanel: Panel {
       // Beside a neighbor's stale share, a share of successes would read like a smaller harm.
       let verb = requests.failed > requests.waited ? "fail" : "wait"
       let harm = Phrase(" \(NumberFormat.percent(1 - availability)) \(verb)", style)
-      let shorter = [shortest + .soft(",") + text, figures[0]]
-      figures = [figures[0] + .soft(",") + text] + (isServed ? [] : shorter)
-      if isServed || kind == nil { shortest = isServed ? text : harm }
+      // And "67% ok, 32% stale" would read like two parts of a whole.
+      let firsts = (fits ? figures : []) + (isServed ? [] : [kind == nil ? harm : shortest])
+      let hasRoom = room >= " fail, 99% stale".columns
+      figures = hasRoom ? firsts.map { $0 + .soft(",") + text } : []
+      if isServed || stale > 1 - availability {
+        shortest = text
+      } else if kind == nil {
+        shortest = harm
+      }
     }
     // The name gives way to the word, because neighbors may show different shares.
     let initials = Phrase.bold(

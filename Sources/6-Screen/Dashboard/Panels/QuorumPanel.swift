@@ -267,7 +267,7 @@ enum QuorumPanel: Panel {
     let isLocal =
       names.count > 1 && storage.engine == .leaderless && storage.readLevel.isLocal
       && storage.writeLevel.isLocal && width >= 40
-    let label = "◆ \(key)  "
+    let label = scene.followedLabel + "  "
     let leader = scene.leaders.leader(ofKey: key, scene.simulation)
     let hasNoPrimary = storage.engine == .primaryReplica && leader == nil
     let isLeaderGray = !scene.hidesCause && leader.map(scene.simulation.host)?.gray == true

@@ -7,6 +7,8 @@ import Plots
 struct RingCaption {
   /// The caption as short lines that fit in the middle of the ring diagram, most important first.
   let lines: [Phrase]
+  /// What a small ring shows, if the first `lines` would mislead without the others.
+  private(set) var briefLines: [Phrase]?
   /// The ring's caption written as full sentences, most important first.
   let sentences: [Phrase]
   /// The progress of the data transfer in a rebalance, or nil if no data is being transferred.
@@ -60,7 +62,7 @@ struct RingCaption {
       self.init(
         [
           .strong("s\(move.shard) moves"), Phrase("group \(move.from) → \(move.to)"),
-          isStalled ? .strong("stalled") : .soft(move.state.text),
+          isStalled && move.state != .canceling ? .strong("stalled") : .soft(move.state.text),
         ],
         progress: move.state == .copying ? min(1, Double(move.keys) / Double(keys)) : nil)
     } else if let movement = scene.simulation.movement {
@@ -135,6 +137,7 @@ struct RingCaption {
       .bold(who, .failed), Phrase("\(percent(some)) of \(whole)"),
     ]
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
+    var brief: [Phrase]?
     if all < some || some == 0 {
       lines.append(.soft("lost a replica"))
       let band = marks.model.current.form == .keys ? "" : " (inner band)"
@@ -162,6 +165,8 @@ struct RingCaption {
       if isDueToGray {
         lines.append(
           .soft(gray.count == 1 ? scene.name(gray[0]) + " is gray" : "\(gray.count) are gray"))
+        // One death must not seem to break a quorum.
+        brief = [lines[0]] + lines.suffix(2).reversed()
       }
       let lacking = verb.map { $0 + " quorum" } ?? "quorum"
       sentences.append(.bold("\(percent(unusable)) of the keys have no \(lacking).", .failed))
@@ -169,7 +174,9 @@ struct RingCaption {
       lines.append(.bold(all < some ? "\(percent(all)) have none" : "no live replica", .failed))
       sentences.append(.bold("\(percent(all)) of the keys have no live replica.", .failed))
     }
-    return RingCaption(lines, sentences)
+    var caption = RingCaption(lines, sentences)
+    caption.briefLines = brief
+    return caption
   }
 
   private static func sides(_ scene: Scene) -> RingCaption {

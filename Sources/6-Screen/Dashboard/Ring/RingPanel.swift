@@ -67,7 +67,7 @@ enum RingPanel: Panel {
     if let figure {
       canvas.inside(area) { part in
         figure.draw(&part)
-        let key = [.strong("◆ " + scene.state.followedKey), replicas(scene, marks)]
+        let key = [.strong(scene.followedLabel), replicas(scene, marks)]
         drawMiddle(
           caption, hasKeyRow || marks.marksKey ? [] : key, width: figure.freeColumns, &part)
       }
@@ -148,7 +148,8 @@ enum RingPanel: Panel {
       guard line.parts.count == 1, line.columns > width + 2 else { return [line] }
       return TextWrap.lines(line.text, width: width).map { Phrase($0, line.parts[0].style) }
     }
-    var lines = wrapped.count <= rows ? wrapped : Array(caption.lines.prefix(rows))
+    var lines =
+      wrapped.count <= rows ? wrapped : caption.briefLines ?? Array(caption.lines.prefix(rows))
     if let progress = caption.progress {
       lines.append(progressBar(progress, width: min(20, width - 5)))
     }
@@ -210,7 +211,7 @@ enum RingPanel: Panel {
     _ scene: Scene, _ marks: RingMarks, isNumbered: Bool, width: Int
   ) -> Phrase {
     let form = marks.model.current.form
-    let key = Phrase.strong("◆ " + scene.state.followedKey)
+    let key = Phrase.strong(scene.followedLabel)
     let verb = form == .ring ? " maps clockwise to " : " is stored on "
     let replicas = replicas(scene, marks, isNumbered: isNumbered)
     return [key + .soft(verb) + replicas].first { $0.columns <= width } ?? key + .soft(" → ")

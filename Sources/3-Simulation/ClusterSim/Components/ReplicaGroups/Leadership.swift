@@ -16,16 +16,22 @@ public struct Leadership: Equatable, Sendable {
   /// The time at which the server stopped serving as the leader, or nil if it still does.
   public var servedUntil: Instant? { fencedAt ?? until }
 
-  /// The maximum number of leadership periods to keep in the history. Beyond this, the oldest
-  /// finished period is dropped.
-  static let maxHistory = 64
+  /// The maximum number of leadership periods to keep in the history. Beyond this, a finished one is
+  /// dropped.
+  static let maxHistory = 256
+
+  /// Whether it has ended, and was too brief or too long ago to matter to a chart of the last 30s.
+  fileprivate func isMinor(at now: Instant) -> Bool {
+    until.map { $0 - from < .seconds(1) || now - $0 > .seconds(30) } ?? false
+  }
 }
 
 extension GroupServers {
   mutating func beginLeadership(of server: Int, term: Int, at now: Instant) {
     endLeaderships(of: [server], at: now)
     if leaderships.count >= Leadership.maxHistory,
-      let oldest = leaderships.firstIndex(where: { $0.until != nil })
+      let oldest = leaderships.firstIndex(where: { $0.isMinor(at: now) })
+        ?? leaderships.firstIndex(where: { $0.until != nil })
     {
       leaderships.remove(at: oldest)
     }

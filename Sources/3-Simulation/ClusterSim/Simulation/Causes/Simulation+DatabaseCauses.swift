@@ -75,7 +75,7 @@ extension Simulation.State {
       let isPartial = world.settings.storage.partialQuorum && !lacksLocation
       if isPartial, missing.count < replicas.count {
         return inquiry.pick(unnoticed) ?? hiddenTrouble(from: coordinator, to: replicas, inquiry)
-          ?? newest
+          ?? (reason == nil ? nil : newest)
       }
       let cause = noQuorum(missing, spare: spare, inquiry)
       return (isPartial || spare == replicas.count - 1) && !lacksLocation
@@ -190,7 +190,8 @@ extension Simulation.State {
     // First check the server that the request was actually sent to. That server may be a former
     // leader that has since been replaced.
     if let target, let cause = missing.first(where: { $0.host == target }) {
-      return isRaft || leader != nil ? cause.with(.noLeader) : cause
+      let hasLed = leader != nil && groups.servers.leaderships.contains { $0.host == target }
+      return isRaft || hasLed || target == leader ? cause.with(.noLeader) : cause
     }
     // A coordinator that has missed the move of a shard forwards to a server outside the group.
     if let target, !servers.contains(target),
