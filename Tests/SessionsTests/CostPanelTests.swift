@@ -33,7 +33,7 @@ import Testing
 
   @Test func warningOfChance_outranksThePlan() throws {
     var screen = try ScriptedScreen(builtIn: "slow-node")
-    screen.expect("+10 L +6 H +8", says: ["differences may be noise"])
+    screen.expect("+10 L +6 H +8", says: ["(noisy)"])
   }
 
   @Test func harmfulFault_keepsItsRowAmongHarmlessOnes() throws {
@@ -80,7 +80,7 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
     screen.expect(
       "+4 Y +10 L +4 P Enter +8",
-      says: ["Y gray n1", "No response: n1", "Primary unavailable: n1"], not: ["Key a"])
+      says: ["Y gray n1", "No response: n1", "Primary unavailable (n1 gray)"], not: ["Key a"])
   }
 
   @Test func kill_outranksTheFaultThatItReplaced() throws {
@@ -215,12 +215,12 @@ import Testing
 
   @Test func hotKeyThatLowersTheFailures_saysWhy() throws {
     var screen = try ScriptedScreen(builtIn: "dc-outage")
-    screen.expect("+20 H +4", says: ["that key fails less"])
+    screen.expect("+20 H +4", says: ["that key fares better"])
   }
 
   @Test func staleReadsOfACache_confineCPToTheDatabase() throws {
     var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
-    screen.expect("+4 K +4 P Enter +2", says: ["DB is CP"])
+    screen.expect("+8 P Enter +2", says: ["DB is CP"])
   }
 
   /// The scenario's packet loss begins with the kill, which makes as many requests fail in both runs.
@@ -231,7 +231,7 @@ import Testing
 
   @Test func overloadThatPacketLossCauses_isNoisyToo() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+4 Down L +2 Down S +6", says: ["differences may be noise"])
+    screen.expect("+4 Down L +2 Down S +6", says: ["(noisy)"])
   }
 
   @Test func planForANodeThatHasLeft_isNotAnnounced() throws {
@@ -258,7 +258,7 @@ import Testing
 
   @Test func rowsWithoutRoom_areCounted_andAKillOfADeadNodeIsNotAnnounced() throws {
     var crowded = try ScriptedScreen(small: Catalog.find("default", folder: nil))
-    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +3", says: ["hidden: kill n2, kill n1"])
+    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +3", says: ["hidden: kill n1"])
     var planned = try ScriptedScreen(builtIn: "failover-async")
     planned.expect("+6 K +1", says: ["at 00:20: restart n1"], not: ["at 00:10: kill"])
   }
@@ -389,7 +389,7 @@ import Testing
 
   @Test func stuckFetches_makeAComparisonNoisy() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+11 Y +6 B +8", says: ["may be noise"])
+    screen.expect("+11 Y +6 B +8", says: ["(noisy)"])
   }
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {

@@ -10,7 +10,7 @@ import Testing
   @Test func burst_keepsItsFailures_whenAHotKeyOutlastsIt() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
     screen.expect(
-      "+4 B +12 Down K +3 w", says: ["(burst x5 and the hot key)"],
+      "+4 B +12 Down K +3 w", says: ["burst x5 until 00:14; the hot key."],
       not: ["include that overload", "(kill n2). That filled"])
   }
 
@@ -24,7 +24,7 @@ import Testing
   @Test func replacedPrimary_leavesTheBlameToThePartition() throws {
     var screen = try small("semi-sync-fallback")
     screen.expect(
-      "+10 Y +8 P Enter +13", says: ["Primary unavailable (the network is partitioned)"])
+      "+10 Y +8 P Enter +13", says: ["Primary unavailable (partition)"])
   }
 
   @Test func partitionWithADeadSide_isNotBlamedForStaleReads() throws {
@@ -56,7 +56,7 @@ import Testing
 
   @Test func incident_staysInTheDialogUntilTheNextIsMeasured() throws {
     var screen = try small("write-back-loss")
-    screen.expect("+9 Down Down K +2 D +2 w", says: ["since 00:09.0", "(kill n3)"])
+    screen.expect("+9 Down Down K +2 D +2 w", says: ["since the start", "kill n3 until"])
   }
 
   @Test func packetLoss_leavesACircuitBreakerOpen() throws {
@@ -71,12 +71,12 @@ import Testing
 
   @Test func slowReplica_keepsTheBlameForItsBacklog() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+15 A +2 L +6", says: ["Replica lag: n3 is no longer slow"])
+    screen.expect("+15 A +2 L +6", says: ["Replica lag: n3 was slow until 00:20"])
   }
 
   @Test func kill_keepsItsFailures_whenABurstFollows() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["(kill n2)", "queues"])
+    screen.expect("+6 Down K +2 H +3 B +5 w", says: ["Fault: kill n2.", "queues"])
   }
 
   @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {

@@ -54,7 +54,7 @@ import Testing
 
   @Test func grayNodeAndDeadNodes_areBothNamed() throws {
     try Self.expect(
-      "dc-outage", "+13 Down Y +4", says: "(n2 has a gray failure and west is down)")
+      "dc-outage", "+13 Down Y +4", says: "No response: n2 has a gray failure and west is down")
   }
 
   @Test func lostWrites_nameTheFaultThatLostThem_besideAHarmlessOne() throws {
@@ -74,7 +74,7 @@ import Testing
   @Test func hotKeyOnAnOverloadedCache_isNamed() throws {
     try Self.expect(
       "bounded-cache", "+3 H +3", says: "50% of the traffic is diverted", "Hot key",
-      "only c-east-1 serves")
+      "overload c-east-1.")
   }
 
   @Test func staleReadsAfterAFencedFailover_areLostWrites_notASplitBrain() throws {

@@ -25,7 +25,7 @@ import Testing
       "host: {workers: 4, write_service: 15ms}", "replication: {replay_on_workers: true}")
     screen.expect(
       "+8 :remove_n1 +5",
-      says: ["Primary not ready", "n2 replaced n1", "must first replay"],
+      says: ["Primary not ready", "n2 took over", "must first replay"],
       not: ["change of primary"])
   }
 
@@ -35,7 +35,7 @@ import Testing
       "cluster: {nodes: {a: 8}}",
       "workload: {rate: \(isHot ? 150 : 400), distribution: \(distribution), hot_share: 60%}",
       "host: {workers: 1, read_service: 12ms, write_service: 12ms}")
-    let hot = ["Hot key:", "adding servers helps little"]
+    let hot = ["Hot key:", "overload n1, n4 and n8"]
     let even = ["Database overloaded:"]
     screen.expect("+6", says: isHot ? hot : even, not: isHot ? even + ["add machines"] : hot)
   }
@@ -47,7 +47,7 @@ import Testing
       "+1 K +7",
       says: [
         "100% of writes are failing.", "writes need 3 of 3 replicas",
-        "reads need 1",
+        "reads 1",
       ])
   }
 
@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "then no majority can vote"),
+    ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "no replica can get a majority"),
     ("redis", "a=3", ":kill_n1", "n1 is down, and the failover timeout has not expired."),
     ("postgresql", "a=3", ":kill_v1 :kill_v2 :kill_n1", "no replica can get a majority"),
   ])
@@ -366,6 +366,7 @@ import Testing
 
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
-    screen.expect("+2 Down Y +2 P Enter +6", says: ["majority needs n2, whose gray failure"])
+    screen.expect(
+      "+2 Down Y +2 P Enter +6", says: ["a gray replica stores nothing (partition, n2 gray)"])
   }
 }

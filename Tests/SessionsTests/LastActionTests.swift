@@ -44,7 +44,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
     screen.expect(
       "+1 P Enter +6 :delay_n1_2ms +4",
-      says: ["Partitioned, and n1", "No quorum: ", "Without delay n1"])
+      says: ["Partitioned, and n1", "No quorum: ", "Without the partition"])
   }
 
   @Test func fault_isNotBlamedForItemsThatAreLostAnyway() throws {

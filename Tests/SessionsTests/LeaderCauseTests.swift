@@ -8,17 +8,17 @@ import Testing
   @Test func minoritySide_isNotBlamedOnAGrayVoterOfTheMajority() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=2,c=2")
     screen.expect(
-      "+11 Y +2 P Enter +6 w", says: ["c can't reach a quorum"], not: ["majority needs"])
+      "+11 Y +2 P Enter +6 w", says: ["c can't reach a quorum"], not: ["a gray replica"])
   }
 
   @Test func evenSplit_needsNoDeadVoter_butAMajorityNeedsThemAll() throws {
     var even = try ScriptedScreen(product: "consul", nodes: "a=3,b=3")
     even.expect(
       "+2 K +2 P Enter +8 w", says: ["No quorum: clients can't reach a quorum"],
-      not: ["n1 is down, so", "but n1"])
+      not: ["n1 is down;", "n1 down)"])
     var shards = try ScriptedScreen(builtIn: "shard-split")
     shards.expect(
-      "+15 Down Down K +8 Down Y +2", says: ["but n4 has a gray failure, and n2 and n3"])
+      "+15 Down Down K +8 Down Y +2", says: ["(n2 and n3 down; n4 gray)"])
   }
 
   @Test func primaryWhoseShardHasMoved_isNotWaitedFor() throws {
@@ -28,7 +28,8 @@ import Testing
 
   @Test func grayPrimary_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+6 P Enter +11 Down Y +8", says: ["unavailable: n2 has a gray failure, and the"])
+    screen.expect(
+      "+6 P Enter +11 Down Y +8", says: ["partitioned and n2 has a gray failure; the primary n2"])
   }
 
   @Test func leadersThatAPartitionKeepsDeposing_areNotSaidToBeUnreachable() throws {
@@ -44,14 +45,14 @@ import Testing
 
   @Test func restartedNodeWithAnOldShardMap_isNotCalledAChangeOfPrimary() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+31", says: ["n2 is back, but"], not: ["a change of primary"])
+    screen.expect("+31", says: ["n2 was down until 00:30"], not: ["a change of primary"])
   }
 
   @Test func newPrimaryAcrossAPartition_isNoFinishedFailover() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect(
-      "+10 P Enter +10 P Enter +3 w", says: ["can't reach it across the partition"],
-      not: ["had yet to learn"])
+      "+10 P Enter +10 P Enter +3 w", says: ["west can't reach the primary n2"],
+      not: ["went to the old"])
   }
 
   /// n1 is partitioned from its peers, but serves until the node timeout fences it.
@@ -70,58 +71,61 @@ import Testing
   @Test func endlessElections_areNoFinishedFailover() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     screen.expect(
-      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["had yet to learn"])
+      "+2 P Enter +8 Down Y +16", says: ["elections keep"], not: ["went to the old"])
   }
 
   @Test func leadersThatWereNotReplaced_areNotCalledReplaced() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=1,b=1,c=1", "workload.rate=600")
     screen.expect(
-      "+3 P Enter +4 H +7", says: ["clients in c can't reach the leader"], not: ["just replaced"])
+      "+3 P Enter +4 H +7", says: ["clients in c can't reach the leader"], not: ["went to the old"])
   }
 
   @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "3")
-    screen.expect("+2 P Enter +8 Down Y +11", says: ["gray failure votes but stores nothing"])
+    screen.expect(
+      "+2 P Enter +8 Down Y +11", says: ["a gray replica stores nothing (partition, n2 gray)"])
   }
 
   /// n1 is fenced at 18s, after the diagnosed requests have begun.
   @Test func fencing_explainsNoEarlierRequests() throws {
     var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
     screen.expect(
-      "+5 Down K +13", says: ["clients in b can't reach the primary"], not: ["n1 is fenced"])
+      "+5 Down K +13", says: ["clients in b can't reach the primary"], not: ["n1 was fenced"])
   }
 
   @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
     let text = screen.text(after: "+10 L +3 C +8")
-    #expect(text.contains(/Why +Packet loss: [^\n]*(no primary|is fenced)/), "\(text)")
+    #expect(text.contains(/Why +Packet loss: [^\n]*n1 was fenced/), "\(text)")
   }
 
   @Test func primaryThatPacketLossFences_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+10 Down L +2 Down L +4", says: ["n1 is fenced until it can renew its lease"])
+    screen.expect("+10 Down L +2 Down L +4", says: ["n1 was fenced at 00:13"])
   }
 
   @Test func failoverWithoutAMajority_namesEveryMissingVoter() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+6 B +8 K +6 S +7", says: ["n1 and n2 are down, and no replica can get"])
+    screen.expect("+6 B +8 K +6 S +7", says: ["n1 and n2 are down; no replica can get"])
   }
 
   @Test func shortWhy_keepsTheFaultBehindRepeatedElections() throws {
     var screen = try ScriptedScreen(small: Catalog.find("raft-one-way", folder: nil))
-    screen.expect("+7 B +8 Down Y +7", says: ["replacing the leaders (n2 gray)"])
+    screen.expect("+7 B +8 Down Y +7", says: ["replacing the leader (n2 gray)"])
   }
 
   @Test func grayLeaderThatStays_outranksAnotherGroupsElections() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     screen.expect(
-      "+2 P Enter +7 H +8 Down Y +9", says: ["n2 leads but never responds"], not: ["keep replacing"]
+      "+2 P Enter +7 H +8 Down Y +9", says: ["the leader n2 never responds"],
+      not: ["keep replacing"]
     )
   }
 
   @Test func partition_isNotBlamedForTheClientsOfAGrayPrimary() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 P Enter +2 Down Y +11", says: ["keeps clients from"], not: ["all clients"])
+    screen.expect(
+      "+10 P Enter +2 Down Y +11", says: ["the primary n2 never responds"], not: ["all clients"])
   }
 
   @Test func primaryOnTheSideOfTheLeaseStore_saysWhyItStays() throws {
@@ -137,18 +141,19 @@ import Testing
 
   @Test func promotionWithoutReplicas_namesThem() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+11 a +9 Down Down K +9", says: ["needs a replica (n2 and n3 down)"])
+    screen.expect(
+      "+11 a +9 Down Down K +9", says: ["n2 and n3 are down; the promoted n4 is not ready"])
   }
 
   @Test func deadSuccessor_isNotHiddenByTheDeposedMaster() throws {
     var screen = try ScriptedScreen(builtIn: "jepsen-redis")
     screen.expect(
-      "+11 Down Down K +5", says: ["Master unavailable: n3 is down"], not: ["a key has one master"])
+      "+11 Down Down K +5", says: ["n3 is down; no replica can get"], not: ["reach the master n1"])
   }
 
   @Test func groupWithoutReplicas_doesNotBlameManualFailover() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+17", says: ["no replica is left to promote"], not: ["and failover is manual"])
+    screen.expect("+17", says: ["no replica is left to take over"], not: ["and failover is manual"])
   }
 
   @Test func primaryThatHasFallenBack_waitsForNoReplica() throws {
@@ -170,33 +175,34 @@ import Testing
 
   @Test func oneUnstableGroup_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "shard-split")
-    screen.expect("+8 C +7 Y +4", says: ["forces elections"])
+    screen.expect("+8 C +7 Y +4", says: ["n1 never responds; elections repeat in group"])
   }
 
   @Test func unreachableMasterAmongSeveral_isNamed() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "3")
-    screen.expect("+5 P Enter +9", says: ["can't reach n3"])
+    screen.expect("+5 P Enter +9", says: ["can't reach the master n3"])
   }
 
   @Test func leaderlessGroups_haveNoLeaderAcrossThePartition() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    screen.expect("+5 L +2 P Enter +2 w", says: ["Leader unavailable"], not: ["has one leader"])
+    screen.expect(
+      "+5 L +2 P Enter +2 w", says: ["Leader unavailable"], not: ["can't reach the leader"])
   }
 
   @Test func fencingByPacketLoss_isNamedWhileMeasuring() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+10 L +9 H +2 w", says: ["fenced until it can renew"])
+    screen.expect("+10 L +9 H +2 w", says: ["n1 was fenced at 00:14"])
   }
 
-  @Test func leaderThatSteppedDownInOneGroup_isNotCalledUnreachable() throws {
+  @Test func leaderThatSteppedDownInOneGroup_leavesItVacant() throws {
     var screen = try ScriptedScreen(
       product: "cockroachdb", nodes: "east=3,west=2", "workload.rate=600")
-    screen.expect("+12 P Enter +3 L +7 w", says: ["n5 step down"], not: ["reach n5"])
+    screen.expect("+12 P Enter +3 L +7 w", says: ["1 of 5 groups has no leader"])
   }
 
   @Test func restartBesideAPartition_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 P Enter +4 B +7", says: ["also, n1 restarted"])
+    screen.expect("+10 P Enter +4 B +7", says: ["(partition, n1 was down)"])
   }
 
   @Test func leadersOnBothSides_waitForEachOthersNodes() throws {
@@ -210,9 +216,9 @@ import Testing
     #expect(text.contains(/n4 [^a-z\n]*· follower/), "\(text)")
   }
 
-  @Test func grayPrimaryThatIsFenced_isNotSaidToRemain() throws {
+  @Test func grayPrimary_isBlamedForRequestsBeforeItsFencing() throws {
     var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+3 L +2 Y +4 B +4", says: ["fenced"], not: ["remains the primary"])
+    screen.expect("+3 L +2 Y +4 B +4", says: ["the primary n1 never responds"], not: ["was fenced"])
   }
 
   @Test func manualFailover_isNamedJustAfterAPromotion() throws {

@@ -92,7 +92,8 @@ import Testing
 
   @Test func isolatedCoordinator_isNamedUnderASloppyQuorumToo() throws {
     var screen = try ScriptedScreen(builtIn: "dynamo-versions")
-    screen.expect("+8 :partition_peers_n1 +10", says: ["n1 as coordinator"], not: ["CP: "])
+    screen.expect(
+      "+8 :partition_peers_n1 +10", says: ["to n1, which can't reach a quorum"], not: ["CP: "])
   }
 
   /// With R+W > N, a read always meets a replica that has the newest version.

@@ -75,9 +75,9 @@ import Testing
 
   @Test func why_blamesTheFaultsOfItsOwnRequests() throws {
     var cache = try ScriptedScreen(builtIn: "write-back-loss")
-    cache.expect("+4 B +4 P Enter +8 w", says: ["had been lost (kill c-east)"])
+    cache.expect("+4 B +4 P Enter +8 w", says: ["had been lost. Fault: kill c-east."])
     var web = try ScriptedScreen(builtIn: "web-tier")
-    web.expect("+2 B +3 A +5 Down Down K +8 w", says: ["(kill n3 and kill web2)"])
+    web.expect("+2 B +3 A +5 Down Down K +8 w", says: ["Faults: kill n3; kill web2."])
   }
 
   /// The heal comes just as the old primary's failure detector is about to be asked.
@@ -96,9 +96,9 @@ import Testing
   @Test func replacedLeader_isNotSaidToBeMissing() throws {
     var screen = try ScriptedScreen(small: Catalog.find("shard-split", folder: nil))
     screen.expect(
-      "+5 D +9 K +3", says: ["had yet to learn of the new leader"], not: ["unavailable: n2 is down"]
+      "+5 D +9 K +3", says: ["went to the old leader n2"], not: ["unavailable: n2 is down"]
     )
-    screen.expect("w", says: ["since 00:"])
+    screen.expect("w", says: ["since the start"])
   }
 
   @Test func writeThatTwoNodesHave_isNotOnlyOnOne() throws {
@@ -128,7 +128,7 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["could not reach a working"],
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["Now: no replica can get"],
       not: ["No replica can get"])
   }
 
@@ -286,7 +286,7 @@ import Testing
 
   @Test func grayNodeThatIsKilled_failsRequestsByBeingDead() throws {
     var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
-    screen.expect("+1 Y +3 K +6 w", says: ["(kill n1)"])
+    screen.expect("+1 Y +3 K +6 w", says: ["Fault: kill n1."])
   }
 
   @Test func changeThatLosesWrites_isNotSaidToCostNothing() throws {

@@ -15,12 +15,13 @@ import Testing
   @Test func stampede_isAnOverload_besideASlowNodeToo() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
     screen.expect(
-      "+9 S +7 w", says: ["overloaded the servers"], not: ["Timeouts", "Slow responses"])
+      "+9 S +7 w", says: ["22  Database overloaded"], not: ["Timeouts", "Slow responses"])
   }
 
   @Test func staleReadsOfASideThatHasDied_areNotWritesThatCannotCross() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "a=1,b=1,c=1")
-    screen.expect("+11 P Enter +8 Down Down K +8 w", says: ["is now down"], not: ["can't cross"])
+    screen.expect(
+      "+11 P Enter +8 Down Down K +8 w", says: ["settles for the replicas"], not: ["can't cross"])
   }
 
   @Test func retransmissions_overflowTheQueueOfASlowNode() throws {
@@ -35,13 +36,14 @@ import Testing
 
   @Test func partitionAroundADeadNode_takesNoReplica() throws {
     var screen = try ScriptedScreen(builtIn: "kill-one")
-    screen.expect("+6 P Down Enter +5 K +14", says: ["but n1 and n3 are down"])
+    screen.expect("+6 P Down Enter +5 K +14", says: ["No quorum: n1 and n3 are down;"])
   }
 
   @Test func partitionWhoseOnlySideIsDead_takesNoReplica() throws {
     var screen = try ScriptedScreen(builtIn: "power-failure")
     screen.expect(
-      "+2 Y +6 Down Down K +5 P Enter +4", says: ["but n1 has a gray failure and n3 is down"])
+      "+2 Y +6 Down Down K +5 P Enter +4",
+      says: ["No quorum: n1 has a gray failure and n3 is down;"])
   }
 
   @Test func partition_isNotSaidToBringMoreRequests() throws {
@@ -62,7 +64,7 @@ import Testing
 
   @Test func nodeThatIsSlowAgain_isNotSaidToHaveRecovered() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+12 B +4 Down Down S +7 S +9", says: ["Replica lag"], not: ["no longer slow"])
+    screen.expect("+12 B +4 Down Down S +7 S +9", says: ["Replica lag"], not: ["was slow"])
   }
 
   @Test func remotePartition_takesNoLocalReplica() throws {
@@ -72,20 +74,21 @@ import Testing
 
   @Test func slowNode_isNamedBesideTheBurstThatOverloadsIt() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=2,c=2", "workload.rate=600")
-    screen.expect("+2 S +3 B +5", says: ["traffic is 5x normal and n1 is 10 times slower"])
+    screen.expect("+2 S +3 B +5", says: ["(burst, n1 slow)"])
   }
 
   /// The scenario adds a node at 15s, after the diagnosed requests.
   @Test func lostQuorum_keepsItsFaultsAfterAChange() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
     screen.expect(
-      "+5 Down K +4 P Enter +6", says: ["No quorum: ", "(n2 is down)"])
-    screen.expect("w", says: ["fenced (kill n2)"])
+      "+5 Down K +4 P Enter +6", says: ["No quorum: n2 is down"])
+    screen.expect("w", says: ["needs to serve. Fault: kill n2."])
   }
 
   @Test func hotKeyWithoutAQuorum_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+2 Down Down K +4 Down K +4 Down Down K +2", says: ["blocks the hot key user:1"])
+    screen.expect(
+      "+2 Down Down K +4 Down K +4 Down Down K +2", says: ["the hot key user:1 has no quorum"])
   }
 
   @Test func bottleneck_isNamedBesideAKill_butNotForItsFailedWrites() throws {
@@ -103,12 +106,13 @@ import Testing
   @Test func isolatedCoordinator_isNamedBesideADeadNode() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
-      "+1 :partition_peers_n1 +4 Down Down K +5", says: ["coordinator n1 can't reach 2 replicas"])
+      "+1 :partition_peers_n1 +4 Down Down K +5",
+      says: ["n1, which can't reach a quorum (partition, n3 down)"])
   }
 
   @Test func writesLostWithACache_areNotBlamedOnANode() throws {
     var screen = try ScriptedScreen(builtIn: "write-back-loss")
-    screen.expect("+9 Down Down K +4 B +12 w", says: ["had been lost (kill c-east)."])
+    screen.expect("+9 Down Down K +4 B +12 w", says: ["had been lost. Fault: kill c-east."])
   }
 
   @Test func requestsForwardedToADeadFormerReplica_haveACause() throws {
@@ -136,7 +140,7 @@ import Testing
 
   @Test func endedFault_isNamedInThePastTense() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 Down Down K +3 B +7", says: ["n1 was down)"], not: ["is back"])
+    screen.expect("+10 Down Down K +3 B +7", says: ["(n1 was down"], not: ["is back"])
   }
 
   @Test func settingThatMultipliesTheHarmOfAFault_isNamed() throws {
@@ -146,7 +150,7 @@ import Testing
 
   @Test func burstOnAHotKey_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    screen.expect("+9 K +10 H +4", says: ["overloaded: traffic is 4x normal"], not: ["Hot key:"])
+    screen.expect("+9 K +10 H +4", says: ["(burst, hot key, n1 down)"], not: ["Hot key:"])
   }
 
   @Test func hotKeyUnderABurst_explainsWhichServersAreOverloaded() throws {
@@ -162,7 +166,7 @@ import Testing
 
   @Test func hotKeyThatHasJustEnded_isInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 Y +4 H +10", says: ["user:1 was hot until 00:16"])
+    screen.expect("+2 Y +4 H +10", says: ["was hot until 00:16"])
   }
 
   /// America's only running node is gray, and the writes need a local quorum.
@@ -175,7 +179,7 @@ import Testing
   /// The dead n3 is in another group, which still has its majority.
   @Test func lostQuorum_namesTheFaultsThatMatter() throws {
     var screen = try ScriptedScreen(builtIn: "federation")
-    screen.expect("+2 Down Down K +17", says: ["replicas, but n4 and n5 are down"])
+    screen.expect("+2 Down Down K +17", says: ["No quorum: n4 and n5 are down;"])
   }
 
   @Test func overloadFromBeforeTheFaults_isNotBlamedOnThem() throws {
@@ -202,7 +206,7 @@ import Testing
 
   @Test func quorumLostToAPartitionAndAKill_namesTheKill() throws {
     var screen = try ScriptedScreen(builtIn: "partition")
-    screen.expect("+22 K +4", says: ["partitioned and n1 is down, so clients can't reach a quorum"])
+    screen.expect("+22 K +4", says: ["partitioned and n1 is down; clients can't reach a quorum"])
   }
 
   @Test func faultThatDidMostOfTheHarmBeforeAKill_isNamedToo() throws {
@@ -248,12 +252,12 @@ import Testing
   @Test func deadMajority_outranksThePartition() throws {
     var screen = try ScriptedScreen(product: "cockroachdb", nodes: "a=2,b=1")
     screen.expect(
-      "+3 Down K +4 Down Down K +2 P Enter +9", says: ["2 of 3 replicas, but n2 and n3 are down."])
+      "+3 Down K +4 Down Down K +2 P Enter +9", says: ["No quorum: n2 and n3 are down;"])
   }
 
   @Test func partitionThroughOneDataCenter_saysWhereTheClientsAre() throws {
     var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
-    screen.expect("+2 P Enter +3 P Enter +8", says: ["clients on n2's side can't reach it"])
+    screen.expect("+2 P Enter +3 P Enter +8", says: ["clients can't reach the primary n1"])
   }
 
   @Test func hotKeyWithoutAQuorum_explainsWhyNearlyAllFail() throws {
@@ -296,14 +300,15 @@ import Testing
 
   @Test func retryStorm_isNotBlamedOnALaterFault() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")
-    screen.expect("+20 Down S +6", says: ["overloaded: the burst is over, but retries"])
+    screen.expect("+20 Down S +6", says: ["burst until 00:15, and retries"])
   }
 
   @Test func lackOfAnyReplica_namesTheFaultsOnTheFailingSide() throws {
     var near = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3")
-    near.expect("+2 K +5 P Enter +7", says: ["partitioned and n1 is down, so some keys"])
+    near.expect("+2 K +5 P Enter +7", says: ["partitioned and n1 is down; some keys"])
     var far = try ScriptedScreen(product: "couchdb", nodes: "a=2,b=2,c=1")
-    far.expect("+2 Y +4 P Enter +12", says: ["No replica responds: the network is partitioned, so"])
+    far.expect(
+      "+2 Y +4 P Enter +12", says: ["No replica responds: the network is partitioned, and some"])
   }
 
   @Test func labels_countOnlyWhatTheClusterHas() throws {
@@ -335,7 +340,7 @@ import Testing
 
   @Test func causeBeforeAKill_isTheNodesEarlierFault() throws {
     var screen = try ScriptedScreen(builtIn: "rolling-restart")
-    screen.expect("+9 Down Y +11", says: ["Before 00:20", "(n2 gray"], not: ["(n2 is down)"])
+    screen.expect("+9 Down Y +11", says: ["Before 00:20", "(n2 gray"], not: ["n2 down)"])
   }
 
   @Test func quorumOfMovingKeys_isThatOfWrites() throws {
@@ -346,18 +351,19 @@ import Testing
   @Test func risingFailures_areExplained() throws {
     var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
     screen.expect(
-      "+6 H +6 a +4", says: ["Failures are rising", "Slow responses:"], not: ["within the timeout"])
+      "+4 H +8 a +4", says: ["Failures are rising", "Slow responses:"], not: ["within the timeout"])
   }
 
   @Test func overloadAtAHeal_isNotAnOldOne() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
-      "+3 P Enter +8 U +1", says: ["all at once at the heal"], not: ["still overloaded"])
+      "+3 P Enter +8 U +1 w", says: ["all at once at the heal", "Heal not detected"],
+      not: ["still overloaded"])
   }
 
   @Test func faultThatBeginsAsAnotherEnds_continuesItsIncident() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+14 Down Down K +6 H +6 w", says: ["since 00:08"])
+    screen.expect("+14 Down Down K +6 H +6 w", says: ["since the start"])
   }
 
   @Test func partitionThroughADataCenter_saysWhereItsClientsAre() throws {
@@ -389,17 +395,19 @@ import Testing
 
   @Test func uniformKeys_areNeverPopular() throws {
     var screen = try ScriptedScreen(builtIn: "wars")
-    screen.expect("+7 a +5 P Enter +11", says: ["32% of keys"], not: ["popular"])
+    screen.expect("+7 a +5 P Enter +11 w", says: ["No quorum"], not: ["popular"])
   }
 
   @Test func cacheThatHidesALostQuorum_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+12 P Enter +8", says: ["but the cache serves"])
+    screen.expect("+12 P Enter +8 w", says: ["hits the cache needs no replica"])
   }
 
   @Test func laterKillThatTookAQuorum_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    screen.expect("+17 Down Down K +9 Down K +7 w", says: ["kill n3)"])
+    screen.expect(
+      "+17 Down Down K +9 Down K +7 w",
+      says: ["could respond. Faults: the partition until 00:20; kill n3."])
   }
 
   @Test func strandedWrites_areNoLag() throws {
@@ -409,7 +417,7 @@ import Testing
 
   @Test func hotKeyWithoutAWriteQuorum_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+5 K +9 C +8", says: ["blocks the hot key user:1"])
+    screen.expect("+5 K +9 C +8", says: ["the hot key user:1 has no quorum"])
   }
 
   @Test func clientsWhoseNodesWereRemoved_useAnotherDataCenter() throws {
@@ -420,7 +428,7 @@ import Testing
   @Test func sloppyQuorumThatNeedsALossyNode_blamesNoDetectedCrash() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "5")
     screen.expect(
-      "+3 P Enter +2 Down K +3 Down L +5", says: ["every quorum needs"], not: ["No response"])
+      "+3 P Enter +2 Down K +3 Down L +5", says: ["Packet loss: n3"], not: ["No response"])
   }
 
   @Test func evenSplit_leavesNeitherSideAQuorum() throws {

@@ -25,7 +25,7 @@ import Testing
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=2,b=1", "workload.rate=200")
     screen.expect("+2 Y +8 Down K +4", says: ["Without kill n2, ", "◐ looks alive"])
     let text = screen.whyText(after: "")
-    #expect(text.contains("(gray n1)") && text.contains(/without kill n2 \d+%/), "\(text)")
+    #expect(text.contains("Fault: gray n1.") && text.contains(/without kill n2 \d+%/), "\(text)")
   }
 
   /// Without either kill, the partition would still leave no side a quorum.
@@ -36,12 +36,12 @@ import Testing
       not: ["Also:", "4 faults"])
   }
 
-  @Test func grayFollowers_blockWritesAndDelayReads() throws {
+  @Test func grayFollowers_blockWrites() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=5")
     screen.expect(
       "+3 Down Y +8 Down K +1 Down Y +3",
       says: [
-        "with n3 down, a majority needs n2 and n4", "blocks writes and delays reads", "n2 ≈ gray",
+        "(n2 and n4 gray; n3 down)", "a write needs 3 of 5 replicas", "n2 ≈ gray",
       ])
   }
 
@@ -148,13 +148,14 @@ import Testing
   @Test func grayVoter_isNamedAsWhatBlocksAFailover() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+8 Down Down Y +10", says: ["the promoted n2 needs n3 (gray failure) for a majority"])
+      "+8 Down Down Y +10", says: ["the promoted n2 is not ready, with no response from n3"])
   }
 
   @Test func grayVoter_explainsFreshReadsWithoutAQuorum() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "5")
     screen.expect(
-      "+4 Down Y +3 P Enter +2", says: ["majority needs n2, whose gray failure"], not: ["any key"])
+      "+4 Down Y +3 P Enter +2", says: ["a gray replica stores nothing (partition, n2 gray)"],
+      not: ["any key"])
   }
 
   @Test func lostTransfers_keepTheirCause_afterAnotherFault() throws {
@@ -179,7 +180,7 @@ import Testing
   @Test func sloppyQuorum_isNotPromised_besideAGrayNode() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "a=1,b=1,c=1")
     screen.expect("+2 P Enter +5", says: ["everywhere 100%"])
-    screen.expect("Y +3", says: ["a 0%"], not: ["everywhere 100%"])
+    screen.expect("Y +3", says: ["a 100% wait"], not: ["everywhere 100%"])
   }
 
   @Test func loadThatEnds_leavesTheOtherFaultsInTheHeadline() throws {
@@ -198,12 +199,13 @@ import Testing
     let text = screen.text(after: "+5 P Enter +7 S +7 P Enter +8")
     #expect(text.contains(/am\S* \d+% stale +eu\S* \d+% \w+ +asia \d+% stale/), "\(text)")
     screen.expect(
-      "w", says: ["Now: the network is partitioned, so some keys", "local replica."])
+      "w", says: ["Now: some keys have no reachable", "local replica in"])
   }
 
   @Test func promotedLeader_saysWhomItWaitsFor() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=2")
-    screen.expect("+8 K +7 Down Y +2 w", says: ["the promoted n4 waits for n2 (gray failure)"])
+    screen.expect(
+      "+8 K +7 Down Y +2 w", says: ["the promoted n4 is not ready, with no response from n2"])
   }
 
   @Test func barThatIsTooNarrow_givesWayToItsWords() throws {
@@ -214,7 +216,7 @@ import Testing
 
   @Test func isolatedCoordinator_explainsFailuresBesideAQuorumForEveryKey() throws {
     var screen = try ScriptedScreen(builtIn: "write-back-loss")
-    screen.expect("+4 P Down Enter +6 L +9", says: ["east 100%", "still use n1 as coordinator"])
+    screen.expect("+4 P Down Enter +6 L +9", says: ["east 100%", "still send requests to n1"])
   }
 
   @Test func groupWithoutShards_hasNoRowAmongTheLeaders() throws {
@@ -228,7 +230,8 @@ import Testing
     screen.expect(
       "+2 S +2 P Enter +9",
       says: ["No replica responds", "11 alive, 9 unreachable"])
-    screen.expect("w", says: ["no working replica on their side"], not: ["down or"])
+    screen.expect(
+      "w", says: ["Fault: the partition. Now: some keys have no reachable"], not: ["down or"])
   }
 
   @Test func everyPartitionedNode_hasItsMark_andAPlannedKillKeepsTheEarlierCause() throws {
@@ -277,17 +280,19 @@ import Testing
   @Test func grayNodeAcrossAPartition_takesNoQuorumFromThisSide() throws {
     var screen = try ScriptedScreen(product: "consul", nodes: "a=3,b=2")
     screen.expect(
-      "+10 P Enter +2 Y +5", says: ["b can't reach a quorum for any key."])
+      "+10 P Enter +2 Y +5", says: ["No quorum: clients in b can't reach a quorum"])
   }
 
   @Test func hotKeyThatWasSplit_isNotBlocked() throws {
     var screen = try ScriptedScreen(small: Catalog.find("split-key", folder: nil))
-    screen.expect("+6 P Enter +3 Down K +5 Down Down K +7", says: ["No quorum"], not: ["blocked"])
+    screen.expect(
+      "+6 P Enter +3 Down K +5 Down Down K +7", says: ["No quorum"], not: ["the hot key user"])
   }
 
   @Test func partitionThroughADataCenter_namesTheSideOfItsClients() throws {
     var screen = try ScriptedScreen(builtIn: "jepsen-redis")
-    screen.expect("+5 Y +8 P Enter +2", says: ["clients in b on n4's side can't reach n3"])
+    screen.expect("+5 Y +8 P Enter +2", says: ["clients in b can't reach the master n3"])
+    screen.expect("w", says: ["separates n3 from the clients in b"])
   }
 
   @Test func onlyNode_isNeverTakenOutOfRotation() throws {

@@ -83,7 +83,7 @@ import Testing
     screen.expect(
       "+4 :delay_n1_600ms +4 :kill_n2 +8", says: ["Slow responses", "No healthy server"],
       not: [" 0% served"])
-    screen.expect("w", says: ["succeeded late", "(delay n1)", " late (over 1s)."])
+    screen.expect("w", says: ["succeeded late", "Fault: delay n1.", " late (over 1s)."])
   }
 
   /// The requests that the old leader holds will time out, although the new one answers others late.

@@ -59,7 +59,7 @@ import Testing
 
   @Test func slowReplicaBehindStaleReads_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
-    screen.expect("+9 Down L +3 P Down Enter +2", says: ["Replica lag", "Without slow n3"])
+    screen.expect("+9 Down L +3 P Down Enter +2", says: ["Replica lag", "partition, n3 slow"])
   }
 
   @Test func staleReadsOfAHealthyCluster_areNotBlamedOnAFault() throws {
@@ -189,7 +189,8 @@ import Testing
   @Test func runWithoutTwoKillsOfOneNode_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     let table = screen.whatIfs(after: "+7 S +3 Down Down K +3 K +2")
-    #expect(table["without any kill of n2 or n3"]?.percents[0] == 0, "\(table)")
+    // The planned kill of n1 at 15s hits a few requests in flight.
+    #expect(table["without any kill of n2 or n3"]?.percents[0] == 0.3, "\(table)")
   }
 
   @Test func partitionsThatCutTheSameLinks_shareARun() throws {
@@ -207,8 +208,8 @@ import Testing
   @Test func failuresOfAPlannedPromotion_areNotThoseOfAHealthyCluster() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     screen.expect(
-      "+4 Down Y +7 B +6 H +7", says: ["With the promotion of n2 but no fault"],
-      not: ["Without any fault"])
+      "+4 Down Y +7 B +6 H +7 w", says: ["with the promotion of n2 but no fault"],
+      not: ["ithout any fault"])
   }
 
   @Test func mainCauseWhoseFaultChangesNothing_saysSo() throws {
@@ -221,6 +222,6 @@ import Testing
     var local = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
     local.expect("+3 K +6 S +4 P Enter +7", says: ["No local replica: n1 is down"])
     var spare = try ScriptedScreen(small: Catalog.find("failover-async", folder: nil))
-    spare.expect("+7 Down K +9 Down Down K +4", says: ["(n2 is down and n1 was down)"])
+    spare.expect("+7 Down K +9 Down Down K +4", says: ["(n1 was down, n2 down)"])
   }
 }

@@ -12,7 +12,7 @@ import Testing
 
   @Test func burstThatReplacesAnother_beginsNoNewIncident() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    screen.expect("+10 B +8 w", says: ["since 00:10"], not: ["since 00:14", "since 00:15"])
+    screen.expect("+10 B +8 w", says: ["since the start"], not: ["since 00:14", "since 00:15"])
   }
 
   @Test func earlierOverload_isNotBlamedOnTheKeyThatIsHotNow() throws {
@@ -37,18 +37,20 @@ import Testing
 
   @Test func repeatedFault_keepsItsFirstFailures() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 L +4 L +3 w", says: ["since 00:02.0"])
+    screen.expect("+2 L +4 L +3 w", says: ["since the start"])
   }
 
   /// With LOCAL_ONE, reads are stale without any fault.
   @Test func staleReads_areNotAllBlamedOnAKill() throws {
     var screen = try ScriptedScreen(product: "cassandra", nodes: "east=2,west=1")
-    screen.expect("+7 Down K +7 w", says: ["Stale: Replica lag"], not: ["latest write (kill n2"])
+    screen.expect(
+      "+7 Down K +7 w", says: ["Stale: Replica lag"],
+      not: ["ault: kill n2. Now: with", "latest write. Fault", "latest write. Main"])
   }
 
   @Test func overloadDuringABurst_namesTheBurst() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    screen.expect("+8 L +3 Down K +8 w", says: ["(mostly burst x4"])
+    screen.expect("+8 L +3 Down K +8 w", says: ["; burst x4."])
   }
 
   /// The hot key has ended, and retries keep the burst's overload going.
@@ -70,7 +72,7 @@ import Testing
   @Test func hotKey_isTheMostPopularOne() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
-      "+6 P Enter +6 B +9 w", says: ["(burst x5)", "user:1 concentrates"], not: ["user:2"])
+      "+6 P Enter +6 B +9 w", says: ["Fault: burst x5.", "user:1 concentrates"], not: ["user:2"])
   }
 
   @Test func nodeThatIsBackButStillMarkedDown_isNoFalseSuspicion() throws {
@@ -111,8 +113,9 @@ import Testing
   }
 
   @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+5 D +6 S +6 w", says: ["No requests failed", " more that failed."])
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect(
+      "+2 K +4 K +8 S +6 w", says: ["since 00:13.0", "No requests failed", "Sent before 00:13.0: "])
   }
 
   @Test func writesThatAreNotYetLost_areMissing() throws {
@@ -124,19 +127,20 @@ import Testing
   @Test func burstThatEndsAnother_getsItsOwnFailures() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     screen.expect("+11 B +4", says: ["Before 00:15"], not: ["(traffic is 4x normal)"])
-    screen.expect("L +4 Down Y +8 w", says: ["(burst x4"])
+    screen.expect("L +4 Down Y +8 w", says: ["burst x5 until 00:15; burst x4."])
   }
 
   @Test func failoverWithoutAMajority_namesBothKills() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+8 Down K +3 S +8 K +4 w", says: ["(kill n1 and kill n2)."])
+    screen.expect(
+      "+8 Down K +3 S +8 K +4 w", says: ["working primary. Faults: kill n2 until 00:19; kill n1"])
   }
 
   @Test func overloadThatAFaultHides_isMentioned() throws {
     var screen = try ScriptedScreen(builtIn: "bigger-server")
     let table = screen.whatIfs(after: "+4 L +5")
     #expect(table["without lossy n1"]?.cause.hasPrefix("Service overloaded") == true, "\(table)")
-    screen.expect("", says: ["queues held up"])
+    screen.expect("", says: ["stuck requests fill the queues"])
   }
 
   @Test func conflictsThatHintsDelay_areAnnounced() throws {
@@ -146,7 +150,7 @@ import Testing
 
   @Test func hotKey_isServedOnlyByLiveReplicas() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+12 K +9 L +7 w", says: ["n4 and n8 serve"], not: ["n1, n4 and n8"])
+    screen.expect("+12 K +9 L +7 w", says: ["overload n4 and n8"], not: ["n1, n4 and n8"])
   }
 
   @Test func smallChangeUnderPacketLoss_isNoAggravation() throws {
@@ -156,7 +160,7 @@ import Testing
 
   @Test func overloadThatPrecedesABurst_isOnlyMostlyDueToIt() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+10 C +5 Down K +6 B +2 w", says: ["mostly burst x5"])
+    screen.expect("+10 C +5 Down K +6 B +2 w", says: ["Main fault: burst x5"])
   }
 
   @Test func timeoutsBehindACacheAfterPacketLoss_areDueToIt() throws {
@@ -177,7 +181,7 @@ import Testing
   @Test func failuresThatHaveEnded_areInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect("+11 Down Down K +11", says: ["none since", "became primary only at 00:21"])
-    screen.expect("w", says: ["sent 00:20.1-22.0", "Then:"], not: ["Now:"])
+    screen.expect("w", says: ["sent 00:20-00:22", "Then:"], not: ["Now:"])
   }
 
   @Test func lullInPacketLoss_isNoRecovery() throws {
@@ -187,7 +191,7 @@ import Testing
 
   @Test func causeWithoutRoom_stillNamesItsFaults() throws {
     var screen = try ScriptedScreen(small: Catalog.find("write-back-loss", folder: nil))
-    screen.expect("+5 Down K +4 Down Y +4 B +8 w", says: ["Faults: kill n2 and gray n3."])
+    screen.expect("+5 Down K +4 Down Y +4 B +8 w", says: ["Faults: kill n2; gray n3."])
   }
 
   @Test func lateRequestsThatOnlyQueued_lackNoReplica() throws {

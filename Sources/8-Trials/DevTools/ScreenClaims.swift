@@ -133,7 +133,7 @@ struct ScreenClaims {
       simulation.settings.workload.rate >= 100
     else { return nil }
     let complaints = [
-      "% of requests", "% of reads", "% of writes", " waiting",
+      "% of requests", "% of reads", "% of writes", "% failed", " waiting",
     ]
     guard !complaints.contains(where: headline.contains) else { return nil }
     let slices = window

@@ -79,7 +79,7 @@ extension RunReport {
           + "  \(finding.title(simulation))"
           + (faults.isEmpty
             ? "" : " (\(finding.hasOtherFaults ? "mostly " : "")\(Sanitized.line(faults)))")
-          + ": \(finding.summary(simulation))\(finding.sideEffect())"
+          + ": \(finding.summary(simulation))\(finding.sideEffect)"
       }
     }
     func part(_ count: Int, of all: Int, _ noun: String) -> String {

@@ -97,7 +97,11 @@ public struct BlameStudy {
       omission.faults.contains($0.number)
         && $0.endedAt.map { $0 > round.diagnosis.start - .seconds(5) } != false
     }
-    if isActive, !isNeeded(omission, in: round.blame) { round.idle += omitted }
+    // Removing a faulty node ends its fault, but the node is missing either way.
+    let isRemoval = omission.actions.contains {
+      ($0.removedNode ?? $0.host).map(actions!.removedFaultyNodes.contains) == true
+    }
+    if isActive || isRemoval, !isNeeded(omission, in: round.blame) { round.idle += omitted }
     round.blame.omissions.append(omission)
     guard round.experiments.isEmpty else { return }
     round.experiments = [round.idle, actions!.allFaults ?? []].filter { $0.count > 1 }

@@ -59,8 +59,7 @@ extension Diagnosis.Finding {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
     if isMostly(.breaker) { return "after many errors, calls to a service were paused" }
     if isMostly(.moving) {
-      let which = count(with: .moving) == count ? "these" : NumberFormat.count(count(with: .moving))
-      return "\(which) were writes to moving keys, which need the replicas that will keep them"
+      return "writes to moving keys also needed the replicas that will keep them"
     }
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"
@@ -82,13 +81,11 @@ extension Diagnosis.Finding {
   public var wasOnlyQueued: Bool { fillsQueues && isMostly(.queued) }
 
   /// What follows the summary if many of the requests suffered only indirectly. Otherwise empty.
-  ///
-  /// - Parameter tier: Whose queues are full, if that is known.
-  public func sideEffect(tier: String? = nil) -> String {
+  public var sideEffect: String {
     guard fillsQueues else { return "" }
     let queued = count(with: .queued)
     let which = queued == count ? "these" : NumberFormat.count(queued) + " of these"
-    return ". That filled the \(tier.map { $0 + "'s " } ?? "")queues, which held up or rejected "
+    return ". That filled the queues, which held up or rejected "
       + which
   }
 
@@ -96,6 +93,11 @@ extension Diagnosis.Finding {
   private var isAfterRestart: Bool {
     kind == .falseSuspicion && !faults.isEmpty
       && faults.allSatisfy { $0.action.isCrash && !$0.isActive }
+  }
+
+  /// Whether all of the faults are partitions that have ended.
+  private var isAfterHeal: Bool {
+    !faults.isEmpty && faults.allSatisfy { $0.action.isPartition && !$0.isActive }
   }
 
   /// Like `summary`, but with what this cluster adds, such as what keeps a group without a primary.
@@ -129,7 +131,7 @@ extension Diagnosis.Finding {
       return "two nodes acted as \(leader), and the one that answered lacked the other's write"
     }
     if kind == .replica, simulation.areStaleReadsFromRetries {
-      return "a late attempt of an older write had overwritten the latest one"
+      return "a delayed retry of an older write had overwritten the latest one"
     }
     if kind == .noReplica, simulation.settings.storage.countsLocalReplicas {
       return "none of the key's replicas in the client's data center could respond"
@@ -170,8 +172,7 @@ extension Diagnosis.Finding {
 
   /// Whether the end of a partition overloads a server. No client retries, so no more requests arrive.
   public func isBurstAtHeal(_ settings: Settings) -> Bool {
-    kind == .overloaded && settings.client.retries == 0 && !faults.isEmpty
-      && faults.allSatisfy { $0.action.isPartition && !$0.isActive }
+    kind == .overloaded && settings.client.retries == 0 && isAfterHeal
   }
 
   /// Explains a lack of quorum where a request needs none, but a primary does to keep its role.
@@ -181,11 +182,11 @@ extension Diagnosis.Finding {
       return "the primary reached no majority of the lease store, so it could not renew its lease"
     }
     guard settings.replication.mode == .async else { return nil }
-    return "the \(settings.leaderWord) reached no majority of the voters, so it was fenced"
+    return "no node had the majority of votes that a \(settings.leaderWord) needs to serve"
   }
 
   /// What keeps a group from getting a new primary, if these requests failed for the lack of one.
-  public func obstacle(_ simulation: Simulation) -> FailoverObstacle? {
+  func obstacle(_ simulation: Simulation) -> FailoverObstacle? {
     guard kind == .noLeader, simulation.settings.replication.failsOverByItself else { return nil }
     let leaderships = simulation.leaderships
     return leaderships.lazy.filter { led in
@@ -220,6 +221,7 @@ extension Diagnosis.Finding {
     case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
     case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
+    case .falseSuspicion where isAfterHeal: return "Heal not detected"
     case .falseSuspicion: return isAfterRestart ? "Restart not detected" : "False suspicion"
     case .shardMove: return "Shard move"
     case .unresponsive: return "No response"
@@ -261,6 +263,8 @@ extension Settings {
   public var leaderWord: String {
     storage.engine == .raft ? "leader" : replication.decider.leaderWord
   }
+
+  public var leadersWord: String { (leaderWord + "s").replacing("ys", with: "ies") }
 }
 
 extension Simulation {

@@ -40,13 +40,21 @@ extension Diagnosis {
     return blame.isCleared(omission, of: finding.measure)
   }
 
+  /// A finding's main faults, and any other that a twentieth of its requests ran into.
+  public func recordedFaults(of finding: Finding) -> [FaultTimeline] {
+    let met = faults.filter {
+      !finding.infers($0) && 20 * finding.count(dueTo: $0) >= finding.count
+    }
+    return (finding.faults + met).uniqued(by: \.number)
+  }
+
   /// The faults, without the one that experiments have shown to add nothing at all to a cause. Several
   /// such faults may stand in for each other, so they stay.
   public func faults(_ faults: [FaultTimeline], addingTo finding: Finding) -> [FaultTimeline] {
     let kept = faults.filter { fault in
       guard let omission = blame.omission(of: fault) else { return true }
       return blame.remainder(of: finding.measure, in: omission.run) < 0.97
-        || !blame.isCleared(omission, of: finding.measure)
+        || !blame.isCleared(omission, of: finding.measure) || !isCleared(fault)
     }
     return kept.isEmpty || kept.count < faults.count - 1 ? faults : kept
   }
@@ -72,16 +80,18 @@ extension Diagnosis {
     return main.isEmpty ? [] : (main + Self.mainFaults(stale, faults)).uniqued(by: \.number)
   }
 
-  /// The faults of those omissions that have none among `known`. One restart stands for a whole
-  /// resize.
+  /// The faults of these omissions, except those that are `known` or repeat one that is. One restart
+  /// stands for a whole resize.
   public func faults(of omissions: [Blame.Omission], besides known: [FaultTimeline])
     -> [FaultTimeline]
   {
     omissions.flatMap { omission -> [FaultTimeline] in
-      guard !known.contains(where: { omission.faults.contains($0.number) }) else { return [] }
       let own = faults.filter { omission.faults.contains($0.number) }
-      if case .resize = omission.actions[0] { return own.suffix(1) }
-      return own
+      let named = known.filter { omission.faults.contains($0.number) }.map(\.action)
+      if case .resize = omission.actions[0] { return named.isEmpty ? own.suffix(1) : [] }
+      return own.filter { fault in
+        !named.contains { $0.verb == fault.action.verb && $0.host == fault.action.host }
+      }
     }
   }
 

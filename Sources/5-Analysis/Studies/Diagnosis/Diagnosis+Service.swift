@@ -79,7 +79,8 @@ extension Diagnosis {
     let lag = max(0, window.upperBound - fork.settled)
     // A short window begins at a change, such as the end of a burst, which the fork's must not span.
     let isShort = window.count < Self.slice(at: .second(2))
-    let since = max(Self.slice(at: action) + 1, isShort ? window.lowerBound : 0)
+    let first = OutcomeRecord.slices(from: action, to: end).lowerBound
+    let since = max(first, isShort ? window.lowerBound : 0)
     guard window.upperBound - lag > since else { return nil }
     return max(window.lowerBound - lag, min(since, window.lowerBound))..<(window.upperBound - lag)
   }

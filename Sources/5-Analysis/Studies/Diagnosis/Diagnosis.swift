@@ -48,9 +48,9 @@ public struct Diagnosis: Sendable {
       return others.total * 50 >= count
     }
 
-    /// Whether 2% of these requests or more ran into this fault.
-    public func isPartlyDue(to fault: FaultTimeline) -> Bool {
-      count(dueTo: fault) * 50 >= count
+    /// Whether 2% of these requests or more had no fault, and needed none.
+    public var occursWithoutFaults: Bool {
+      needsNoFault && counts.filter { $0.cause.fault == nil }.total * 50 >= count
     }
 
     public func count(dueTo fault: FaultTimeline) -> Int {
@@ -195,13 +195,6 @@ public struct Diagnosis: Sendable {
     return whole * own / Double(harmed(all))
   }
 
-  /// The same diagnosis with other totals, for a run whose causes are known only for other slices.
-  public func with(_ outcomes: Outcomes) -> Diagnosis {
-    var result = self
-    result.outcomes = outcomes
-    return result
-  }
-
   /// The same diagnosis with one finding for all of these kinds of cause, which gets the first kind.
   public func merging(_ kinds: [Cause.Kind]) -> Diagnosis {
     func merged(_ findings: [Finding]) -> [Finding] {
@@ -264,18 +257,21 @@ public struct Diagnosis: Sendable {
     let times =
       simulation.pastActions.suffix(16).map(\.at)
       + [simulation.lastEndedFault?.endedAt].compactMap { $0 }
-    let changes = times.map(slice(at:))
     let shortest = slicesPerSecond / 2
-    func lastChange(before end: Int) -> Int? { changes.filter { $0 < end }.max() }
-    func isEnough(after change: Int, until end: Int) -> Bool {
-      end - change > shortest || record.begun(in: change + 1..<end) >= fewestRequests
+    func lastChange(before end: Int) -> Instant? { times.filter { slice(at: $0) < end }.max() }
+    // These begin with the same slice as the change's cost in panel 6.
+    func slices(after change: Instant, until end: Int) -> Range<Int>? {
+      let slices = OutcomeRecord.slices(from: change, to: Self.start(of: end))
+      return slices.count >= shortest || record.begun(in: slices) >= fewestRequests ? slices : nil
     }
     var end = record.settled
-    if let change = lastChange(before: end), change > 0, !isEnough(after: change, until: end) {
-      end = change
+    if let change = lastChange(before: end), slice(at: change) > 0,
+      slices(after: change, until: end) == nil
+    {
+      end = slice(at: change)
     }
     let start = lastChange(before: end).map {
-      isEnough(after: $0, until: end) ? $0 + 1 : end - shortest
+      slices(after: $0, until: end)?.lowerBound ?? end - shortest
     }
     return max(0, end - 2 * slicesPerSecond, start ?? 0)..<end
   }

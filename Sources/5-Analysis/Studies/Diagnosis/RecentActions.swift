@@ -19,6 +19,8 @@ struct RecentActions {
   let allFaults: [Suspect]?
   /// The run's actions, oldest first. Those before `start` are not repeated.
   private let actions: [TimedAction]
+  /// The actions just after the diagnosed requests began, which hit those that were still in flight.
+  private let later: [TimedAction]
   private let timelines: [FaultTimeline]
 
   /// The actions cover between one and two of these periods. `start` moves only once per period, so
@@ -73,9 +75,7 @@ struct RecentActions {
     let latest = Array(all.suffix(Self.maxSuspects))
     guard let first = latest.map({ $0.indexes[0] }).min() else { return nil }
     // A node that was removed shortly before a fault can be the one that a quorum then lacks.
-    let removal = actions[..<first].last {
-      if case .decommission = $0.action { $0.at >= horizon } else { false }
-    }
+    let removal = actions[..<first].last { $0.action.removedNode != nil && $0.at >= horizon }
     let start = max(horizon, (removal ?? actions[first]).at)
     let changes = actions.indices.filter {
       let action = actions[$0].action
@@ -86,12 +86,20 @@ struct RecentActions {
       $0.indexes[0] < $1.indexes[0]
     }
     allFaults = latest.count == all.count ? latest : nil
+    later = simulation.pastActions.filter { (end..<end + Outcomes.stallAfter).contains($0.at) }
+      .map { TimedAction(at: $0.at, action: $0.action) }
     self.actions = actions
     self.start = start
   }
 
+  var removedFaultyNodes: [String] {
+    actions.compactMap(\.action.removedNode).filter(timelines.map(\.action.host).contains)
+  }
+
   /// Whether the forks made from `other` would also be made from these actions.
-  func isSame(as other: RecentActions) -> Bool { start == other.start && actions == other.actions }
+  func isSame(as other: RecentActions) -> Bool {
+    start == other.start && actions == other.actions && later == other.later
+  }
 
   /// When a run without these suspects first differs from the real one. A fork that began earlier would
   /// repeat planned actions as typed ones, which draws other random numbers.
@@ -107,7 +115,8 @@ struct RecentActions {
     var fork = Fork(base)
     let omitted = suspects.flatMap(\.indexes)
     let start = divergence(omitting: suspects)
-    for (index, past) in actions.enumerated() {
+    let isFaultless = suspects.count > 1 && Set(suspects) == allFaults.map(Set.init)
+    for (index, past) in (actions + (isFaultless ? [] : later)).enumerated() {
       if past.at < start {
         if omitted.contains(index) { fork.scheduleHeal(of: past.action, at: start) }
       } else if case .heal(let number?) = past.action {
@@ -121,6 +130,10 @@ struct RecentActions {
     }
     return fork
   }
+}
+
+extension Action {
+  public var removedNode: String? { if case .decommission(let node) = self { node } else { nil } }
 }
 
 extension TimedAction {

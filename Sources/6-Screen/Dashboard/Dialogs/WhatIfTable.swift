@@ -56,6 +56,8 @@ struct WhatIfTable {
     let isNoisy =
       own.contains(where: runs.isNoisy)
       || diagnosis.frequentFailures.contains { $0.kind == .packetLoss }
+      || runs.blame.omissions.contains { $0.run.failure?.kind == .packetLoss }
+      || runs.notable.contains { runs.isChance($0.run) }
     headings = ["What-if runs" + (isNoisy ? " (noisy)" : ""), "sent " + diagnosis.period]
     endsInFailures = diagnosis.endOfWaits == .failed
   }

@@ -16,9 +16,7 @@ struct WhyDialog: Dialog {
   /// The causes that get no row of their own.
   private let rest: [CauseRow]
   private var findings: [Diagnosis.Finding] { rows.map(\.finding) }
-  /// The latest fault. The dialog covers the period since that fault began. Nil if there was no
-  /// fault or if it began too long ago.
-  private let fault: FaultTimeline?
+  private let notes: [Phrase]
   private let hidesCause: Bool
   /// When the requests of `present` were sent.
   private let period: String?
@@ -30,28 +28,21 @@ struct WhyDialog: Dialog {
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     period = scene.lesson == nil ? scene.diagnosis.period : nil
-    // A fault that begins as another ends continues its incident.
+    // A fault that begins while clients are harmed, or as another ends, continues the incident.
     let ends = simulation.faults.compactMap(\.endedAt)
-    let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).filter { start in
-      !ends.contains { $0 <= start && start - $0 <= .seconds(1) }
-    }
+    let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).dropFirst()
+      .filter { start in
+        scene.diagnosis(before: start)?.affectsClients != true
+          && !ends.contains { $0 <= start && start - $0 <= .seconds(1) }
+      }
     // Until a new incident is measured, the harm on the dashboard is that of the previous one.
     let isHarmed = scene.diagnosis.affectsClients && !hidesCause
-    let since =
-      incidents.last { !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
+    let since = incidents.last { !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
     let end = simulation.metrics.outcomes.current + 1
-    var start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
-    // An incident that has only just begun has none of the requests that the dashboard describes.
-    if start >= scene.diagnosis.window.upperBound { start = scene.diagnosis.window.lowerBound }
-    fault = simulation.faults.first { Diagnosis.slice(at: $0.at) == start }
-    // The fault also hit the requests that were in flight when it began.
-    if let number = fault?.number {
-      let record = simulation.metrics.outcomes
-      let earlier = (start - Diagnosis.slice(at: .zero + Outcomes.stallAfter))..<start
-      start =
-        earlier.first { record.causes(in: $0..<$0 + 1).contains { $0.cause.fault == number } }
-        ?? start
-    }
+    // A fault also hits the requests that are in flight, so the period begins a second early.
+    let first = Diagnosis.slice(at: .second(max(0, since.second - 1)))
+    let start = max(min(first, scene.diagnosis.window.lowerBound), end - OutcomeRecord.capacity)
+    notes = Why.failedQueries(simulation) + ClientNotes(scene).sentences.map(Phrase.soft)
     let hidden = hidesCause ? FindingText.revealingKinds : []
     diagnosis = Diagnosis(simulation, slices: start..<end).merging(hidden)
     present = scene.diagnosis.merging(hidden)
@@ -66,13 +57,9 @@ struct WhyDialog: Dialog {
       : "Why did requests fail or read stale data?"
   }
   var note: Phrase {
-    guard fault != nil else {
-      let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
-      return .soft(
-        diagnosis.window.lowerBound == 0 ? "since the start" : "last \(max(1, Int(seconds)))s")
-    }
-    return .soft(
-      "sent since " + NumberFormat.clock(diagnosis.start))
+    .soft(
+      diagnosis.window.lowerBound == 0
+        ? "since the start" : "sent since " + NumberFormat.clock(diagnosis.start))
   }
   var width: Int { 108 }
   func count(_ size: Size) -> Int { max(1, findings.count) }
@@ -107,33 +94,13 @@ struct WhyDialog: Dialog {
     let count = NumberFormat.count(rest.reduce(0) { $0 + $1.count }).rightAligned(8)
     // Panel 1 also counts the requests that have been waiting since before the period.
     let earlier = [
-      (simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed, "more that failed"),
+      (simulation.metrics.outcomes.total.failed - diagnosis.outcomes.failed, "failed"),
+      (simulation.metrics.outcomes.total.stale - diagnosis.outcomes.stale, "stale"),
       (present.stalledCount - diagnosis.outcomes.stalled, "of the waiting requests"),
     ].filter { $0.0 > 0 }.map { "\(NumberFormat.count($0)) \($1)" }
     let before = "Sent before \(NumberFormat.clock(diagnosis.start)): \(earlier.listed)."
     return (rest.isEmpty ? [] : [.soft(count + "  " + (others ?? "Other causes"))])
       + (earlier.isEmpty ? [] : [.soft(before)])
-  }
-
-  /// Facts about the clients that the rows don't have.
-  private var notes: [Phrase] {
-    let queries = Why.failedQueries(simulation)
-    guard !hidesCause, present.affectsClients || present.hasBacklog else { return queries }
-    let apart = simulation.storageViews.filter {
-      $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
-    }
-    let nodes = FaultText.list(apart.map(\.name), of: "node")
-    let names = simulation.shortLocationNames
-    let places = FaultText.list(apart.map { names[$0.location] }.uniqued, of: "data center")
-    let clients = names.count == 1 ? "the clients" : "the clients in " + places
-    let separation = Phrase.soft("A partition separates \(nodes) from \(clients).")
-    let skipped = Phrase.soft("Each write follows a read, and is not sent if that fails.")
-    let areWritesSpared = simulation.settings.workload.readModifyWrite && present.worseKind == .read
-    let share = simulation.settings.staticFileShare
-    let files = Phrase.soft(
-      "\(NumberFormat.percent(share)) of the requests are for static files, and count as reads.")
-    return queries + (share > 0 ? [files] : []) + (apart.isEmpty ? [] : [separation])
-      + (areWritesSpared ? [skipped] : [])
   }
 
   private static let firstRow = 3
@@ -196,7 +163,7 @@ struct WhyDialog: Dialog {
         String(name.prefix(columnWidth - 1)),
         Style(.location(index), .bold))
     }
-    canvas.textRight(9, Self.firstRow - 1, "total", .soft)
+    canvas.textRight(9, Self.firstRow - 1, "harmed", .soft)
     canvas.text(11, Self.firstRow - 1, "cause", .soft)
     canvas.textRight(presentColumn, Self.firstRow - 1, text.isOutdated ? "then" : "now", .soft)
     canvas.phrase(
@@ -220,7 +187,7 @@ struct WhyDialog: Dialog {
     let sent = period.map { " sent " + $0 } ?? ""
     // The headline then has the share of only one kind.
     let isUndated = present.worseKind != nil || whatIfs != nil && exception.isEmpty
-    let brief = isUndated ? "of requests" : period ?? ""
+    let brief = isUndated ? "% of all" : period.map { "(\($0))" } ?? ""
     // The table of what-if runs has the period too.
     let dated = whatIfs == nil && exception.isEmpty && !sent.isEmpty ? ["%" + sent] : []
     return ["% \(whole)\(sent)\(exception)"] + dated + ["% \(whole)\(exception)", brief, ""]
@@ -256,15 +223,16 @@ struct WhyDialog: Dialog {
     func explain(_ indexes: some Sequence<Int>, versions count: Int) {
       for index in indexes { budget.grow(.meaning(row: index), to: meanings[index].suffix(count)) }
     }
-    explain(current, versions: 1)
-    budget.grow(.losses, to: losses.suffix(1))
+    explain(current.prefix(1), versions: 1)
     budget.grow(.whatIfs, to: tables.suffix(1))
+    budget.grow(.losses, to: losses.suffix(1))
+    explain(current, versions: 1)
+    explain(current, versions: 2)
     explain(current.prefix(1), versions: .max)
     budget.grow(.counts, to: [counts])
-    explain(current.dropFirst(), versions: 2)
     budget.grow(.whatIfs, to: tables)
     explain(ranked.filter { !current.contains($0) }, versions: 1)
-    budget.grow(.notes, to: [notes])
+    budget.grow(.notes, to: notes.indices.map { notes.dropLast($0) })
     budget.grow(.losses, to: losses)
     explain(ranked, versions: .max)
     for block in [Block.whatIfs, .losses] where !budget[block].isEmpty {

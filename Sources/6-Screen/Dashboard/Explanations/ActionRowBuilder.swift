@@ -121,8 +121,8 @@ struct ActionRowBuilder {
     row.effect = FaultEffect.phrase(of: fault, scene)
     if let cost { explainRelief(cost) }
     let continuation = simulation.continuation(of: fault)
-    // Once all faults have ended, there is no other that could be mistaken for the cause.
-    if !scene.disruptions.isEmpty,
+    // Once a lone fault has ended, there is no other that could be mistaken for the cause.
+    if !scene.disruptions.isEmpty || simulation.faults.count > 1,
       scene.diagnosis.blamedFaults.contains(where: {
         [fault.number, continuation.number].contains($0.number)
           || $0.at == fault.at && $0.action.isSameFault(as: fault.action)
@@ -202,6 +202,7 @@ struct ActionRowBuilder {
     }
     let harmed = Harm.Kind.failedOrWaited.count
     row.addedHarm = cost.actual.share(harmed) - cost.baseline.share(harmed)
+    row.addedHarm += max(0, cost.actual.share(\.stale) - cost.baseline.share(\.stale))
     let margin = min(Diagnosis.failingThreshold, cost.baseline.share(harmed))
     let harms = raises(harmed, by: margin) || raises(\.stale, by: Diagnosis.staleThreshold)
     if harms {
@@ -210,6 +211,12 @@ struct ActionRowBuilder {
       row.relevance =
         row.relevance == .inEffect || isPresentSetting && scene.diagnosis.affectsClients
         ? .costly : isRecent ? .harmedEarlier : .explainsPast
+    }
+    let blame = scene.diagnosis.blame
+    if action.changesMembers, let run = blame.omissions.first(where: { $0.actions == [action] }),
+      scene.diagnosis.measures.contains(where: { blame.isNeeded(run, for: $0) })
+    {
+      row.relevance = .blamed
     }
     if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
     if cost.lostWrites != nil {
@@ -232,7 +239,7 @@ struct ActionRowBuilder {
     {
       if moved == 0 {
         row.effect = simulation.movement == nil ? "off the ring, but not gone yet" : "not done yet"
-      } else if host.ringRole == .leaving, simulation.movement == nil || next != nil {
+      } else if host.ringRole == .leaving, simulation.movement?.isBlocked != true || next != nil {
         notes.append("not gone yet")
       }
     }
@@ -290,7 +297,10 @@ struct ActionRowBuilder {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }
     if simulation.load(replacedBy: fault) != nil { row.short += " again" }
-    if fault.endedAt == fault.at, fault.action.record?.group == .load { notes.append("replaced") }
+    if simulation.faults.contains(where: { simulation.load(replacedBy: $0)?.number == fault.number }
+    ) {
+      notes.append("replaced")
+    }
     guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
       return
     }

@@ -37,7 +37,7 @@ struct ActionRows {
     var effect: Phrase?
     var remark: Phrase?
     var relevance = Relevance.past
-    /// By how much the action raised the share of requests that fail or wait. At least 0.5 if it
+    /// By how much the action raised the share of requests that fail, wait or are stale. At least 0.5 if it
     /// lost writes.
     var addedHarm = 0.0
     /// Whether the cost may be chance.

@@ -4,13 +4,16 @@ import Formatting
 import Studies
 
 /// Two bars that compare the same two seconds of two runs: this one, and one without the latest
-/// fault. If that fault is a partition, the other run makes the opposite CAP trade-off instead.
+/// fault, or without an earlier one that does the harm. If the latest fault is a partition,
+/// the other run makes the opposite CAP trade-off instead.
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
   /// The other run. Nil until it has been measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
+  /// The other run's requests as `w` has them. The fork behind `alternative` can lag by half a second.
+  private var quoted: Outcomes?
   /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
   /// to fork.
   let isMeasured: Bool
@@ -116,18 +119,21 @@ struct ChoiceBars {
     // Only the opposite trade-off is labeled CP or AP, for which its faults must be known.
     let faults = changed == settings ? [] : fork?.faultsAndRestarts ?? []
     let divergence = max(fault.at, omitted.flatMap(simulation.plannedTime) ?? .zero)
-    // The baseline can lag by half a second. `w` quotes the same run for the very same requests.
-    let blame = scene.diagnosis.blame
-    let quoted = omitted.flatMap { fault in
-      blame.omission(of: fault).flatMap {
-        $0.faults.count == 1 && blame.window == scene.diagnosis.window
-          && simulation.plannedTime(of: fault) == nil ? $0.run.outcomes : nil
-      }
-    }
     alternative = (fork?.metrics.outcomes).flatMap { record in
       scene.diagnosis.window(in: record, after: divergence).map {
-        let lagging = Diagnosis(record, slices: $0, faults: faults)
-        return quoted.map(lagging.with) ?? lagging
+        Diagnosis(record, slices: $0, faults: faults)
+      }
+    }
+    if key == nil, !isOutdated, let runs = WhatIfRuns(scene) {
+      if let cure = runs.cure(insteadOfOmitting: omitted) {
+        alternativeName = .strong(cure.name.capitalizedFirst)
+        quoted = cure.run.outcomes
+        return
+      }
+      if let omitted, let omission = runs.blame.omission(of: omitted), omission.faults.count == 1,
+        simulation.plannedTime(of: omitted) == nil
+      {
+        quoted = omission.run.outcomes
       }
     }
     guard let fork, let alternative, now.outcomes.isWithinNoise(of: alternative.outcomes)
@@ -198,11 +204,13 @@ struct ChoiceBars {
   }
 
   /// Whether the bars differ, and that may be chance.
-  var isNoisy: Bool { hasFork && sharesPacketLoss && !isAlternativeSame && now.tradeoff == nil }
+  private var isNoisy: Bool {
+    hasFork && sharesPacketLoss && !isAlternativeSame && now.tradeoff == nil
+  }
 
   private var kinds: [RequestKind] {
-    let other = alternativeName == nil ? nil : alternative
-    return OutcomeBar.kinds(of: [now, other].compactMap { $0?.outcomes })
+    let other = alternativeName == nil ? nil : quoted ?? alternative?.outcomes
+    return OutcomeBar.kinds(of: [now.outcomes, other].compactMap { $0 })
   }
 
   /// Whether the bars leave room to say what their labels mean.
@@ -221,7 +229,7 @@ struct ChoiceBars {
       (Phrase.strong(now.isOutdated && !isOutdated ? "Then" : "Now"), currentLabel, Optional(now))
     ]
     if let alternativeName {
-      let noise: Phrase = isNoisy && key == nil ? .soft(" (noisy)") : ""
+      let noise: Phrase = isNoisy ? .soft(" (noisy)") : ""
       let start: Phrase =
         key != nil && canvas.width >= 100 ? .strong("With key ") + .key("a") : alternativeName
       rows.append((start + .strong(keyTime) + noise, alternativeLabel, alternative))
@@ -244,13 +252,14 @@ struct ChoiceBars {
     for (index, (name, label, diagnosis)) in rows.enumerated() {
       canvas.phrase(1, y + index, name, end: labels - 2)
       canvas.text(labels, y + index, label, .soft)
-      guard let diagnosis, diagnosis.outcomes.total > 0, !isOutdated else {
+      let outcomes = (index == 0 ? nil : quoted) ?? diagnosis?.outcomes
+      guard let outcomes, outcomes.total > 0, !isOutdated else {
         let text =
           index == 0 ? "measuring" : isMeasured ? "measuring a what-if" : tooLarge
         canvas.text(start + 1, y + index, text, .soft, width: width - 1)
         continue
       }
-      OutcomeBar.draw(diagnosis.outcomes, of: kinds, &canvas, start, y + index, width: width)
+      OutcomeBar.draw(outcomes, of: kinds, &canvas, start, y + index, width: width)
       canvas.phrase(start + width + 2, y + index, notes[index], end: canvas.width)
     }
   }

@@ -19,8 +19,6 @@ enum CostWording {
       mixesWaitsAndFailures(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
     if areServed, isHarmOfTheNextFault(cost, simulation) { kinds = [] }
-    // Extra load makes nothing better, so a gain that may be noise is noise.
-    if isNoisy, unserved[1] < unserved[0], cost.actions[0].record?.group == .load { kinds = [] }
     // Fewer reads are stale when more of them fail. That is a gain only if a setting was meant to do it.
     let areStaleOnesFailing =
       !areComparable && !cost.actions[0].isSetting && unserved[1] > unserved[0]
@@ -60,6 +58,7 @@ enum CostWording {
     let lost = isEarly ? nil : cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += phrases(.unclear)
+    if isNoisy, !parts.isEmpty { parts[0] += .soft(" (noisy)") }
     if parts.isEmpty, lost == nil, !cost.period.isEmpty, let doomed = cost.doomedWrites {
       let before = Phrase("conflicting writes \(NumberFormat.count(doomed.baseline)) → ")
       parts = [before + .strong(NumberFormat.count(doomed.actual))]
@@ -147,7 +146,7 @@ enum CostWording {
       let whose = kind == .stale ? "" : after.requests.map { $0.plural + " " } ?? ""
       let style = after.share >= kind.threshold ? kind.style : .strong
       let figures = [without, with].map {
-        with.total < Harm.fewestForShare && $0[keyPath: kind.count] > 0
+        with.total < Harm.fewestForShare
           ? "\($0[keyPath: kind.count])/\($0.total)" : NumberFormat.percent($0.share(kind.count))
       }
       let phrase = Phrase("\(whose)\(word) \(figures[0]) → ") + Phrase(figures[1], style)

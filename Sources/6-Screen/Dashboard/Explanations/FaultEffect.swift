@@ -57,7 +57,7 @@ enum FaultEffect {
   static func relief(by fault: FaultTimeline, _ simulation: Simulation) -> String? {
     // Its row says which one it replaces.
     if simulation.load(replacedBy: fault) != nil { return nil }
-    if fault.action.isHotKey { return "that key fails less" }
+    if fault.action.isHotKey { return "that key fares better" }
     if let earlier = simulation.fault(replacedBy: fault) { return "\(fault.host!) was \(earlier)" }
     guard fault.action.isPartition, fault.isActive else { return nil }
     let isolated = simulation.activeFaultTimelines.first { other in

@@ -2,15 +2,6 @@ import ClusterSim
 import Formatting
 
 extension FaultText {
-  /// Whether a reader finds the fault in a text. A count, as in `3 servers are down`, may include it.
-  static func mentions(_ fault: FaultTimeline, in text: String) -> Bool {
-    let words = text.split { $0.isWhitespace || ",;()'".contains($0) }.map(String.init)
-    if fault.action.isPartition {
-      return words.contains { $0.hasPrefix("partition") || $0 == "side" }
-    }
-    return fault.host.map { words.contains($0) || words.contains("servers") } ?? true
-  }
-
   /// Names several faults in few words, such as `partition, earlier burst, n1 gray, n2 down`.
   static func brief(_ faults: [FaultTimeline], capitalized: Bool = false) -> String {
     var states: [(host: String, word: String)] = []

@@ -42,22 +42,8 @@ enum FaultText {
     }
   }
 
-  /// A clause such as "n1 and n2 are down". `faults` must be in order of importance.
+  /// A clause such as "n1 and n2 are down", or "n1 was down" if the fault has ended.
   static func state(of faults: [FaultTimeline], _ simulation: Simulation, capitalized: Bool = false)
-    -> String
-  {
-    guard faults.contains(where: \.isActive) else {
-      // All faults have ended. Name the most important one, unless others ended at the same time.
-      let healed = faults.filter { $0.endedAt == faults[0].endedAt }
-        .map { ended($0, simulation) }.uniqued
-      guard healed.count > 1 else { return healed.first?.text() ?? "" }
-      return "the \(simulation.activeFaultTimelines.isEmpty ? "" : "earlier ")faults have ended"
-    }
-    return reason(faults, simulation, capitalized: capitalized)
-  }
-
-  /// Like `state`, but an ended fault reads "n1 was down" instead of "n1 is back".
-  static func reason(_ faults: [FaultTimeline], _ simulation: Simulation, capitalized: Bool = false)
     -> String
   {
     canName(faults, simulation)
@@ -75,7 +61,7 @@ enum FaultText {
       let others = clauses.filter { $0.subject == first.subject }.dropFirst()
       return ([first.text(capitalized: capitalized && index == 0)] + others.map(\.predicate)).listed
     }
-    guard texts.count > 1 else { return texts[0] }
+    guard texts.count > 1 else { return texts.first ?? "" }
     // A subject that is itself a list needs a comma to set it apart.
     let needsComma = clauses.count > 2 || clauses.contains(where: \.isList)
     return texts.dropLast().joined(separator: ", ") + (needsComma ? ", and " : " and ") + texts
@@ -192,7 +178,8 @@ enum FaultText {
   /// Describes an ended fault in the past tense, such as "the network was partitioned".
   private static func pastState(_ fault: FaultTimeline, _ simulation: Simulation) -> Clause {
     switch fault.action {
-    case .resize where fault.isDownsize: ended(fault, simulation)
+    case .resize(let host, let size) where fault.isDownsize:
+      Clause(host: host, "was resized to \(size.rawValue)")
     case .partition: Clause("the network", "was partitioned")
     case .resize(let host, _): Clause(host: host, "was restarting")
     case .coldCache: Clause("the caches", "were cold")
@@ -203,26 +190,8 @@ enum FaultText {
     case .fault("gray", let host, _): Clause(host: host, "had a gray failure")
     case .fault("lossy", let host, _): Clause(host: host, "was dropping messages")
     case .fault(_, let host, _): Clause(host: host, "was faulty")
+    case .freeze(let host): Clause(host: host, "was frozen")
     default: Clause(host: fault.host ?? "a server", "was down")
-    }
-  }
-
-  private static func ended(_ fault: FaultTimeline, _ simulation: Simulation) -> Clause {
-    switch fault.action {
-    case .partition: Clause("the partition", "has healed")
-    case .resize(let host, let size):
-      Clause(
-        host: host,
-        fault.isDownsize ? "was resized to \(size.rawValue)" : "was resized and restarted")
-    case .coldCache: Clause("the caches", "have refilled")
-    case .burst: Clause("the burst", "is over")
-    case .hotKey: Clause("the hot key", "has cooled down")
-    case .outage(let location): Clause(simulation.shorteningLocations(location), "is back")
-    case .fault("slow", let host, _): Clause(host: host, "is no longer slow")
-    case .fault("gray", let host, _): Clause(host: "\(host)'s gray failure", "has ended")
-    case .fault("lossy", let host, _): Clause(host: host, "no longer drops messages")
-    case .fault(_, let host, _): Clause(host: "\(host)'s fault", "has ended")
-    default: Clause(host: fault.host ?? "the server", "is back")
     }
   }
 }
@@ -230,4 +199,7 @@ enum FaultText {
 extension FaultTimeline {
   /// The name of the one host that the fault or restart affects, if there is one.
   var host: String? { if case .resize(let host, _) = action { host } else { action.host } }
+
+  /// Such as ` until 00:20`. Empty while the fault is active.
+  var ending: String { endedAt.map { " until " + NumberFormat.clock(wholeSeconds: $0) } ?? "" }
 }

@@ -93,8 +93,8 @@ struct HeadlineState {
   private var withEndedFaults: [String]? {
     let ended = endedCauses
     guard !faults.isEmpty, !ended.isEmpty else { return nil }
-    return naming(faults + ended)
-      + (blamed.contains(where: \.isActive) ? [FaultText.brief(faults, capitalized: true)] : [])
+    let count = counted(ended.count, "earlier fault")
+    return naming(faults + ended) + ["\(FaultText.brief(faults, capitalized: true)), \(count)"]
   }
 
   /// The faults must not take the blame for an overload or a slowness that is there without them.
@@ -116,7 +116,7 @@ struct HeadlineState {
       let first = faults.first
     else { return false }
     let without = scene.counterfactuals.costs.last { $0.at == first.at }?.baseline
-    return [scene.diagnosis(before: first)?.outcomes, without].contains {
+    return [scene.diagnosis(before: first.at)?.outcomes, without].contains {
       $0?.share(\.slow) ?? 0 > 0.8 * share
     }
   }

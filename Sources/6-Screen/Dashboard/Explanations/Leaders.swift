@@ -67,7 +67,10 @@ struct Leaders {
         let promotion = leaderships.lastIndex { $0.group == index + 1 && $0.host == server.host }
         return (server.timeline, promotion ?? -1)
       }
-      let latest = hasOnePrimary ? serving.max { rank($0) < rank($1) }?.host : nil
+      // A promotion deposes the old primary, even before the new one is ready.
+      let promoted = servers.filter { $0.role == .primary && $0.isRunning && !$0.isReady }
+      let newest = hasOnePrimary ? (serving + promoted).max { rank($0) < rank($1) } : nil
+      let latest = newest.flatMap { $0.isServing ? $0.host : nil }
       groupLeaders.append(latest)
       for server in serving {
         if hasOnePrimary, server.host != latest {

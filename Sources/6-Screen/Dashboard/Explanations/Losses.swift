@@ -33,10 +33,14 @@ enum Losses {
     return (0..<others.count + writes.count).reversed().map { last in
       var shown = writes.prefix(max(0, last + 1 - others.count))
       // The losses at a heal are conflicts too.
-      if !shown.contains(where: { $0.cause == nil }),
-        let index = shown.firstIndex(where: { $0.cause == .conflict })
-      {
+      let heal = shown.firstIndex { $0.cause == nil }
+      var inclusion = ""
+      if let index = shown.firstIndex(where: { $0.cause == .conflict }), index < heal ?? .max {
         shown[index].count += atHeals
+        if let heal {
+          shown.remove(at: heal)
+          inclusion = " (\(NumberFormat.count(atHeals)) at the heal)"
+        }
       }
       let whole =
         shown.reduce(0) { $0 + $1.count } < lost.count
@@ -45,8 +49,9 @@ enum Losses {
         others.prefix(last + 1)
         + shown.enumerated().map { index, part in
           let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
+          let note = part.cause == .conflict ? inclusion : ""
           return
-            "\(NumberFormat.count(part.count))\(index == 0 ? whole + noun + " lost" : " more") \(when)"
+            "\(NumberFormat.count(part.count))\(index == 0 ? whole + noun + " lost" : " more") \(when)\(note)"
         }
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }

@@ -16,8 +16,10 @@ extension PartitionShape {
       return .strong("one way, blocking ") + sides[0] + .bold(" → ", .failed) + sides[1]
     case .bridge(let node):
       // The bridge can be down, and another partition can keep it from either side.
+      let state = simulation.hostID(named: node).map(simulation.host)?.state
+      guard state != .left else { return apart }
       let isBridge =
-        simulation.hostID(named: node).map(simulation.host)?.state == .up
+        state == .up
         && simulation.activeFaultTimelines.count(where: \.action.isPartition) <= 1
       return apart + .strong(isBridge ? ", \(node) reaches both" : ", except \(node)")
     case .majoritiesRing: return .strong("partial, overlapping majorities")

@@ -33,7 +33,7 @@ struct ResilienceText {
     return wordings(for: lossy ?? other ?? latest)
   }
 
-  private var remoteClients: [String]? {
+  var remoteClients: [String]? {
     scene.usable.indices.first(where: scene.usesRemoteNodes).map {
       ["Clients in \(simulation.shortLocationNames[$0]) now use another data center."]
     }

@@ -5,8 +5,13 @@ import Studies
 extension Scene {
   /// Whether the two shares of a cost differ, and that may be chance.
   func isNoisy(_ cost: ActionCost) -> Bool {
-    cost.actual.differs(from: cost.baseline, in: \.unserved)
-      && cost.actual.isWithinNoise(of: cost.baseline)
+    let own = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }.map(
+      \.number)
+    let met = simulation.share(ofHarmIn: cost.period) { $0.fault.map(own.contains) == true }
+    let (without, with) = (cost.baseline.share(\.unserved), cost.actual.share(\.unserved))
+    // Requests that ran into the action's own fault are no chance.
+    let isExplained = with > without && 2 * met * with > with - without
+    return !isExplained && cost.actual.isWithinNoise(of: cost.baseline)
       && simulation.isNoisy(
         in: cost.period, besides: simulation.faults.filter { $0.at >= cost.at })
   }

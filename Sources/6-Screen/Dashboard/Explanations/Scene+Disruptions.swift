@@ -12,18 +12,6 @@ extension Scene {
   /// The disruptions that take replicas away, as opposed to slowing them down.
   var blockingFaults: [FaultTimeline] { disruptions.filter(isBlocking) }
 
-  /// The faults that were taking replicas away just before `time`. Of one host's, only the latest counts.
-  func blockingFaults(at time: Instant) -> [FaultTimeline] {
-    let later = disruptions.filter { $0.action.stopsHost && $0.at >= time }.map(\.host)
-    return simulation.faults.reversed().filter {
-      // These two stop mattering when their node dies, but mattered until then.
-      let mattered =
-        ($0.action.isPartition || $0.action.degradation == .gray) && later.contains($0.host)
-      return (isBlocking($0) || mattered) && $0.at < time && $0.endedAt ?? now >= time
-    }
-    .uniqued { $0.host ?? $0.action.text }
-  }
-
   func isBlocking(_ fault: FaultTimeline) -> Bool {
     switch fault.action {
     case .outage: true
@@ -39,7 +27,7 @@ extension Scene {
   }
 
   /// Whether all running nodes and these clients reach each other, despite a partition.
-  func separatesOnlyDeadNodes(from clients: [NodeID] = []) -> Bool {
+  private func separatesOnlyDeadNodes(from clients: [NodeID]) -> Bool {
     guard nodes.count <= 16, nodes.contains(where: { $0.state == .killed }), situation.isPartitioned
     else { return false }
     let running = nodes.filter { $0.state == .up }.map(\.id) + clients
@@ -52,6 +40,12 @@ extension Scene {
     guard usable[location] > 0, !own.isEmpty else { return false }
     return own.allSatisfy { $0.state == .left }
       || settings.client.remoteFailover && !own.contains { $0.state == .up }
+  }
+
+  /// Whether clients send their requests to any node, which passes them on to the key's leader.
+  var forwardsRequests: Bool {
+    settings.client.routing == .roundRobin
+      && [.raft, .primaryReplica].contains(settings.storage.engine)
   }
 
   /// The crashes of a group's voters, if they leave it without a majority.
@@ -86,9 +80,9 @@ extension Scene {
 
   /// The requests of a period up to as long as the present one, just before a fault. Nil if they are no
   /// longer on record.
-  func diagnosis(before fault: FaultTimeline) -> Diagnosis? {
+  func diagnosis(before time: Instant) -> Diagnosis? {
     // The fault also hit the requests that were in flight when it began.
-    let end = Diagnosis.slice(at: fault.at - Outcomes.stallAfter)
+    let end = Diagnosis.slice(at: time - Outcomes.stallAfter)
     let start = max(0, end - diagnosis.window.count)
     let oldest = max(0, simulation.metrics.outcomes.current - OutcomeRecord.capacity + 1)
     return start >= oldest && start < end ? Diagnosis(simulation, slices: start..<end) : nil

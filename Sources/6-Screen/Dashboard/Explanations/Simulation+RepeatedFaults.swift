@@ -1,4 +1,5 @@
 import ClusterSim
+import Studies
 
 // Finds the faults that repeat or replace an earlier one.
 extension Simulation {
@@ -55,8 +56,7 @@ extension Simulation {
 
   /// The planned action that the run has skipped, because this action had taken its host away.
   func plannedAction(preventedBy action: Action, at time: Instant) -> TimedAction? {
-    let host: String? =
-      if case .decommission(let node) = action { node } else { action.isCrash ? action.host : nil }
+    let host = action.removedNode ?? (action.isCrash ? action.host : nil)
     return configuration.actions.first { planned in
       host != nil && planned.action.host == host && planned.action != action
         && planned.action.stopsHost && time <= planned.at && planned.at <= now

@@ -16,23 +16,13 @@ extension WhatIfRuns {
     return run.map { quote($0, beside: main) } ?? []
   }
 
-  /// Whether another cause would do as much harm without this one's fault.
-  func isReplaceable(_ main: Diagnosis.Finding) -> Bool {
-    // Separate shares for reads and writes leave a remark no room to name that cause.
-    guard diagnosis.worseKind == nil else { return false }
-    guard !main.kind.isStale, let other = redundancy(of: main, .failedOrWaited(nil)) else {
-      return false
-    }
-    return blame.remainder(of: .failedOrWaited(nil), in: other.run) > 0.9
-  }
-
   /// Requests run into only one of two faults that are each enough to harm them.
   private func redundancy(of main: Diagnosis.Finding, _ measure: Blame.Measure) -> Named? {
     let own = main.faults.compactMap(blame.omission)
     let harms = diagnosis.measures.filter { ($0 == .stale) == main.kind.isStale }
     guard
       let idle = own.last(where: {
-        blame.remainder(of: measure, in: $0.run) > 0.9 && !isChance($0.run)
+        blame.remainder(of: measure, in: $0.run) > 0.8 && !isChance($0.run)
       }),
       !own.contains(where: { omission in harms.contains { blame.isNeeded(omission, for: $0) } })
     else { return nil }
@@ -48,7 +38,7 @@ extension WhatIfRuns {
   {
     func adds(_ omission: Blame.Omission) -> Bool {
       // The text of a lack of replicas has all of its faults, and that of stale reads has the setting.
-      if main.kind.isLackOfReplicas { return omission.actions[0].changesMembers }
+      if main.kind.isLackOfReplicas { return omission.actions.contains(where: \.changesMembers) }
       // A read that fails is not stale, which is no gain.
       if main.kind.isStale {
         return !omission.faults.isEmpty
@@ -61,10 +51,7 @@ extension WhatIfRuns {
     func share(_ omission: Blame.Omission) -> Double {
       measure.harm(in: omission.run.outcomes).share
     }
-    let known = (diagnosis.mainFailures + [main]).flatMap { finding in
-      // The text of a hot key names no other load.
-      CauseText(finding, scene).faults.filter { !(finding.isHotKey && $0.action.isBurst) }
-    }.map(\.number)
+    let known = (diagnosis.mainFailures + [main]).flatMap(scene.faults(behind:)).map(\.number)
     let actual = measure.harm(in: diagnosis.outcomes).share
     return diagnosis.actions(behind: main).filter {
       matters($0, for: measure) && actual - share($0) > min(0.02, share($0)) && adds($0)
@@ -109,15 +96,12 @@ extension WhatIfRuns {
     let byKind = outcomes.harms(harm.kind).filter { $0.count > 0 }
     if !main.kind.isStale, byKind.first?.requests != nil, diagnosis.worseKind != nil {
       let both = "\(condition), \(byKind.map(\.countedSubject).listed) \(verb)"
-      return [both + cause + ".", both + "."]
+      return [both + cause + "."]
     }
-    let still =
-      blame.remainder(of: measure, in: other.run) > 0.9 && !main.kind.isStale ? "still " : ""
     let share = NumberFormat.percent(harm.share)
     return [
       "\(condition), \(harm.countedSubject) \(verb)\(cause).",
       "\(condition), \(share) \(verb)\(cause).",
-      "\(condition), \(share) \(still)\(verb).",
     ] + (other.run == blame.withoutFaults && !isOther ? ["\(condition): \(share)."] : [])
   }
 }

@@ -39,11 +39,13 @@ struct WhatIfRuns {
     }
     let joint = blame.joint.flatMap { joint -> Named? in
       let isNeeded = diagnosis.measures.contains { blame.isNeeded(joint, for: $0) }
-      return isNeeded && joint.run != blame.withoutFaults && parts(of: joint).count == 2
+      return isNeeded && joint.run != blame.withoutFaults && parts(of: joint).count <= 3
         ? named(joint) : nil
     }
     let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
-    return (single.map(named) + [joint, faultless].compactMap { $0 }).filter { !isChance($0.run) }
+    // A fault that a cause names keeps its row, however noisy.
+    let kept = single.filter { !isChance($0.run) || $0.faults.contains(where: met.contains) }
+    return kept.map(named) + [joint, faultless].compactMap { $0 }.filter { !isChance($0.run) }
   }
 
   /// The run without any fault. A promotion fails some requests even there.
@@ -57,6 +59,24 @@ struct WhatIfRuns {
       }
       return Named(name: "with \(handover.action.noun(simulation)) but no fault", run: run)
     }
+  }
+
+  /// The run without the active fault that does the most harm, if omitting `latest` changes little.
+  func cure(insteadOfOmitting latest: FaultTimeline?) -> Named? {
+    guard let measure = diagnosis.measures.first else { return nil }
+    let helpful = blame.omissions.filter { omission in
+      isActive(omission) && diagnosis.measures.contains { matters(omission, for: $0) }
+    }
+    if let own = latest.flatMap(blame.omission),
+      diagnosis.measures.contains(where: { abs(1 - blame.remainder(of: $0, in: own.run)) > 0.1 })
+    {
+      return nil
+    }
+    // Harms count in tenths, so that similar runs don't take turns by chance.
+    func harm(_ omission: Blame.Omission) -> Int {
+      Int(10 * blame.remainder(of: measure, in: omission.run))
+    }
+    return helpful.min { harm($0) < harm($1) }.map(named)
   }
 
   // MARK: Verdicts
@@ -77,7 +97,7 @@ struct WhatIfRuns {
 
   /// The single omissions that a joint one consists of.
   func parts(of joint: Blame.Omission) -> [Blame.Omission] {
-    blame.omissions.filter { $0.faults.contains(where: joint.faults.contains) }
+    blame.omissions.filter { $0.actions.allSatisfy(joint.actions.contains) }
   }
 
   /// Whether two runs can differ widely by chance. The real run may be in a lull of such a fault.

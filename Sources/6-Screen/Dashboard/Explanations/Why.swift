@@ -38,7 +38,8 @@ struct Why {
           + "."
       ]
     }
-    return (WhatIfRuns(scene)?.remark(on: main) ?? []).map { Phrase($0) }
+    let quotes = WhatIfRuns(scene)?.remark(on: main) ?? []
+    return (quotes.isEmpty ? ResilienceText(scene).remoteClients ?? [] : quotes).map { Phrase($0) }
   }
 
   /// The main cause since the diagnosed requests, if far more have failed since.
@@ -85,7 +86,7 @@ struct Why {
       return lines + (isFull ? [] : queries)
     }
     if let newestFailure {
-      let queued = Phrase.strong("Full queues") + ": they fill without the latest fault too."
+      let queued = Phrase.strong("Full queues") + ", with or without the latest fault."
       return [fillsQueuesAnyway(newestFailure) ? queued : line([newestFailure], width: width)]
     }
     // The headline reports failed requests even when they are too rare to be colored.
@@ -104,45 +105,21 @@ struct Why {
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
-    let blocking = scene.blockingFaults(at: diagnosis.end)
-    let start = Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ")
-    func sentence(_ causes: [Diagnosis.Finding], naming: ([FaultTimeline]) -> String) -> Phrase {
-      let parts = causes.map {
-        // A request records only one of the faults that took its quorum or its leader.
-        let isElected =
-          scene.settings.storage.engine == .raft || scene.settings.replication.failsOverByItself
-        let lacksVotes = isElected && blocking.count > 1 && scene.leaders.groupLeaders.contains(nil)
-        let isJoint = $0.kind.isLackOfReplicas || $0.kind == .noLeader && lacksVotes
-        let faults =
-          isJoint
-          ? diagnosis.faults(blocking, addingTo: $0)
-          : CauseText($0, scene).faults.filter { $0.at < change }
-        let named =
-          faults.isEmpty || $0.kind.isStale && !faults[0].action.isPartition ? [] : [naming(faults)]
-        let reason = (($0.kind.isStale ? ["stale reads"] : []) + named).joined(separator: "; ")
-        return Phrase.strong($0.title(simulation)) + Phrase(reason.isEmpty ? "" : " (\(reason))")
+    func sentence(_ causes: [Diagnosis.Finding], namesFaults: Bool) -> Phrase {
+      let parts = causes.map { cause in
+        let faults = scene.faults(behind: cause).filter { $0.at < change }
+        let notes =
+          (cause.kind.isStale ? ["stale reads"] : [])
+          + (namesFaults && !faults.isEmpty ? [FaultText.brief(faults)] : [])
+        return Phrase.strong(cause.title(simulation))
+          + Phrase(notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))")
       }
-      return start + parts.joined(", ") + "."
+      return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
+        + "."
     }
-    // The full wording says that a faulty host is down if it has died since.
-    let killed = scene.disruptions.filter { $0.action.isCrash && $0.at >= change }.map(\.host)
-    func wordings(_ causes: [Diagnosis.Finding]) -> [Phrase] {
-      [
-        sentence(causes) { faults in
-          faults.contains { killed.contains($0.host) }
-            ? FaultText.brief(faults) : FaultText.reason(faults, simulation)
-        },
-        sentence(causes) { FaultText.brief($0) },
-      ]
+    return [causes, [causes[0]]].flatMap { shown in
+      [true, false].map { sentence(shown, namesFaults: $0) }
     }
-    // Curing only the first of two causes of failures may help nobody, so both keep their titles.
-    let faults = (blocking + failures.flatMap(\.faults)).uniqued(by: \.number).filter {
-      $0.at < change
-    }
-    let named = failures.map { Phrase.strong($0.title(simulation)) }.joined(", ")
-    let endings = faults.isEmpty ? ["."] : [" (\(FaultText.brief(faults))).", "."]
-    let titles = failures.count > 1 ? endings.map { start + named + Phrase($0) } : []
-    return wordings(causes) + titles + wordings([causes[0]]) + [sentence([causes[0]]) { _ in "" }]
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
@@ -164,27 +141,26 @@ struct Why {
     let hasBothHarms = findings.contains { $0.kind.isStale != first.kind.isStale }
     let harm = first.kind.isStale && hasBothHarms ? " (stale reads)" : ""
     let title = Phrase.strong(first.title(simulation)) + Phrase(harm)
-    func others(_ detail: (CauseText) -> String) -> Phrase {
-      findings.dropFirst().reduce(Phrase()) { line, next in
-        let text = CauseText(next, scene)
-        let isDetailed = text.isActive && !next.kind.isLackOfReplicas && !next.kind.isStale
-        return line + (next.kind.isStale && !first.kind.isStale ? " Stale reads: " : " Also: ")
-          + .strong(next.title(simulation)) + Phrase(isDetailed ? detail(text) : "") + "."
+    let endings = [true, false].map { namesFaults in
+      zip(findings, findings.dropFirst()).reduce(Phrase()) { line, pair in
+        let (previous, next) = pair
+        let faults = namesFaults && !next.kind.isStale ? scene.faults(behind: next) : []
+        return line + (next.kind.isStale && !previous.kind.isStale ? " Stale reads: " : " Also: ")
+          + .strong(next.title(simulation))
+          + Phrase(faults.isEmpty ? "." : " (\(FaultText.brief(faults))).")
       }
     }
-    let endings = [others(\.because), others(\.whereabouts), others { _ in "" }]
-    let text = CauseText(first, scene)
-    let details = text.details
     func sentences(_ details: [String]) -> [Phrase] {
       endings.flatMap { ending in details.map { title + ": \($0)." + ending } }
     }
-    let wordings = sentences(details)
-    let joint = sentences(text.completeDetails).flatMap { wording -> [Phrase] in
+    let text = CauseText(first, scene)
+    // The headline names a lone fault.
+    let details = text.details + (simulation.faults.count > 1 ? text.faultsOnly : [])
+    let joint = sentences(text.details).flatMap { wording -> [Phrase] in
       remark.map { wording + " " + $0 }
     }
     // What the run would have anyway matters more than the details of a cause that no heal would end.
-    let isIncurable = first.faults.isEmpty || WhatIfRuns(scene)?.isReplaceable(first) == true
-    let bare = isIncurable ? remark.map { title + "." + endings.last! + " " + $0 } : []
+    let bare = first.faults.isEmpty ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")
@@ -192,7 +168,7 @@ struct Why {
       findings.count > 1 && !hasBothHarms
       ? details.map { title + ": \($0)." + sentence + more } : []
     let all =
-      (joint + bare + wordings).map { $0 + sentence } + alone
+      (joint + bare + sentences(details)).map { $0 + sentence } + alone
       + endings.map { title + "." + $0 + sentence }
     return all.first { $0.columns <= width } ?? .strong(titles + ".") + sentence
   }
@@ -207,11 +183,6 @@ struct Why {
     else { return [] }
     let end = (client.retries > 0 ? "a retry or " : "") + "the \(client.timeout) timeout"
     let title = "Earlier requests: " + main.title(simulation).lowercased()
-    let record = simulation.metrics.outcomes
-    let finished = record.finished(in: diagnosis.window.lowerBound..<record.current + 1)
-    if finished.failed > finished.late + diagnosis.outcomes.failed {
-      return ["\(title). \(counted(finished.failed, "has", "have")) just failed.", title + "."]
-    }
     return [
       "\(title). They wait for \(end).", "\(title). They wait up to \(client.timeout).",
       title + ".",
@@ -231,9 +202,13 @@ struct Why {
     guard let cause = (latest.last { $0.cause != .conflict } ?? latest.last)?.cause else {
       return []
     }
-    let count = counted(simulation.lostWrites.count(cause), "write")
+    let (part, all) = (simulation.lostWrites.count(cause), simulation.lostWrites.count)
+    let count =
+      part < all
+      ? "\(NumberFormat.count(part)) of the \(NumberFormat.count(all)) lost writes:"
+      : counted(all, "write") + " lost."
     let summary = cause.summary(scene.settings)
-    return ["\(count) lost. \(summary)", summary]
+    return ["\(count) \(summary)", summary]
   }
 
   /// Explains the transfers that the bank lost in a crash, if nothing else was lost.

@@ -51,8 +51,7 @@ enum CachePanel: Panel {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }
     if LeadershipView.isShown(scene.simulation), !scene.state.isZoomed {
-      let word = scene.leaders.word
-      let title = word == "primary" ? "Primaries" : word.capitalizedFirst + "s"
+      let title = scene.settings.leadersWord.capitalizedFirst
       drawTitle(title, note: .soft("last 30s"), scene, &canvas)
       return LeadershipView.draw(scene, &canvas)
     }

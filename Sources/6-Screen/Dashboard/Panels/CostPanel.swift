@@ -68,11 +68,9 @@ enum CostPanel: Panel {
         (1...2).contains(missed.count) ? "hidden: " + missed.joined(separator: ", ") + rest : nil
       let wordings =
         hidden > 0 && !shown.isEmpty ? [list, amount + " hidden"].compactMap { $0 } : []
-      let isNoisy = choice?.isNoisy == true && !isCrowded || shown.contains(where: \.isNoisy)
-      let warning: Phrase = isNoisy ? .soft("differences may be noise") : ""
       let notes = [lead, hasPair ? legend : ""]
       drawTitle(
-        title, warning: warning, hidden: wordings.map(Phrase.soft),
+        title, hidden: wordings.map(Phrase.soft),
         notes: (planned.next.isEmpty ? notes : notes.reversed()) + [undo], scene, &canvas)
     }
   }
@@ -83,11 +81,12 @@ enum CostPanel: Panel {
     -> Bool
   {
     guard let choice = scene.choice else { return false }
-    let needed =
-      count(of: rows, from: .inEffect) - rows.dropFirst().count { $0.relevance == .harmedEarlier }
-    let isTradeoff =
-      choice.key != nil && needed < 3
-      && !(choice.isAlternativeIdentical && scene.disruptions.count > 1)
+    let ended = rows.dropFirst().count { $0.relevance == .harmedEarlier }
+    let needed = count(of: rows, from: .inEffect) - ended
+    let isObscured =
+      scene.disruptions.count > 1
+      && (choice.isAlternativeIdentical || count(of: rows, from: .costly) > 1)
+    let isTradeoff = choice.key != nil && needed < 3 && !isObscured
     return needed > 1 && !isTradeoff && needed + whyCount(scene) + choice.height >= canvas.height
   }
 
@@ -105,24 +104,22 @@ enum CostPanel: Panel {
     return height <= 5 && message.until != nil && !scene.simulation.faults.isEmpty ? nil : message
   }
 
-  /// Draws the title with the run's losses and the warning, and with those of the other notes that fit.
+  /// Draws the title with the run's losses, and with those of the other notes that fit.
   private static func drawTitle(
-    _ title: String, warning: Phrase = "", hidden: [Phrase] = [], notes: [Phrase], _ scene: Scene,
+    _ title: String, hidden: [Phrase] = [], notes: [Phrase], _ scene: Scene,
     _ canvas: inout Canvas
   ) {
     let room = canvas.width - title.columns - 9
     let wordings = scene.hidesCause ? [] : Losses.wordings(scene.simulation)
-    let left = room - (warning.isEmpty ? 0 : warning.columns + 3)
-    // Panel 1 has the total of the losses, but nothing else warns.
-    let fitting = wordings.filter { $0.columns <= left }
+    let fitting = wordings.filter { $0.columns <= room }
     func fits(_ losses: Phrase, _ hidden: Phrase) -> Bool {
-      losses.columns + hidden.columns + 3 <= left
+      losses.columns + hidden.columns + 3 <= room
     }
     let hidden = hidden.first { fits(fitting.last ?? "", $0) } ?? hidden.last ?? ""
     let losses =
       fitting.first { hidden.isEmpty || fits($0, hidden) } ?? fitting.first
-      ?? (warning.isEmpty ? wordings.last : nil)
-    let note = ([warning, hidden] + notes).filter { !$0.isEmpty }.reduce(losses ?? "") {
+      ?? wordings.last
+    let note = ([hidden] + notes).filter { !$0.isEmpty }.reduce(losses ?? "") {
       line, next in
       .longest([line + (line.isEmpty ? "" : "   ") + next, line], within: room)
     }
@@ -161,14 +158,21 @@ enum CostPanel: Panel {
     let hasHints = free >= max(3, wanted + whyCount(scene)) && !hasMessage
     let keys = hasHints ? SuggestedKeys.keys(scene, choice: scene.choice) : []
     if !keys.isEmpty { free -= 1 }
-    let why = Why(scene).lines(width: width, rows: min(3, free), withRemark: remark.isEmpty)
+    // Several causes share a line rather than displace an action that harms clients.
+    let spare = max(1, free + 1 - rows.count { $0.relevance >= .costly })
+    let why = Why(scene).lines(width: width, rows: min(3, free, spare), withRemark: remark.isEmpty)
     free -= why.count
     let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, max(3, wanted))))
     free -= older
     var y = 1
     let latest = rows.indices.filter { rows[$0].at == rows[0].at }
     // Harms count in tenths, so that similar rows don't trade places by chance.
-    let ranks = rows.map { ($0.relevance, $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0) }
+    let ranks = rows.map {
+      (
+        min($0.relevance, .costly), $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0,
+        $0.relevance
+      )
+    }
     let ranked = rows.indices.sorted { ranks[$0] > ranks[$1] }
     // The user waits for the result of a key. A planned or older action that has done nothing, or a heal
     // without a figure, says less than the rows of the actions that have done harm.

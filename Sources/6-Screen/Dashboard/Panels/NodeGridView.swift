@@ -41,7 +41,7 @@ enum NodeGridView {
       if gossip.subject == nil {
         title += .strong("\(nodes.count)") + " nodes"
       } else {
-        let others = nodes.count - (gossip.subject?.location == location ? 1 : 0)
+        let others = nodes.count { scene.nodes[$0.index].state == .up }
         let (heard, dead) = (counts[location], gossip.declaredCounts[location])
         title +=
           .strong("\(dead == 0 ? heard : dead)")

@@ -197,8 +197,9 @@ enum NodesPanel: Panel {
 
   /// Returns a location's heading, which shows its name and the availability that its clients see.
   private static func heading(_ scene: Scene, _ location: Int, width: Int) -> Phrase {
+    let names = scene.simulation.shortLocationNames
     let name = Phrase.bold(
-      scene.short(scene.simulation.shortLocationNames[location], 12), .location(location))
+      names == ["here"] ? "cluster" : scene.short(names[location], 12), .location(location))
     let outcomes = scene.diagnosis.byLocation[location]
     // One location may have too few writes to show that they fare worse.
     let worse =
@@ -245,7 +246,7 @@ enum NodesPanel: Panel {
     let isAnyStale = scene.diagnosis.byLocation.contains {
       ClientsPanel.style(stale: $0.staleShare ?? 0) != nil
     }
-    if isAnyStale, stale >= 0.01 {
+    if isAnyStale, stale >= 0.01 || 1 - availability >= Diagnosis.failingThreshold {
       let staleStyle = ClientsPanel.style(stale: stale) ?? .soft
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
       let isServed = ClientsPanel.style(availability: availability) == nil

@@ -193,6 +193,7 @@ struct RingCaption {
       Phrase.bold(scene.short(scene.simulation.shortLocationNames[$0], 8), .location($0))
         + " " + shares[$0]
     }
+    if shares.count == 1 { sides = [Phrase(shares[0])] }
     if isGrouped, let common {
       sides.append(Phrase((sides.isEmpty ? "everywhere " : "others ") + common))
     }
@@ -201,7 +202,8 @@ struct RingCaption {
     let need =
       switch storage.engine {
       case .leaderless where storage.quorum == .sloppy: "sloppy quorum"
-      case .leaderless where storage.partialQuorum || scene.needsOneReplica: "replica"
+      case .leaderless where storage.partialQuorum || scene.needsOneReplica:
+        scene.simulation.movement == nil ? "replica" : "write quorum"
       case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
       case .leaderless where scene.simulation.movement != nil: "write quorum"
       case .leaderless, .raft: "quorum"

@@ -1,0 +1,72 @@
+import ClusterSim
+import Formatting
+import Studies
+
+/// The facts about the clients that `WhyDialog` lists below its causes, because the shares would be
+/// puzzling without them.
+struct ClientNotes {
+  private let scene: Scene
+  private var simulation: Simulation { scene.simulation }
+
+  init(_ scene: Scene) { self.scene = scene }
+
+  var sentences: [String] {
+    let diagnosis = scene.diagnosis
+    guard !scene.hidesCause,
+      diagnosis.isStale || diagnosis.hasBacklog || !diagnosis.failures.isEmpty
+    else { return [] }
+    let remote = ResilienceText(scene).remoteClients?.first
+    return [staticFiles, separation, remote, forwarding, skippedWrites, cacheHits, popularKeys]
+      .compactMap { $0 }
+  }
+
+  private var staticFiles: String? {
+    let share = scene.settings.staticFileShare
+    guard share > 0 else { return nil }
+    return
+      "\(NumberFormat.percent(share)) of the requests are for static files, and count as reads."
+  }
+
+  private var separation: String? {
+    let apart = scene.nodes.filter {
+      $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
+    }
+    guard !apart.isEmpty else { return nil }
+    let nodes = FaultText.list(apart.map(\.name), of: "node")
+    let names = simulation.shortLocationNames
+    let places = FaultText.list(apart.map { names[$0.location] }.uniqued, of: "data center")
+    return
+      "A partition separates \(nodes) from the clients\(names.count == 1 ? "" : " in " + places)."
+  }
+
+  private var forwarding: String? {
+    let isAtAnyNode = scene.diagnosis.mainFailures.contains {
+      [.packetLoss, .unresponsive].contains($0.kind)
+    }
+    guard scene.forwardsRequests, isAtAnyNode, scene.present > 1 else { return nil }
+    return
+      "Clients use their nodes in turn, which forward to the \(scene.settings.leaderWord) if needed."
+  }
+
+  private var skippedWrites: String? {
+    scene.settings.workload.readModifyWrite && scene.diagnosis.worseKind == .read
+      ? "Each write follows a read, and is not sent if that fails." : nil
+  }
+
+  private var lacksReplicas: Bool {
+    scene.diagnosis.frequentFailures.contains(where: \.kind.isLackOfReplicas)
+  }
+
+  private var cacheHits: String? {
+    lacksReplicas && scene.settings.cache.enabled
+      ? "A read that hits the cache needs no replica." : nil
+  }
+
+  private var popularKeys: String? {
+    let isSkewed = simulation.hottestShare > max(0.05, 2 / Double(scene.settings.workload.keys))
+    guard lacksReplicas, isSkewed, scene.usable.contains(where: { 0 < $0 && $0 < 1 }) else {
+      return nil
+    }
+    return "Some keys are popular, so shares of keys and of requests differ."
+  }
+}
