@@ -28,7 +28,7 @@ extension Simulation.State {
     for key in endangered {
       let left = max(stored[Int(key)], inTransit[Int(key)])
       if left >= world.ledger.acknowledged.frontier(key) {
-        world.ledger.doubt(key, .message)
+        world.ledger.doubt(key, cause.ifMessageIsLost)
       } else if world.ledger.acknowledged.latest(key).map({ queued.contains($0.write.value) })
         == true
       {
@@ -37,7 +37,7 @@ extension Simulation.State {
         world.lose(newerThan: left, key: key, cause)
         // An earlier write may be left only in a message.
         if !world.ledger.acknowledged.newer(than: stored[Int(key)], key: key).isEmpty {
-          world.ledger.doubt(key, .message)
+          world.ledger.doubt(key, cause.ifMessageIsLost)
         }
       }
     }
@@ -66,7 +66,7 @@ extension Simulation.State {
     for key in endangered {
       let lost = world.uncovered(key, by: remaining[key] ?? [])
       if lost.count < world.uncovered(key, by: stored[key] ?? []).count {
-        world.ledger.doubt(key, .message)
+        world.ledger.doubt(key, cause.ifMessageIsLost)
       }
       for sibling in lost {
         world.vector.table.change(world.vector.acknowledged(key), value: sibling.write.value) {
@@ -234,4 +234,10 @@ extension Simulation.State {
     world.noteReplicasLost(ContiguousArray(0..<UInt32(world.keys.count)), .wiped)
   }
 
+}
+
+extension LostWrite.Cause {
+  /// The cause if the write outlives this one in a message that never arrives. An fsync would have saved
+  /// an unsynced write even then.
+  fileprivate var ifMessageIsLost: Self { self == .unsynced ? self : .message }
 }
