@@ -43,7 +43,8 @@ import Testing
 
   @Test func harmlessFault_givesItsBarsRowToTheHarmfulOne() throws {
     var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
-    screen.expect("+2 P Enter +4 Down S +5", says: ["S n2", "P partition"], not: ["Without slow"])
+    screen.expect(
+      "+2 P Enter +2 S +2 Down S +5", says: ["S n2", "P partition"], not: ["Without slow"])
   }
 
   @Test func lostWrites_areThoseOfARunWithTheActionAndOneWithout() throws {
@@ -149,7 +150,7 @@ import Testing
 
   @Test func harmlessAction_givesWayToAHarmfulOne() throws {
     var screen = try ScriptedScreen(small: Catalog.find("etcd-stale", folder: nil))
-    screen.expect("+4 Y +6 H +8", says: ["hidden: hot key"])
+    screen.expect("+2 Down Down Down S +2 Up Up Up Y +6 H +8", says: ["hidden: slow n4"])
   }
 
   @Test func shortestWordingOfLosses_hasTheirTotal() throws {
@@ -158,7 +159,7 @@ import Testing
     let lost = screen.simulation.lostWrites
     let wording = Losses.wordings(screen.simulation).last?.text ?? ""
     #expect(lost.count(.failover) < lost.count)
-    #expect(wording.hasPrefix("\(lost.count(.failover)) of \(lost.count) lost in "), "\(wording)")
+    #expect(wording.hasPrefix("\(lost.count) lost (\(lost.count(.failover)) in "), "\(wording)")
   }
 
   @Test func barWithoutAnEarlierFault_givesItsTime() throws {
@@ -258,7 +259,7 @@ import Testing
 
   @Test func rowsWithoutRoom_areCounted_andAKillOfADeadNodeIsNotAnnounced() throws {
     var crowded = try ScriptedScreen(small: Catalog.find("default", folder: nil))
-    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +3", says: ["hidden: kill n1"])
+    crowded.expect("+1 K +1 Down K +1 Down Y +1 Down S +1 Down K +3", says: ["hidden: kill n1"])
     var planned = try ScriptedScreen(builtIn: "failover-async")
     planned.expect("+6 K +1", says: ["at 00:20: restart n1"], not: ["at 00:10: kill"])
   }

@@ -40,7 +40,8 @@ import Testing
   @Test func killOfARemovedNode_keepsItsRow() throws {
     var screen = try small("slow-store-backs-up")
     screen.expect(
-      "+8 D +2 Down K +8 D +5", says: ["Too few replicas.", "kill n3", "hidden: remove n1"])
+      "+8 D +2 Down K +8 D +5",
+      says: ["Too few replicas.", "K kill n3", "the ring has only 1 node"])
   }
 
   @Test func hotKey_showsTheConflictsThatAPartitionLeftUndecided() throws {

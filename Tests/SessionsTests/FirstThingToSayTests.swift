@@ -367,6 +367,7 @@ import Testing
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
     screen.expect(
-      "+2 Down Y +2 P Enter +6", says: ["a gray replica stores nothing (partition, n2 gray)"])
+      "+2 Down Y +2 P Enter +6", says: ["a gray one votes, but stores nothing (partition, n2 gray)"]
+    )
   }
 }

@@ -29,7 +29,8 @@ import Testing
   @Test func grayPrimary_isNamedBesideAPartition() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+6 P Enter +11 Down Y +8", says: ["partitioned and n2 has a gray failure; the primary n2"])
+      "+6 P Enter +11 Down Y +8",
+      says: ["the primary n2 never responds to forwarded requests (partition, n2 gray)"])
   }
 
   @Test func leadersThatAPartitionKeepsDeposing_areNotSaidToBeUnreachable() throws {
@@ -83,7 +84,8 @@ import Testing
   @Test func grayVoter_explainsALeaderWithoutAQuorum() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "3")
     screen.expect(
-      "+2 P Enter +8 Down Y +11", says: ["a gray replica stores nothing (partition, n2 gray)"])
+      "+2 P Enter +8 Down Y +11",
+      says: ["a gray one votes, but stores nothing (partition, n2 gray)"])
   }
 
   /// n1 is fenced at 18s, after the diagnosed requests have begun.
@@ -202,7 +204,7 @@ import Testing
 
   @Test func restartBesideAPartition_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 P Enter +4 B +7", says: ["(partition, n1 was down)"])
+    screen.expect("+10 P Enter +4 B +7", says: ["across the partition (n1 was down)"])
   }
 
   @Test func leadersOnBothSides_waitForEachOthersNodes() throws {

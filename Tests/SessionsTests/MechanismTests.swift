@@ -32,7 +32,7 @@ import Testing
   /// Most of the stale reads come before the kill.
   @Test func lagOfASlowReplica_isNotAllDueToItsKill() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
-    screen.expect("+2 B +9 S +3 Down Down K +7 w", says: ["slow n3 until 00:20; kill n3"])
+    screen.expect("+2 B +9 S +3 Down Down K +7 w", says: ["slow n3 until 00:14; kill n3"])
   }
 
   @Test func fullQueues_areThoseOfATier() throws {

@@ -18,7 +18,7 @@ import Testing
 
   @Test func voters_areNamed_ifAJoiningNodeHasNoVote() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+2 P Enter +17", says: ["needs the votes of n1 and n2", "is a spare"])
+    screen.expect("+2 P Enter +17", says: ["needs the votes of n1 and n2", "only forwards"])
   }
 
   /// The primary keeps its role until its lease ends, and serves reads meanwhile.
@@ -63,7 +63,7 @@ import Testing
 
   @Test func oldPrimarysSide_isNamedBesideANewPrimary() throws {
     var screen = try ScriptedScreen(builtIn: "jepsen-mongodb")
-    screen.expect("+9 :wipe_n2 +19", says: ["clients in a can't reach the primary n3"])
+    screen.expect("+9 :wipe_n2 +19", says: ["clients in a reach neither the primary n3"])
   }
 
   @Test func splitKey_isFollowedOnlyInItsFirstPart() throws {

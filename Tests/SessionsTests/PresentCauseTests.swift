@@ -166,7 +166,7 @@ import Testing
 
   @Test func hotKeyThatHasJustEnded_isInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 Y +4 H +10", says: ["was hot until 00:16"])
+    screen.expect("+2 Y +4 H +10", says: ["Before the hot key ended at 00:16"])
   }
 
   /// America's only running node is gray, and the writes need a local quorum.
@@ -239,7 +239,8 @@ import Testing
 
   @Test func killThatMakesQuorumsWaitForASlowNode_isNamed() throws {
     var screen = try ScriptedScreen(small: Catalog.find("read-write-back", folder: nil))
-    screen.expect("+3 S +2 Down Down K +8", says: ["Slow responses", "Without kill n3, 0%"])
+    screen.expect(
+      "+3 S +2 Down Down K +8", says: ["Slow responses", "Without kill n3  reads  100% fresh"])
   }
 
   @Test func overlappingBursts_haveOneSize() throws {
@@ -273,7 +274,7 @@ import Testing
 
   @Test func outageOfTheLastSecond_isInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect("+10 H +3 Y +4", says: ["failed, and far more since 00:"])
+    screen.expect("+10 H +3 Y +4", says: ["failed, and at least ", "% since 00:16"])
   }
 
   @Test func overloadBeforeAnEarlyFault_isNamed() throws {

@@ -72,7 +72,7 @@ import Testing
     }
     let end = run.queryMetrics
     let start = try #require(totals.last { $0.ok + $0.failed == end.ok + end.failed - 16 })
-    let count = "\(end.failed - start.failed) of the last 16 queries failed"
+    let count = "\(end.failed - start.failed) of the last 16 finished queries failed"
     #expect(text.contains(count), "\(text)")
     screen.expect("w", says: [count])
   }
@@ -154,7 +154,8 @@ import Testing
   @Test func grayVoter_explainsFreshReadsWithoutAQuorum() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "5")
     screen.expect(
-      "+4 Down Y +3 P Enter +2", says: ["a gray replica stores nothing (partition, n2 gray)"],
+      "+4 Down Y +3 P Enter +2",
+      says: ["a gray one votes, but stores nothing (partition, n2 gray)"],
       not: ["any key"])
   }
 
@@ -185,7 +186,9 @@ import Testing
 
   @Test func loadThatEnds_leavesTheOtherFaultsInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 K +2 H +10", says: ["n1 is down and one key was hot."], not: ["Measuring"])
+    screen.expect(
+      "+2 K +2 H +10",
+      says: ["n1 is down and one key was hot. Measuring. Before, ", "the hot key ended"])
   }
 
   @Test func partitionOfADeadPrimary_isNotBlamed() throws {

@@ -87,9 +87,9 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "scatter-gather")
     let dashboard = screen.text(after: "+5 P Enter +3 Down Y +3 K +5")
     let bar = try #require(
-      dashboard.firstMatch(of: /stayed gray[^\n]* (\d+)% failed/), "\(dashboard)")
+      dashboard.firstMatch(of: /Without the partition [^\n]* (\d+)% failed/), "\(dashboard)")
     let table = screen.whatIfs(after: "")
-    let row = try #require(table.first { $0.key.hasSuffix("stayed gray") }, "\(table)").value
+    let row = try #require(table["without the partition"], "\(table)")
     // The bar has only the reads, which are 98% of the requests.
     #expect(abs(Double(bar.1)! - row.percents[0]) <= 1, "\(dashboard)")
   }
@@ -190,7 +190,12 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     let table = screen.whatIfs(after: "+7 S +3 Down Down K +3 K +2")
     // The planned kill of n1 at 15s hits a few requests in flight.
-    #expect(table["without any kill of n2 or n3"]?.percents[0] == 0.3, "\(table)")
+    var configuration = screen.simulation.configuration
+    configuration.actions.removeAll { [.kill(host: "n2"), .kill(host: "n3")].contains($0.action) }
+    let without = try ExportedHistory(
+      configuration, [screen.simulation.actionLog[0]], until: .second(17))
+    let shown = try #require(table["without any kill of n2 or n3"], "\(table)")
+    #expect(abs(shown.percents[0] - without.percent("failed", of: "requests", in: 13..<15)) < 0.3)
   }
 
   @Test func partitionsThatCutTheSameLinks_shareARun() throws {
@@ -215,7 +220,7 @@ import Testing
   @Test func mainCauseWhoseFaultChangesNothing_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
     let text = screen.text(after: "+9 S +3 P Enter +2 Down Y +3")
-    #expect(text.contains(/Why [^\n]*Without gray n2[,:] (99|100)/), "\(text)")
+    #expect(text.contains(/Without gray n2[,:] (99|100)/), "\(text)")
   }
 
   @Test func faultThatAddsNothingToALackOfReplicas_isNotNamed() throws {

@@ -140,9 +140,10 @@ public final class Scene {
     func isCentral(_ node: HostView) -> Bool {
       nodes.count { simulation.reachable(node.id, $0.id) } * 2 >= nodes.count
     }
-    return nodes.firstIndex {
-      $0.state == .up && !recentlyRecovered.contains($0.name) && isCentral($0)
+    func isSettled(_ node: HostView) -> Bool {
+      node.state == .up && !recentlyRecovered.contains(node.name)
     }
+    return nodes.firstIndex { isSettled($0) && isCentral($0) } ?? nodes.firstIndex(where: isSettled)
       ?? nodes.firstIndex { $0.state == .up } ?? (nodes.isEmpty ? nil : 0)
   }
 

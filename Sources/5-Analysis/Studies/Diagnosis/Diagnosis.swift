@@ -48,9 +48,9 @@ public struct Diagnosis: Sendable {
       return others.total * 50 >= count
     }
 
-    /// Whether 2% of these requests or more had no fault, and needed none.
+    /// Whether 2% of these requests or more had no fault. A lost write outlasts its fault.
     public var occursWithoutFaults: Bool {
-      needsNoFault && counts.filter { $0.cause.fault == nil }.total * 50 >= count
+      kind != .lostWrite && counts.filter { $0.cause.fault == nil }.total * 50 >= count
     }
 
     public func count(dueTo fault: FaultTimeline) -> Int {
@@ -215,12 +215,12 @@ public struct Diagnosis: Sendable {
   // MARK: Why
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
-  /// failures, it is the only one listed, unless the second one harms a tenth of all requests. If reads
+  /// failures, it is the only one listed, unless up to two more each harm a tenth of all requests. If reads
   /// and writes fare differently, the main cause of the worse kind follows.
   public var mainFailures: [Finding] {
     guard isDisrupted else { return [] }
-    let isSecondLarge = failures.count > 1 && failures[1].share * outcomes.share(\.unserved) >= 0.1
-    let leading = isSecondLarge ? Array(failures.prefix(2)) : Self.leading(failures)
+    let large = failures.prefix(3).filter { $0.share * outcomes.share(\.unserved) >= 0.1 }
+    let leading = large.count > 1 ? large : Self.leading(failures)
     let main = worseKind.flatMap { kind in
       failures.indices.max { failures[$0].count(of: kind) < failures[$1].count(of: kind) }
     }
@@ -253,10 +253,11 @@ public struct Diagnosis: Sendable {
     let record = simulation.metrics.outcomes
     guard record.settled > 0 else { return 0..<max(1, record.current) }
     // Count the end of the last fault as a change too, because some faults, such as a traffic
-    // burst, end without a user action.
+    // burst, end without a user action. But a cache refills gradually.
+    let ends = simulation.faults.filter { !$0.action.isColdCache }.compactMap(\.endedAt)
     let times =
       simulation.pastActions.suffix(16).map(\.at)
-      + [simulation.lastEndedFault?.endedAt].compactMap { $0 }
+      + [ends.max()].compactMap { $0 }
     let shortest = slicesPerSecond / 2
     func lastChange(before end: Int) -> Instant? { times.filter { slice(at: $0) < end }.max() }
     // These begin with the same slice as the change's cost in panel 6.
@@ -311,6 +312,12 @@ public struct Diagnosis: Sendable {
     )
     return isWorse(since)
       || !comesAndGoes && isWorse(older) && record.outcomes(in: newer).failed >= 10
+  }
+
+  /// The share of the requests since the period that have failed already. Others are still in flight.
+  public var leastNewerFailures: Double {
+    let since = window.upperBound..<max(window.upperBound, record.current + 1)
+    return Double(record.outcomes(in: since).failed) / Double(max(1, record.begun(in: since)))
   }
 
   /// Whether far fewer of the requests since the period can fail or stall, even if all those that are

@@ -188,8 +188,11 @@ struct SystemDiagram {
     guard let server else { return [] }
     let count = "\(server.probes)/\(server.threshold)"
     let result = server.isUsed ? "failed" : "passed"
-    let checks = counted(Int(server.probes), "check")
-    return ["\(count) health checks \(result)", "\(checks) \(result)"].map { Phrase($0) }
+    let name = scene.name(server.host)
+    return [
+      "\(name) \(result) \(count) health checks", "\(name) \(result) a check",
+      "\(name) check \(server.isUsed ? "✗" : "✓")",
+    ].map { Phrase($0) }
   }
 
   /// A note that says why the web servers have no free workers although their bars aren't full. A
@@ -312,6 +315,13 @@ struct SystemDiagram {
       (machine.condition, machine.detail) = (truth, "")
     } else if host.slowFactor > 1 {
       (machine.badge, machine.detail) = (.strong("\(truth.glyph)"), truth.word)
+    } else if let fault = NodeMark.linkFault(of: host, scene) {
+      machine.badge = .strong("≈")
+      machine.detail = fault
+    } else if !scene.hidesCause, scene.situation.isPartitioned,
+      !simulation.clientHosts.contains(where: { simulation.reachable($0, host.id) })
+    {
+      machine.badge = .bold("✂", .failed)
     }
     return machine
   }

@@ -16,8 +16,24 @@ struct ClientNotes {
       diagnosis.isStale || diagnosis.hasBacklog || !diagnosis.failures.isEmpty
     else { return [] }
     let remote = ResilienceText(scene).remoteClients?.first
-    return [staticFiles, separation, remote, forwarding, skippedWrites, cacheHits, popularKeys]
-      .compactMap { $0 }
+    return [
+      movingKeys, timeout, staticFiles, separation, remote, forwarding, skippedWrites, cacheHits,
+      popularKeys,
+    ]
+    .compactMap { $0 }
+  }
+
+  private var movingKeys: String? {
+    guard lacksReplicas, scene.settings.storage.engine == .leaderless, simulation.movement != nil,
+      scene.diagnosis.worseKind == .write
+    else { return nil }
+    return "While a key moves, its writes also need its new replicas."
+  }
+
+  private var timeout: String? {
+    guard scene.diagnosis.stalledCount > 0 else { return nil }
+    return
+      "The clients' timeout is \(scene.settings.client.timeout)."
   }
 
   private var staticFiles: String? {

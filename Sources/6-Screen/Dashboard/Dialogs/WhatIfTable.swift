@@ -14,6 +14,7 @@ struct WhatIfTable {
     let name: String
     let outcomes: Outcomes
     let cause: String?
+    var isFaultless = false
   }
 
   /// The real run comes first.
@@ -21,9 +22,6 @@ struct WhatIfTable {
   private let measures: [Blame.Measure]
   private let headings: [String]
   private let endsInFailures: Bool
-
-  /// With fewer harmed requests, the runs differ mostly by chance.
-  private static let fewestRequests = 5
 
   /// Nil if there is no run to compare with, or hardly any harm.
   init?(_ runs: WhatIfRuns) {
@@ -35,12 +33,15 @@ struct WhatIfTable {
         runs.name)
     }
     let others = runs.notable.map {
-      Row(name: $0.name, outcomes: $0.run.outcomes, cause: cause($0.run))
+      Row(
+        name: $0.name, outcomes: $0.run.outcomes,
+        cause: cause($0.run) ?? (runs.isChance($0.run) ? "perhaps by chance" : nil),
+        isFaultless: $0.run == runs.blame.withoutFaults)
     }
     // The headline reports failures even if they are too few to be a measure.
     let own = (diagnosis.measures == [.slow] ? [.failedOrWaited(nil), .slow] : diagnosis.measures)
       .filter {
-        $0.harm(in: diagnosis.outcomes).count >= Self.fewestRequests
+        $0.harm(in: diagnosis.outcomes).count >= WhatIfRuns.fewestRequests
       }
     guard !others.isEmpty, !own.isEmpty else { return nil }
     // A run may have no stale reads only because its reads fail, or the other way around.
@@ -69,11 +70,17 @@ struct WhatIfTable {
       row.cause != rows[0].cause
         || zip(shares(row), shares(rows[0])).contains { abs($0 - $1) > 0.1 * $1 }
     }
-    let short = [rows[0]] + (different.isEmpty ? rows.dropFirst().prefix(3) : different.prefix(3))
+    // The harm that no fault causes changes how every other row reads.
+    let inherent = rows.filter { $0.isFaultless && $0.cause != nil }
+    let kept = (inherent + (different.isEmpty ? Array(rows.dropFirst()) : different))
+      .map(\.name).uniqued.prefix(3)
+    let short = [rows[0]] + rows.filter { kept.contains($0.name) }
     return [rows, short].map { lines($0, width: width) }
   }
 
   private func lines(_ rows: [Row], width: Int) -> [Phrase] {
+    let hidden = self.rows.count - rows.count
+    let headings = [headings[0] + (hidden > 0 ? ", \(hidden) hidden" : ""), headings[1]]
     var columns = measures.map { measure in
       Self.aligned(heading(of: measure).map(Phrase.soft) + rows.map { cell(measure, $0.outcomes) })
     }

@@ -89,7 +89,7 @@ struct WhyDialog: Dialog {
   private var counts: [Phrase] {
     let largest = hidesCause ? nil : rest.max { $0.count < $1.count }?.finding
     let others = largest.map(text.title).map {
-      rest.count == 1 ? "Other causes: " + $0 : "Other causes, such as '\($0)'"
+      rest.count == 1 ? "Other causes (\($0))" : "Other causes, such as '\($0)'"
     }
     let count = NumberFormat.count(rest.reduce(0) { $0 + $1.count }).rightAligned(8)
     // Panel 1 also counts the requests that have been waiting since before the period.
@@ -227,6 +227,8 @@ struct WhyDialog: Dialog {
     budget.grow(.whatIfs, to: tables.suffix(1))
     budget.grow(.losses, to: losses.suffix(1))
     explain(current, versions: 1)
+    explain(rows.indices.sorted { rows[$0].count > rows[$1].count }.prefix(1), versions: 1)
+    budget.grow(.counts, to: [rest.isEmpty ? [] : [counts[0]]])
     explain(current, versions: 2)
     explain(current.prefix(1), versions: .max)
     budget.grow(.counts, to: [counts])

@@ -119,8 +119,8 @@ struct ActionRowBuilder {
       let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     else { return }
     row.effect = FaultEffect.phrase(of: fault, scene)
-    if let cost { explainRelief(cost) }
     let continuation = simulation.continuation(of: fault)
+    row.hasEnded = pastActions.count == 1 && !continuation.isActive && !fault.action.isColdCache
     // Once a lone fault has ended, there is no other that could be mistaken for the cause.
     if !scene.disruptions.isEmpty || simulation.faults.count > 1,
       scene.diagnosis.blamedFaults.contains(where: {
@@ -137,7 +137,7 @@ struct ActionRowBuilder {
   private mutating func describe(_ cost: ActionCost) {
     row.isNoisy = scene.isNoisy(cost)
     row.costs =
-      CostWording.parts(cost, in: simulation, isNoisy: row.isNoisy)
+      CostWording.parts(cost, in: simulation, isNoisy: row.isNoisy, relief: relief(cost))
       + cost.sideEffects.map { Phrase("sets " + $0) }
     // Reading from replicas can matter more than the replica that was added, so it is never cut off.
     if cost.spreadsReads {
@@ -161,19 +161,14 @@ struct ActionRowBuilder {
   }
 
   /// Explains a fault with which fewer requests suffer. The label of a single kill does that itself.
-  private mutating func explainRelief(_ cost: ActionCost) {
+  private func relief(_ cost: ActionCost) -> String? {
     let harmed = Harm.Kind.failedOrWaited.count
     guard cost.actual.share(harmed) < 0.9 * cost.baseline.share(harmed),
       cost.actual.differs(from: cost.baseline, in: harmed),
-      !row.costs.isEmpty, !action.stopsHost || pastActions.count > 1, !row.isNoisy
-    else { return }
-    let faults = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
-    guard let reason = faults.compactMap({ FaultEffect.relief(by: $0, simulation) }).first else {
-      return
-    }
-    row.costs.insert(Phrase(reason), at: 1)
-    // The reason can take the room of "lasted".
-    if !faults.contains(where: \.isActive) { notes.append("ended") }
+      !action.stopsHost || pastActions.count > 1, !row.isNoisy
+    else { return nil }
+    return simulation.faults(begunBy: cost).compactMap { FaultEffect.relief(by: $0, simulation) }
+      .first
   }
 
   /// Another action that both runs have, and without which the cost would be misread.
@@ -245,7 +240,7 @@ struct ActionRowBuilder {
     }
     // A spare takes no keys, so the move that has stalled is an earlier one.
     if case .join(let node, _, _, _) = first.action, scene.isSpare(node) {
-      row.effect = "is a spare"
+      row.effect = scene.forwardsRequests ? "only forwards" : "is a spare"
     } else if next == nil, simulation.movement?.isBlocked == true {
       notes.append("stalled")
       row.effect = "waits for unavailable replicas"
@@ -301,10 +296,11 @@ struct ActionRowBuilder {
     ) {
       notes.append("replaced")
     }
+    if fault.endedAt == fault.at { row.remark = nil }
     guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
       return
     }
-    row.remark = fault.endedAt.map {
+    row.remark = simulation.effectiveEnd(of: fault).map {
       .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")
     }
   }

@@ -36,6 +36,8 @@ struct ActionRows {
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
+    /// Whether the fault is over. The label says so if the remark on how long it lasted has no room.
+    var hasEnded = false
     var relevance = Relevance.past
     /// By how much the action raised the share of requests that fail, wait or are stale. At least 0.5 if it
     /// lost writes.

@@ -17,6 +17,10 @@ extension CauseText {
           "all shards have just stopped",
         ]
     }
+    if isApartFromAllReplicas {
+      return Mechanism(
+        ["clients\(place(locations)) can't reach any replica"], describing: partitions)
+    }
     let groups = scene.groups(ledBy: finding.hosts)
     let leaders = groups.compactMap { Succession(ofGroup: $0, scene).leader }
     // Requests that arrive during an election record no leader.
@@ -34,6 +38,14 @@ extension CauseText {
   }
 
   private var role: String { settings.leaderWord }
+
+  /// Whether the only group has no leader, and these clients would not reach a new one either.
+  private var isApartFromAllReplicas: Bool {
+    scene.leaders.groupLeaders == [nil] && !partitions.isEmpty && !locations.isEmpty
+      && locations.allSatisfy { location in
+        !scene.replicas.contains { simulation.reachable(simulation.clientHosts[location], $0) }
+      }
+  }
 
   private var replaying: Mechanism {
     let servers = simulation.replicaGroups.joined().filter {
@@ -53,10 +65,13 @@ extension CauseText {
       gray.count == 1
       ? "the \(role) \(names(gray)) never responds" : "\(names(gray)) lead, but never respond"
     let described = grayFailures.filter { gray.map(scene.name).contains($0.host!) }
-    return Mechanism([clause], describing: described)
+    // The requests that clients send to it directly have a row of their own.
+    let forwarded =
+      gray.count == 1 && scene.forwardsRequests ? [clause + " to forwarded requests"] : []
+    return Mechanism(forwarded + [clause], describing: described)
   }
 
-  var separation: Mechanism? {
+  private var separation: Mechanism? {
     guard !partitions.isEmpty else { return nil }
     let all = scene.leaders.groupsWithKeys.compactMap {
       Succession(ofGroup: $0, scene).leader
@@ -84,9 +99,9 @@ extension CauseText {
     guard let last, last.from > scene.diagnosis.start else { return nil }
     let (name, time) = (scene.name(last.host), NumberFormat.clock(last.from))
     guard scene.leaders.groups == 1 else {
-      return ["\(name) took over group \(last.group) at \(time)"]
+      return ["\(name) took over group \(last.group) only at \(time)"]
     }
-    return ["\(name) became \(role) only at \(time)", "\(name) took over at \(time)"]
+    return ["\(name) became \(role) only at \(time)", "\(name) took over only at \(time)"]
   }
 
   /// Explains requests that missed their leader, although it serves and is within reach now.
@@ -129,6 +144,8 @@ extension CauseText {
         (silent.isEmpty ? [] : ["\(promoted) is not ready, with no response from \(names(silent))"])
         + [promoted + " is not ready"]
     case .unreplicated: return ["there is no replica to take over"]
+    case .blocked(.noMajority) where settings.replication.decider == .controllers:
+      return ["some keys have no replica in the controllers' majority"]
     case .blocked(let obstacle):
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     case .awaitingOperator: return ["failover is manual"]

@@ -39,15 +39,19 @@ extension CauseText {
     if !partitions.isEmpty, let reach = isolatedCoordinators ?? reach {
       return Mechanism(reach, describing: partitions)
     }
-    if settings.storage.engine == .primaryReplica, scene.leaders.groups == 1,
-      let leader = scene.leaders.groupLeaders[0],
-      !locations.contains(where: { simulation.reachable(simulation.clientHosts[$0], leader) }),
-      let separation
+    if settings.storage.engine == .primaryReplica, scene.leaders.groups == 1, !partitions.isEmpty,
+      let leader = scene.leaders.groupLeaders[0], !locations.isEmpty,
+      !locations.contains(where: { simulation.reachable(simulation.clientHosts[$0], leader) })
     {
-      return separation
+      let lack = "clients\(place(locations)) reach"
+      let primary = "the \(settings.leaderWord) \(scene.name(leader))"
+      return Mechanism(
+        ["\(lack) neither \(primary) nor a majority", "\(lack) no majority"], describing: partitions
+      )
     }
     let isVoterGray = !grayFailures.isEmpty && settings.storage.engine != .leaderless
-    return Mechanism((isVoterGray ? [rule + ", but a gray replica stores nothing"] : []) + [rule])
+    return Mechanism(
+      (isVoterGray ? [rule + "; a gray one votes, but stores nothing"] : []) + [rule])
   }
 
   private var rule: String {
@@ -58,7 +62,7 @@ extension CauseText {
       return "writes need \(storage.w) of \(replicas), reads \(storage.r)"
     case .leaderless: return Self.quorumRule(scene)
     case .raft:
-      let subject = finding.isMostly(.write) ? "write" : "leader"
+      let subject = finding.isMostly(.write) ? "write" : grayFailures.isEmpty ? "leader" : "commit"
       return "a \(subject) needs \(rules.votesNeeded) of \(counted(rules.voters, "replica"))"
     default:
       guard case .majority(let size) = rules.write, finding.isMostly(.write) else {
@@ -125,16 +129,17 @@ extension CauseText {
     let whose = isEvenSplit ? "" : place(locations)
     let lack = "clients\(whose) can't reach a quorum"
     guard shares.contains(where: { $0 > 0 }) else { return ["\(lack) (\(quorum))", lack] }
+    let brief = "clients reach too few replicas"
     guard scene.usable.count == 2, locations.count == 2 else {
       let range = [shares.max()!, shares.min()!].map { NumberFormat.percent(1 - $0) }.uniqued
       let keys = "for \(range.joined(separator: " to ")) of keys"
-      return ["\(lack) (\(quorum)) \(keys)", "\(lack) \(keys)", rule]
+      return ["\(lack) (\(quorum)) \(keys)", "\(lack) \(keys)", brief]
     }
     let names = simulation.shortLocationNames
     let percents = shares.map { NumberFormat.percent($0) }
     let keys = "for \(percents[0]) of keys, \(names[1]) for \(percents[1])"
     let first = FaultText.subject(location: names[0])
-    return ["\(first) reaches \(quorum) \(keys)", "\(first) has a quorum \(keys)", rule]
+    return ["\(first) reaches \(quorum) \(keys)", "\(first) has a quorum \(keys)", brief]
   }
 
   var syncReplica: Mechanism {

@@ -30,7 +30,17 @@ extension CauseText {
     let brief = "requests still went to \(hosts)"
     guard faults.allSatisfy(\.action.stopsHost) else { return [brief] }
     let watchers = host.kind == .storage ? "their senders" : "health checks"
-    return ["requests went to \(hosts) before \(watchers) detected the failure", brief]
+    let undetected = "requests went to \(hosts) before \(watchers) detected the failure"
+    guard faults.count == 1, faults[0].isActive, faults[0].action.isCrash, faults[0].host == hosts
+    else {
+      return [undetected, brief]
+    }
+    return Mechanism(
+      [
+        "requests went to \(hosts) before \(watchers) detected its crash",
+        brief + ", which is down",
+      ],
+      describing: faults)
   }
 
   /// Says why servers in gray failure, of which `first` has the most requests, still get any.
@@ -70,7 +80,7 @@ extension CauseText {
       return ["no web server\(place) passes its health checks", "web servers fail health checks"]
     }
     guard !settings.client.remoteFailover, !place.isEmpty else {
-      return ["clients\(place) can't reach any working node"]
+      return ["clients\(place) can't reach any working node", "clients\(place) reach no node"]
     }
     return [
       "clients\(place) use only local nodes, and reach none that works",
@@ -150,6 +160,11 @@ extension CauseText {
         ["\(name) is now \(size.rawValue), and too small for the load"], describing: faults)
     }
     let focus = key.map { ["\($0) concentrates the load on \(hosts)"] } ?? []
-    return Mechanism(focus + ["\(hosts) can't keep up"])
+    let isBehindWebTier = simulation.tierMembers.behind.contains { $0.host == host?.id }
+    let backsUp =
+      isBehindWebTier && simulation.webServers.contains { simulation.host($0).queue > 0 }
+    let limit = "\(hosts) can't keep up"
+    return Mechanism(
+      focus + (backsUp ? [limit + ", so the web servers' queues fill"] : []) + [limit])
   }
 }

@@ -46,7 +46,8 @@ struct CauseText {
     return clauses.flatMap { clause in
       // One "and" is enough for a sentence.
       let link = (reason + clause).contains(" and ") ? "; " : ", and "
-      return [reason + link + clause, "\(clause) (\(brief))"] + (isInHeadline ? [clause] : [])
+      let rest = clause.hasSuffix("the partition") ? FaultText.brief(others) : brief
+      return [reason + link + clause, "\(clause) (\(rest))"] + (isInHeadline ? [clause] : [])
     }
   }
 
@@ -56,7 +57,7 @@ struct CauseText {
   /// Such as `n1 and n2 are down`, or `n1 was slow until 00:20`.
   private var reason: String {
     guard FaultText.canName(faults, simulation) else { return FaultText.brief(faults) }
-    let end = faults.count == 1 && !faults[0].isDownsize ? faults[0].ending : ""
+    let end = faults.count == 1 && !faults[0].isDownsize ? faults[0].ending(in: simulation) : ""
     return FaultText.state(of: faults, simulation) + end
   }
 

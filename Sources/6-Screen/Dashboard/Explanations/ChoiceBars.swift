@@ -43,6 +43,8 @@ struct ChoiceBars {
   private var failsOver = false
   /// Whether the other run allows a split brain, so that it is not CP even while it rejects requests.
   private var isAlternativeUnfenced = false
+  /// What else than the opposite trade-off makes more of the other run's requests fail.
+  private var aggravation: String?
   /// When the opposite trade-off was made in the other run.
   private let forkTime: Instant?
 
@@ -124,6 +126,14 @@ struct ChoiceBars {
         Diagnosis(record, slices: $0, faults: faults)
       }
     }
+    if key != nil, let alternative, failsMore, !isOutdated {
+      let others = scene.disruptions.filter { $0.action.degradation != nil || $0.action.stopsHost }
+      if alternative.mainFailures.contains(where: \.fillsQueues) {
+        aggravation = "queues full"
+      } else if others.count == 1 {
+        aggravation = "with " + FaultText.brief(others)
+      }
+    }
     if key == nil, !isOutdated, let runs = WhatIfRuns(scene) {
       if let cure = runs.cure(insteadOfOmitting: omitted) {
         alternativeName = .strong(cure.name.capitalizedFirst)
@@ -198,9 +208,12 @@ struct ChoiceBars {
   /// pressed now.
   private var keyTime: String {
     guard key != nil, let alternative, alternative.tradeoff != .ap, let forkTime else { return "" }
-    let failsMore = alternative.outcomes.share(\.unserved) > now.outcomes.share(\.unserved) + 0.03
     return extraLosses > 0 || failsMore && alternative.tradeoff == nil
       ? " at " + NumberFormat.clock(wholeSeconds: forkTime) : ""
+  }
+
+  private var failsMore: Bool {
+    alternative?.outcomes.share(\.unserved) ?? 0 > now.outcomes.share(\.unserved) + 0.03
   }
 
   /// Whether the bars differ, and that may be chance.
@@ -236,6 +249,7 @@ struct ChoiceBars {
     }
     var notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     if isAlternativeUnfenced, alternative?.tradeoff == .cp { notes[1] = "" }
+    if let aggravation { notes[1] = .soft(aggravation) }
     if extraLosses > 0, alternative?.tradeoff != .ap {
       let long = "loses " + counted(extraLosses, hasLosses ? "more write" : "acknowledged write")
       let count = NumberFormat.compact(extraLosses)

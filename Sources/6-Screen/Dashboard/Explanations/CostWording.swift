@@ -7,7 +7,11 @@ import Studies
 /// cover: `first 7.0s: failed 0% → 49%`.
 enum CostWording {
   /// The parts of the cost, with those that the action changed first. Empty if it is too early to tell.
-  static func parts(_ cost: ActionCost, in simulation: Simulation, isNoisy: Bool = false)
+  ///
+  /// - Parameter relief: Why a fault lowers a share.
+  static func parts(
+    _ cost: ActionCost, in simulation: Simulation, isNoisy: Bool = false, relief: String? = nil
+  )
     -> [Phrase]
   {
     guard cost.isCompared else { return [.soft(ActionRows.tooLarge(simulation.settings))] }
@@ -18,7 +22,9 @@ enum CostWording {
     var kinds: [(Harm.Kind, String)] =
       mixesWaitsAndFailures(cost)
       ? [(.failedOrWaited, "failed or waited")] : [(.failed, "failed"), (.waited, "waited")]
-    if areServed, isHarmOfTheNextFault(cost, simulation) { kinds = [] }
+    if areServed || unserved[0] < 2 * unserved[1], isHarmOfTheNextFault(cost, simulation) {
+      kinds = []
+    }
     // Fewer reads are stale when more of them fail. That is a gain only if a setting was meant to do it.
     let areStaleOnesFailing =
       !areComparable && !cost.actions[0].isSetting && unserved[1] > unserved[0]
@@ -32,6 +38,12 @@ enum CostWording {
       || isMoreThanWaits && (areComparable || slowdown > abs(unserved[0] - unserved[1]))
     {
       kinds.append((.slow, "over \(Outcomes.slowAfter)"))
+    }
+    // No request needs a tier beside the database, such as the bank, so they could differ only by chance.
+    let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
+    let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
+    if aside != nil, !simulation.haveRequestsMet(cost), !simulation.faults(begunBy: cost).isEmpty {
+      kinds = []
     }
     // Beside the label CP, stale reads must say that they are not the database's.
     let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
@@ -47,18 +59,25 @@ enum CostWording {
       pairs.filter { $0.change == change }.map(\.phrase)
     }
     var parts = phrases(.large) + phrases(.small)
+    let gains = pairs.filter { $0.isGain && $0.change != .unclear }.map(\.phrase)
+    if let relief, let gain = gains.first {
+      parts = parts.filter { !gains.contains($0) } + [gain, Phrase(relief)] + gains.dropFirst()
+    }
     let changed = parts.count
     if changed > 0, includesLaterFault(cost, simulation) {
       parts.append(.soft("includes the next fault's harm"))
     }
     // The baseline of a kill that was planned anyway has yet to lose its writes.
-    let isEarly = simulation.faults.contains {
-      $0.at == cost.at && cost.actions.contains($0.action) && simulation.plannedTime(of: $0) != nil
+    let isEarly = simulation.faults(begunBy: cost).contains {
+      simulation.plannedTime(of: $0) != nil
     }
     let lost = isEarly ? nil : cost.lostWrites
     if areServed, let change = cost.latency { parts.append(phrase(change)) }
     parts += phrases(.unclear)
-    if isNoisy, !parts.isEmpty { parts[0] += .soft(" (noisy)") }
+    let stale = pairs.filter { $0.kind == .stale }.map(\.phrase)
+    if isNoisy, let index = parts.firstIndex(where: { !stale.contains($0) }) {
+      parts[index] += .soft(" (noisy)")
+    }
     if parts.isEmpty, lost == nil, !cost.period.isEmpty, let doomed = cost.doomedWrites {
       let before = Phrase("conflicting writes \(NumberFormat.count(doomed.baseline)) → ")
       parts = [before + .strong(NumberFormat.count(doomed.actual))]
@@ -68,9 +87,6 @@ enum CostWording {
       // In the first seconds, the requests that a fault affects may not have timed out yet.
       guard length >= .seconds(2) || simulation.now - cost.at > .seconds(3), cost.actual.total > 0
       else { return [] }
-      // The two runs aren't compared in the requests of a tier beside the database, such as the bank.
-      let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
-      let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
       let scope = aside.map { " outside the " + $0.name } ?? ""
       parts = [.soft("no measurable cost" + scope)]
     }
@@ -93,7 +109,8 @@ enum CostWording {
   /// Whether all of the harmed requests were in flight when the next fault ended the period.
   private static func isHarmOfTheNextFault(_ cost: ActionCost, _ simulation: Simulation) -> Bool {
     let harmed = Harm.Kind.failedOrWaited.count
-    let last = simulation.metrics.outcomes.outcomes(in: cost.period.suffix(1))[keyPath: harmed]
+    let last = simulation.metrics.outcomes.outcomes(
+      in: cost.period.suffix(min(2, cost.period.count / 4)))[keyPath: harmed]
     return last > 0 && last == cost.actual[keyPath: harmed]
       && simulation.faults.contains { Diagnosis.slice(at: $0.at) == cost.period.upperBound }
   }
@@ -127,11 +144,16 @@ enum CostWording {
   /// How much an action changes a share. A narrow row keeps the large changes.
   private enum Change { case large, small, unclear }
 
+  private struct Pair {
+    let kind: Harm.Kind
+    let phrase: Phrase
+    let change: Change
+    let isGain: Bool
+  }
+
   /// The pairs for a harm that is frequent in either run, or that the action clearly changes.
   private static func pairs(_ kind: Harm.Kind, _ word: String, _ cost: ActionCost, note: String)
-    -> [(
-      phrase: Phrase, change: Change
-    )]
+    -> [Pair]
   {
     cost.actual.harms(kind).compactMap { after in
       let (without, with) = (cost.baseline.of(after.requests), cost.actual.of(after.requests))
@@ -150,9 +172,10 @@ enum CostWording {
           ? "\($0[keyPath: kind.count])/\($0.total)" : NumberFormat.percent($0.share(kind.count))
       }
       let phrase = Phrase("\(whose)\(word) \(figures[0]) → ") + Phrase(figures[1], style)
-      return (
-        phrase + .soft(note),
-        !isChanged ? .unclear : abs(after.share - before) < 0.05 ? .small : .large
+      return Pair(
+        kind: kind, phrase: phrase + .soft(note),
+        change: !isChanged ? .unclear : abs(after.share - before) < 0.05 ? .small : .large,
+        isGain: after.share < before
       )
     }
   }

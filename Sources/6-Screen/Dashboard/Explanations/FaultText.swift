@@ -201,5 +201,7 @@ extension FaultTimeline {
   var host: String? { if case .resize(let host, _) = action { host } else { action.host } }
 
   /// Such as ` until 00:20`. Empty while the fault is active.
-  var ending: String { endedAt.map { " until " + NumberFormat.clock(wholeSeconds: $0) } ?? "" }
+  func ending(in simulation: Simulation) -> String {
+    simulation.effectiveEnd(of: self).map { " until " + NumberFormat.clock(wholeSeconds: $0) } ?? ""
+  }
 }

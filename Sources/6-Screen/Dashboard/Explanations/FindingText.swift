@@ -50,12 +50,22 @@ struct FindingText {
     let brief = faults.isEmpty ? meaning : faults
     let now = mechanism(of: finding).map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? ""
     let start = faults.isEmpty || !now.isEmpty ? brief : meaning + " " + faults
-    return [start + now + queuing(of: finding) + lateness(in: row), brief + now, brief]
+    return [
+      start + now + queuing(of: finding) + fencing(behind: finding) + lateness(in: row),
+      brief + now, brief,
+    ]
   }
 
   private func summary(of finding: Diagnosis.Finding) -> String {
     // What keeps a group without a primary now says nothing about an earlier fault's requests.
     if finding.kind == .noLeader { return finding.summary(simulation.settings) }
+    // A request records only one of the replicas that rejected it.
+    if finding.kind == .overloaded, !finding.isHotKey, finding.faults.isEmpty,
+      finding.hosts.count > 1,
+      simulation.host(finding.hosts[0]).kind == .storage
+    {
+      return "more requests arrived at once than the replicas could queue"
+    }
     // The what-if runs may have shown that an overload is as bad without its hot key.
     let isCleared =
       finding.isHotKey && present.failures.contains { $0.hasSameCause(as: finding) && !$0.isHotKey }
@@ -74,10 +84,27 @@ struct FindingText {
   /// What the row "Why" would say about the cause if it had the room.
   private func mechanism(of finding: Diagnosis.Finding) -> String? {
     guard !hidesCause, let current = current(finding) else { return nil }
+    // A few requests can be left over from just before a repair.
+    let isRare = present.share(of: current) ?? 0 < Diagnosis.failingThreshold
+    guard !isRare || current.faults.allSatisfy(\.isActive) && current.share > 0.5 else {
+      return nil
+    }
     // The stranded writes have their own line.
     return CauseText(current, scene).mechanism.clauses.first {
       !simulation.strandedWritesClauses.contains($0)
     }
+  }
+
+  /// Dates the latest fencing that has ended. Its requests recorded only one of the missing voters.
+  private func fencing(behind finding: Diagnosis.Finding) -> String {
+    guard finding.kind == .noLeader, !hidesCause, scene.leaders.groups == 1,
+      let primary = simulation.leaderships.last,
+      let period = primary.pastFencings.last(where: { $0.upperBound - $0.lowerBound >= .seconds(1) }
+      ),
+      period.upperBound > diagnosis.start
+    else { return "" }
+    let times = [period.lowerBound, period.upperBound].map { NumberFormat.clock(wholeSeconds: $0) }
+    return " \(scene.name(primary.host)) was fenced from \(times[0]) to \(times[1])."
   }
 
   /// Says what else filled the queues, or what harmed the requests that didn't need the faulty host.
@@ -126,23 +153,35 @@ struct FindingText {
       return "Due to \(promotion.noun(simulation))."
     }
     let current = current(finding)
+    if let current, scene.isInherent(current) { return "This occurs without any fault, too." }
     let blamed = current.map(scene.faults(behind:)) ?? []
     let recorded = ([finding] + (row.late.map { [$0] } ?? [])).flatMap(diagnosis.recordedFaults)
       .filter { fault in
         // Replicas and caches that can be stale are so without any fault, which only adds to it.
         if [.replica, .cache].contains(finding.kind), blamed.isEmpty {
-          return fault.action.isPartition
+          return fault.action.isPartition || scene.hasDoubledStaleReads(fault)
+        }
+        if scene.wasHarmlessLoad(fault),
+          blamed.contains(where: { $0.action.record?.group == .load })
+        {
+          return false
         }
         // An ended fault may have mattered to the earlier requests.
-        return !fault.isActive || current.map { present.isCleared(fault, of: $0) } != true
+        guard fault.isActive, let current else { return true }
+        return !present.isCleared(fault, of: current) && !scene.isOutOfReach(fault, of: current)
       }
     let all = (recorded + lostVoters(of: finding) + blamed)
       .sorted { $0.at < $1.at }
     // Of a repeated fault, the last one says whether it has ended.
     let names = all.reversed().uniqued(by: name).reversed().map {
-      name(of: $0) + (scene.disruptions.map(name).contains(name(of: $0)) ? "" : $0.ending)
+      name(of: $0)
+        + (scene.disruptions.map(name).contains(name(of: $0)) ? "" : $0.ending(in: simulation))
     }
     guard !names.isEmpty else { return "" }
+    let explained = all.uniqued(by: \.number).reduce(0) { $0 + finding.count(dueTo: $1) }
+    if finding.occursWithoutFaults, 2 * explained < finding.count {
+      return "Some are due to \(names.listed)."
+    }
     let label = finding.occursWithoutFaults ? "Main fault" : "Fault"
     return "\(plural(names.count, label, label + "s")): \(names.joined(separator: "; "))."
   }

@@ -66,9 +66,13 @@ struct Headline {
     }
     let harms = harms
     if scene.isMeasuring {
-      guard let harm = harms.first, harm.kind == .failed, harm.share >= diagnosis.staleShare,
+      guard let harm = harms.max(by: { $0.share < $1.share }),
         scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
       else { return ["Measuring."] }
+      guard harm.kind == .failed else {
+        let verb = [.stale: "were stale", .waited: "waited"][harm.kind] ?? "failed or waited"
+        return [Phrase("Measuring. Before, \(harm.countedSubject) \(verb)."), "Measuring."]
+      }
       let isOneKind = harm.requests != nil && diagnosis.onlyAffected != nil
       let share = isOneKind ? harm.countedSubject : NumberFormat.percent(outcomes.share(\.failed))
       return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
@@ -109,6 +113,12 @@ struct Headline {
       let bare = harms[0].requests == nil ? NumberFormat.percent(harms[0].share) : subject
       return [wording(subject, isShort: false), wording(bare, isShort: true)]
     }
+    if scene.lesson == nil, harms.map(\.kind) == [.stale], scene.situation.isRepaired,
+      diagnosis.mainStaleReads.first?.kind == .replica,
+      simulation.lastEndedFault?.recovered ?? .zero > diagnosis.start
+    {
+      return [Phrase(harms[0].countedSubject + " were stale", kind.style) + "."]
+    }
     guard scene.lesson == nil, harms.allSatisfy({ $0.kind == kind }),
       let verb = [Harm.Kind.failed: "failed", .waited: "waited"][kind]
     else { return nil }
@@ -127,7 +137,12 @@ struct Headline {
     }
     let since = "since \(NumberFormat.clock(wholeSeconds: diagnosis.end))."
     if kind == .failed, diagnosis.isWorsening {
-      return past(", and far more \(since)") + past(", far more since.")
+      // A lower bound near the older share would hide the rise.
+      guard diagnosis.leastNewerFailures > first.share + 0.1 else {
+        return past(", and far more \(since)") + past(", far more since.")
+      }
+      let share = NumberFormat.percent(diagnosis.leastNewerFailures)
+      return past(", and at least \(share) \(since)") + past(", at least \(share) since.")
     }
     return diagnosis.isImproving ? past(", but far fewer \(since)") : nil
   }

@@ -31,6 +31,13 @@ struct HeadlineState {
       return ["Too few replicas"]
     }
     if !scene.isMeasuring, let wordings = withEndedFaults ?? ownBottleneck { return wordings }
+    if endedCauses.contains(where: {
+      $0.action.record?.group == .load && $0.endedAt == scene.unmeasuredChange
+    }),
+      let withEndedFaults
+    {
+      return withEndedFaults
+    }
     return faults.isEmpty ? withoutFaults : activeFaults
   }
 
@@ -74,7 +81,9 @@ struct HeadlineState {
     ]
   }
 
-  private var blamed: [FaultTimeline] { diagnosis.blamedFaults.map(simulation.continuation) }
+  private var blamed: [FaultTimeline] {
+    diagnosis.blamedFaults.map(simulation.continuation).uniqued(by: \.number)
+  }
 
   /// The faults that have ended, but are behind the present harm.
   private var endedCauses: [FaultTimeline] {

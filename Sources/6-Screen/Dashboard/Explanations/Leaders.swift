@@ -30,10 +30,6 @@ struct Leaders {
   /// The groups that have keys, counted from 0. All shards of the others have moved away.
   private(set) var groupsWithKeys: [Int] = []
 
-  /// How long a deposed leader is still shown as a leader after it steps down. Without this delay,
-  /// the period with two leaders would be too brief to see.
-  static let lingerTime = SimDuration.seconds(2)
-
   init(_ simulation: Simulation) {
     guard simulation.settings.storage.engine.record != nil else {
       (word, groups) = ("", 0)
@@ -53,7 +49,6 @@ struct Leaders {
           if server.state == .staleLeader { leads[server.host, default: Lead()].claims += 1 }
         }
       }
-      noteOverlaps(simulation)
       return
     }
     let all = simulation.replicaGroups
@@ -79,21 +74,6 @@ struct Leaders {
           leads[server.host, default: Lead()].addGroup(shards: counts[index] ?? 0)
         }
       }
-    }
-  }
-
-  /// Keeps showing a deposed leader as a leader for a short time. Otherwise the period with two
-  /// leaders would often be too brief to see.
-  private mutating func noteOverlaps(_ simulation: Simulation) {
-    let leaderships = simulation.leaderships
-    for leadership in leaderships {
-      guard let end = leadership.until, simulation.now - end < Self.lingerTime,
-        simulation.host(leadership.host).state == .up, leads[leadership.host]?.claims ?? 0 == 0,
-        leaderships.contains(where: {
-          $0.group == leadership.group && $0.term > leadership.term && $0.from < end
-        })
-      else { continue }
-      leads[leadership.host, default: Lead()].claims += 1
     }
   }
 

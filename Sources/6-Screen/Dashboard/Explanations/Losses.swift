@@ -12,7 +12,7 @@ enum Losses {
   }
 
   /// Wordings from long to short, such as `20 lost at the heal, 3 more in conflicts`. The shorter ones
-  /// leave out the smallest parts: `20 of 23 lost at the heal`. Empty if nothing is lost.
+  /// leave out the smallest parts: `23 lost (20 at the heal)`. Empty if nothing is lost.
   static func wordings(_ simulation: Simulation) -> [Phrase] {
     let lost = simulation.lostWrites
     let atHeals = lostAtHeals(simulation)
@@ -42,17 +42,16 @@ enum Losses {
           inclusion = " (\(NumberFormat.count(atHeals)) at the heal)"
         }
       }
-      let whole =
-        shown.reduce(0) { $0 + $1.count } < lost.count
-        ? " of \(NumberFormat.count(lost.count))" : ""
-      let parts =
-        others.prefix(last + 1)
-        + shown.enumerated().map { index, part in
-          let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
-          let note = part.cause == .conflict ? inclusion : ""
-          return
-            "\(NumberFormat.count(part.count))\(index == 0 ? whole + noun + " lost" : " more") \(when)\(note)"
-        }
+      let isWhole = shown.isEmpty || shown.reduce(0) { $0 + $1.count } >= lost.count
+      let counts = shown.enumerated().map { index, part in
+        let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
+        let verb = !isWhole ? "" : index == 0 ? noun + " lost" : " more"
+        return
+          "\(NumberFormat.count(part.count))\(verb) \(when)\(part.cause == .conflict ? inclusion : "")"
+      }
+      let total =
+        "\(NumberFormat.count(lost.count))\(noun) lost (\(counts.joined(separator: ", ")))"
+      let parts = others.prefix(last + 1) + (isWhole ? counts : [total])
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }
   }
@@ -87,7 +86,13 @@ enum Losses {
       // And the replicas of a wiped primary lose theirs only when they resync.
       let wipe = simulation.pastActions.last { $0.action.isWipe && $0.at <= write.at }?.at
       let crash = simulation.faults.last { $0.action.isCrash && $0.at <= write.at }?.at
-      let origin = cause == .failover ? promotion : cause == .wiped ? wipe ?? crash : nil
+      let origin: Instant? =
+        switch cause {
+        case .failover: promotion
+        case .wiped: wipe ?? crash
+        case .unsynced: crash
+        default: nil
+        }
       return NumberFormat.clock(wholeSeconds: origin ?? write.at)
     }.uniqued
     // Only the newest losses are kept, and the others may be those of an earlier crash or failover.

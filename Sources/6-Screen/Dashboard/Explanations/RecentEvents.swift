@@ -60,6 +60,12 @@ enum RecentEvents {
         return false
       }
     }
+    // A planned action that was refused has no row in panel 6.
+    if entry.kind == .plan {
+      return simulation.refusedActions.contains {
+        $0.at == entry.at && entry.text.hasSuffix($0.reason)
+      }
+    }
     return [.ring, .storage].contains(entry.kind)
       || entry.kind == .membership && simulation.settings.actsOnGossip
   }

@@ -51,6 +51,8 @@ struct ResilienceText {
       }
       let host = simulation.host(id)
       if host.state == .left || host.ringRole == .leaving, host.operationsPerSecond == 0 {
+        // A node that is still leaving goes on coordinating requests.
+        guard host.state == .left else { return [] }
         let state = host.kind == .storage ? "off the ring" : "out of service"
         return ["\(host.name) is \(state), so it gets no requests."]
       }
@@ -107,7 +109,10 @@ struct ResilienceText {
       needed < scene.replicationFactor, !isSlow, scene.blockingFaults.isEmpty
     else {
       let slow = "\(host.name) is slow and \(NumberFormat.percent(host.utilization)) busy"
-      return [slow + ", but responds within the timeout.", slow + "."]
+      let hasSpare =
+        host.kind == .storage && storage.engine == .leaderless && scene.needsOneReplica && !isSlow
+        && scene.replicationFactor > 1
+      return (hasSpare ? [slow + ", but a request needs only one replica."] : []) + [slow + "."]
     }
     let rule = "Requests wait only for the fastest \(needed) of \(scene.replicationFactor) replicas"
     return ["\(rule). \(busy).", rule + "."]

@@ -2,11 +2,12 @@ import ClusterSim
 import Studies
 
 extension Scene {
-  /// The faults behind a cause. The row "Why" and `w` name these, and no others.
+  /// The faults behind a cause. The row "Why" names these, and `w` adds those of earlier requests.
   ///
   /// A request records only one fault. If it runs into the dead primary n1, it knows nothing of the dead
   /// voter n2 that prevents the failover. So the faults that the what-if runs need count too.
   func faults(behind finding: Diagnosis.Finding) -> [FaultTimeline] {
+    guard !isInherent(finding) else { return [] }
     let crashes = disruptions.filter { $0.action.isCrash && $0.at < diagnosis.end }
     // Once most voters are dead, no other fault matters to a quorum.
     if finding.kind == .noQuorum, !leaders.groupsWithKeys.isEmpty {
@@ -19,26 +20,57 @@ extension Scene {
     // The fault of a node that has been removed since is over. A remark quotes that run instead.
     let runs = diagnosis.actions(behind: finding).filter {
       !$0.actions.contains(where: \.movesKeys)
+        && (finding.kind != .overloaded || WhatIfRuns(self)?.isChance($0.run) != true)
     }
     let needed = diagnosis.faults(of: runs, besides: recorded)
-    // Two faults that stand in for each other can each have a cause of their own.
+    // Two faults that stand in for each other can each have a cause of their own, unless both are
+    // dead replicas.
     let blocking = diagnosis.faults(
-      of: runs.filter { $0 != diagnosis.blame.joint }, besides: recorded
+      of: runs.filter {
+        $0 != diagnosis.blame.joint || finding.kind == .noQuorum && $0.actions.allSatisfy(\.isCrash)
+      }, besides: recorded
     )
     .filter { $0.isActive && isBlocking($0) }
     let accomplices: [FaultTimeline] =
       switch finding.kind {
+      case .noQuorum where settings.storage.engine == .leaderless:
+        // On a ring, every dead node is a replica of some keys.
+        blocking + crashes.filter { isBlocking($0) && addsFailures($0) }
       case .noQuorum, .noReplica, .noServer: blocking
       case .noLeader:
         blocking + decisive(crashes, for: finding)
       case .overloaded where !finding.isHotKey, .replica: needed
+      case .lostWrite: needed.filter(\.action.isPartition)
       default: []
       }
     let all = (recorded + accomplices).map(successor).uniqued(by: \.number)
+      .filter { !isOutOfReach($0, of: finding) }
     // A partition can take a dead replica away a second time. The crash then makes no difference, but
     // one of the two must be named.
     let mayOverlap = finding.kind.isLackOfReplicas && all.contains(where: \.action.isPartition)
     return mayOverlap ? diagnosis.faults(all, addingTo: finding) : all
+  }
+
+  /// Whether most of a cause's stale reads remain without any fault.
+  func isInherent(_ finding: Diagnosis.Finding) -> Bool {
+    guard finding.kind.isStale, let run = diagnosis.blame.withoutFaults else { return false }
+    return run.staleness?.kind == finding.kind
+      && diagnosis.blame.remainder(of: finding.measure, in: run) > 0.8
+  }
+
+  /// Whether clients without a server couldn't reach this dead one anyway.
+  func isOutOfReach(_ fault: FaultTimeline, of finding: Diagnosis.Finding) -> Bool {
+    guard finding.kind == .noServer, fault.action.isCrash,
+      let host = fault.host.flatMap(simulation.hostID)
+    else { return false }
+    return !simulation.clientHosts.enumerated().contains { location, client in
+      diagnosis.count(of: finding, in: location) > 0 && simulation.reachable(client, host)
+    }
+  }
+
+  private func addsFailures(_ fault: FaultTimeline) -> Bool {
+    guard let run = diagnosis.blame.omission(of: fault)?.run else { return false }
+    return diagnosis.blame.remainder(of: .failedOrWaited(nil), in: run) < 0.95
   }
 
   /// The fault that has taken this one's place, such as the crash of the node that it had isolated.
@@ -50,8 +82,8 @@ extension Scene {
     return crash ?? simulation.continuation(of: fault)
   }
 
-  /// The crashes of the leaders that the requests tried to reach, perhaps across a partition, and those
-  /// that leave no majority to replace them.
+  /// The crashes of the leaders that the requests tried to reach, perhaps across a partition, and the
+  /// faults that leave no majority to replace them.
   private func decisive(_ crashes: [FaultTimeline], for finding: Diagnosis.Finding)
     -> [FaultTimeline]
   {
@@ -59,7 +91,10 @@ extension Scene {
       Succession(ofGroup: $0, self) == .blocked(.noMajority)
     }
     return crashes.filter { finding.hosts.map(name).contains($0.host!) }
-      + blocked.flatMap { crashesOfMajority(of: promises.rules(ofGroup: $0), among: crashes) }
+      + blocked.flatMap { group in
+        let dead = crashesOfMajority(of: promises.rules(ofGroup: group), among: crashes)
+        return dead.isEmpty ? blockingFaults.filter(\.action.isPartition) : dead
+      }
   }
 
   /// The groups with keys that one of these hosts leads or has led, or all if there are no hosts.

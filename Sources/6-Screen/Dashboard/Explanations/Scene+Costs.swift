@@ -3,21 +3,44 @@ import Studies
 
 // Judges the measured costs of actions against the causes that the requests recorded.
 extension Scene {
+  private func cost(of fault: FaultTimeline) -> ActionCost? {
+    counterfactuals.costs.first { $0.at == fault.at && $0.actions.contains(fault.action) }
+  }
+
+  func hasDoubledStaleReads(_ fault: FaultTimeline) -> Bool {
+    guard let cost = cost(of: fault), let share = cost.actual.staleShare else { return false }
+    return share > max(0.01, 2 * (cost.baseline.staleShare ?? 0))
+  }
+
+  /// Whether this is a burst or a hot key that harmed no request until the next action.
+  func wasHarmlessLoad(_ fault: FaultTimeline) -> Bool {
+    guard fault.action.record?.group == .load, let cost = cost(of: fault) else { return false }
+    return cost.actual.total > 0 && cost.actual.unserved + cost.actual.late + cost.actual.stale == 0
+  }
+
   /// Whether the two shares of a cost differ, and that may be chance.
   func isNoisy(_ cost: ActionCost) -> Bool {
-    let own = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }.map(
-      \.number)
+    let own = simulation.faults(begunBy: cost).map(\.number)
     let met = simulation.share(ofHarmIn: cost.period) { $0.fault.map(own.contains) == true }
-    let (without, with) = (cost.baseline.share(\.unserved), cost.actual.share(\.unserved))
+    let harmed = Harm.Kind.failedOrWaited.count
+    let (without, with) = (cost.baseline.share(harmed), cost.actual.share(harmed))
     // Requests that ran into the action's own fault are no chance.
     let isExplained = with > without && 2 * met * with > with - without
-    return !isExplained && cost.actual.isWithinNoise(of: cost.baseline)
-      && simulation.isNoisy(
-        in: cost.period, besides: simulation.faults.filter { $0.at >= cost.at })
+    guard !isExplained, cost.actual.isWithinNoise(of: cost.baseline) else { return false }
+    // The baseline's causes are not kept, and the real run may be in a lull.
+    let isLull =
+      with < without && cost.actions[0].degradation != nil
+      && disruptions.contains { $0.at < cost.at && simulation.isErratic($0) }
+    return isLull
+      || simulation.isNoisy(in: cost.period, besides: simulation.faults.filter { $0.at >= cost.at })
   }
 }
 
 extension Simulation {
+  func faults(begunBy cost: ActionCost) -> [FaultTimeline] {
+    faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
+  }
+
   /// Whether two runs that both have this fault differ by chance. The stalls of packet loss come and go
   /// for seconds at a time. So do those of a gray node that now and then gets the one fetch that many
   /// cache misses share.
@@ -40,7 +63,7 @@ extension Simulation {
 
   /// Whether any request has recorded this action's fault as its cause.
   func haveRequestsMet(_ cost: ActionCost) -> Bool {
-    let own = faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }.map(\.number)
+    let own = faults(begunBy: cost).map(\.number)
     return metrics.outcomes.totalCauses.contains { $0.cause.fault.map(own.contains) == true }
   }
 
@@ -56,7 +79,8 @@ extension Outcomes {
   /// Whether two runs differ visibly, but by no more than packet loss can make them. Only stalls can
   /// hold up most requests by chance.
   func isWithinNoise(of other: Outcomes) -> Bool {
-    let difference = abs(share(\.unserved) - other.share(\.unserved))
+    let harmed = Harm.Kind.failedOrWaited.count
+    let difference = abs(share(harmed) - other.share(harmed))
     return difference >= Diagnosis.failingThreshold
       && (difference < 0.5 || waited + other.waited > 0)
   }

@@ -101,7 +101,7 @@ extension Scene {
   var unmeasuredChange: Instant? {
     guard !hidesCause, lesson?.stage != .concluding else { return nil }
     // Caches refill gradually, so nothing changes at the moment when that counts as done.
-    // And when extra load ends, or the fault of a host that no request needs, the other faults go on
+    // And when a harmless load ends, or the fault of a host that no request needs, the other faults go on
     // doing what they did.
     let last = simulation.lastEndedFault?.endedAt
     let ended = simulation.faults.first {
@@ -109,7 +109,10 @@ extension Scene {
       let host = $0.host.flatMap(simulation.hostID).map(simulation.host)
       let isAside =
         host?.state == .left || host?.kind == .tier && OtherServerPanel.tier(simulation) != nil
-      let isMinor = ($0.action.record?.group == .load || isAside) && !disruptions.isEmpty
+      let isHarmlessLoad =
+        $0.action.record?.group == .load
+        && !diagnosis.blamedFaults.map(\.number).contains($0.number)
+      let isMinor = (isHarmlessLoad || isAside) && !disruptions.isEmpty
       return !isMinor && !$0.action.isColdCache
     }?.endedAt
     let begun = disruptions.last { simulation.fault(repeatedBy: $0) == nil }?.at

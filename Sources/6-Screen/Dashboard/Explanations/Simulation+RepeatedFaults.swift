@@ -28,6 +28,16 @@ extension Simulation {
     return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
   }
 
+  /// When a fault stopped having an effect. A degradation outlasts a kill, but shows again only if the
+  /// host restarts first.
+  func effectiveEnd(of fault: FaultTimeline) -> Instant? {
+    guard let end = fault.endedAt, fault.action.degradation != nil else { return fault.endedAt }
+    return faults.first {
+      $0.action.isCrash && $0.host == fault.host && (fault.at...end).contains($0.at)
+        && $0.endedAt ?? now >= end
+    }?.at ?? end
+  }
+
   /// When the scenario would have caused this crash anyway, if that time has come while it lasted. The
   /// run without the user's kill then has the crash too.
   func plannedTime(of crash: FaultTimeline) -> Instant? {
@@ -45,10 +55,13 @@ extension Simulation {
     }
   }
 
-  /// The active fault that replaced or repeats this one, or else the fault itself. A burst that a new
+  /// The last fault that replaced or repeats this one, or else the fault itself. A burst that a new
   /// burst has replaced, or a node that is slow again, must not be described as over.
   func continuation(of fault: FaultTimeline) -> FaultTimeline {
-    activeFaultTimelines.first {
+    if let next = faults.first(where: { load(replacedBy: $0)?.number == fault.number }) {
+      return continuation(of: next)
+    }
+    return activeFaultTimelines.first {
       ($0.at == fault.endedAt || !fault.isActive && fault.action.degradation != nil)
         && $0.action.verb == fault.action.verb && $0.host == fault.host
     } ?? fault

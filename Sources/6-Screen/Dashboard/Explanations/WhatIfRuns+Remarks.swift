@@ -8,6 +8,7 @@ extension WhatIfRuns {
   /// Empty if they deserve it.
   func remark(on main: Diagnosis.Finding) -> [String] {
     let measure: Blame.Measure = main.kind.isStale ? .stale : .failedOrWaited(nil)
+    guard measure.harm(in: diagnosis.outcomes).count >= Self.fewestRequests else { return [] }
     let own = faultless.flatMap { remains(measure, in: $0.run) ? $0 : nil }
     let isMostlyOwn = own.map { blame.remainder(of: measure, in: $0.run) > 0.7 } == true
     let other = aggravation(of: main, measure).map(named)
@@ -75,7 +76,14 @@ extension WhatIfRuns {
       guard let faultless, remains(.slow, in: faultless.run) else { return nil }
       return (nil, sentence(faultless))
     }
-    return (scene.disruptions.last { main.faults.contains($0.number) }, sentence(named(main)))
+    let second = needed.first { $0 != main && !$0.faults.isEmpty && !remains(.slow, in: $0.run) }
+      .map {
+        " \(named($0).name.capitalizedFirst): \(NumberFormat.percent($0.run.outcomes.share(\.slow)))."
+      }
+    return (
+      scene.disruptions.last { main.faults.contains($0.number) },
+      sentence(named(main)) + (second ?? "")
+    )
   }
 
   /// Such as `Without kill n1, 9% of requests fail: no quorum.`, from long to short. The run's main

@@ -18,6 +18,12 @@ struct WhatIfRuns {
   /// From this part of the present harm on, what remains in another run is worth explaining.
   private static let largePart = 0.3
 
+  /// With fewer harmed requests, the runs differ mostly by chance.
+  static let fewestRequests = 5
+
+  /// With fewer reads, a stale share of 10% can halve by chance.
+  private static let fewestSteadyReads = 200
+
   /// Nil unless the what-if runs are about the requests that the dashboard describes.
   init?(_ scene: Scene) {
     let blame = scene.diagnosis.blame
@@ -29,7 +35,9 @@ struct WhatIfRuns {
   /// The runs without each fault that the requests had or ran into, without the changes that matter, without
   /// faults that stand in for each other, and without any fault.
   var notable: [Named] {
-    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
+    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap {
+      $0.faults + scene.faults(behind: $0)
+    }.map(\.number)
     let current = simulation.faultsAndRestarts.filter { $0.endedAt ?? scene.now > diagnosis.start }
       .map(\.number)
     let single = blame.omissions.filter { omission in
@@ -39,7 +47,7 @@ struct WhatIfRuns {
     }
     let joint = blame.joint.flatMap { joint -> Named? in
       let isNeeded = diagnosis.measures.contains { blame.isNeeded(joint, for: $0) }
-      return isNeeded && joint.run != blame.withoutFaults && parts(of: joint).count <= 3
+      return isNeeded && !omitsEveryFault(joint) && parts(of: joint).count <= 3
         ? named(joint) : nil
     }
     let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
@@ -61,14 +69,19 @@ struct WhatIfRuns {
     }
   }
 
-  /// The run without the active fault that does the most harm, if omitting `latest` changes little.
+  /// The run without the active fault that does the most harm, or else without any, if omitting
+  /// `latest` helps little.
   func cure(insteadOfOmitting latest: FaultTimeline?) -> Named? {
     guard let measure = diagnosis.measures.first else { return nil }
-    let helpful = blame.omissions.filter { omission in
+    // A read that fails is not stale, which is no gain.
+    let candidates = blame.omissions.filter {
+      $0.run.outcomes.share(\.unserved) < diagnosis.outcomes.share(\.unserved) + 0.05
+    }
+    let helpful = candidates.filter { omission in
       isActive(omission) && diagnosis.measures.contains { matters(omission, for: $0) }
     }
-    if let own = latest.flatMap(blame.omission),
-      diagnosis.measures.contains(where: { abs(1 - blame.remainder(of: $0, in: own.run)) > 0.1 })
+    if let own = latest.flatMap(blame.omission), candidates.contains(own),
+      diagnosis.measures.contains(where: { blame.remainder(of: $0, in: own.run) < 0.9 })
     {
       return nil
     }
@@ -77,12 +90,21 @@ struct WhatIfRuns {
       Int(10 * blame.remainder(of: measure, in: omission.run))
     }
     return helpful.min { harm($0) < harm($1) }.map(named)
+      ?? faultless.flatMap {
+        simulation.faults.count > 1 && !remains(measure, in: $0.run) ? $0 : nil
+      }
   }
 
   // MARK: Verdicts
 
   func isActive(_ omission: Blame.Omission) -> Bool {
     scene.disruptions.contains { omission.faults.contains($0.number) }
+  }
+
+  private func hasJustEnded(_ omission: Blame.Omission) -> Bool {
+    simulation.faults.contains {
+      omission.faults.contains($0.number) && $0.endedAt ?? .zero > diagnosis.start - .seconds(5)
+    }
   }
 
   /// Whether the omitted fault degraded a host that has been killed since.
@@ -95,6 +117,11 @@ struct WhatIfRuns {
     }
   }
 
+  private func omitsEveryFault(_ omission: Blame.Omission) -> Bool {
+    omission.run == blame.withoutFaults
+      && blame.omissions.flatMap(\.faults).allSatisfy(omission.faults.contains)
+  }
+
   /// The single omissions that a joint one consists of.
   func parts(of joint: Blame.Omission) -> [Blame.Omission] {
     blame.omissions.filter { $0.actions.allSatisfy(joint.actions.contains) }
@@ -102,7 +129,7 @@ struct WhatIfRuns {
 
   /// Whether two runs can differ widely by chance. The real run may be in a lull of such a fault.
   func isNoisy(_ measure: Blame.Measure) -> Bool {
-    guard measure != .stale else { return false }
+    guard measure != .stale else { return diagnosis.outcomes[.read].total < Self.fewestSteadyReads }
     let isLull =
       scene.disruptions.contains(where: simulation.isErratic)
       && blame.omissions.contains { blame.remainder(of: measure, in: $0.run) > 2 }
@@ -134,11 +161,12 @@ struct WhatIfRuns {
   }
 
   /// An ended fault must account for most of the harm, because omitting anything changes a run a little.
-  /// Under packet loss, even that can be chance.
+  /// Under packet loss, or for slow requests long after it, even that can be chance.
   func matters(_ omission: Blame.Omission, for measure: Blame.Measure) -> Bool {
     blame.isNeeded(omission, for: measure) && !isChance(omission.run)
-      && (isActive(omission) || omission.faults.isEmpty
-        || blame.remainder(of: measure, in: omission.run) < 0.4 && !isNoisy(measure))
+      && (isActive(omission) && !isOnDeadHost(omission) || omission.faults.isEmpty
+        || blame.remainder(of: measure, in: omission.run) < 0.4 && !isNoisy(measure)
+          && (measure != .slow || hasJustEnded(omission)))
   }
 
   func remains(_ measure: Blame.Measure, in run: Blame.Run) -> Bool {

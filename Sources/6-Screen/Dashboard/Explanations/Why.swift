@@ -26,7 +26,8 @@ struct Why {
 
   /// How many causes would get a line of their own if there were room.
   var causeCount: Int {
-    scene.isMeasuring ? 1 : groups.joined().count + Self.failedQueries(simulation).count
+    scene.isMeasuring
+      ? min(2, groups.joined().count) : groups.joined().count + Self.failedQueries(simulation).count
   }
 
   /// What newer requests or the what-if runs add to the main cause, in wordings from long to short.
@@ -68,22 +69,31 @@ struct Why {
   func lines(width: Int, rows: Int, withRemark: Bool = true) -> [Phrase] {
     guard !scene.hidesCause, rows > 0 else { return [] }
     guard !scene.isMeasuring else {
-      return [beforeTheChange].filter { !$0.isEmpty }.map { .longest($0, within: width) }
+      return beforeTheChange(width: width, rows: rows)
     }
     let groups = groups
     let all = Array(groups.joined())
     guard all.isEmpty else {
-      let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]
+      // The last line takes the causes that are left, unless each harm can have one.
+      let own = all.prefix(min(all.count, rows) - 1)
+      let split =
+        groups.count == rows ? groups : own.map { [$0] } + [Array(all.dropFirst(own.count))]
       let queries = Self.failedQueries(simulation).filter { _ in diagnosis.isDisrupted }
       // Far more queries fail than the headline's requests, so they keep a place in the last line.
       let isFull = split.count == rows && !queries.isEmpty
       let brief = isFull ? " " + Self.failedQueries(simulation, isBrief: true)[0] : ""
-      let lines = split.indices.map { index in
+      var lines = split.indices.map { index in
         line(
           split[index], width: width, remark: index == 0 && withRemark ? remark : [],
           adding: index == split.count - 1 ? brief : "")
       }
-      return lines + (isFull ? [] : queries)
+      guard lines.count + queries.count < rows,
+        let index = split.firstIndex(where: {
+          $0.count == 1 && twoLines($0[0], width: width) != nil
+        })
+      else { return lines + (isFull ? [] : queries) }
+      lines.replaceSubrange(index...index, with: twoLines(split[index][0], width: width)!)
+      return lines + queries
     }
     if let newestFailure {
       let queued = Phrase.strong("Full queues") + ", with or without the latest fault."
@@ -93,40 +103,58 @@ struct Why {
     if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
       return [line([rare], width: width)]
     }
+    // Panel 1 also shows stale reads that are too rare for the headline.
+    if backlog == nil, lostWrites == nil, !diagnosis.isSlow, diagnosis.staleShare >= 0.015,
+      let rare = diagnosis.staleReads.first,
+      scene.disruptions.contains(where: scene.hasDoubledStaleReads)
+    {
+      return [line([rare], width: width)]
+    }
     let wordings = backlog ?? lostWrites ?? ResilienceText(scene).wordings
     return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
   }
 
-  /// While the headline is measuring amid other faults, says what harmed the requests before. The
-  /// wordings go from long to short.
-  private var beforeTheChange: [Phrase] {
+  /// While the headline is measuring amid other faults, says what harmed the requests before.
+  private func beforeTheChange(width: Int, rows: Int) -> [Phrase] {
     let (failures, stale) = (scene.failuresBeforeTheChange, diagnosis.mainStaleReads)
     let causes = groups.first?[0].kind.isStale == true ? stale + failures : failures + stale
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
-    func sentence(_ causes: [Diagnosis.Finding], namesFaults: Bool) -> Phrase {
-      let parts = causes.map { cause in
-        let faults = scene.faults(behind: cause).filter { $0.at < change }
+    // No row shows the end of a load.
+    let load = simulation.faults.last {
+      $0.action.record?.group == .load && simulation.continuation(of: $0).endedAt == change
+    }
+    let event = load.map { $0.action.definiteNoun(simulation) + " ended at " } ?? ""
+    let start = Phrase("Before \(event)\(NumberFormat.clock(wholeSeconds: change)): ")
+    func list(_ causes: some Sequence<Diagnosis.Finding>, namesFaults: Bool = true) -> Phrase {
+      causes.map { cause in
+        let faults = scene.faults(behind: cause).filter {
+          $0.at < change && $0.number != load?.number
+        }
         let notes =
           (cause.kind.isStale ? ["stale reads"] : [])
           + (namesFaults && !faults.isEmpty ? [FaultText.brief(faults)] : [])
         return Phrase.strong(cause.title(simulation))
           + Phrase(notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))")
-      }
-      return Phrase("Before \(NumberFormat.clock(wholeSeconds: change)): ") + parts.joined(", ")
-        + "."
+      }.joined(", ")
     }
-    return [causes, [causes[0]]].flatMap { shown in
-      [true, false].map { sentence(shown, namesFaults: $0) }
+    let first = causes.prefix(1)
+    var layouts = [[start + list(causes) + "."]]
+    if rows > 1, causes.count > 1 {
+      layouts.append([start + list(first) + ",", list(causes.dropFirst()) + "."])
     }
+    layouts += [list(causes, namesFaults: false), list(first), list(first, namesFaults: false)].map
+    { [start + $0 + "."] }
+    return layouts.first { $0.allSatisfy { $0.columns <= width } } ?? layouts.last!
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
   static func failedQueries(_ simulation: Simulation, isBrief: Bool = false) -> [Phrase] {
     let (failed, total) = simulation.latestQueries
     guard failed > 0 else { return [] }
-    let count = Phrase.strong("\(failed) of the last \(counted(total, "query", "queries")) failed")
+    let count = Phrase.strong(
+      "\(failed) of the last \(counted(total, "finished query", "finished queries")) failed")
     return [count + (isBrief ? "." : ": each needs all of its reads.")]
   }
 
@@ -155,22 +183,39 @@ struct Why {
     }
     let text = CauseText(first, scene)
     // The headline names a lone fault.
-    let details = text.details + (simulation.faults.count > 1 ? text.faultsOnly : [])
+    let faultsOnly = simulation.faults.count > 1 ? text.faultsOnly : []
     let joint = sentences(text.details).flatMap { wording -> [Phrase] in
       remark.map { wording + " " + $0 }
     }
     // What the run would have anyway matters more than the details of a cause that no heal would end.
-    let bare = first.faults.isEmpty ? remark.map { title + "." + endings.last! + " " + $0 } : []
+    let bare =
+      first.faults.isEmpty && !first.kind.isLackOfReplicas
+      ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")
-    let alone =
-      findings.count > 1 && !hasBothHarms
-      ? details.map { title + ": \($0)." + sentence + more } : []
+    func explaining(_ details: [String]) -> [Phrase] {
+      let alone = findings.count > 1 && !hasBothHarms ? details : []
+      return sentences(details).map { $0 + sentence }
+        + alone.map { title + ": \($0)." + sentence + more }
+    }
     let all =
-      (joint + bare + sentences(details)).map { $0 + sentence } + alone
+      (joint + bare).map { $0 + sentence } + explaining(text.details) + explaining(faultsOnly)
       + endings.map { title + "." + $0 + sentence }
     return all.first { $0.columns <= width } ?? .strong(titles + ".") + sentence
+  }
+
+  /// A cause with its faults, and its mechanism below. Nil if one line has room for both.
+  private func twoLines(_ finding: Diagnosis.Finding, width: Int) -> [Phrase]? {
+    let text = CauseText(finding, scene)
+    func titled(_ details: [String]) -> Phrase? {
+      details.map { .strong(finding.title(simulation)) + ": \($0)." }.first { $0.columns <= width }
+    }
+    guard titled(text.details) == nil,
+      let clause = text.mechanism.clauses.first(where: { $0.columns + 3 <= width }),
+      let faults = text.faultsOnly.first(where: { titled([$0]) != nil })
+    else { return nil }
+    return [.strong(finding.title(simulation)) + ": \(faults);", Phrase("  \(clause).")]
   }
 
   /// Explains the requests that began before the diagnosed ones, and still wait.

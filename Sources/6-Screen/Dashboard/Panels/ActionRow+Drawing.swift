@@ -10,10 +10,14 @@ extension ActionRows.Row {
     let start = .soft(NumberFormat.clock(wholeSeconds: at) + "  ") + mark + " "
     // The label gives way to the first detail, and to a second share if that then fits.
     let room = canvas.width - start.columns - 4
+    let showsEnd = remark != nil && max(label.columns, 24) + details.joined("   ").columns <= room
+    let ending: Phrase = hasEnded && !showsEnd ? .soft(", ended") : ""
+    let label = label + ending
+    let short = Phrase.strong(short) + ending
     let both = Array(costs.prefix(2)).joined("   ").columns
     let needed = max(details.first?.columns ?? 0, short.columns + both <= room ? both : 0)
     let fits = label.columns + needed <= room
-    let end = canvas.phrase(1, y, start + (fits ? label : .strong(short)), end: canvas.width - 1)
+    let end = canvas.phrase(1, y, start + (fits ? label : short), end: canvas.width - 1)
     // Start the details in the same column in every row, if there is room.
     let wanted = max(needed, Array(costs.prefix(3)).joined("   ").columns)
     let aligned = min(

@@ -88,6 +88,7 @@ enum CachePanel: Panel {
       let ratio =
         quoted.map { NumberFormat.percent($0) }
         ?? NumberFormat.percent(hitRatio(in: location, scene), decimals: 0)
+      let name = scene.simulation.locationNames == ["here"] ? "hits" : name
       let phrase =
         Phrase.strong(isSelected ? "▸" : " ") + .bold(scene.short(name, 8), .location(location))
         + .strong(" " + ratio)

@@ -43,11 +43,11 @@ enum CostPanel: Panel {
           ? "CAP trade-off" : "What it cost"
       let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
       let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
-      var shown = rows
+      let shown: [ActionRows.Row]
       if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
         canvas.height >= 6
       {
-        drawRecovery(rows, scene, &canvas, hasMessage: message != nil)
+        shown = drawRecovery(rows, scene, &canvas, hasMessage: message != nil)
       } else {
         shown = drawExplanation(
           rows, scene, &canvas, isCrowded: isCrowded, hasMessage: message != nil)
@@ -101,7 +101,7 @@ enum CostPanel: Panel {
   /// the footer rather than displace the cost of an action.
   static func message(_ scene: Scene, height: Int) -> Message? {
     guard scene.state.line == nil, let message = scene.state.message else { return nil }
-    return height <= 5 && message.until != nil && !scene.simulation.faults.isEmpty ? nil : message
+    return height <= 6 && message.until != nil && !scene.simulation.faults.isEmpty ? nil : message
   }
 
   /// Draws the title with the run's losses, and with those of the other notes that fit.
@@ -141,7 +141,11 @@ enum CostPanel: Panel {
     hasMessage: Bool
   ) -> [ActionRows.Row] {
     let height = canvas.height - (hasMessage ? 2 : 1)
-    let bars = canvas.height >= 5 && !isCrowded ? scene.choice : nil
+    // A slow request is as fresh as a quick one, so the two bars would be alike.
+    let areAlike =
+      scene.diagnosis.measures == [.slow] && scene.choice?.key == nil
+      && scene.choice?.isAlternativeIdentical == true
+    let bars = canvas.height >= 5 && !isCrowded && !areAlike ? scene.choice : nil
     let isTight = height - (bars?.height ?? 0) < 2
     let needsWhy =
       !scene.isMeasuring && (scene.diagnosis.affectsClients || scene.diagnosis.hasBacklog)
@@ -151,7 +155,7 @@ enum CostPanel: Panel {
     let wanted = count(of: rows, from: isComplex ? .past : .inEffect)
     // The remark gets a line of its own if that displaces no action that matters.
     let width = canvas.width - whyColumn(canvas) - 1
-    let hasSpareRow = free >= wanted + whyCount(scene)
+    let hasSpareRow = free >= count(of: rows, from: .inEffect) + whyCount(scene)
     let remark =
       hasSpareRow ? Array(Why(scene).remark.filter { $0.columns <= width }.prefix(1)) : []
     free -= remark.count
@@ -165,6 +169,22 @@ enum CostPanel: Panel {
     let older = max(0, min(rows.count - 1, bars == nil ? free : min(free, max(3, wanted))))
     free -= older
     var y = 1
+    let shown = mostTelling(rows, count: 1 + older, scene)
+    for row in shown {
+      row.draw(&canvas, y)
+      y += 1
+    }
+    drawWhy(why + remark, &canvas, y)
+    y += why.count + remark.count + (free > 0 ? 1 : 0)
+    bars?.draw(&canvas, y)
+    draw(keys, &canvas, min(height, y + (bars.map { $0.height + 1 } ?? 0)))
+    return shown
+  }
+
+  /// Chooses the rows for a panel that has no room for all, and keeps their order.
+  private static func mostTelling(_ rows: [ActionRows.Row], count: Int, _ scene: Scene)
+    -> [ActionRows.Row]
+  {
     let latest = rows.indices.filter { rows[$0].at == rows[0].at }
     // Harms count in tenths, so that similar rows don't trade places by chance.
     let ranks = rows.map {
@@ -183,33 +203,27 @@ enum CostPanel: Panel {
       let isIdle = isKnown && row.relevance < .costly && abs(row.addedHarm) < 0.02
       return !(isIdle && (isPlanned || scene.now - row.at >= .seconds(4)))
     }
+    let blamed = ranked.filter { rows[$0].relevance == .blamed }
     let harmful = ranked.filter { rows[$0].relevance >= .costly }
     let described = latest.filter { !rows[$0].costs.isEmpty || rows[$0].effect != nil }
-    let shown = (newest + harmful + described + ranked).uniqued.prefix(1 + older).sorted().map {
+    let first = [newest.first, blamed.first].compactMap { $0 }
+    return (first + newest + harmful + described + ranked).uniqued.prefix(count).sorted().map {
       rows[$0]
     }
-    for row in shown {
-      row.draw(&canvas, y)
-      y += 1
-    }
-    drawWhy(why + remark, &canvas, y)
-    y += why.count + remark.count + (free > 0 ? 1 : 0)
-    bars?.draw(&canvas, y)
-    draw(keys, &canvas, min(height, y + (bars.map { $0.height + 1 } ?? 0)))
-    return shown
   }
 
   /// Draws a chart of the replicas converging after a fault. A line below the chart explains any
-  /// remaining failures or stale reads.
+  /// remaining failures or stale reads. Returns the rows that fit.
   private static func drawRecovery(
     _ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, hasMessage: Bool
-  ) {
+  ) -> [ActionRows.Row] {
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: 1)
-    RecoveryView.draw(scene, rows, &canvas)
-    guard !why.isEmpty else { return }
     let y = canvas.height - (canvas.height >= 8 || hasMessage ? 2 : 1)
+    let shown = RecoveryView.draw(scene, rows, above: why.isEmpty ? canvas.height : y, &canvas)
+    guard !why.isEmpty else { return shown }
     canvas.cover(y: y)
     drawWhy(why, &canvas, y)
+    return shown
   }
 
   private static func drawWhy(_ lines: [Phrase], _ canvas: inout Canvas, _ y: Int) {

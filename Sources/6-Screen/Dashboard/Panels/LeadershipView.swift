@@ -67,7 +67,10 @@ enum LeadershipView {
         // Leaders that come and go within a column must not look like one that lasts.
         let length = end(of: leadership, scene).map { ($0 - leadership.from).seconds }
         let isBrief = length ?? .infinity < OutcomeChart.span / Double(width)
-        for x in from..<max(from + 1, to) where x < width {
+        let fenced = leadership.pastFencings.flatMap {
+          column($0.lowerBound)..<column($0.upperBound)
+        }
+        for x in from..<max(from + 1, to) where x < width && !fenced.contains(x) {
           canvas.put(left + x, y, isBrief ? "╸" : "━", color)
         }
       }
@@ -118,9 +121,7 @@ enum LeadershipView {
     let isFenced = groups[end.group]!.contains { $0.until == nil && $0.fencedAt != nil }
     let text = (isFenced ? "fenced" : "no " + scene.leaders.word) + " for " + length
     // The time counts from the fencing, which can be long before the crash.
-    if scene.leaders.groups == 1, !isFenced, let last = groups[end.group]!.last,
-      last.fencedAt != nil
-    {
+    if !isFenced, let last = groups[end.group]!.last, last.fencedAt != nil {
       return ["\(scene.name(last.host)) was fenced \(length) ago", "fenced \(length) ago"]
     }
     guard scene.leaders.groups > 1 else { return [text] }
@@ -130,7 +131,8 @@ enum LeadershipView {
     return [text, brief].map { "group \(end.group): " + $0 }
   }
 
-  /// Names the longest time that passed between two leaders of a group after a fault.
+  /// Names the longest time that passed between two leaders of a group after a fault, or in which one was
+  /// fenced.
   private static func longestGap(_ leaderships: [Leadership], _ scene: Scene) -> [String]? {
     var longest = SimDuration.zero
     for leadership in leaderships {
@@ -140,6 +142,10 @@ enum LeadershipView {
           && leadership.from <= $0.endedAt ?? scene.now
       }
       if isApart { return nil }
+      for fencing in leadership.pastFencings
+      where fencing.lowerBound > scene.simulation.faults.first?.at ?? scene.now {
+        longest = max(longest, fencing.upperBound - fencing.lowerBound)
+      }
       guard let fault = scene.simulation.faults.last(where: { $0.at <= leadership.from }),
         let previous = leaderships.last(where: {
           $0.group == leadership.group && $0.from < leadership.from

@@ -93,7 +93,7 @@ enum NodeMark {
       guard scene.contacts[node.id.index] != nil else { return .soft("· no replica") }
       // A leader without a majority still has its followers.
       let follows = scene.raftGroups.contains { group in
-        group.servers.contains { $0.host == node.id }
+        group.servers.contains { $0.host == node.id && $0.state != .candidate }
           && group.leader.map { scene.simulation.reachable($0, node.id) } == true
       }
       return .soft(follows ? "· follower" : "· no leader")
@@ -101,7 +101,7 @@ enum NodeMark {
   }
 
   /// The verb of an active fault on this node's own links, such as `lossy`.
-  private static func linkFault(of node: HostView, _ scene: Scene) -> String? {
+  static func linkFault(of node: HostView, _ scene: Scene) -> String? {
     guard !scene.hidesCause else { return nil }
     return scene.simulation.activeFaultTimelines.last {
       $0.action.host == node.name && $0.action.record?.group == .network && !$0.action.isPartition

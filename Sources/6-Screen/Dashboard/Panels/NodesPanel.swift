@@ -216,7 +216,11 @@ enum NodesPanel: Panel {
     {
       return .longest([name + .soft(" no clients"), name], within: width)
     }
-    guard requests.total > 0, !scene.isMeasuring else { return name }
+    // A failover during a partition can swap the sides' shares.
+    let hasFailedOver =
+      scene.lesson == nil && scene.situation.isPartitioned && scene.leaders.groups == 1
+      && scene.simulation.leaderships.last?.from ?? .zero > scene.diagnosis.end
+    guard requests.total > 0, !scene.isMeasuring, !hasFailedOver else { return name }
     // Late requests count as available, which would contradict a headline that reports them.
     let all = scene.diagnosis.outcomes.of(kind)
     // And waiting ones are no outage while older ones succeed.
@@ -251,7 +255,8 @@ enum NodesPanel: Panel {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
       let isServed = ClientsPanel.style(availability: availability) == nil
       // Beside a neighbor's stale share, a share of successes would read like a smaller harm.
-      let verb = requests.failed > requests.waited ? "fail" : "wait"
+      let isMixed = 20 * min(requests.failed, requests.waited) > requests.failed + requests.waited
+      let verb = isMixed ? "fail/wait" : requests.failed > requests.waited ? "fail" : "wait"
       let harm = Phrase(" \(NumberFormat.percent(1 - availability)) \(verb)", style)
       // And "67% ok, 32% stale" would read like two parts of a whole.
       let firsts = (fits ? figures : []) + (isServed ? [] : [kind == nil ? harm : shortest])
@@ -266,7 +271,10 @@ enum NodesPanel: Panel {
     // The name gives way to the word, because neighbors may show different shares.
     let initials = Phrase.bold(
       name.text.prefix(max(2, width - shortest.columns - 1)) + "…", .location(location))
-    let options = (figures + [shortest]).map { name + $0 } + [initials + shortest, name]
+    let options =
+      (figures + [shortest]).map { name + $0 } + [
+        initials + shortest, name + percent + Phrase(brief, style), name,
+      ]
     return .longest(options, within: width)
   }
 

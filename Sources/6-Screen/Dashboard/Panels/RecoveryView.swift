@@ -6,8 +6,13 @@ import Plots
 /// After a fault has been healed, shows how many keys still have divergent replicas and when those
 /// replicas will converge.
 enum RecoveryView {
-  static func draw(_ scene: Scene, _ rows: [ActionRows.Row], _ canvas: inout Canvas) {
-    guard let heal = rows.first else { return }
+  /// Returns the rows that fit.
+  ///
+  /// - Parameter limit: The first line that the rows must leave free.
+  static func draw(
+    _ scene: Scene, _ rows: [ActionRows.Row], above limit: Int, _ canvas: inout Canvas
+  ) -> [ActionRows.Row] {
+    guard let heal = rows.first else { return [] }
     heal.draw(&canvas, 1)
     // Reserve the panel's last row for key hints. Also leave a row below the chart to show how the
     // fault affected clients.
@@ -22,10 +27,12 @@ enum RecoveryView {
     }
     canvas.phrase(x + width + 2, 1 + height, words, end: canvas.width)
     let hasKeys = scene.lesson == nil && last >= 5
-    for (y, row) in zip(2 + height..<max(2 + height, hasKeys ? last : last + 1), rows.dropFirst()) {
-      row.draw(&canvas, y)
-    }
+    let room = max(0, min(limit, hasKeys ? last : last + 1) - 2 - height)
+    let kept = rows.indices.dropFirst().sorted { rows[$0].addedHarm > rows[$1].addedHarm }
+      .prefix(room).sorted().map { rows[$0] }
+    for (y, row) in zip((2 + height)..., kept) { row.draw(&canvas, y) }
     if hasKeys { drawKeys(scene, &canvas, last) }
+    return [heal] + kept
   }
 
   /// Says how many keys have divergent replicas now, and when all replicas will converge. The time

@@ -134,6 +134,9 @@ struct ReplicaTree {
     guard isRunning || !hasDiverged && member.age ?? .seconds(1) >= .seconds(1) else {
       return "lag -"
     }
+    if let age = member.age, age < .microseconds(50) {
+      return "\(NumberFormat.compact(entries)) behind"
+    }
     return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
       ?? "\(NumberFormat.compact(entries)) behind"
   }
@@ -153,7 +156,8 @@ struct ReplicaTree {
     let symbol = Phrase(String(mark.phrase.text.prefix(1)), mark.style)
     let role = name + mark.phrase + .strong(isGray && member.leads ? ", gray" : "")
     let end = canvas.phrase(x + 1, y, .longest([role, name + symbol, name], within: room))
-    let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
+    let locations = scene.simulation.shortLocationNames
+    let note = note ?? .soft(locations.count > 1 ? locations[host.location] : "")
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))
   }

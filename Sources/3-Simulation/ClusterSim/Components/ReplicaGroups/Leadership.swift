@@ -11,7 +11,9 @@ public struct Leadership: Equatable, Sendable {
   /// believes so.
   public internal(set) var until: Instant?
   /// Since when the primary has been refusing requests for lack of a majority, if it is.
-  public internal(set) var fencedAt: Instant?
+  public private(set) var fencedAt: Instant?
+  /// The latest periods of fencing after which the primary served again, oldest first.
+  public private(set) var pastFencings: [Range<Instant>] = []
 
   /// The time at which the server stopped serving as the leader, or nil if it still does.
   public var servedUntil: Instant? { fencedAt ?? until }
@@ -19,6 +21,15 @@ public struct Leadership: Equatable, Sendable {
   /// The maximum number of leadership periods to keep in the history. Beyond this, a finished one is
   /// dropped.
   static let maxHistory = 256
+
+  private static let maxFencings = 8
+
+  mutating func note(isServing: Bool, at now: Instant) {
+    if isServing, let fencedAt {
+      pastFencings = pastFencings.suffix(Self.maxFencings - 1) + [fencedAt..<now]
+    }
+    fencedAt = isServing ? nil : fencedAt ?? now
+  }
 
   /// Whether it has ended, and was too brief or too long ago to matter to a chart of the last 30s.
   fileprivate func isMinor(at now: Instant) -> Bool {

@@ -92,7 +92,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
     for (index, led) in servers.leaderships.enumerated() where led.until == nil {
       guard let server = servers.server(of: led.group - 1, on: led.host) else { continue }
       let isServing = nodes[server].serves(now: world.clock(of: led.host))
-      servers.leaderships[index].fencedAt = isServing ? nil : led.fencedAt ?? world.now
+      servers.leaderships[index].note(isServing: isServing, at: world.now)
     }
   }
 
