@@ -88,7 +88,7 @@ import Testing
     let burst = Action.burst(factor: 4, length: .seconds(3))
     let scene = try Self.scene("retry-storm", [], [(1, burst), (6, .kill(host: "n4"))], until: 11)
     #expect(scene.diagnosis.blamedFaults.map(\.action) == [burst])
-    #expect(Self.why(scene).contains("retries multiply the load"))
+    #expect(Self.why(scene).contains("retries after errors add"))
   }
 
   @Test func webQueueBehindASlowDatabase_pointsToTheDatabase() throws {

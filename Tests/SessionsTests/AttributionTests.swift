@@ -10,7 +10,7 @@ import Testing
   @Test func staleReadsOfAHealthyCache_haveNoFault() throws {
     var screen = try small("write-back-loss")
     screen.expect("+4 P Enter +5 Down Down K +5 C +3", says: ["Without any fault, "])
-    screen.expect("w", says: ["occurs without any fault", "hidden"], not: ["Main fault"])
+    screen.expect("w", says: ["stale without any fault", "hidden"], not: ["Main fault"])
   }
 
   /// The clients' side has three voters of five, so either kill takes its majority.
@@ -19,6 +19,37 @@ import Testing
     screen.expect(
       "+10 Down K +6 Down K +2 P Enter +8 w",
       says: ["Faults: kill n2; kill n3; the partition.", "without kill n2 and kill n3"])
+  }
+
+  @Test func killBeyondAPartition_isNoFaultOfAnOverload() throws {
+    var screen = try small("default")
+    screen.expect("+9 Down Down K +8 P Enter +4 B +5 w", says: ["Fault: burst x5."])
+  }
+
+  @Test func killThatMakesQuorumsNeedAGrayNode_worsensIt() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "east=6")
+    screen.expect("+4 Down Y +5 Down K +7 w", says: ["gray n2. Made worse by kill n3"])
+  }
+
+  @Test func overloadOfAHealthyCluster_isQuotedBesideAnotherCause() throws {
+    var screen = try small("bigger-server")
+    screen.expect("+7 L +5 S +6 C +6", says: ["can't keep up. Without any fault"])
+  }
+
+  @Test func shardsThatStillServe_areNotSaidToHaveStopped() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "3")
+    screen.expect(
+      "+12 P Enter +8 P Enter +6 Down Y +4", says: ["can't reach the masters"],
+      not: ["all shards stopped", "stops serving"])
+    screen.expect("+5", says: ["all shards stopped", "stops serving"])
+  }
+
+  /// Each side promotes a replica for the group whose primary is dead.
+  @Test func writesOfTheSecondOfTwoNewPrimaries_areLostInTheSplitBrain() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    screen.expect(
+      "+3 Down Down K +3 H +2 Down K +5", says: ["lost in the split brain"],
+      not: ["in the failover"])
   }
 
   @Test func killThatShrinksOneSide_isAFaultOfItsQuorums() throws {

@@ -60,7 +60,7 @@ import Testing
   @Test func shardWithoutAPrimary_stopsTheOthers_withFullCoverage() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "a=3")
     screen.expect(
-      "+1 K +35", says: ["n1 is down. 100%", "every shard stops serving"],
+      "+1 K +35", says: ["n1 is down. 100%", "all shards stopped at"],
       not: ["change of primary"])
   }
 
@@ -151,7 +151,7 @@ import Testing
   @Test(arguments: ["riak", "couchdb"])
   func storeThatWaivesItsQuorum_isNotCP_beforeItDetectsThePartition(product: String) throws {
     var screen = try ScriptedScreen(product: product, nodes: "a=3,b=3")
-    screen.expect("+1 P Enter +2", says: ["have waited over 1s"], not: ["CP: fails"])
+    screen.expect("+1 P Enter +2", says: [" waited"], not: ["CP:"])
   }
 
   @Test func smallerMachine_isTheCause_evenIfOneKeyMakesUpItsLoad() throws {
@@ -367,7 +367,7 @@ import Testing
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
     screen.expect(
-      "+2 Down Y +2 P Enter +6", says: ["a gray one votes, but stores nothing (partition, n2 gray)"]
+      "+2 Down Y +2 P Enter +6", says: ["a gray node stores nothing (partition, n2 gray)"]
     )
   }
 }

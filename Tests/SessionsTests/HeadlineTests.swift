@@ -19,7 +19,7 @@ import Testing
 
   @Test func lull_isDatedOnASmallScreenToo() throws {
     var screen = try ScriptedScreen(small: Catalog.find("bounded-cache", folder: nil))
-    screen.expect("+2 L +8 Down Y +8 P Enter +2", says: ["far more since"])
+    screen.expect("+2 L +8 Down Y +8 P Enter +2", says: ["now far more"])
     screen.expect("w", says: ["What-if runs (noisy)"])
   }
 

@@ -30,7 +30,9 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
       "+6 P Enter +11 Down Y +8",
-      says: ["the primary n2 never responds to forwarded requests (partition, n2 gray)"])
+      says: [
+        "the primary n2 never responds to forwarded requests (partition, n1 was down, n2 gray)"
+      ])
   }
 
   @Test func leadersThatAPartitionKeepsDeposing_areNotSaidToBeUnreachable() throws {
@@ -85,7 +87,7 @@ import Testing
     var screen = try ScriptedScreen(product: "etcd", nodes: "3")
     screen.expect(
       "+2 P Enter +8 Down Y +11",
-      says: ["a gray one votes, but stores nothing (partition, n2 gray)"])
+      says: ["a gray node stores nothing (partition, n2 gray)"])
   }
 
   /// n1 is fenced at 18s, after the diagnosed requests have begun.

@@ -74,7 +74,8 @@ import Testing
 
   @Test func slowNode_isNamedBesideTheBurstThatOverloadsIt() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=2,c=2", "workload.rate=600")
-    screen.expect("+2 S +3 B +5", says: ["(burst, n1 slow)"])
+    screen.expect(
+      "+2 S +3 B +5", says: ["overloaded: traffic is 5x normal and n1 is 10 times slower"])
   }
 
   /// The scenario adds a node at 15s, after the diagnosed requests.
@@ -439,7 +440,8 @@ import Testing
 
   @Test func causeThatTakesOverAfterThePeriod_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "cache-loss")
-    screen.expect("+6 Y +8 H +5 C +4", says: ["far more since", "Since 00:22.0: Hot key"])
+    screen.expect(
+      "+6 Y +8 H +5 C +4", says: ["far more", "Main cause since 00:22.0: Hot key"])
   }
 
   @Test func sloppyQuorumThatNeedsAGrayNode_blamesNoDetectedPartition() throws {

@@ -155,7 +155,7 @@ import Testing
     var screen = try ScriptedScreen(product: "etcd", nodes: "5")
     screen.expect(
       "+4 Down Y +3 P Enter +2",
-      says: ["a gray one votes, but stores nothing (partition, n2 gray)"],
+      says: ["a gray node stores nothing (partition, n2 gray)"],
       not: ["any key"])
   }
 

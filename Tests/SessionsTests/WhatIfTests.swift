@@ -83,14 +83,18 @@ import Testing
     #expect(table["without any kill of n2"]?.percents[0] ?? 100 < 100, "\(table)")
   }
 
-  @Test func barAndTable_haveOneValue() throws {
-    var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    let dashboard = screen.text(after: "+5 P Enter +3 Down Y +3 K +5")
-    let bar = try #require(
-      dashboard.firstMatch(of: /Without the partition [^\n]* (\d+)% failed/), "\(dashboard)")
+  @Test(arguments: [
+    ("scatter-gather", "+5 P Enter +3 Down Y +3 K +5", "Without the partition"),
+    ("bigger-server", "+3 Down Y +3 K +7", "If n2 stayed gray"),
+  ])
+  func barAndTable_haveOneValue(scenario: String, keys: String, run: String) throws {
+    var screen = try ScriptedScreen(builtIn: scenario)
+    let dashboard = screen.text(after: keys)
+    let line = dashboard.split(separator: "\n").first { $0.hasPrefix(" " + run) }
+    let bar = try #require(line?.firstMatch(of: /(\d+)% failed/), "\(dashboard)")
     let table = screen.whatIfs(after: "")
-    let row = try #require(table["without the partition"], "\(table)")
-    // The bar has only the reads, which are 98% of the requests.
+    let row = try #require(table[run.lowercased()], "\(table)")
+    // The bar has only the reads, which are most of the requests.
     #expect(abs(Double(bar.1)! - row.percents[0]) <= 1, "\(dashboard)")
   }
 
@@ -198,6 +202,24 @@ import Testing
     #expect(abs(shown.percents[0] - without.percent("failed", of: "requests", in: 13..<15)) < 0.3)
   }
 
+  /// The scenario slows n2 at 15s, which the real run refuses because n2 is dead.
+  @Test func runWithoutAKill_hasThePlannedFaultOfItsNode() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    let table = screen.whatIfs(after: "+12 Down K +7 P Enter +5 Down Down K +8")
+    let run = screen.simulation
+    let without = try ExportedHistory(
+      run.configuration, Array(run.actionLog.dropFirst()), until: .second(34))
+    let shown = try #require(table["without kill n2"], "\(table)").percents
+    #expect(abs(shown[0] - without.percent("failed", of: "writes", in: 30..<32)) <= 1)
+  }
+
+  /// The scenario makes n2 gray at 15s too.
+  @Test func runWithoutAFault_lacksItsPlannedRepeat() throws {
+    var screen = try ScriptedScreen(builtIn: "gray-failure")
+    let table = screen.whatIfs(after: "+5 Down Y +4 Down K +12")
+    #expect(table["without gray n2"]?.percents[0] == 0, "\(table)")
+  }
+
   @Test func partitionsThatCutTheSameLinks_shareARun() throws {
     var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
     #expect(screen.whatIfs(after: "+5 B +3 B +5 P Enter +4")["without the partitions"] != nil)
@@ -220,7 +242,7 @@ import Testing
   @Test func mainCauseWhoseFaultChangesNothing_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "stampede")
     let text = screen.text(after: "+9 S +3 P Enter +2 Down Y +3")
-    #expect(text.contains(/Without gray n2[,:] (99|100)/), "\(text)")
+    #expect(text.contains(/Why [^\n]*(\n {8}[^\n]*)*Without gray n2[,:] (99|100)/), "\(text)")
   }
 
   @Test func faultThatAddsNothingToALackOfReplicas_isNotNamed() throws {

@@ -57,8 +57,16 @@ struct GroupLogs {
   var continuingLog: ReplicationLog { servers[continuation.server].disk.log }
 
   /// When the primary that logged the write was succeeded.
+  ///
+  /// Both sides of a partition can promote a replica, and give its timeline the same number. The one
+  /// that lost counts as deposed from the second promotion on.
   func deposition(after write: LoggedWrite) -> Instant? {
-    promotions.first { $0.timeline > write.timeline.number }?.at
+    let number = write.timeline.number
+    let hasLostTie = continuingLog.timelines.contains {
+      $0.id.number == number && $0.id != write.timeline
+    }
+    let rival = hasLostTie ? promotions.filter { $0.timeline == number }.dropFirst().first : nil
+    return (rival ?? promotions.first { $0.timeline > number })?.at
   }
 
   /// The first member whose log has the write, and the write's place there.

@@ -33,7 +33,7 @@ extension Simulation.State {
       try warningOfObstacles { run throws(ActionError) in try run.perform(action, by: .plan) }
       recordPastAction(action, isPlanned: true, loss: loss)
     } catch {
-      world.note(.plan, "not done: \(action.text): \(error.message)")
+      world.note(.plan, "not done: \(action.text): \(error.message)", milestone: .refused)
       guard injected.refusedActions.count < RefusedAction.maxCount else { return }
       injected.refusedActions.append(
         RefusedAction(at: world.now, action: action.text, reason: error.message))

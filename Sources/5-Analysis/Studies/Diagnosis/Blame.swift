@@ -9,6 +9,9 @@ public struct Blame: Equatable, Sendable {
     public let title: String
     /// The name of the one host that the requests ran into, if there is one.
     public let host: String?
+    public let fillsQueues: Bool
+    /// Whether the run has a key that an action has made hot.
+    public let hasInjectedHotKey: Bool
     let isHotKey: Bool
 
     fileprivate init(_ finding: Diagnosis.Finding, _ simulation: Simulation) {
@@ -16,6 +19,8 @@ public struct Blame: Equatable, Sendable {
       measure = finding.measure
       title = finding.title(simulation)
       isHotKey = finding.isHotKey
+      fillsQueues = finding.fillsQueues
+      hasInjectedHotKey = simulation.faults.contains(where: \.action.isHotKey)
       // The other causes record one of several hosts, or one that the sender wrongly took for the leader.
       let isOfOneHost =
         finding.hosts.count == 1 && [.unresponsive, .packetLoss, .slow, .overloaded].contains(kind)
@@ -30,7 +35,7 @@ public struct Blame: Equatable, Sendable {
   public struct Run: Equatable, Sendable {
     public let outcomes: Outcomes
     /// The requests of a longer period that ends with theirs.
-    fileprivate let longer: Outcomes
+    public let longer: Outcomes
     /// The main causes of failures and of stale reads, if there are enough of them to explain.
     public let failure: MainCause?
     public let staleness: MainCause?
@@ -70,6 +75,8 @@ public struct Blame: Equatable, Sendable {
 
   /// The slices in which the requests began.
   public internal(set) var window = 0..<0
+  /// When the period of each `Run.longer` begins.
+  public internal(set) var longerStart = Instant.zero
   /// The real run. Nil if nothing has been tested.
   public internal(set) var actual: Run?
   /// Oldest action first.
@@ -127,6 +134,11 @@ public struct Blame: Equatable, Sendable {
     }
     let explained = omissions.reduce(0) { $0 + max(0, 1 - remains($1.run)) }
     return explained + (withoutFaults.map(remains) ?? 0) > 0.6
+  }
+
+  /// The single omissions that a joint one consists of.
+  public func parts(of joint: Omission) -> [Omission] {
+    omissions.filter { $0.actions.allSatisfy(joint.actions.contains) }
   }
 
   public func omission(of fault: FaultTimeline) -> Omission? {

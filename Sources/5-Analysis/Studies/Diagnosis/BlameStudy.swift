@@ -128,6 +128,7 @@ public struct BlameStudy {
     actions = recent
     round = Round(diagnosis: diagnosis, experiments: recent.suspects.map { [$0] })
     round!.blame.window = diagnosis.window
+    round!.blame.longerStart = Diagnosis.start(of: diagnosis.longerWindow.lowerBound)
     round!.blame.actual = Blame.Run(simulation, diagnosis, longer: diagnosis.longerWindow)
     return true
   }

@@ -42,7 +42,7 @@ extension Cause.Kind {
     case .rateLimited: "the client sent more requests than the proxy allows"
     case .serviceError: "a service that the web server called failed or timed out"
     case .timeout: "the timeout expired, and no fault or full queue was found on the request's path"
-    case .cache: "a cache served a stale value"
+    case .cache: "the cached value was older than the latest write"
     case .cdn: "an edge server served a stale value"
     case .proxy: "the proxy's cache served a stale value"
     case .queue: "the latest acknowledged write was still waiting in the message queue"
@@ -95,6 +95,13 @@ extension Diagnosis.Finding {
       && faults.allSatisfy { $0.action.isCrash && !$0.isActive }
   }
 
+  /// Whether the nodes that counted as down were really leaving.
+  private func isAfterRemoval(_ simulation: Simulation) -> Bool {
+    let removed = simulation.pastActions.compactMap(\.action.removedNode)
+    return kind == .falseSuspicion && faults.isEmpty && !hosts.isEmpty
+      && hosts.allSatisfy { removed.contains(simulation.host($0).name) }
+  }
+
   /// Whether all of the faults are partitions that have ended.
   private var isAfterHeal: Bool {
     !faults.isEmpty && faults.allSatisfy { $0.action.isPartition && !$0.isActive }
@@ -102,6 +109,7 @@ extension Diagnosis.Finding {
 
   /// Like `summary`, but with what this cluster adds, such as what keeps a group without a primary.
   public func summary(_ simulation: Simulation) -> String {
+    if isAfterRemoval(simulation) { return "the request was meant for a node that had just left" }
     if kind == .cache, simulation.settings.cache.mode == .writeBack {
       return "the latest write was still in a write-back cache, or a cache had an older value"
     }
@@ -221,6 +229,7 @@ extension Diagnosis.Finding {
     case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
     case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
+    case .falseSuspicion where isAfterRemoval(simulation): return "Outdated route"
     case .falseSuspicion where isAfterHeal: return "Heal not detected"
     case .falseSuspicion: return isAfterRestart ? "Restart not detected" : "False suspicion"
     case .shardMove: return "Shard move"

@@ -19,8 +19,12 @@ extension Diagnosis {
   /// The actions without which there would clearly be less of this cause, and of its harm as a whole.
   /// A dead node is one if its clients have moved to a node with a gray failure.
   public func actions(behind finding: Finding) -> [Blame.Omission] {
-    // Of more than two, some may be harmless.
-    let pair = [blame.joint].compactMap { $0 }.filter { $0.actions.count == 2 }
+    // Two faults stand in for each other only if neither removes the cause alone. Of more than two,
+    // some may be harmless.
+    let pair = [blame.joint].compactMap { $0 }.filter { joint in
+      joint.actions.count == 2
+        && !blame.parts(of: joint).contains { blame.isNeeded($0, for: finding.measure) }
+    }
     return (blame.omissions + pair).filter {
       blame.isNeeded($0, for: finding.measure)
         && blame.isNeeded($0, for: finding.kind.isStale ? .stale : .failedOrWaited(nil))

@@ -38,7 +38,7 @@ public struct Diagnosis: Sendable {
     }
 
     /// Whether the cause can occur in a cluster without faults.
-    private var needsNoFault: Bool { [.replica, .cache, .overloaded].contains(kind) }
+    public var needsNoFault: Bool { [.replica, .cache, .overloaded].contains(kind) }
 
     /// Whether 2% of these requests or more ran into other faults than `faults`. If the cause needs no
     /// fault, having none counts as another.
@@ -48,10 +48,7 @@ public struct Diagnosis: Sendable {
       return others.total * 50 >= count
     }
 
-    /// Whether 2% of these requests or more had no fault. A lost write outlasts its fault.
-    public var occursWithoutFaults: Bool {
-      kind != .lostWrite && counts.filter { $0.cause.fault == nil }.total * 50 >= count
-    }
+    public var countWithoutFault: Int { counts.filter { $0.cause.fault == nil }.total }
 
     public func count(dueTo fault: FaultTimeline) -> Int {
       counts.filter { $0.cause.fault == fault.number }.total
@@ -173,14 +170,38 @@ public struct Diagnosis: Sendable {
   ///
   /// - Parameter location: Counts only the requests of this location's clients.
   public func count(of finding: Finding, in location: Int? = nil) -> Int {
+    count(of: finding, in: location, slices: window)
+  }
+
+  private func count(of finding: Finding, in location: Int?, slices: Range<Int>) -> Int {
     let causes = Set(finding.counts.map(\.cause))
     let counts =
       finding.isLate
-      ? record.lateCauses(in: window, of: location) : record.causes(in: window, of: location)
+      ? record.lateCauses(in: slices, of: location) : record.causes(in: slices, of: location)
     return counts.filter { causes.contains($0.cause) }.total
   }
 
-  /// The same count as a share of the diagnosed requests, or of the reads if it is of stale ones.
+  /// Whether a third of a finding's requests or more were sent during a fault, and their rate doubled
+  /// with it. The rates are those since the previous fault began, and until the next one did.
+  public func hasRisen(_ finding: Finding, during fault: FaultTimeline) -> Bool {
+    func count(_ slices: Range<Int>) -> Int { self.count(of: finding, in: nil, slices: slices) }
+    let starts = faults.map { Self.slice(at: $0.at) }
+    let first = Self.slice(at: fault.at)
+    let end = max(first, fault.endedAt.map(Self.slice) ?? record.current) + 1
+    let next = starts.filter { $0 > first }.min() ?? end
+    let before = ((starts.filter { $0 < first }.max() ?? 0)..<first).clamped(to: window)
+    let after = (first..<min(next, end)).clamped(to: window)
+    return 3 * count((first..<end).clamped(to: window)) >= finding.count
+      && 10 * count(after) >= finding.count
+      && count(after) * before.count >= 2 * count(before) * after.count
+  }
+
+  /// When the last of the diagnosed requests with one of a finding's causes was sent.
+  public func lastOccurrence(of finding: Finding) -> Instant? {
+    window.last { count(of: finding, in: nil, slices: $0..<$0 + 1) > 0 }.map(Self.start)
+  }
+
+  /// A finding's count as a share of the diagnosed requests, or of the reads if it is of stale ones.
   public func share(of finding: Finding) -> Double? {
     let all = record.outcomes(in: window).of(finding.kind.isStale ? .read : nil)
     guard all.total > 0 else { return nil }
@@ -263,6 +284,11 @@ public struct Diagnosis: Sendable {
     // These begin with the same slice as the change's cost in panel 6.
     func slices(after change: Instant, until end: Int) -> Range<Int>? {
       let slices = OutcomeRecord.slices(from: change, to: Self.start(of: end))
+      // Packet loss has lulls of half a second, which a change must not get the credit for.
+      let isLossy = simulation.activeFaultTimelines.contains {
+        $0.action.degradation == .lossy && $0.at < change
+      }
+      if isLossy, slices.count <= shortest { return nil }
       return slices.count >= shortest || record.begun(in: slices) >= fewestRequests ? slices : nil
     }
     var end = record.settled
@@ -286,6 +312,11 @@ public struct Diagnosis: Sendable {
 
   public var start: Instant { Self.start(of: window.lowerBound) }
 
+  /// The slices since the period, some of whose requests are still in flight.
+  public var newerSlices: Range<Int> {
+    window.upperBound..<max(window.upperBound, record.current + 1)
+  }
+
   /// The time since which no request has failed or stalled, if that is well within the period, and
   /// many would have at the period's share.
   public var endOfFailures: Instant? {
@@ -301,37 +332,34 @@ public struct Diagnosis: Sendable {
   /// Whether far more of the requests since the period have failed already, even if all those that
   /// are still in flight succeed.
   public var isWorsening: Bool {
-    let since = window.upperBound..<max(window.upperBound, record.current + 1)
     func isWorse(_ slices: Range<Int>) -> Bool {
       let (failed, begun) = (record.outcomes(in: slices).failed, record.begun(in: slices))
       return failed >= 10 && Double(failed) > Double(begun) * (outcomes.share(\.unserved) + 0.25)
     }
     // The newest requests have had no time to fail yet.
-    let (older, newer) = (
-      since.prefix(Self.slicesPerSecond / 2), since.dropFirst(Self.slicesPerSecond / 2)
-    )
-    return isWorse(since)
+    let older = newerSlices.prefix(Self.slicesPerSecond / 2)
+    let newer = newerSlices.dropFirst(older.count)
+    return isWorse(newerSlices)
       || !comesAndGoes && isWorse(older) && record.outcomes(in: newer).failed >= 10
   }
 
   /// The share of the requests since the period that have failed already. Others are still in flight.
   public var leastNewerFailures: Double {
-    let since = window.upperBound..<max(window.upperBound, record.current + 1)
-    return Double(record.outcomes(in: since).failed) / Double(max(1, record.begun(in: since)))
+    Double(record.outcomes(in: newerSlices).failed) / Double(max(1, record.begun(in: newerSlices)))
   }
 
   /// Whether far fewer of the requests since the period can fail or stall, even if all those that are
   /// still in flight do, or hardly any has since its middle.
   public var isImproving: Bool {
     guard !comesAndGoes else { return false }
-    let since = window.upperBound..<max(window.upperBound, record.current + 1)
-    let (newer, begun) = (record.outcomes(in: since), record.begun(in: since))
+    let (newer, begun) = (record.outcomes(in: newerSlices), record.begun(in: newerSlices))
     let open = begun - (newer.succeeded - newer.late)
     let recent = record.outcomes(in: window.suffix(window.count / 2)) + newer
     let hasFaded = outcomes.waited == 0 && 50 * max(1, recent.unserved) < outcomes.failed
+    let share = outcomes.share(\.unserved)
     return hasFaded
       || begun >= Self.fewestRequests
-        && Double(open) < Double(begun) * (outcomes.share(\.unserved) - 0.4)
+        && Double(open) < Double(begun) * min(share - 0.2, share * 2 / 3)
   }
 
   /// Whether a lull in the failures is no recovery, because their packet loss or gray failure goes on.
@@ -343,12 +371,12 @@ public struct Diagnosis: Sendable {
 
   /// Whether newer requests have already fared clearly otherwise than the diagnosed ones.
   public var isOutdated: Bool {
-    let newer = record.outcomes(in: window.upperBound..<max(window.upperBound, record.current + 1))
+    let newer = record.outcomes(in: newerSlices)
     let hasTurnedStale = !isStale && newer.stale >= 10 && newer.staleShare ?? 0 > 0.1
     return hasTurnedStale || endOfFailures != nil || isWorsening || isImproving
   }
 
-  private static func start(of slice: Int) -> Instant {
+  static func start(of slice: Int) -> Instant {
     Instant(nanoseconds: Int64(slice) * OutcomeRecord.slice.nanoseconds)
   }
 

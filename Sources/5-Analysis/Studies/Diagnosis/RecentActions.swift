@@ -21,6 +21,8 @@ struct RecentActions {
   private let actions: [TimedAction]
   /// The actions just after the diagnosed requests began, which hit those that were still in flight.
   private let later: [TimedAction]
+  /// The planned faults among `actions` that the real run refused, such as slowing a dead node.
+  private let preventedFaults: [TimedAction]
   private let timelines: [FaultTimeline]
 
   /// The actions cover between one and two of these periods. `start` moves only once per period, so
@@ -36,9 +38,9 @@ struct RecentActions {
     let applied = simulation.pastActions.filter { $0.at < end }.map {
       TimedAction(at: $0.at, action: $0.action)
     }
-    // A fault can have prevented a planned repair or promotion, which a run without it has.
+    // A fault can have prevented a planned action, which a run without it has.
     let prevented = simulation.configuration.actions.filter {
-      $0.at < end && !applied.contains($0) && !$0.action.stopsHost && $0.action.degradation == nil
+      $0.at < end && !applied.contains($0) && !$0.action.stopsHost
     }
     let actions = (prevented + applied).sorted { $0.at < $1.at }
     timelines = simulation.faultsAndRestarts
@@ -85,7 +87,10 @@ struct RecentActions {
     suspects = (latest + grouped(changes).suffix(Self.maxSuspects - latest.count)).sorted {
       $0.indexes[0] < $1.indexes[0]
     }
-    allFaults = latest.count == all.count ? latest : nil
+    preventedFaults = prevented.filter { $0.action.degradation != nil }
+    // The run without a lone fault has the one that it prevented.
+    let isComplete = latest.count == all.count && (all.count > 1 || preventedFaults.isEmpty)
+    allFaults = isComplete ? latest : nil
     later = simulation.pastActions.filter { (end..<end + Outcomes.stallAfter).contains($0.at) }
       .map { TimedAction(at: $0.at, action: $0.action) }
     self.actions = actions
@@ -116,6 +121,13 @@ struct RecentActions {
     let omitted = suspects.flatMap(\.indexes)
     let start = divergence(omitting: suspects)
     let isFaultless = suspects.count > 1 && Set(suspects) == allFaults.map(Set.init)
+    // A planned fault that was refused as a repeat would take the omitted one's place.
+    let skipped = preventedFaults.filter { planned in
+      isFaultless
+        || suspects.flatMap(\.actions).contains {
+          ($0.verb, $0.host) == (planned.action.verb, planned.action.host)
+        }
+    }
     for (index, past) in (actions + (isFaultless ? [] : later)).enumerated() {
       if past.at < start {
         if omitted.contains(index) { fork.scheduleHeal(of: past.action, at: start) }
@@ -124,7 +136,7 @@ struct RecentActions {
         if let fault = timelines.first(where: { $0.number == number }) {
           fork.scheduleHeal(of: fault.action, at: past.at)
         }
-      } else if !omitted.contains(index) {
+      } else if !omitted.contains(index), !skipped.contains(past) {
         fork.schedule(past)
       }
     }

@@ -17,7 +17,7 @@ struct ClientNotes {
     else { return [] }
     let remote = ResilienceText(scene).remoteClients?.first
     return [
-      movingKeys, timeout, staticFiles, separation, remote, forwarding, skippedWrites, cacheHits,
+      skippedWrites, movingKeys, timeout, staticFiles, separation, remote, forwarding, cacheHits,
       popularKeys,
     ]
     .compactMap { $0 }
@@ -70,7 +70,7 @@ struct ClientNotes {
   }
 
   private var lacksReplicas: Bool {
-    scene.diagnosis.frequentFailures.contains(where: \.kind.isLackOfReplicas)
+    scene.diagnosis.failures.contains(where: \.kind.isLackOfReplicas)
   }
 
   private var cacheHits: String? {

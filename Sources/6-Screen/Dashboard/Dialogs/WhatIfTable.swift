@@ -13,6 +13,7 @@ struct WhatIfTable {
   private struct Row {
     let name: String
     let outcomes: Outcomes
+    let longer: Outcomes
     let cause: String?
     var isFaultless = false
   }
@@ -22,6 +23,8 @@ struct WhatIfTable {
   private let measures: [Blame.Measure]
   private let headings: [String]
   private let endsInFailures: Bool
+  /// The start of a longer period that gets a column, because a run may be in a lull.
+  private let longerStart: Instant?
 
   /// Nil if there is no run to compare with, or hardly any harm.
   init?(_ runs: WhatIfRuns) {
@@ -29,12 +32,14 @@ struct WhatIfTable {
     func cause(_ run: Blame.Run) -> String? {
       let failing = run.outcomes.worst.share(Harm.Kind.failedOrWaited.count)
       let isMostlyStale = run.outcomes.staleShare ?? 0 > failing + 0.01 || failing == 0
-      return (isMostlyStale ? run.staleness ?? run.failure : run.failure ?? run.staleness).map(
-        runs.name)
+      let main = isMostlyStale ? run.staleness ?? run.failure : run.failure ?? run.staleness
+      // Full queues are how a run with fewer faults can be the worse one.
+      let isWorse = main?.fillsQueues == true && runs.failsMore(run)
+      return main.map { runs.name(of: $0) + (isWorse ? ", full queues" : "") }
     }
     let others = runs.notable.map {
       Row(
-        name: $0.name, outcomes: $0.run.outcomes,
+        name: $0.name, outcomes: $0.run.outcomes, longer: $0.run.longer,
         cause: cause($0.run) ?? (runs.isChance($0.run) ? "perhaps by chance" : nil),
         isFaultless: $0.run == runs.blame.withoutFaults)
     }
@@ -43,7 +48,7 @@ struct WhatIfTable {
       .filter {
         $0.harm(in: diagnosis.outcomes).count >= WhatIfRuns.fewestRequests
       }
-    guard !others.isEmpty, !own.isEmpty else { return nil }
+    guard let actual = runs.blame.actual, !others.isEmpty, !own.isEmpty else { return nil }
     // A run may have no stale reads only because its reads fail, or the other way around.
     func appears(_ measure: Blame.Measure) -> Bool {
       others.map { measure.harm(in: $0.outcomes) }.contains { $0.share >= $0.kind.threshold }
@@ -52,14 +57,20 @@ struct WhatIfTable {
     measures =
       own + (!hasFailures && appears(.failedOrWaited(nil)) ? [.failedOrWaited(nil)] : [])
       + (!own.contains(.stale) && appears(.stale) ? [.stale] : [])
-    let actual = runs.blame.actual.flatMap(cause)
-    rows = [Row(name: "the real run", outcomes: diagnosis.outcomes, cause: actual)] + others
+    rows =
+      [
+        Row(
+          name: "the real run", outcomes: diagnosis.outcomes, longer: actual.longer,
+          cause: cause(actual))
+      ] + others
     let isNoisy =
       own.contains(where: runs.isNoisy)
       || diagnosis.frequentFailures.contains { $0.kind == .packetLoss }
       || runs.blame.omissions.contains { $0.run.failure?.kind == .packetLoss }
       || runs.notable.contains { runs.isChance($0.run) }
     headings = ["What-if runs" + (isNoisy ? " (noisy)" : ""), "sent " + diagnosis.period]
+    let hasLull = isNoisy && hasFailures && !runs.notable.map(\.run).allSatisfy(runs.blame.isSteady)
+    longerStart = hasLull ? runs.blame.longerStart : nil
     endsInFailures = diagnosis.endOfWaits == .failed
   }
 
@@ -72,7 +83,11 @@ struct WhatIfTable {
     }
     // The harm that no fault causes changes how every other row reads.
     let inherent = rows.filter { $0.isFaultless && $0.cause != nil }
-    let kept = (inherent + (different.isEmpty ? Array(rows.dropFirst()) : different))
+    let best = measures.indices.compactMap { index in
+      different.filter { !$0.isFaultless }.min { shares($0)[index] < shares($1)[index] }
+    }
+    let kept =
+      (inherent + best + (different.isEmpty ? Array(rows.dropFirst()) : different))
       .map(\.name).uniqued.prefix(3)
     let short = [rows[0]] + rows.filter { kept.contains($0.name) }
     return [rows, short].map { lines($0, width: width) }
@@ -83,6 +98,11 @@ struct WhatIfTable {
     let headings = [headings[0] + (hidden > 0 ? ", \(hidden) hidden" : ""), headings[1]]
     var columns = measures.map { measure in
       Self.aligned(heading(of: measure).map(Phrase.soft) + rows.map { cell(measure, $0.outcomes) })
+    }
+    if let longerStart {
+      let heading = ["the same", "since " + NumberFormat.clock(wholeSeconds: longerStart)].map(
+        Phrase.soft)
+      columns.insert(Self.aligned(heading + rows.map { cell(measures[0], $0.longer) }), at: 1)
     }
     let room = width - columns.reduce(0) { $0 + $1[0].columns }
     let names = headings + rows.map { "  " + $0.name }

@@ -295,14 +295,31 @@ struct WhyDialog: Dialog {
     let isOpen =
       2 * present.outcomes.stalled > present.outcomes.total && row.count(in: present) == 0
       && (finding.isLate || finding.kind == .overloaded)
-    let share = isOpen ? nil : row.share(in: present)
+    // The present requests say nothing about a cause that came with an unmeasured fault.
+    let isNew =
+      !finding.faults.isEmpty && finding.faults[0].at >= present.end
+      && row.share(in: present) ?? 0 < Diagnosis.failingThreshold
+    let share = isOpen || isNew ? nil : row.share(in: present)
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
-    Bar(share ?? 0, look: .solid, style: Style(role, on: .track))
-      .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)
+    if share == 0, let dates = dates(of: row) {
+      canvas.phrase(x - 1, y, .longest(dates + [""], within: canvas.width - x + 1))
+    } else {
+      Bar(share ?? 0, look: .solid, style: Style(role, on: .track))
+        .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)
+    }
     guard isChosen else { return }
     canvas.pointer(0, y, "▶")
     canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count), .chip)
+  }
+
+  /// Says when a cause last harmed a request, in wordings from long to short.
+  private func dates(of row: CauseRow) -> [Phrase]? {
+    guard let sent = row.lastOccurrence(in: diagnosis) else { return nil }
+    // A time before the fault would seem to contradict it.
+    let time = max(sent, row.finding.faults.map(\.at).min() ?? sent)
+    let words = time.second > sent.second ? "in flight at " : "last sent "
+    return [words, "last at "].map { .soft($0 + NumberFormat.clock(wholeSeconds: time)) }
   }
 
   private func showExample(_ reducer: inout AppReducer) {

@@ -276,6 +276,13 @@ struct ActionRowBuilder {
       row.short = fault.action == .partition(.oneWay) ? "one-way partition" : "another partition"
       row.label = .strong("another ") + row.label
     }
+    if fault.action.isPartition, fault.host != nil,
+      simulation.metrics.outcomes.totalCauses.contains(where: {
+        $0.cause.kind == .noServer && $0.cause.fault == fault.number
+      })
+    {
+      notes.append("clients too")
+    }
     if let planned = simulation.plannedTime(of: fault) {
       row.short += " early"
       notes.append("planned for \(NumberFormat.clock(wholeSeconds: planned)) anyway")
@@ -291,7 +298,10 @@ struct ActionRowBuilder {
     } else if let earlier = simulation.load(replacedBy: fault) {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }
-    if simulation.load(replacedBy: fault) != nil { row.short += " again" }
+    if simulation.load(replacedBy: fault) != nil {
+      row.label += .strong(" again")
+      row.short += " again"
+    }
     if simulation.faults.contains(where: { simulation.load(replacedBy: $0)?.number == fault.number }
     ) {
       notes.append("replaced")

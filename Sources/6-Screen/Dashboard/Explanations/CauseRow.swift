@@ -14,6 +14,10 @@ struct CauseRow {
     parts.reduce(0) { $0 + diagnosis.count(of: $1, in: location) }
   }
 
+  func lastOccurrence(in diagnosis: Diagnosis) -> Instant? {
+    parts.compactMap(diagnosis.lastOccurrence).max()
+  }
+
   /// The row's share of the diagnosed requests, or of the reads if it is of stale ones.
   func share(in diagnosis: Diagnosis) -> Double? {
     let shares = parts.compactMap(diagnosis.share)

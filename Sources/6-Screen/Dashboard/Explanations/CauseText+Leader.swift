@@ -7,15 +7,9 @@ extension CauseText {
   /// The groups can be in different states, so the longest wording has two of them.
   var noLeader: Mechanism {
     if finding.isMostly(.replaying) { return replaying }
-    if settings.replication.fullCoverage, scene.leaders.groups > 1,
-      settings.storage.engine == .primaryReplica, scene.usable.allSatisfy({ $0 == 0 })
-    {
-      return scene.diagnosis.outcomes.share(\.unserved) > 0.95
-        ? ["every shard stops serving while one has no \(role)"]
-        : [
-          "all shards have just stopped, because one has no \(role)",
-          "all shards have just stopped",
-        ]
+    if let time = lossOfCoverage {
+      let stop = "all shards stopped at " + NumberFormat.clock(wholeSeconds: time)
+      return ["\(stop), because one has no \(role)", stop]
     }
     if isApartFromAllReplicas {
       return Mechanism(
@@ -32,12 +26,20 @@ extension CauseText {
       takeover(in: groups.filter { !unstable.contains($0) }),
     ].compactMap { $0 }
     guard let first = facts.first else { return outdatedRoutes(to: leaders) }
-    guard facts.count > 1 else { return first }
-    let both = "\(first.clauses.last!); \(facts[1].clauses.last!)"
+    let restart = takeover(in: groups) == nil ? restart : nil
+    guard let second = facts.dropFirst().first ?? restart else { return first }
+    let both = "\(first.clauses.last!); \(second.clauses.last!)"
     return Mechanism([both] + first.clauses, describing: first.described)
   }
 
   private var role: String { settings.leaderWord }
+
+  /// When every shard stopped serving for the lack of one, if that has harmed the diagnosed requests.
+  private var lossOfCoverage: Instant? {
+    guard settings.replication.fullCoverage, scene.leaders.groups > 1 else { return nil }
+    let stops = simulation.leaderships.filter { $0.until == nil }.map { $0.fencedAt ?? scene.now }
+    return stops.max().flatMap { $0 < scene.diagnosis.end ? $0 : nil }
+  }
 
   /// Whether the only group has no leader, and these clients would not reach a new one either.
   private var isApartFromAllReplicas: Bool {
@@ -94,6 +96,13 @@ extension CauseText {
     return Mechanism([lack + " across the partition", lack], describing: partitions)
   }
 
+  private var restart: Mechanism? {
+    let crash = faults.last {
+      $0.action.isCrash && $0.endedAt.map { $0 >= scene.diagnosis.start } == true
+    }
+    return crash.map { ["\($0.host!) had only just restarted"] }
+  }
+
   private func takeover(in groups: [Int]) -> Mechanism? {
     let last = simulation.leaderships.last { groups.contains($0.group - 1) && $0.until == nil }
     guard let last, last.from > scene.diagnosis.start else { return nil }
@@ -145,7 +154,7 @@ extension CauseText {
         + [promoted + " is not ready"]
     case .unreplicated: return ["there is no replica to take over"]
     case .blocked(.noMajority) where settings.replication.decider == .controllers:
-      return ["some keys have no replica in the controllers' majority"]
+      return ["no replica of some keys reaches a controller quorum"]
     case .blocked(let obstacle):
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     case .awaitingOperator: return ["failover is manual"]

@@ -15,7 +15,7 @@ extension CauseText {
       if storage.readLevel == storage.writeLevel {
         let size = storage.readLevel.requiredReplies(n: storage.n, count: storage.r)
         return "a request needs " + level(storage.readLevel, storage.r)
-          + (size.map { " (\($0) of \(replicas))" } ?? "")
+          + (size.map { ", \($0) of \(replicas)" } ?? "")
       }
       return
         "reads need \(level(storage.readLevel, storage.r)), writes \(level(storage.writeLevel, storage.w))"
@@ -51,7 +51,7 @@ extension CauseText {
     }
     let isVoterGray = !grayFailures.isEmpty && settings.storage.engine != .leaderless
     return Mechanism(
-      (isVoterGray ? [rule + "; a gray one votes, but stores nothing"] : []) + [rule])
+      (isVoterGray ? [rule + ", and a gray node stores nothing"] : []) + [rule])
   }
 
   private var rule: String {

@@ -51,6 +51,12 @@ extension CauseText {
       return ["\(name) accept requests but never respond", "\(name) never respond"]
     }
     let brief = "\(name) never responds"
+    if first.kind == .storage, settings.storage.partialQuorum,
+      scene.faults(worsening: finding).contains(where: { $0.action.isCrash && scene.isBlocking($0) }
+      )
+    {
+      return [brief + ", and keys that have lost a replica must wait for it", brief]
+    }
     if first.kind == .storage, scene.forwardsRequests, scene.leaders.leads[first.id] == nil {
       return ["clients send requests through \(name), which never responds", brief]
     }
@@ -103,7 +109,13 @@ extension CauseText {
   /// Explains requests that never got as far as the fault.
   var fullQueues: Mechanism {
     let queues = scene.queuedTier.map { "the \($0)'s queues" } ?? "the queues"
-    let stuck = finding.isMostly(.moving) ? "stuck writes to moving keys" : "stuck requests"
+    let stuck =
+      switch finding.kind {
+      case _ where finding.isMostly(.moving): "stuck writes to moving keys"
+      case .noQuorum: "requests that wait for a quorum"
+      case .unreachable: "requests to the other side"
+      default: "stuck requests"
+      }
     return [
       "\(stuck) fill \(queues), which hold up or reject others",
       "\(stuck) fill \(queues)", "stuck requests fill queues",
@@ -127,6 +139,9 @@ extension CauseText {
 
   var overloaded: Mechanism {
     guard host != nil else { return [] }
+    if scene.isDatabaseDown {
+      return ["requests queue there, only to find no database node", "no database is behind it"]
+    }
     let key = finding.isMostly(.hotKey) ? simulation.overloadingKey : nil
     if finding.isHotKey, let key {
       return Mechanism(
@@ -137,7 +152,10 @@ extension CauseText {
     if outcomes.retries * 2 > outcomes.total {
       let seconds = Double(scene.diagnosis.window.count) * OutcomeRecord.slice.seconds
       let rate = NumberFormat.count(Int(Double(outcomes.retries) / seconds))
-      return ["retries multiply the load, at \(rate) a second", "retries multiply the load"]
+      return [
+        "retries after errors add \(rate) req/s",
+        "retries multiply the load",
+      ]
     }
     if finding.isBurstAtHeal(settings) {
       return Mechanism(

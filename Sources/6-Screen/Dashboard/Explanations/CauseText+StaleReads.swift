@@ -26,7 +26,12 @@ extension CauseText {
       return ["a write invalidates only its own data center's cache", "invalidation is only local"]
     default:
       // A stale value can also come from the database, so a race is certain only if that is fresh.
-      guard scene.promises.database.freshReads.holdsInModel else { return [] }
+      guard scene.promises.database.freshReads.holdsInModel else {
+        return [
+          "reads race with invalidations, or cache a stale replica's value",
+          "reads put old values back in the cache",
+        ]
+      }
       return [
         "reads race with invalidations, and can put a stale value back in the cache",
         "reads race with invalidations",
@@ -51,7 +56,7 @@ extension CauseText {
     let areAllStranded = simulation.lostWrites.stranded.count == simulation.lostWrites.count
     return Mechanism(
       (promotion ?? []) + (areAllStranded ? simulation.strandedWritesClauses : [])
-        + ["a lost write's key stays stale until it is written again", "reads miss those writes"])
+        + ["a lost write's key stays stale until it is written again", "their keys stay stale"])
   }
 
   var replica: Mechanism {

@@ -31,12 +31,12 @@ struct ChoiceBars {
   /// Whether requests will be served without overlapping quorums once the nodes have detected the partition.
   private let waivesQuorum: Bool
   /// Whether acknowledged writes were destroyed, a second primary or a skewed clock can discard some,
-  /// or reads are fresh only by luck.
+  /// reads are fresh only by luck, or all requests fail even without the partition.
   private let isNeverCP: Bool
   /// Whether the diagnosed requests began before the latest action, and time has passed since.
   private let isOutdated: Bool
-  /// The writes that the opposite trade-off has destroyed, and this run has not. A bar can't show them.
-  private let extraLosses: Int
+  /// The writes that the other run has destroyed, and this run has not. A bar can't show them.
+  private var extraLosses = 0
   /// Whether this run has lost some too.
   private let hasLosses: Bool
   /// Whether a failover has destroyed the extra ones.
@@ -65,8 +65,14 @@ struct ChoiceBars {
         || scene.needsOneReplica && now.tradeoff == .cp)
     let hazards = scene.promises.database.freshReads.hazards
     let inconsistent: Set<Hazard> = [.disjointQuorums, .sloppyQuorum, .localReads, .skewedClock]
+    let blame = scene.diagnosis.blame
+    let failsAnyway = partition.flatMap(blame.omission).map {
+      $0.run.outcomes.share(\.unserved) > 0.99
+        && scene.disruptions.count(where: \.action.isPartition) == 1
+    }
     isNeverCP =
-      !inconsistent.isDisjoint(with: hazards) || simulation.lostWrites.destroyed > 0
+      failsAnyway == true || !inconsistent.isDisjoint(with: hazards)
+      || simulation.lostWrites.destroyed > 0
       || settings.replication.failsOverByItself
         && (hazards.contains(.splitBrain) || Self.hasDoomedPrimary(scene))
     let action = simulation.pastActions.last { !$0.action.isOperation }
@@ -108,8 +114,13 @@ struct ChoiceBars {
         name += " at " + NumberFormat.clock(wholeSeconds: omitted.at)
       }
       alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil
-      extraLosses = 0
       fork = baseline?.fork.simulation
+      // A kill can end a split brain, whose successes were lost writes.
+      if partition != nil, alternativeName != nil, let lost = fork?.lostWrites.destroyed,
+        4 * lost > 5 * simulation.lostWrites.destroyed
+      {
+        extraLosses = lost - simulation.lostWrites.destroyed
+      }
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
       alternativeName = .strong("Key ") + .key("a")
@@ -138,6 +149,7 @@ struct ChoiceBars {
       if let cure = runs.cure(insteadOfOmitting: omitted) {
         alternativeName = .strong(cure.name.capitalizedFirst)
         quoted = cure.run.outcomes
+        extraLosses = 0
         return
       }
       if let omitted, let omission = runs.blame.omission(of: omitted), omission.faults.count == 1,
@@ -253,7 +265,9 @@ struct ChoiceBars {
     if extraLosses > 0, alternative?.tradeoff != .ap {
       let long = "loses " + counted(extraLosses, hasLosses ? "more write" : "acknowledged write")
       let count = NumberFormat.compact(extraLosses)
-      let short = failsOver && canvas.width >= 100 ? "failover loses \(count)" : "\(count) lost"
+      let short =
+        failsOver && canvas.width >= 100
+        ? "failover loses \(count)" : "\(hasLosses ? "+" : "")\(count) lost"
       notes[1] = .bold(isWide ? long : short, .failed)
     }
     let labels = min(rows.last!.0.columns, canvas.width * 2 / 5) + 3

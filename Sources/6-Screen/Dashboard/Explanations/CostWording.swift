@@ -34,8 +34,11 @@ enum CostWording {
     // Only successes count as slow, so a share near that of the waits would seem to contradict it.
     let isMoreThanWaits = cost.actual.slow > 2 * cost.actual.waited || cost.actual.waited == 0
     let isOnlyChange = areComparable && slowdown > minUnchanged
+    // While many fail, it is no gain of a fault that the others are quicker.
+    let isFalseGain = slowdown < 0 && !areServed && !simulation.faults(begunBy: cost).isEmpty
     if isOnlyChange
-      || isMoreThanWaits && (areComparable || slowdown > abs(unserved[0] - unserved[1]))
+      || isMoreThanWaits && !isFalseGain
+        && (areComparable || slowdown > abs(unserved[0] - unserved[1]))
     {
       kinds.append((.slow, "over \(Outcomes.slowAfter)"))
     }
@@ -65,7 +68,7 @@ enum CostWording {
     }
     let changed = parts.count
     if changed > 0, includesLaterFault(cost, simulation) {
-      parts.append(.soft("includes the next fault's harm"))
+      parts.append(.soft("some ran into the next fault"))
     }
     // The baseline of a kill that was planned anyway has yet to lose its writes.
     let isEarly = simulation.faults(begunBy: cost).contains {
@@ -117,7 +120,9 @@ enum CostWording {
 
   /// Whether the requests that a later fault hit in flight are much of either run's harm.
   private static func includesLaterFault(_ cost: ActionCost, _ simulation: Simulation) -> Bool {
-    let later = simulation.faults.filter { $0.at > cost.at }.map(\.number)
+    let later = simulation.faults.filter {
+      $0.at > cost.at && simulation.fault(repeatedBy: $0) == nil
+    }.map(\.number)
     let part = simulation.share(ofHarmIn: cost.period) { $0.fault.map(later.contains) == true }
     let share = part * cost.actual.share(\.unserved)
     let baseline = cost.baseline.share(\.unserved)

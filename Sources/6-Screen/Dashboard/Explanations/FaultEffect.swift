@@ -45,7 +45,7 @@ enum FaultEffect {
         return nil
       }
       let isHeard = scene.nodes.allSatisfy { simulation.reachable(id, $0.id) }
-      return isHeard ? "heartbeats continue" : nil
+      return isHeard && fault.action.degradation == .gray ? "heartbeats continue" : nil
     default: break
     }
     // After an earlier fault, the nodes may already be marked down.

@@ -13,6 +13,8 @@ extension FaultText {
       case .freeze(let host): states.append((host, fault.isActive ? "frozen" : "was frozen"))
       case .fault(let verb, let host, _) where fault.action.degradation != nil:
         states.append((host, fault.isActive ? verb : "was " + verb))
+      case .fault("skew", let host, _):
+        states.append((host, fault.isActive ? "skewed" : "was skewed"))
       case .fault("delay", let host, _):
         states.append((host, fault.isActive ? "delayed" : "was delayed"))
       default:

@@ -4,12 +4,12 @@ import Studies
 
 /// Words the rows of `WhyDialog`: each cause's title, what it means, and the faults behind it.
 struct FindingText {
-  private let scene: Scene
-  private var simulation: Simulation { scene.simulation }
-  private var hidesCause: Bool { scene.hidesCause }
+  let scene: Scene
+  var simulation: Simulation { scene.simulation }
+  var hidesCause: Bool { scene.hidesCause }
   /// The requests of the whole incident, and those that the dashboard describes now.
-  private let diagnosis: Diagnosis
-  private let present: Diagnosis
+  let diagnosis: Diagnosis
+  let present: Diagnosis
 
   init(_ diagnosis: Diagnosis, present: Diagnosis, _ scene: Scene) {
     self.scene = scene
@@ -45,13 +45,15 @@ struct FindingText {
     {
       return ["These queued behind stuck requests, and took over \(Outcomes.stallAfter)."]
     }
-    let faults = faults(behind: row)
+    let faults = [faults(behind: row), removal(behind: finding)].filter { !$0.isEmpty }.joined(
+      separator: " ")
     let meaning = summary(of: finding).capitalizedFirst + "."
     let brief = faults.isEmpty ? meaning : faults
     let now = mechanism(of: finding).map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? ""
     let start = faults.isEmpty || !now.isEmpty ? brief : meaning + " " + faults
     return [
-      start + now + queuing(of: finding) + fencing(behind: finding) + lateness(in: row),
+      start + now + queuing(of: finding) + fencing(behind: finding) + staleRoutes(behind: finding)
+        + lateness(in: row),
       brief + now, brief,
     ]
   }
@@ -77,7 +79,7 @@ struct FindingText {
   }
 
   /// The present requests with this cause, if they are enough to explain.
-  private func current(_ finding: Diagnosis.Finding) -> Diagnosis.Finding? {
+  func current(_ finding: Diagnosis.Finding) -> Diagnosis.Finding? {
     (present.frequentFailures + present.mainStaleReads).first(where: finding.hasSameCause)
   }
 
@@ -105,6 +107,20 @@ struct FindingText {
     else { return "" }
     let times = [period.lowerBound, period.upperBound].map { NumberFormat.clock(wholeSeconds: $0) }
     return " \(scene.name(primary.host)) was fenced from \(times[0]) to \(times[1])."
+  }
+
+  /// Explains requests that missed their leader long after the one crash had been made up for.
+  private func staleRoutes(behind finding: Diagnosis.Finding) -> String {
+    guard finding.kind == .noLeader, !hidesCause, current(finding) == nil, finding.hosts.count == 1,
+      finding.faults.count == 1, finding.faults[0].action.isCrash, !finding.hasOtherFaults,
+      scene.settings.storage.engine == .raft, let last = diagnosis.lastOccurrence(of: finding)
+    else { return "" }
+    let wereLed = scene.groups(ledBy: finding.hosts).allSatisfy { group in
+      simulation.leaderships.contains {
+        $0.group - 1 == group && $0.from + .seconds(1) < last && $0.until ?? scene.now > last
+      }
+    }
+    return wereLed ? " Some still went to \(scene.name(finding.hosts[0])) after the election." : ""
   }
 
   /// Says what else filled the queues, or what harmed the requests that didn't need the faulty host.
@@ -140,66 +156,6 @@ struct FindingText {
     case .clockSkew: return ("Stale reads", "The database returned a stale value.")
     default: return nil
     }
-  }
-
-  // MARK: The faults behind a cause
-
-  /// Names the faults behind a row's earlier and present requests, as in `Faults: kill n1; lossy n2 until
-  /// 00:20.` Empty if there are none.
-  private func faults(behind row: CauseRow) -> String {
-    guard !hidesCause else { return "" }
-    let finding = row.finding
-    if let promotion = finding.forcedPromotion(simulation) {
-      return "Due to \(promotion.noun(simulation))."
-    }
-    let current = current(finding)
-    if let current, scene.isInherent(current) { return "This occurs without any fault, too." }
-    let blamed = current.map(scene.faults(behind:)) ?? []
-    let recorded = ([finding] + (row.late.map { [$0] } ?? [])).flatMap(diagnosis.recordedFaults)
-      .filter { fault in
-        // Replicas and caches that can be stale are so without any fault, which only adds to it.
-        if [.replica, .cache].contains(finding.kind), blamed.isEmpty {
-          return fault.action.isPartition || scene.hasDoubledStaleReads(fault)
-        }
-        if scene.wasHarmlessLoad(fault),
-          blamed.contains(where: { $0.action.record?.group == .load })
-        {
-          return false
-        }
-        // An ended fault may have mattered to the earlier requests.
-        guard fault.isActive, let current else { return true }
-        return !present.isCleared(fault, of: current) && !scene.isOutOfReach(fault, of: current)
-      }
-    let all = (recorded + lostVoters(of: finding) + blamed)
-      .sorted { $0.at < $1.at }
-    // Of a repeated fault, the last one says whether it has ended.
-    let names = all.reversed().uniqued(by: name).reversed().map {
-      name(of: $0)
-        + (scene.disruptions.map(name).contains(name(of: $0)) ? "" : $0.ending(in: simulation))
-    }
-    guard !names.isEmpty else { return "" }
-    let explained = all.uniqued(by: \.number).reduce(0) { $0 + finding.count(dueTo: $1) }
-    if finding.occursWithoutFaults, 2 * explained < finding.count {
-      return "Some are due to \(names.listed)."
-    }
-    let label = finding.occursWithoutFaults ? "Main fault" : "Fault"
-    return "\(plural(names.count, label, label + "s")): \(names.joined(separator: "; "))."
-  }
-
-  /// The crashes that left a single group no majority for a failover, even if they have ended.
-  private func lostVoters(of finding: Diagnosis.Finding) -> [FaultTimeline] {
-    guard finding.kind == .noLeader, scene.leaders.groups == 1,
-      scene.settings.replication.failsOverByItself, let time = finding.faults.first?.at
-    else { return [] }
-    let active = simulation.faults.filter { $0.at <= time && $0.endedAt ?? scene.now > time }
-    return scene.crashesOfMajority(of: scene.rules, among: active)
-  }
-
-  /// The name that the what-if runs have for this fault too.
-  private func name(of fault: FaultTimeline) -> String {
-    let partitions = simulation.faults.filter(\.action.isPartition).uniqued(by: \.action)
-    return fault.action.isPartition && partitions.count > 1
-      ? fault.action.label(simulation) : fault.action.definiteNoun(simulation)
   }
 }
 

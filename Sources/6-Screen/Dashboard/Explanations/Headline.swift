@@ -65,7 +65,7 @@ struct Headline {
       return [Phrase("The key ") + .key(".") + " lets you send requests by hand.", "No requests."]
     }
     let harms = harms
-    if scene.isMeasuring {
+    if scene.isMeasuring, !scene.isFailingUnmeasured {
       guard let harm = harms.max(by: { $0.share < $1.share }),
         scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
       else { return ["Measuring."] }
@@ -96,6 +96,9 @@ struct Headline {
       let about = simulation.comparesAllKeys ? "" : "about "
       return [.bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)]
     }
+    if outcomes.total < Harm.fewestForShare, !scene.disruptions.isEmpty, scene.lesson == nil {
+      return delay ?? [Phrase("0 of \(counted(outcomes.total, "request")) failed.")]
+    }
     let scope = scene.disruptedTier.map { "Outside the \($0), no" } ?? "No"
     return delay ?? [Phrase(scope + " requests are failing.")]
   }
@@ -122,8 +125,9 @@ struct Headline {
     guard scene.lesson == nil, harms.allSatisfy({ $0.kind == kind }),
       let verb = [Harm.Kind.failed: "failed", .waited: "waited"][kind]
     else { return nil }
+    let newer = NumberFormat.percent(diagnosis.leastNewerFailures)
     guard let first = harms.first else {
-      return diagnosis.isWorsening ? [.bold("Failures are rising.", .failed)] : nil
+      return diagnosis.isWorsening ? [.bold("Failures are rising: \(newer) so far.", .failed)] : nil
     }
     func past(_ ending: String) -> [Phrase] {
       let bare = first.requests == nil ? [NumberFormat.percent(first.share)] : []
@@ -139,12 +143,11 @@ struct Headline {
     if kind == .failed, diagnosis.isWorsening {
       // A lower bound near the older share would hide the rise.
       guard diagnosis.leastNewerFailures > first.share + 0.1 else {
-        return past(", and far more \(since)") + past(", far more since.")
+        return past(", and far more \(since)") + past(", now far more.")
       }
-      let share = NumberFormat.percent(diagnosis.leastNewerFailures)
-      return past(", and at least \(share) \(since)") + past(", at least \(share) since.")
+      return past(", and at least \(newer) \(since)") + past(", now at least \(newer).")
     }
-    return diagnosis.isImproving ? past(", but far fewer \(since)") : nil
+    return diagnosis.isImproving ? past(", but far fewer \(since)") + past(", now far fewer.") : nil
   }
 
   /// What is slow or behind although every request succeeds. Nil if nothing is.

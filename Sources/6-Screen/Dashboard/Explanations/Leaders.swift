@@ -90,7 +90,9 @@ struct Leaders {
       return Phrase(
         lead.claims > 0 && !isSingleGroup ? both : text, Style(.strong, .bold, on: .chip))
     }
-    return .strong(isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ leads?")
+    return .strong(
+      isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ deposed"
+    )
   }
 
   /// The leader of a key's group. Nil if the group has no leader or has several primaries.

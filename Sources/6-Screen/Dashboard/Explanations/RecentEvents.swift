@@ -61,12 +61,7 @@ enum RecentEvents {
       }
     }
     // A planned action that was refused has no row in panel 6.
-    if entry.kind == .plan {
-      return simulation.refusedActions.contains {
-        $0.at == entry.at && entry.text.hasSuffix($0.reason)
-      }
-    }
-    return [.ring, .storage].contains(entry.kind)
+    return entry.milestone == .refused || [.ring, .storage].contains(entry.kind)
       || entry.kind == .membership && simulation.settings.actsOnGossip
   }
 
@@ -89,7 +84,7 @@ enum RecentEvents {
     case .recovered(let fault, let time)?:
       "recovered from \(fault.noun(simulation)), "
         + "\(NumberFormat.duration(seconds: time.seconds)) after the fault ended"
-    case nil: entry.hostEvent?.text ?? entry.text
+    case .refused?, nil: entry.hostEvent?.text ?? entry.text
     }
   }
 }

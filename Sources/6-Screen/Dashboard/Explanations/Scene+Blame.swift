@@ -23,14 +23,7 @@ extension Scene {
         && (finding.kind != .overloaded || WhatIfRuns(self)?.isChance($0.run) != true)
     }
     let needed = diagnosis.faults(of: runs, besides: recorded)
-    // Two faults that stand in for each other can each have a cause of their own, unless both are
-    // dead replicas.
-    let blocking = diagnosis.faults(
-      of: runs.filter {
-        $0 != diagnosis.blame.joint || finding.kind == .noQuorum && $0.actions.allSatisfy(\.isCrash)
-      }, besides: recorded
-    )
-    .filter { $0.isActive && isBlocking($0) }
+    let blocking = needed.filter { $0.isActive && isBlocking($0) }
     let accomplices: [FaultTimeline] =
       switch finding.kind {
       case .noQuorum where settings.storage.engine == .leaderless:
@@ -38,7 +31,8 @@ extension Scene {
         blocking + crashes.filter { isBlocking($0) && addsFailures($0) }
       case .noQuorum, .noReplica, .noServer: blocking
       case .noLeader:
-        blocking + decisive(crashes, for: finding)
+        blocking + decisive(crashes, for: finding) + needed.filter(hasMovedLeader)
+      case .overloaded where isDatabaseDown: blockingFaults
       case .overloaded where !finding.isHotKey, .replica: needed
       case .lostWrite: needed.filter(\.action.isPartition)
       default: []
@@ -49,6 +43,15 @@ extension Scene {
     // one of the two must be named.
     let mayOverlap = finding.kind.isLackOfReplicas && all.contains(where: \.action.isPartition)
     return mayOverlap ? diagnosis.faults(all, addingTo: finding) : all
+  }
+
+  /// The active faults without which clearly fewer requests fail or wait for this cause.
+  func faults(worsening finding: Diagnosis.Finding) -> [FaultTimeline] {
+    guard let runs = WhatIfRuns(self), !finding.kind.isStale else { return [] }
+    let omissions = diagnosis.actions(behind: finding).filter {
+      $0 != runs.blame.joint && runs.isActive($0) && runs.matters($0, for: finding.measure)
+    }
+    return diagnosis.faults(of: omissions, besides: [])
   }
 
   /// Whether most of a cause's stale reads remain without any fault.
@@ -66,6 +69,12 @@ extension Scene {
     return !simulation.clientHosts.enumerated().contains { location, client in
       diagnosis.count(of: finding, in: location) > 0 && simulation.reachable(client, host)
     }
+  }
+
+  /// Whether a crash has ended a leadership. The leader stays elsewhere after the restart.
+  private func hasMovedLeader(_ fault: FaultTimeline) -> Bool {
+    fault.action.isCrash && situation.isPartitioned
+      && simulation.leaderships.contains { name($0.host) == fault.host && $0.until == fault.at }
   }
 
   private func addsFailures(_ fault: FaultTimeline) -> Bool {

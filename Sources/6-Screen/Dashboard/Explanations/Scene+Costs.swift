@@ -12,12 +12,6 @@ extension Scene {
     return share > max(0.01, 2 * (cost.baseline.staleShare ?? 0))
   }
 
-  /// Whether this is a burst or a hot key that harmed no request until the next action.
-  func wasHarmlessLoad(_ fault: FaultTimeline) -> Bool {
-    guard fault.action.record?.group == .load, let cost = cost(of: fault) else { return false }
-    return cost.actual.total > 0 && cost.actual.unserved + cost.actual.late + cost.actual.stale == 0
-  }
-
   /// Whether the two shares of a cost differ, and that may be chance.
   func isNoisy(_ cost: ActionCost) -> Bool {
     let own = simulation.faults(begunBy: cost).map(\.number)

@@ -12,6 +12,8 @@ extension Scene {
   /// The disruptions that take replicas away, as opposed to slowing them down.
   var blockingFaults: [FaultTimeline] { disruptions.filter(isBlocking) }
 
+  var isDatabaseDown: Bool { !nodes.contains { $0.state == .up } }
+
   func isBlocking(_ fault: FaultTimeline) -> Bool {
     switch fault.action {
     case .outage: true
@@ -95,6 +97,11 @@ extension Scene {
   }
 
   var isMeasuring: Bool { unmeasuredChange != nil }
+
+  /// Whether many requests have failed since an unmeasured change, before which none was harmed.
+  var isFailingUnmeasured: Bool {
+    isMeasuring && lesson == nil && diagnosis.harms.isEmpty && diagnosis.isWorsening
+  }
 
   /// When a fault has begun or ended since the diagnosed requests, so that they say nothing about the
   /// present state.

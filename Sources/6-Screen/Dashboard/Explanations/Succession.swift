@@ -4,7 +4,7 @@ import Products
 /// Whether a replica group has a leader or primary now, and otherwise what it is waiting for.
 enum Succession: Equatable {
   case led(by: NodeID)
-  /// The group has had three leaders or more in the last four seconds.
+  /// The group has had three leaders or more in the last four seconds, or a new one has stepped down.
   case unstable
   case electing
   /// The primary is running, but refuses requests for lack of a majority.
@@ -25,7 +25,10 @@ enum Succession: Equatable {
     } else if let leader = Self.leader(latest: terms.last, scene) {
       self = .led(by: leader)
     } else if scene.settings.storage.engine == .raft {
-      self = scene.settings.storage.n == 1 ? .unreplicated : .electing
+      // A later fault is a better reason for the loss of a new leader.
+      let start = max(scene.now - .seconds(4), scene.disruptions.last?.at ?? scene.now)
+      let hasSteppedDown = terms.contains { $0.from > start }
+      self = scene.settings.storage.n == 1 ? .unreplicated : hasSteppedDown ? .unstable : .electing
     } else {
       self.init(after: terms.last, scene.simulation.replicaGroups[group], scene)
     }

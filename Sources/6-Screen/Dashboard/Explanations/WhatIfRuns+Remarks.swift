@@ -13,8 +13,20 @@ extension WhatIfRuns {
     let isMostlyOwn = own.map { blame.remainder(of: measure, in: $0.run) > 0.7 } == true
     let other = aggravation(of: main, measure).map(named)
     let cure = other.flatMap { remains(measure, in: $0.run) ? nil : $0 }
-    let run = isMostlyOwn ? own : cure ?? redundancy(of: main, measure) ?? own ?? other
+    let run = isMostlyOwn ? own : cure ?? own ?? redundancy(of: main, measure) ?? other
     return run.map { quote($0, beside: main) } ?? []
+  }
+
+  /// Whether much of the failures and waits remains without any fault.
+  var failsWithoutFaults: Bool {
+    faultless.map { $0.run.failure != nil && remains(.failedOrWaited(nil), in: $0.run) } == true
+  }
+
+  /// Quotes the run without any fault, if it has much of the harm and this is its main cause.
+  func remark(onInherent cause: Diagnosis.Finding) -> [String] {
+    guard failsWithoutFaults, let faultless, faultless.run.failure?.measure == cause.measure
+    else { return [] }
+    return quote(faultless, beside: cause)
   }
 
   /// Requests run into only one of two faults that are each enough to harm them.
@@ -28,8 +40,9 @@ extension WhatIfRuns {
       !own.contains(where: { omission in harms.contains { blame.isNeeded(omission, for: $0) } })
     else { return nil }
     if !main.kind.isStale, idle.run.failure?.kind != main.kind { return named(idle) }
-    guard let joint = blame.joint, blame.isNeeded(joint, for: measure), parts(of: joint).count == 2,
-      parts(of: joint).contains(idle)
+    guard let joint = blame.joint, blame.isNeeded(joint, for: measure),
+      blame.parts(of: joint).count == 2,
+      blame.parts(of: joint).contains(idle)
     else { return nil }
     return named(joint)
   }
@@ -40,11 +53,7 @@ extension WhatIfRuns {
     func adds(_ omission: Blame.Omission) -> Bool {
       // The text of a lack of replicas has all of its faults, and that of stale reads has the setting.
       if main.kind.isLackOfReplicas { return omission.actions.contains(where: \.changesMembers) }
-      // A read that fails is not stale, which is no gain.
-      if main.kind.isStale {
-        return !omission.faults.isEmpty
-          && omission.run.outcomes.share(\.unserved) < diagnosis.outcomes.share(\.unserved) + 0.05
-      }
+      if main.kind.isStale { return !omission.faults.isEmpty && !failsMore(omission.run) }
       // In a fork, an election can end sooner by chance.
       return main.kind != .noLeader
         || omission.actions[0].isCrash && isActive(omission) && !remains(measure, in: omission.run)
@@ -107,10 +116,12 @@ extension WhatIfRuns {
       return [both + cause + "."]
     }
     let share = NumberFormat.percent(harm.share)
+    let title = other.run.failure.flatMap { isOther ? " (\($0.title.lowercasedFirst))" : nil }
+    let brief = "\(condition): \(share)\(title ?? "")."
     return [
       "\(condition), \(harm.countedSubject) \(verb)\(cause).",
       "\(condition), \(share) \(verb)\(cause).",
-    ] + (other.run == blame.withoutFaults && !isOther ? ["\(condition): \(share)."] : [])
+    ] + (other.run == blame.withoutFaults ? [brief] : [])
   }
 }
 

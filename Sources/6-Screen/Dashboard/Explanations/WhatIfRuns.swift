@@ -47,7 +47,7 @@ struct WhatIfRuns {
     }
     let joint = blame.joint.flatMap { joint -> Named? in
       let isNeeded = diagnosis.measures.contains { blame.isNeeded(joint, for: $0) }
-      return isNeeded && !omitsEveryFault(joint) && parts(of: joint).count <= 3
+      return isNeeded && !omitsEveryFault(joint) && blame.parts(of: joint).count == 2
         ? named(joint) : nil
     }
     let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
@@ -73,10 +73,7 @@ struct WhatIfRuns {
   /// `latest` helps little.
   func cure(insteadOfOmitting latest: FaultTimeline?) -> Named? {
     guard let measure = diagnosis.measures.first else { return nil }
-    // A read that fails is not stale, which is no gain.
-    let candidates = blame.omissions.filter {
-      $0.run.outcomes.share(\.unserved) < diagnosis.outcomes.share(\.unserved) + 0.05
-    }
+    let candidates = blame.omissions.filter { !failsMore($0.run) }
     let helpful = candidates.filter { omission in
       isActive(omission) && diagnosis.measures.contains { matters(omission, for: $0) }
     }
@@ -122,9 +119,9 @@ struct WhatIfRuns {
       && blame.omissions.flatMap(\.faults).allSatisfy(omission.faults.contains)
   }
 
-  /// The single omissions that a joint one consists of.
-  func parts(of joint: Blame.Omission) -> [Blame.Omission] {
-    blame.omissions.filter { $0.actions.allSatisfy(joint.actions.contains) }
+  /// Whether clearly more requests fail or wait in a run. Its fewer stale reads are then no gain.
+  func failsMore(_ run: Blame.Run) -> Bool {
+    run.outcomes.share(\.unserved) >= diagnosis.outcomes.share(\.unserved) + 0.05
   }
 
   /// Whether two runs can differ widely by chance. The real run may be in a lull of such a fault.
@@ -176,7 +173,7 @@ struct WhatIfRuns {
   // MARK: Names
 
   func named(_ omission: Blame.Omission) -> Named {
-    let parts = omission == blame.joint ? parts(of: omission) : [omission]
+    let parts = omission == blame.joint ? blame.parts(of: omission) : [omission]
     let partitions = blame.omissions.filter(\.actions[0].isPartition)
     if parts.count == 2, parts == partitions {
       return Named(name: "without both partitions", run: omission.run)
@@ -189,7 +186,13 @@ struct WhatIfRuns {
   /// Such as `No response (n2)`. A cause that the real run has too keeps its title.
   func name(of cause: Blame.MainCause) -> String {
     let same = (diagnosis.failures + diagnosis.staleReads).first { $0.measure == cause.measure }
-    let title = cause.kind == .overloaded ? same?.title(simulation) ?? cause.title : cause.title
+    var title = cause.kind == .overloaded ? same?.title(simulation) ?? cause.title : cause.title
+    // The run without the hot key must not name the workload's most popular key the same.
+    if case .cause(.overloaded, let tier?) = cause.measure, !cause.hasInjectedHotKey,
+      simulation.faults.contains(where: \.action.isHotKey)
+    {
+      title = tier.capitalizedFirst + " overloaded"
+    }
     return title + (cause.host.map { " (\($0))" } ?? "")
   }
 

@@ -34,20 +34,21 @@ struct Why {
   var remark: [Phrase] {
     guard !scene.isMeasuring, let main = groups.first?[0] else { return [] }
     if let newest = newestFailure, !diagnosis.mainFailures.contains(where: newest.hasSameCause) {
-      return [
-        Phrase("Since \(NumberFormat.clock(diagnosis.end)): ") + .strong(newest.title(simulation))
-          + "."
-      ]
+      return [since(newest)]
     }
     let quotes = WhatIfRuns(scene)?.remark(on: main) ?? []
     return (quotes.isEmpty ? ResilienceText(scene).remoteClients ?? [] : quotes).map { Phrase($0) }
   }
 
+  private func since(_ newest: Diagnosis.Finding) -> Phrase {
+    Phrase("Main cause since \(NumberFormat.clock(diagnosis.end)): ")
+      + .strong(newest.title(simulation)) + "."
+  }
+
   /// The main cause since the diagnosed requests, if far more have failed since.
   private var newestFailure: Diagnosis.Finding? {
     guard diagnosis.isWorsening else { return nil }
-    let since = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
-    return Diagnosis(simulation, slices: since).failures.first
+    return Diagnosis(simulation, slices: diagnosis.newerSlices).failures.first
   }
 
   /// Whether these newest requests only met full queues, and most fail without their fault too. No
@@ -56,9 +57,8 @@ struct Why {
     guard newest.wasOnlyQueued, let (cost, fork) = scene.counterfactuals.latestFaultBaseline,
       newest.faults.allSatisfy({ $0.at == cost.at })
     else { return false }
-    let since = diagnosis.window.upperBound..<simulation.metrics.outcomes.current + 1
     let failed = [fork.simulation, simulation].map {
-      $0.metrics.outcomes.outcomes(in: since).failed
+      $0.metrics.outcomes.outcomes(in: diagnosis.newerSlices).failed
     }
     return 10 * failed[0] > 7 * failed[1]
   }
@@ -69,7 +69,9 @@ struct Why {
   func lines(width: Int, rows: Int, withRemark: Bool = true) -> [Phrase] {
     guard !scene.hidesCause, rows > 0 else { return [] }
     guard !scene.isMeasuring else {
-      return beforeTheChange(width: width, rows: rows)
+      let before = beforeTheChange(width: width, rows: rows)
+      guard before.isEmpty, scene.isFailingUnmeasured, let newestFailure else { return before }
+      return [since(newestFailure)]
     }
     let groups = groups
     let all = Array(groups.joined())
@@ -83,8 +85,10 @@ struct Why {
       let isFull = split.count == rows && !queries.isEmpty
       let brief = isFull ? " " + Self.failedQueries(simulation, isBrief: true)[0] : ""
       var lines = split.indices.map { index in
-        line(
-          split[index], width: width, remark: index == 0 && withRemark ? remark : [],
+        let inherent = WhatIfRuns(scene)?.remark(onInherent: split[index][0]) ?? []
+        let quotes = index == 0 ? remark : inherent.map { Phrase($0) }
+        return line(
+          split[index], width: width, remark: withRemark ? quotes : [],
           adding: index == split.count - 1 ? brief : "")
       }
       guard lines.count + queries.count < rows,
@@ -184,12 +188,14 @@ struct Why {
     let text = CauseText(first, scene)
     // The headline names a lone fault.
     let faultsOnly = simulation.faults.count > 1 ? text.faultsOnly : []
-    let joint = sentences(text.details).flatMap { wording -> [Phrase] in
+    let isInherent = WhatIfRuns(scene)?.failsWithoutFaults == true
+    let joint = sentences(text.details + (isInherent ? text.faultsOnly : [])).flatMap {
+      wording -> [Phrase] in
       remark.map { wording + " " + $0 }
     }
     // What the run would have anyway matters more than the details of a cause that no heal would end.
     let bare =
-      first.faults.isEmpty && !first.kind.isLackOfReplicas
+      text.faults.isEmpty && !first.kind.isLackOfReplicas
       ? remark.map { title + "." + endings.last! + " " + $0 } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.

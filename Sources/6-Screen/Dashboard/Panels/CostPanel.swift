@@ -61,7 +61,8 @@ enum CostPanel: Panel {
       let amount = rows.count < limit ? "+\(hidden)" : "more"
       // The faults that are in effect matter more than the number of rows.
       let missed = rows.filter { row in
-        row.relevance >= .inEffect && !shown.contains { $0.at == row.at && $0.short == row.short }
+        (row.relevance >= .inEffect || hidden == 1)
+          && !shown.contains { $0.at == row.at && $0.short == row.short }
       }.map(\.short).uniqued
       let rest = hidden > missed.count ? ", \(hidden - missed.count) more" : ""
       let list =

@@ -337,8 +337,15 @@ enum NodesPanel: Panel {
     }
     x += bar.width + 1
     let served = Int(node.servedPerSecond.rounded())
+    // The rate is an average over 3s, so at first that of a gray node is of its healthy past.
+    let isOutdated =
+      node.gray && served > 0 && !scene.hidesCause
+      && scene.disruptions.contains {
+        $0.host == node.name && $0.action.degradation == .gray && scene.now - $0.at < .seconds(4)
+      }
     let rates =
-      node.state == .up ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
+      node.state == .up && !isOutdated
+      ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
     var status = hasWords ? NodeMark.phrase(scene, index) : NodeMark.symbol(scene, index)
     // Gossip's verdict tells who is across a partition, once it has one and that is shown.
     let hasVerdict =
@@ -350,7 +357,7 @@ enum NodesPanel: Panel {
     let scissors = Phrase.bold(isAcross ? " ✂" : "", .failed)
     if status.columns <= 11 { status += scissors }
     // The load of a running node is never left out. It gets shorter first, and then the status does.
-    if load, node.state == .up, x + status.columns + rates[1].columns >= loadEnd {
+    if load, node.state == .up, x + status.columns + rates.last!.columns >= loadEnd {
       status = NodeMark.symbol(scene, index) + (status == NodeMark.unreachable ? "" : scissors)
     }
     x = canvas.phrase(x, 0, status)

@@ -307,7 +307,8 @@ enum QuorumPanel: Panel {
         case (true, true) where served == nil && isFailing:
           .soft(
             isQuorum && needed > 0 && !isLocal
-              ? "(\(reached < needed ? means : "needs \(needed)"))" : "")
+              ? "(\(reached < needed || scene.usesRemoteNodes(in: location) ? means : "needs \(needed)"))"
+              : "")
         case (true, true):
           served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
@@ -341,8 +342,10 @@ enum QuorumPanel: Panel {
       let lacksLocalOnes = can.reads && !can.writes && storage.writeLevel.isLocal && !isLocal
       let reason = isHeldUp ? " while it moves" : lacksLocalOnes ? " (too few local)" : ""
       // Enough replicas beside "no writes" would be a contradiction.
-      let short = isHeldUp ? start + Phrase(fraction + " ") + .bold("✗ key moving", .failed) : line
-      return .longest([line + .soft(reason), short], within: width)
+      let short = ["✗ no writes while it moves", "✗ moving: no writes", "✗ no writes"].map {
+        isHeldUp ? (spare >= label.columns ? prefix : "") + who + " " + .bold($0, .failed) : line
+      }
+      return .longest([line + .soft(reason)] + short, within: width)
     }
   }
 }

@@ -7,7 +7,7 @@ import Plots
 struct RingCaption {
   /// The caption as short lines that fit in the middle of the ring diagram, most important first.
   let lines: [Phrase]
-  /// What a small ring shows, if the first `lines` would mislead without the others.
+  /// What a small ring shows, if the first `lines` would mislead without the others, or are too wide.
   private(set) var briefLines: [Phrase]?
   /// The ring's caption written as full sentences, most important first.
   let sentences: [Phrase]
@@ -211,9 +211,14 @@ struct RingCaption {
       default: scene.leaders.word
       }
     let adjective = need.hasSuffix("quorum") ? "" : "reachable "
-    return RingCaption(
+    var caption = RingCaption(
       [.soft("keys with a"), .soft(need + ":")] + sides,
       [.strong("Keys with a \(adjective)\(need):"), sides.joined(", ") + "."])
+    if need.contains(" ") {
+      caption.briefLines =
+        (need + ":").split(separator: " ").map { .soft(String($0)) } + sides.prefix(2)
+    }
+    return caption
   }
 
   private static func rebalance(

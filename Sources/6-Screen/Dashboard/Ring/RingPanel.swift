@@ -148,8 +148,12 @@ enum RingPanel: Panel {
       guard line.parts.count == 1, line.columns > width + 2 else { return [line] }
       return TextWrap.lines(line.text, width: width).map { Phrase($0, line.parts[0].style) }
     }
-    var lines =
-      wrapped.count <= rows ? wrapped : caption.briefLines ?? Array(caption.lines.prefix(rows))
+    var lines = wrapped.count <= rows ? wrapped : Array(caption.lines.prefix(rows))
+    if let brief = caption.briefLines,
+      wrapped.count > rows || wrapped.prefix(2).contains(where: { $0.columns > width })
+    {
+      lines = brief
+    }
     if let progress = caption.progress {
       lines.append(progressBar(progress, width: min(20, width - 5)))
     }

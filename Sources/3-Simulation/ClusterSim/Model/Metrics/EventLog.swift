@@ -8,10 +8,12 @@ public struct LogEntry: Sendable, Equatable {
   public var milestone: Milestone?
   public var hostEvent: HostEvent?
 
-  /// The point in a fault's timeline that a line reports.
+  /// The point in an action's timeline that a line reports.
   public enum Milestone: Sendable, Equatable {
     case detected(Action, after: SimDuration)
     case recovered(Action, after: SimDuration)
+    /// A planned action could not be done.
+    case refused
   }
 
   public enum Kind: UInt8, Sendable {

@@ -106,9 +106,7 @@ extension Simulation.State {
       !troubles.contains { $0.host == replica }
         && world.hosts[replica.index].workers.waiting.count >= 3
     }
-    if let host = inquiry.pick(queued) {
-      return troubles.isEmpty ? overload(of: host, inquiry) : Cause(.overloaded, host: host)
-    }
+    if let host = inquiry.pick(queued) { return overload(of: host, inquiry) }
     if let delayed { return delayed }
     return inquiry.pick(missing) ?? (reason == nil ? nil : inquiry.pick(incoming))
   }

@@ -4,10 +4,10 @@ public struct LatencyChange: Equatable, Sendable {
     case p99, median
 
     fileprivate var quantile: Double { self == .p99 ? 0.99 : 0.5 }
-    /// Requests that share a queue are not independent samples, least of all in the tail. So a
-    /// change must also be at least this large.
-    fileprivate var leastFactor: Double { self == .p99 ? 1.5 : 1.2 }
   }
+
+  /// Requests that share a queue are not independent samples, so a change must also be this large.
+  private static let leastFactor = 1.2
 
   public let statistic: Statistic
   public let baseline: SimDuration
@@ -21,7 +21,7 @@ public struct LatencyChange: Equatable, Sendable {
       else { continue }
       let (low, high) = without.value < with.value ? (without, with) : (with, without)
       guard low.range.upperBound < high.range.lowerBound,
-        Double(high.value) >= statistic.leastFactor * Double(low.value)
+        Double(high.value) >= Self.leastFactor * Double(low.value)
       else { continue }
       self.statistic = statistic
       (self.baseline, self.actual) = (.nanoseconds(without.value), .nanoseconds(with.value))

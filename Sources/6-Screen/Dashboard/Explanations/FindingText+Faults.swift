@@ -1,0 +1,97 @@
+import ClusterSim
+import Formatting
+import Studies
+
+// Names the faults and changes behind a cause.
+extension FindingText {
+  /// Names the faults behind a row's earlier and present requests, as in `Faults: kill n1; lossy n2 until
+  /// 00:20.` Empty if there are none.
+  func faults(behind row: CauseRow) -> String {
+    guard !hidesCause else { return "" }
+    let finding = row.finding
+    if let promotion = finding.forcedPromotion(simulation) {
+      return "Due to \(promotion.noun(simulation))."
+    }
+    let current = current(finding)
+    let blamed = current.map(scene.faults(behind:)) ?? []
+    if let current, scene.isInherent(current), let run = present.blame.withoutFaults {
+      let earlier = coincidence(of: finding, among: simulation.faults.filter { !$0.isActive })
+      let own =
+        "\(NumberFormat.percent(run.outcomes.staleShare)) of reads are stale without any fault."
+      return earlier.isEmpty ? own : earlier + " " + own
+    }
+    // No request runs into the reason for an overload or a lag, and what-if runs test only the present.
+    let isTested =
+      !blamed.isEmpty && current.flatMap(present.share) ?? 0 >= Diagnosis.failingThreshold
+    guard !finding.needsNoFault || isTested else {
+      return coincidence(of: finding, among: simulation.faults)
+    }
+    let recorded = ([finding] + (row.late.map { [$0] } ?? [])).flatMap(diagnosis.recordedFaults)
+      .filter { fault in
+        guard let current else { return true }
+        // An ended fault may have mattered to the earlier requests.
+        guard fault.isActive else {
+          return !finding.needsNoFault || diagnosis.hasRisen(finding, during: fault)
+        }
+        return !present.isCleared(fault, of: current) && !scene.isOutOfReach(fault, of: current)
+      }
+    let all = (recorded + lostVoters(of: finding) + blamed).uniqued(by: \.number)
+    let own = names(of: all)
+    guard !own.isEmpty else { return "" }
+    if finding.needsNoFault, 2 * all.map(finding.count(dueTo:)).reduce(0, +) < finding.count {
+      return "Some are due to \(own.listed)."
+    }
+    let others = names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
+    let worse = others.isEmpty ? "" : " Made worse by \(others.listed)."
+    let label =
+      finding.kind != .lostWrite && 50 * finding.countWithoutFault >= finding.count
+      ? "Main fault" : "Fault"
+    return "\(plural(own.count, label, label + "s")): \(own.joined(separator: "; "))." + worse
+  }
+
+  /// Counts the requests that ran into no fault after a node was removed. Empty if there are none.
+  func removal(behind finding: Diagnosis.Finding) -> String {
+    let removals = simulation.pastActions.filter {
+      $0.action.removedNode != nil && (diagnosis.start..<diagnosis.end).contains($0.at)
+    }
+    guard [.noLeader, .falseSuspicion].contains(finding.kind), !hidesCause,
+      let first = removals.first
+    else { return "" }
+    let since = Diagnosis(
+      simulation, slices: Diagnosis.slice(at: first.at)..<diagnosis.window.upperBound)
+    let count = since.failures.first(where: finding.hasSameCause)?.countWithoutFault ?? 0
+    let nodes = removals.compactMap(\.action.removedNode).listed(with: "or")
+    return count == 0 ? "" : "\(NumberFormat.count(count)) followed the removal of \(nodes)."
+  }
+
+  /// Names the faults during which a cause became far more frequent. Empty if there are none.
+  private func coincidence(of finding: Diagnosis.Finding, among faults: [FaultTimeline]) -> String {
+    guard finding.count >= WhatIfRuns.fewestRequests else { return "" }
+    let names = names(of: faults.filter { diagnosis.hasRisen(finding, during: $0) })
+    return names.isEmpty ? "" : "Rose during: \(names.joined(separator: "; "))."
+  }
+
+  /// Oldest first. Of a repeated fault, the last one says whether it has ended.
+  private func names(of faults: [FaultTimeline]) -> [String] {
+    faults.sorted { $0.at < $1.at }.reversed().uniqued(by: name).reversed().map {
+      name(of: $0)
+        + (scene.disruptions.map(name).contains(name(of: $0)) ? "" : $0.ending(in: simulation))
+    }
+  }
+
+  /// The crashes that left a single group no majority for a failover, even if they have ended.
+  private func lostVoters(of finding: Diagnosis.Finding) -> [FaultTimeline] {
+    guard finding.kind == .noLeader, scene.leaders.groups == 1,
+      scene.settings.replication.failsOverByItself, let time = finding.faults.first?.at
+    else { return [] }
+    let active = simulation.faults.filter { $0.at <= time && $0.endedAt ?? scene.now > time }
+    return scene.crashesOfMajority(of: scene.rules, among: active)
+  }
+
+  /// The name that the what-if runs have for this fault too.
+  private func name(of fault: FaultTimeline) -> String {
+    let partitions = simulation.faults.filter(\.action.isPartition).uniqued(by: \.action)
+    return fault.action.isPartition && partitions.count > 1
+      ? fault.action.label(simulation) : fault.action.definiteNoun(simulation)
+  }
+}
