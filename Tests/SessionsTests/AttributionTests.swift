@@ -65,7 +65,7 @@ import Testing
 
   @Test func clientsWithoutAnyReplica_awaitNoFailover() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+9 P Enter +9", says: ["seen by n4"])
+    screen.expect("+9 P Enter +8", says: ["seen by n4"])
     screen.expect("w", says: ["clients in west can't reach any replica"])
   }
 

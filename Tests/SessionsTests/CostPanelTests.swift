@@ -395,7 +395,7 @@ import Testing
 
   @Test func baselineThatTheNextFaultHit_saysSo() throws {
     var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    screen.expect("+10 Y +9 Down K +3", says: ["some ran into the next fault"])
+    screen.expect("+10 Y +9 Down K +3", says: ["partly due to the next fault"])
   }
 
   @Test func plannedPartitionThatAKeyRepeats_hasItsWholeCost() throws {

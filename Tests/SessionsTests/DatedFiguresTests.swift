@@ -26,15 +26,13 @@ import Testing
     #expect(Int(date.1) == last.map { Int($0.began) })
   }
 
-  @Test func lullUnderPacketLoss_standsBesideALongerPeriod() throws {
+  @Test func lullUnderPacketLoss_isComparedOverALongerPeriod() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "east=3,west=2", "workload.rate=600")
     let table = screen.whatIfs(after: "+7 Down Y +3 L +2 L +9")
     let shown = try #require(table["the real run"], "\(table)").percents
-    try #require(shown.count == 2, "\(table)")
-    for (share, period) in zip(shown, [18.0..<20, 12..<20]) {
-      let counted = try history(of: screen).percent("fail or wait", of: "requests", in: period)
-      #expect(abs(share - counted) <= 1)
-    }
+    screen.expect("", says: ["sent 00:12-00:20"])
+    let counted = try history(of: screen).percent("fail or wait", of: "requests", in: 12..<20)
+    #expect(shown.count == 1 && abs(shown[0] - counted) <= 1, "\(table)")
   }
 
   @Test func newlyGrayNode_hasNoRateOfItsHealthyPast() throws {

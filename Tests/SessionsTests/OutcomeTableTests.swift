@@ -42,7 +42,7 @@ import Testing
         case "fail or wait": ["failed", "waiting", "late"]
         case "waited", "wait": ["waiting", "late"]
         case "available", "reads ok", "writes ok": ["fresh", "ok", "stale", "late"]
-        case "in time": ["fresh", "ok", "stale"]
+        case "in time", "ok": ["fresh", "ok", "stale"]
         default: [String(label)]
         }
       let all = requests.filter {
@@ -67,7 +67,7 @@ import Testing
     for line in lines where [" reads ", " writes ", " Now "].contains(where: line.hasPrefix) {
       var noun: Substring = ""
       for match in line.matches(
-        of: /(reads|writes) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/)
+        of: /(reads|writes|requests) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/)
       {
         if let name = match.1 { noun = name } else { found.append((match.2!, match.3!, noun)) }
       }

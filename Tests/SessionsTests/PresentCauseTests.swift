@@ -430,7 +430,9 @@ import Testing
   @Test func sloppyQuorumThatNeedsALossyNode_blamesNoDetectedCrash() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "5")
     screen.expect(
-      "+3 P Enter +2 Down K +3 Down L +5", says: ["Packet loss: n3"], not: ["No response"])
+      "+3 P Enter +2 Down K +3 Down L +5",
+      says: ["Why    Packet loss: ", "(partition, n3 lossy)", "Without kill n2, "],
+      not: ["No response"])
   }
 
   @Test func evenSplit_leavesNeitherSideAQuorum() throws {

@@ -48,7 +48,7 @@ import Testing
   @Test func narrowShareOfABar_hasItsWord() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     let text = screen.text(after: "+5 K +3 Down K +6")
-    #expect(text.contains(/Now +reads +\d+% fresh[^\n]* \d% fail/), "\(text)")
+    #expect(text.contains(/Now +requests +\d+% ok[^\n]* \d% fail/), "\(text)")
   }
 
   /// n1 and n2 reach each other throughout, so they can elect a leader.
@@ -208,7 +208,8 @@ import Testing
   @Test func promotedLeader_saysWhomItWaitsFor() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=2")
     screen.expect(
-      "+8 K +7 Down Y +2 w", says: ["the promoted n4 is not ready, with no response from n2"])
+      "+8 K +7 Down Y +2 w",
+      says: ["the promoted n4 waits up to 38s for n2 to leave the in-sync set"])
   }
 
   @Test func barThatIsTooNarrow_givesWayToItsWords() throws {

@@ -5,6 +5,7 @@ extension Simulation.State {
   ) throws(ActionError) {
     let id = try liveHost(host)
     if world.hosts[id.index].state == .frozen { endFaults(on: id) }
+    explainStalls()
     world.note(source, action.text)
     stop(id)
     beginFault(action, .down(id))
@@ -17,6 +18,7 @@ extension Simulation.State {
     let id = try world.server(host)
     if world.hosts[id.index].state == .left { throw ActionError("\(host) has left the cluster") }
     if world.hosts[id.index].state == .frozen { endFaults(on: id) }
+    explainStalls()
     world.note(source, action.text)
     let wasKilled = world.hosts[id.index].state == .killed
     if !wasKilled { stop(id) }
@@ -47,6 +49,7 @@ extension Simulation.State {
       return host.state == .up || host.state == .frozen || host.phase == .restarting
     }
     guard !running.isEmpty else { throw ActionError("nothing is running in \(location)") }
+    explainStalls()
     world.note(source, action.text)
     for id in running where world.hosts[id.index].state == .frozen { endFaults(on: id) }
     for id in running where world.hosts[id.index].state != .killed { stop(id) }
@@ -59,6 +62,7 @@ extension Simulation.State {
   ) throws(ActionError) {
     let id = try liveHost(host)
     guard world.hosts[id.index].state == .up else { throw ActionError("\(host) is already frozen") }
+    explainStalls()
     world.note(source, action.text)
     world.transition(id, .freeze)
     if let member = world.members[id.index] {

@@ -24,8 +24,8 @@ extension Simulation.State {
     }
   }
 
-  /// Finds a cause for each request that has stalled since the last metrics sample. Doing this only
-  /// at samples makes the causes the same in every run.
+  /// Finds a cause for each request that has stalled since the last call. It is called only at metrics
+  /// samples, so that every run has the same causes, and before a host stops, which erases the evidence.
   mutating func explainStalls() {
     countStalls()
     var unexplained: [UInt64] = []

@@ -219,7 +219,7 @@ extension RunReport {
   }
 
   private static func nodes(_ simulation: Simulation) -> [String] {
-    var table = TextTable(["", "location", "state", "owns", "keys", "hints", "in", "out"])
+    var table = TextTable(["", "location", "state", "owns", "keys", "hints held", "in", "out"])
     for (host, share) in zip(simulation.storageNodes.map(simulation.host), simulation.replicaShares)
     {
       table.append([

@@ -45,7 +45,9 @@ public struct Blame: Equatable, Sendable {
     init(_ simulation: Simulation, _ diagnosis: Diagnosis, longer slices: Range<Int>) {
       outcomes = diagnosis.outcomes
       longer = simulation.metrics.outcomes.outcomes(in: slices)
-      let main = diagnosis.mainFailures.first ?? diagnosis.mainLateRequests.first
+      let main = (diagnosis.mainFailures + diagnosis.mainLateRequests).max {
+        diagnosis.harmed(by: $0) < diagnosis.harmed(by: $1)
+      }
       failure = main.map { MainCause($0, simulation) }
       staleness = diagnosis.mainStaleReads.first.map { MainCause($0, simulation) }
       let findings = diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads
@@ -75,8 +77,8 @@ public struct Blame: Equatable, Sendable {
 
   /// The slices in which the requests began.
   public internal(set) var window = 0..<0
-  /// When the period of each `Run.longer` begins.
-  public internal(set) var longerStart = Instant.zero
+  /// The slices of each `Run.longer`.
+  public internal(set) var longerWindow = 0..<0
   /// The real run. Nil if nothing has been tested.
   public internal(set) var actual: Run?
   /// Oldest action first.

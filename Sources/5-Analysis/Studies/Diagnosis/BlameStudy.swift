@@ -128,7 +128,7 @@ public struct BlameStudy {
     actions = recent
     round = Round(diagnosis: diagnosis, experiments: recent.suspects.map { [$0] })
     round!.blame.window = diagnosis.window
-    round!.blame.longerStart = Diagnosis.start(of: diagnosis.longerWindow.lowerBound)
+    round!.blame.longerWindow = diagnosis.longerWindow
     round!.blame.actual = Blame.Run(simulation, diagnosis, longer: diagnosis.longerWindow)
     return true
   }
@@ -144,8 +144,10 @@ extension Diagnosis {
 
   /// Whether some of the harm might be there even without a lone fault.
   fileprivate var leavesDoubt: Bool {
-    (mainFailures + mainLateRequests + mainStaleReads).contains {
-      $0.faults.isEmpty || $0.fillsQueues || $0.faults.contains(where: $0.infers)
-    }
+    // Slow requests record no cause.
+    measures == [.slow]
+      || (mainFailures + mainLateRequests + mainStaleReads).contains {
+        $0.faults.isEmpty || $0.fillsQueues || $0.faults.contains(where: $0.infers)
+      }
   }
 }

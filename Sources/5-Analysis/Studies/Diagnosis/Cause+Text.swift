@@ -98,8 +98,10 @@ extension Diagnosis.Finding {
   /// Whether the nodes that counted as down were really leaving.
   private func isAfterRemoval(_ simulation: Simulation) -> Bool {
     let removed = simulation.pastActions.compactMap(\.action.removedNode)
-    return kind == .falseSuspicion && faults.isEmpty && !hosts.isEmpty
-      && hosts.allSatisfy { removed.contains(simulation.host($0).name) }
+    return kind == .falseSuspicion && !hosts.isEmpty
+      && hosts.map(simulation.host).allSatisfy {
+        removed.contains($0.name) && (faults.isEmpty || $0.state == .left)
+      }
   }
 
   /// Whether all of the faults are partitions that have ended.

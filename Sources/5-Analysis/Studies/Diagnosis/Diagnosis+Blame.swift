@@ -63,6 +63,22 @@ extension Diagnosis {
     return kept.isEmpty || kept.count < faults.count - 1 ? faults : kept
   }
 
+  /// Whether under a third of a cause remains without the fault.
+  public func isDecisive(_ fault: FaultTimeline, for finding: Finding) -> Bool {
+    blame.omission(of: fault).map { blame.remainder(of: finding.measure, in: $0.run) < 1.0 / 3 }
+      == true
+  }
+
+  /// The faults of an overload or a lag. If an active one is decisive, an ended one stays only if it is
+  /// decisive too, and not just as a part of the same action.
+  public func main(_ faults: [FaultTimeline], behind finding: Finding) -> [FaultTimeline] {
+    let decisive = faults.filter { $0.isActive && isDecisive($0, for: finding) }.map(blame.omission)
+    guard finding.needsNoFault, !decisive.isEmpty else { return faults }
+    return faults.filter {
+      $0.isActive || isDecisive($0, for: finding) && !decisive.contains(blame.omission(of: $0))
+    }
+  }
+
   /// The harms that the headline reports.
   public var measures: [Blame.Measure] {
     if harms.isEmpty, !isDisrupted, isSlow { return [.slow] }

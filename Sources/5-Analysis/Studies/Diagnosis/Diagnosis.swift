@@ -245,9 +245,16 @@ public struct Diagnosis: Sendable {
     let main = worseKind.flatMap { kind in
       failures.indices.max { failures[$0].count(of: kind) < failures[$1].count(of: kind) }
     }
-    guard let main, main >= leading.count else { return leading }
-    return leading + [failures[main]]
+    let ranked = leading.sorted { harmed(by: $0) > harmed(by: $1) }
+    guard let main, main >= leading.count else { return ranked }
+    return ranked + [failures[main]]
   }
+
+  /// How many requests failed, still wait or were late for a finding's cause.
+  func harmed(by finding: Finding) -> Int {
+    (failures + lateRequests).filter { $0.measure == finding.measure }.reduce(0) { $0 + $1.count }
+  }
+
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
   /// The largest cause of late requests, if they are frequent, no main failure has that cause, and
   /// no larger cause of failures goes unnamed.

@@ -72,10 +72,11 @@ public struct Harm: Equatable, Sendable {
 
   /// Like `subject`, but `2 of 3 writes` if there are too few of that kind for a share.
   public var countedSubject: String {
-    guard let requests, total < Self.fewestForShare, 0 < count, count < total else {
+    // "100% of writes" says that none can succeed, unless all requests together are this few.
+    guard total < Self.fewestForShare, count > 0, count < total || requests == nil else {
       return subject
     }
-    return "\(count) of \(total) \(requests.plural)"
+    return "\(count) of \(total) \(requests?.plural ?? "requests")"
   }
 }
 

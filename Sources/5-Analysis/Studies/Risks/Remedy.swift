@@ -167,7 +167,7 @@ public struct Remedy: Equatable, Sendable {
         ], risking: "writes may be applied twice"),
       Remedy(
         "Reads and writes wait for one replica",
-        ["storage.read_level": "one", "storage.write_level": "one"], risking: "stale reads"
+        ["storage.read_level": "one", "storage.write_level": "one"], risking: "reads can be stale"
       ).only(if: storage.engine == .leaderless),
     ]
   }

@@ -28,16 +28,17 @@ enum OutcomeBar {
     return gap(.read) < Diagnosis.failingThreshold && gap(.write) > 0.05
   }
 
-  /// Draws a named bar for each kind of request, side by side.
+  /// Draws a named bar for each kind of request, side by side. A kind of nil stands for all requests.
   static func draw(
-    _ outcomes: Outcomes, of kinds: [RequestKind], _ canvas: inout Canvas, _ x: Int, _ y: Int,
+    _ outcomes: Outcomes, of kinds: [RequestKind?], _ canvas: inout Canvas, _ x: Int, _ y: Int,
     width: Int
   ) {
     let gap = 2
-    let each = (width + gap - kinds.reduce(0) { $0 + $1.plural.columns + 1 + gap }) / kinds.count
+    let names = kinds.map { ($0?.plural ?? "requests") + " " }
+    let each = (width + gap - names.reduce(0) { $0 + $1.columns + gap }) / kinds.count
     var x = x
-    for kind in kinds {
-      x += canvas.text(x, y, kind.plural + " ", .soft)
+    for (kind, name) in zip(kinds, names) {
+      x += canvas.text(x, y, name, .soft)
       draw(outcomes, of: kind, &canvas, x, y, width: each)
       x += each + gap
     }
@@ -45,9 +46,9 @@ enum OutcomeBar {
 
   /// Draws the bar of one kind of request, without its name.
   static func draw(
-    _ all: Outcomes, of kind: RequestKind, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
+    _ all: Outcomes, of kind: RequestKind?, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
   ) {
-    let outcomes = all[kind]
+    let outcomes = all.of(kind)
     guard outcomes.total > 0, width > 0 else { return }
     var (sum, from) = (0, x)
     var segments: [Segment] = []
@@ -55,7 +56,14 @@ enum OutcomeBar {
     let waited =
       outcomes.count(.late) == 0 ? "waiting" : outcomes.count(.waiting) == 0 ? "late" : "waited"
     for column in [OutcomeColumn.fresh, .stale, .failed, .waiting] {
-      let count = column == .waiting ? outcomes.waited : outcomes.count(column)
+      let count =
+        switch (column, kind) {
+        case (.waiting, _): outcomes.waited
+        // Stale reads are a share of the reads only.
+        case (.fresh, nil): outcomes.count(.fresh) + outcomes.stale
+        case (.stale, nil): 0
+        default: outcomes.count(column)
+        }
       sum += count
       let end = x + Int((Double(sum) / Double(outcomes.total) * Double(width)).rounded())
       let segment = Segment(
@@ -131,7 +139,7 @@ enum OutcomeBar {
 }
 
 extension OutcomeColumn {
-  func word(for kind: RequestKind) -> String {
+  func word(for kind: RequestKind?) -> String {
     switch self {
     case .fresh: kind == .read ? "fresh" : "ok"
     case .stale: "stale"

@@ -17,7 +17,8 @@ struct ClientNotes {
     else { return [] }
     let remote = ResilienceText(scene).remoteClients?.first
     return [
-      skippedWrites, movingKeys, timeout, staticFiles, separation, remote, forwarding, cacheHits,
+      skippedWrites, fanOut, movingKeys, timeout, staticFiles, separation, remote, forwarding,
+      cacheHits,
       popularKeys,
     ]
     .compactMap { $0 }
@@ -28,6 +29,13 @@ struct ClientNotes {
       scene.diagnosis.worseKind == .write
     else { return nil }
     return "While a key moves, its writes also need its new replicas."
+  }
+
+  private var fanOut: String? {
+    let workload = scene.settings.workload
+    guard workload.queryShare > 0 else { return nil }
+    let keys = workload.queryAllGroups ? "from every shard" : counted(workload.fanOut, "key")
+    return "A query reads \(keys) at once, and each read counts as a request."
   }
 
   private var timeout: String? {

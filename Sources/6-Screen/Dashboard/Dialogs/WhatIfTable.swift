@@ -13,9 +13,12 @@ struct WhatIfTable {
   private struct Row {
     let name: String
     let outcomes: Outcomes
-    let longer: Outcomes
     let cause: String?
-    var isFaultless = false
+    /// The cause without its host.
+    let briefCause: String?
+    /// Whether the run has no fault, and harms clients anyway.
+    let isInherent: Bool
+    let isFaultless: Bool
   }
 
   /// The real run comes first.
@@ -23,54 +26,45 @@ struct WhatIfTable {
   private let measures: [Blame.Measure]
   private let headings: [String]
   private let endsInFailures: Bool
-  /// The start of a longer period that gets a column, because a run may be in a lull.
-  private let longerStart: Instant?
 
   /// Nil if there is no run to compare with, or hardly any harm.
   init?(_ runs: WhatIfRuns) {
     let diagnosis = runs.diagnosis
-    func cause(_ run: Blame.Run) -> String? {
-      let failing = run.outcomes.worst.share(Harm.Kind.failedOrWaited.count)
-      let isMostlyStale = run.outcomes.staleShare ?? 0 > failing + 0.01 || failing == 0
-      let main = isMostlyStale ? run.staleness ?? run.failure : run.failure ?? run.staleness
-      // Full queues are how a run with fewer faults can be the worse one.
-      let isWorse = main?.fillsQueues == true && runs.failsMore(run)
-      return main.map { runs.name(of: $0) + (isWorse ? ", full queues" : "") }
-    }
-    let others = runs.notable.map {
-      Row(
-        name: $0.name, outcomes: $0.run.outcomes, longer: $0.run.longer,
-        cause: cause($0.run) ?? (runs.isChance($0.run) ? "perhaps by chance" : nil),
-        isFaultless: $0.run == runs.blame.withoutFaults)
-    }
+    let notable = runs.notable
     // The headline reports failures even if they are too few to be a measure.
     let own = (diagnosis.measures == [.slow] ? [.failedOrWaited(nil), .slow] : diagnosis.measures)
       .filter {
         $0.harm(in: diagnosis.outcomes).count >= WhatIfRuns.fewestRequests
       }
-    guard let actual = runs.blame.actual, !others.isEmpty, !own.isEmpty else { return nil }
+    guard let actual = runs.blame.actual, !notable.isEmpty, !own.isEmpty else { return nil }
     // A run may have no stale reads only because its reads fail, or the other way around.
     func appears(_ measure: Blame.Measure) -> Bool {
-      others.map { measure.harm(in: $0.outcomes) }.contains { $0.share >= $0.kind.threshold }
+      notable.map { measure.harm(in: $0.run.outcomes) }.contains { $0.share >= $0.kind.threshold }
     }
     let hasFailures = own.contains { ![.stale, .slow].contains($0) }
     measures =
       own + (!hasFailures && appears(.failedOrWaited(nil)) ? [.failedOrWaited(nil)] : [])
       + (!own.contains(.stale) && appears(.stale) ? [.stale] : [])
-    rows =
-      [
-        Row(
-          name: "the real run", outcomes: diagnosis.outcomes, longer: actual.longer,
-          cause: cause(actual))
-      ] + others
     let isNoisy =
       own.contains(where: runs.isNoisy)
       || diagnosis.frequentFailures.contains { $0.kind == .packetLoss }
       || runs.blame.omissions.contains { $0.run.failure?.kind == .packetLoss }
-      || runs.notable.contains { runs.isChance($0.run) }
-    headings = ["What-if runs" + (isNoisy ? " (noisy)" : ""), "sent " + diagnosis.period]
-    let hasLull = isNoisy && hasFailures && !runs.notable.map(\.run).allSatisfy(runs.blame.isSteady)
-    longerStart = hasLull ? runs.blame.longerStart : nil
+      || notable.contains { runs.isChance($0.run) }
+    // If any run is in a lull, all are compared over a longer period, whose causes aren't kept.
+    let hasLull = isNoisy && hasFailures && !notable.map(\.run).allSatisfy(runs.blame.isSteady)
+    func row(_ name: String, _ run: Blame.Run, latest: Outcomes) -> Row {
+      Row(
+        name: name, outcomes: hasLull ? run.longer : latest,
+        cause: hasLull ? nil : runs.mainCause(of: run),
+        briefCause: hasLull ? nil : runs.mainCause(of: run, withHost: false),
+        isInherent: run == runs.blame.withoutFaults && runs.mainCause(of: run) != nil,
+        isFaultless: run == runs.blame.withoutFaults)
+    }
+    rows =
+      [row("the real run", actual, latest: diagnosis.outcomes)]
+      + notable.map { row($0.name, $0.run, latest: $0.run.outcomes) }
+    let compared = hasLull ? Diagnosis(runs.simulation, slices: runs.blame.longerWindow) : diagnosis
+    headings = ["What-if runs" + (isNoisy ? " (noisy)" : ""), "sent " + compared.period]
     endsInFailures = diagnosis.endOfWaits == .failed
   }
 
@@ -82,7 +76,7 @@ struct WhatIfTable {
         || zip(shares(row), shares(rows[0])).contains { abs($0 - $1) > 0.1 * $1 }
     }
     // The harm that no fault causes changes how every other row reads.
-    let inherent = rows.filter { $0.isFaultless && $0.cause != nil }
+    let inherent = rows.filter(\.isInherent)
     let best = measures.indices.compactMap { index in
       different.filter { !$0.isFaultless }.min { shares($0)[index] < shares($1)[index] }
     }
@@ -99,25 +93,28 @@ struct WhatIfTable {
     var columns = measures.map { measure in
       Self.aligned(heading(of: measure).map(Phrase.soft) + rows.map { cell(measure, $0.outcomes) })
     }
-    if let longerStart {
-      let heading = ["the same", "since " + NumberFormat.clock(wholeSeconds: longerStart)].map(
-        Phrase.soft)
-      columns.insert(Self.aligned(heading + rows.map { cell(measures[0], $0.longer) }), at: 1)
-    }
     let room = width - columns.reduce(0) { $0 + $1[0].columns }
     let names = headings + rows.map { "  " + $0.name }
-    let widest = max(1, min(room, names.map(\.columns).max()!))
-    columns.insert(
-      names.enumerated().map { index, name in
-        let text = name.columns > widest ? name.prefix(widest - 1) + "…" : name
-        return Phrase(text.leftAligned(widest), index == 0 ? .strong : index == 1 ? .soft : .text)
-      }, at: 0)
-    let causes = ["", "main cause"] + rows.map { $0.cause ?? "" }
-    if rows.contains(where: { $0.cause != nil }), causes.map(\.columns).max()! + 2 <= room - widest
-    {
-      columns.append(causes.map { .soft("  " + $0) })
+    func rest(beside column: [String]) -> Int { room - (column.map(\.columns).max() ?? 0) }
+    let wordings = [\Row.cause, \.briefCause].map { cause in
+      (["", "main cause"] + rows.map { $0[keyPath: cause] ?? "" }).map { "  " + $0 }
     }
-    return names.indices.map { line in columns.map { $0[line] }.joined("") }
+    // To show that the causes differ, one name may have a line of its own.
+    let spareLines = rows.compactMap(\.briefCause).uniqued.count > 1 ? 1 : 0
+    let causes = wordings.first { column in
+      rows.contains { $0.cause != nil }
+        && headings.allSatisfy { $0.columns <= rest(beside: column) }
+        && names.count { $0.columns > rest(beside: column) } <= spareLines
+    }
+    if let causes { columns.append(causes.map(Phrase.soft)) }
+    let widest = names.map(\.columns).filter { $0 <= rest(beside: causes ?? []) }.max() ?? 0
+    return names.enumerated().flatMap { line, name -> [Phrase] in
+      let style: Style = line == 0 ? .strong : line == 1 ? .soft : .text
+      let figures = columns.map { $0[line] }.joined("")
+      return name.columns <= widest
+        ? [Phrase(name.leftAligned(widest), style) + figures]
+        : [Phrase(name, style), Phrase("".leftAligned(widest)) + figures]
+    }
   }
 
   /// Two words such as `writes` and `failed`.
@@ -146,5 +143,16 @@ struct WhatIfTable {
   private static func aligned(_ cells: [Phrase]) -> [Phrase] {
     let width = 2 + cells.map(\.columns).max()!
     return cells.map { Phrase(String(repeating: " ", count: width - $0.columns)) + $0 }
+  }
+}
+
+extension WhatIfRuns {
+  fileprivate func mainCause(of run: Blame.Run, withHost: Bool = true) -> String? {
+    let failing = run.outcomes.worst.share(Harm.Kind.failedOrWaited.count)
+    let isMostlyStale = run.outcomes.staleShare ?? 0 > failing + 0.01 || failing == 0
+    let main = isMostlyStale ? run.staleness ?? run.failure : run.failure ?? run.staleness
+    // Full queues are how a run with fewer faults can be the worse one.
+    let isWorse = main?.fillsQueues == true && failsMore(run)
+    return main.map { name(of: $0, withHost: withHost) + (isWorse ? ", full queues" : "") }
   }
 }

@@ -179,18 +179,19 @@ struct WhyDialog: Dialog {
     canvas.lines(1, y, closing)
   }
 
+  /// Whether shares of reads stand beside shares of all requests.
+  private var hasBothHarms: Bool { Set(findings.map(\.kind.isStale)).count > 1 }
+
   /// Says which requests the shares are of, in wordings from long to short.
   private var shareLegends: [String] {
-    let isStale = findings.map(\.kind.isStale)
-    let whole = isStale.contains(false) ? "of all requests" : "of reads"
-    let exception = Set(isStale).count > 1 ? " (stale: of reads)" : ""
+    let isOfReads = findings.allSatisfy(\.kind.isStale)
+    let whole = isOfReads ? "% of reads" : "% of all requests"
     let sent = period.map { " sent " + $0 } ?? ""
-    // The headline then has the share of only one kind.
-    let isUndated = present.worseKind != nil || whatIfs != nil && exception.isEmpty
+    // The headline then has the share of only one kind, or the table of what-if runs has the period.
+    let isUndated = present.worseKind != nil || whatIfs != nil
     let brief = isUndated ? "% of all" : period.map { "(\($0))" } ?? ""
-    // The table of what-if runs has the period too.
-    let dated = whatIfs == nil && exception.isEmpty && !sent.isEmpty ? ["%" + sent] : []
-    return ["% \(whole)\(sent)\(exception)"] + dated + ["% \(whole)\(exception)", brief, ""]
+    let dated = whatIfs == nil && !sent.isEmpty ? ["%" + sent] : []
+    return [whole + sent] + dated + [whole] + (isOfReads ? [] : [brief]) + [""]
   }
 
   /// The parts of the dialog that can shrink.
@@ -304,6 +305,8 @@ struct WhyDialog: Dialog {
     let x = presentColumn + 3
     if share == 0, let dates = dates(of: row) {
       canvas.phrase(x - 1, y, .longest(dates + [""], within: canvas.width - x + 1))
+    } else if hasBothHarms, finding.kind.isStale {
+      canvas.phrase(x - 2, y, .longest([.soft("of reads"), ""], within: canvas.width - x + 2))
     } else {
       Bar(share ?? 0, look: .solid, style: Style(role, on: .track))
         .draw(&canvas, x, y, width: canvas.width - x - 3 < 4 ? 0 : canvas.width - x - 3)

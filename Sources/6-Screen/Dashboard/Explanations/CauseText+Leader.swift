@@ -149,6 +149,17 @@ extension CauseText {
       return [fenced + (obstacle.map { "; " + $0.text } ?? " for lack of a majority"), fenced]
     case .starting(let primary, let silent):
       let promoted = "the promoted " + scene.name(primary)
+      let gray = silent.filter { simulation.host($0).state == .up }
+      if settings.replication.tracksInSyncSet, settings.replication.decider == .controllers,
+        !gray.isEmpty
+      {
+        let timeout = NumberFormat.duration(seconds: settings.replication.inSyncTimeout.seconds)
+        let wait = "waits up to \(timeout) for \(names(gray))"
+        return [
+          "\(promoted) \(wait) to leave the in-sync set", "\(promoted) \(wait)",
+          "\(scene.name(primary)) \(wait)",
+        ]
+      }
       return
         (silent.isEmpty ? [] : ["\(promoted) is not ready, with no response from \(names(silent))"])
         + [promoted + " is not ready"]

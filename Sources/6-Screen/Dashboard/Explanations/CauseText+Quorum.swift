@@ -116,7 +116,7 @@ extension CauseText {
     let needed = storage.engine == .raft ? scene.rules.votesNeeded : storage.r
     let replicas = storage.engine == .raft ? scene.rules.voters : scene.replicationFactor
     let isPlain = storage.usesNumericQuorum && storage.r == storage.w && storage.quorum == .strict
-    guard isPlain || storage.engine == .raft && grayFailures.isEmpty, simulation.movement == nil,
+    guard isPlain && simulation.movement == nil || storage.engine == .raft && grayFailures.isEmpty,
       !locations.isEmpty
     else { return nil }
     let quorum = "\(needed) of \(counted(replicas, "replica"))"

@@ -68,22 +68,17 @@ extension CauseText {
   }
 
   var unreachable: Mechanism {
-    let isUndetected = partitions.contains {
-      $0.agreement == nil && scene.now - $0.at < .seconds(5)
-    }
-    let clauses =
-      settings.actsOnGossip && isUndetected
-      ? [
-        "requests are sent across the partition until it is detected",
-        "nodes have yet to detect the partition",
-      ] : ["requests were sent across the partition"]
-    return Mechanism(clauses, describing: partitions)
+    Mechanism(["requests were sent across the partition"], describing: partitions)
   }
 
   var noServer: Mechanism {
     let place = place(locations)
     guard host?.kind != .web else {
       return ["no web server\(place) passes its health checks", "web servers fail health checks"]
+    }
+    // A slow or lossy node is within reach, and has only failed the clients' health checks.
+    guard faults.isEmpty || faults.contains(where: { $0.action.degradation == nil }) else {
+      return ["clients\(place) had marked \(hosts) as down"]
     }
     guard !settings.client.remoteFailover, !place.isEmpty else {
       return ["clients\(place) can't reach any working node", "clients\(place) reach no node"]
@@ -116,10 +111,7 @@ extension CauseText {
       case .unreachable: "requests to the other side"
       default: "stuck requests"
       }
-    return [
-      "\(stuck) fill \(queues), which hold up or reject others",
-      "\(stuck) fill \(queues)", "stuck requests fill queues",
-    ]
+    return ["\(stuck) fill \(queues)", "stuck requests fill queues"]
   }
 
   var distance: Mechanism {
@@ -181,7 +173,12 @@ extension CauseText {
     let isBehindWebTier = simulation.tierMembers.behind.contains { $0.host == host?.id }
     let backsUp =
       isBehindWebTier && simulation.webServers.contains { simulation.host($0).queue > 0 }
-    let limit = "\(hosts) can't keep up"
+    let tier = (simulation.otherServers + simulation.storageNodes).map(simulation.host).count {
+      $0.state == .up && simulation.tierName(of: $0.id) == simulation.tierName(of: finding.hosts[0])
+    }
+    let isPart = finding.hosts.count > FaultText.maxNames && finding.hosts.count < tier
+    let limit =
+      (isPart ? "\(finding.hosts.count) of its \(tier) servers" : hosts) + " can't keep up"
     return Mechanism(
       focus + (backsUp ? [limit + ", so the web servers' queues fill"] : []) + [limit])
   }

@@ -233,9 +233,12 @@ struct ChoiceBars {
     hasFork && sharesPacketLoss && !isAlternativeSame && now.tradeoff == nil
   }
 
-  private var kinds: [RequestKind] {
+  /// One bar has all requests, as the headline does, unless stale reads are a part of the comparison.
+  private var kinds: [RequestKind?] {
     let other = alternativeName == nil ? nil : quoted ?? alternative?.outcomes
-    return OutcomeBar.kinds(of: [now.outcomes, other].compactMap { $0 })
+    let kinds = OutcomeBar.kinds(of: [now.outcomes, other].compactMap { $0 })
+    let hasStale = key != nil || now.isStale || other?.staleShare ?? 0 >= Diagnosis.staleThreshold
+    return kinds == [.read] && !hasStale ? [nil] : kinds
   }
 
   /// Whether the bars leave room to say what their labels mean.

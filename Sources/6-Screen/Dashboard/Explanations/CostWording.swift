@@ -55,8 +55,11 @@ enum CostWording {
       causes.isEmpty
       ? simulation.promisesOfRun.clients.freshReads.hazards == [.cache]
       : causes.allSatisfy { $0.cause.kind == .cache }
+    let isMet = simulation.ownHarm(of: cost) >= WhatIfRuns.fewestRequests
     let pairs = kinds.flatMap { kind, word in
-      Self.pairs(kind, word, cost, note: kind == .stale && isCached ? " (cache)" : "")
+      Self.pairs(
+        kind, word, cost, isMet: isMet && ![.stale, .slow].contains(kind),
+        note: kind == .stale && isCached ? " (cache)" : "")
     }
     func phrases(_ change: Change) -> [Phrase] {
       pairs.filter { $0.change == change }.map(\.phrase)
@@ -68,7 +71,7 @@ enum CostWording {
     }
     let changed = parts.count
     if changed > 0, includesLaterFault(cost, simulation) {
-      parts.append(.soft("some ran into the next fault"))
+      parts.append(.soft("partly due to the next fault"))
     }
     // The baseline of a kill that was planned anyway has yet to lose its writes.
     let isEarly = simulation.faults(begunBy: cost).contains {
@@ -157,14 +160,17 @@ enum CostWording {
   }
 
   /// The pairs for a harm that is frequent in either run, or that the action clearly changes.
-  private static func pairs(_ kind: Harm.Kind, _ word: String, _ cost: ActionCost, note: String)
-    -> [Pair]
-  {
+  ///
+  /// - Parameter isMet: Whether requests ran into the action's fault, so that a small rise is no chance.
+  private static func pairs(
+    _ kind: Harm.Kind, _ word: String, _ cost: ActionCost, isMet: Bool, note: String
+  ) -> [Pair] {
     cost.actual.harms(kind).compactMap { after in
       let (without, with) = (cost.baseline.of(after.requests), cost.actual.of(after.requests))
-      let (before, isChanged) = (
-        without.share(kind.count), with.differs(from: without, in: kind.count)
-      )
+      let before = without.share(kind.count)
+      let isChanged =
+        with.differs(from: without, in: kind.count)
+        || isMet && after.count >= WhatIfRuns.fewestRequests && after.share > before
       // A harm that was rare anyway becomes rarer when other requests fail, which is no gain.
       let isTrifle = after.share < before && before < kind.threshold
       guard min(without.total, with.total) > 0, !isTrifle,

@@ -147,7 +147,7 @@ enum FaultText {
   }
 
   /// The largest number of names that a phrase lists.
-  private static let maxNames = 3
+  static let maxNames = 3
 
   /// Joins names into a phrase such as "n1", "n1 and n2" or "n1, n2 and n3". More names are counted
   /// with `noun`, as in "5 servers".

@@ -14,11 +14,10 @@ extension FindingText {
     }
     let current = current(finding)
     let blamed = current.map(scene.faults(behind:)) ?? []
-    if let current, scene.isInherent(current), let run = present.blame.withoutFaults {
-      let earlier = coincidence(of: finding, among: simulation.faults.filter { !$0.isActive })
-      let own =
-        "\(NumberFormat.percent(run.outcomes.staleShare)) of reads are stale without any fault."
-      return earlier.isEmpty ? own : earlier + " " + own
+    if let current, blamed.isEmpty, let baseline = baseline(of: current) {
+      let suspects = simulation.faults.filter { !$0.isActive || scene.hasDoubledStaleReads($0) }
+      let earlier = coincidence(of: finding, among: suspects)
+      return earlier.isEmpty ? baseline : earlier + " " + baseline
     }
     // No request runs into the reason for an overload or a lag, and what-if runs test only the present.
     let isTested =
@@ -38,7 +37,12 @@ extension FindingText {
     let all = (recorded + lostVoters(of: finding) + blamed).uniqued(by: \.number)
     let own = names(of: all)
     guard !own.isEmpty else { return "" }
-    if finding.needsNoFault, 2 * all.map(finding.count(dueTo:)).reduce(0, +) < finding.count {
+    // Retries record no fault, but their overload is due to one if it was not there before.
+    let before = all.map(\.at).min().flatMap(scene.diagnosis(before:))
+    let isNew = !finding.kind.isStale && before?.count(of: finding) == 0
+    if finding.needsNoFault, !isNew,
+      2 * all.map(finding.count(dueTo:)).reduce(0, +) < finding.count
+    {
       return "Some are due to \(own.listed)."
     }
     let others = names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
@@ -64,10 +68,23 @@ extension FindingText {
     return count == 0 ? "" : "\(NumberFormat.count(count)) followed the removal of \(nodes)."
   }
 
+  /// Quotes the run without any fault, if it has most of a present cause.
+  private func baseline(of cause: Diagnosis.Finding) -> String? {
+    guard scene.isInherent(cause), let run = present.blame.withoutFaults else { return nil }
+    let harm = cause.measure.harm(in: run.outcomes)
+    let kind = cause.kind.isStale ? .stale : Harm.Kind.describing(run.outcomes)
+    return "\(harm.subject) \(kind.verb) without any fault."
+  }
+
   /// Names the faults during which a cause became far more frequent. Empty if there are none.
   private func coincidence(of finding: Diagnosis.Finding, among faults: [FaultTimeline]) -> String {
     guard finding.count >= WhatIfRuns.fewestRequests else { return "" }
-    let names = names(of: faults.filter { diagnosis.hasRisen(finding, during: $0) })
+    // An earlier fault's stale reads can hide a rise that panel 6 has measured.
+    let names = names(
+      of: faults.filter {
+        diagnosis.hasRisen(finding, during: $0) && !scene.isFree($0)
+          || finding.kind.isStale && finding.count(dueTo: $0) > 0 && scene.hasDoubledStaleReads($0)
+      })
     return names.isEmpty ? "" : "Rose during: \(names.joined(separator: "; "))."
   }
 

@@ -88,13 +88,15 @@ struct HeadlineState {
   /// The faults that have ended, but are behind the present harm.
   private var endedCauses: [FaultTimeline] {
     // Omitting an old crash can change a fork by chance, so a request must have run into it.
-    let met = (diagnosis.mainFailures + diagnosis.mainStaleReads).flatMap(\.faults).map(\.number)
-    let isOverloaded = diagnosis.mainFailures.contains { $0.kind == .overloaded }
+    let causes = diagnosis.mainFailures + diagnosis.mainStaleReads
+    let met = causes.flatMap { diagnosis.main($0.faults, behind: $0) }.map(\.number)
+    let overloading = causes.filter { $0.kind == .overloaded }.flatMap(scene.faults(behind:))
     return blamed.filter { fault in
       guard let end = fault.endedAt else { return false }
       // No request runs into a load, which matters while it lasts and in the overload that it leaves.
       let isLoad = fault.action.record?.group == .load
-      return met.contains(fault.number) || isLoad && (isOverloaded || end > diagnosis.start)
+      return met.contains(fault.number)
+        || isLoad && (overloading.map(\.number).contains(fault.number) || end > diagnosis.start)
     }
   }
 

@@ -24,12 +24,13 @@ enum Losses {
     }
     let items = simulation.items.lost
     let others =
-      (items > 0 ? ["\(counted(items, "item")) lost"] : [])
+      (items > 0 ? ["\(counted(items, "item")) lost since 00:00"] : [])
       + simulation.workLostInTiers.map {
         "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
       }
     // After a count of items, a bare number would seem to be a part of it.
     let noun = others.isEmpty ? "" : plural(lost.count, " write", " writes")
+    let bound = simulation.lossBound
     return (0..<others.count + writes.count).reversed().map { last in
       var shown = writes.prefix(max(0, last + 1 - others.count))
       // The losses at a heal are conflicts too.
@@ -46,11 +47,11 @@ enum Losses {
       let counts = shown.enumerated().map { index, part in
         let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
         let verb = !isWhole ? "" : index == 0 ? noun + " lost" : " more"
-        return
-          "\(NumberFormat.count(part.count))\(verb) \(when)\(part.cause == .conflict ? inclusion : "")"
+        let count = NumberFormat.count(part.count) + (isWhole && index == 0 ? bound : "")
+        return "\(count)\(verb) \(when)\(part.cause == .conflict ? inclusion : "")"
       }
       let total =
-        "\(NumberFormat.count(lost.count))\(noun) lost (\(counts.joined(separator: ", ")))"
+        "\(NumberFormat.count(lost.count))\(bound)\(noun) lost (\(counts.joined(separator: ", ")))"
       let parts = others.prefix(last + 1) + (isWhole ? counts : [total])
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }
@@ -142,4 +143,9 @@ extension Scene {
     }
     return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }
+}
+
+extension Simulation {
+  /// Follows a count of lost writes: `+` if it could be too low.
+  var lossBound: String { lostWrites.isExact && areLostWritesSettled ? "" : "+" }
 }

@@ -61,8 +61,11 @@ struct ResilienceText {
         return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault, on: host)
       }
       if host.kind == .storage { return redundancy(fault) }
-      return (host.kind == .cache || host.kind == .web) && fault.trafficMoved != nil
-        ? ["Requests are routed around \(host.name)."] : []
+      guard host.kind == .cache || host.kind == .web, fault.trafficMoved != nil else { return [] }
+      let avoided = scene.disruptions.filter { $0.trafficMoved != nil }
+        .compactMap { $0.host.flatMap(simulation.hostID) }.uniqued.sorted().map(simulation.host)
+        .filter { $0.kind == host.kind }
+      return ["Requests are routed around \(FaultText.list(avoided.map(\.name), of: "server"))."]
     }
   }
 

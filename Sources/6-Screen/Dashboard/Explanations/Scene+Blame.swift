@@ -30,9 +30,14 @@ extension Scene {
         // On a ring, every dead node is a replica of some keys.
         blocking + crashes.filter { isBlocking($0) && addsFailures($0) }
       case .noQuorum, .noReplica, .noServer: blocking
+      case .packetLoss where !finding.fillsQueues:
+        blocking.filter { diagnosis.isDecisive($0, for: finding) }
       case .noLeader:
         blocking + decisive(crashes, for: finding) + needed.filter(hasMovedLeader)
-      case .overloaded where isDatabaseDown: blockingFaults
+          + needed.filter {
+            $0.isActive && $0.action.degradation != nil && diagnosis.isDecisive($0, for: finding)
+          }
+      case .overloaded where isDatabaseDown: blockingFaults.filter { $0.at < diagnosis.end }
       case .overloaded where !finding.isHotKey, .replica: needed
       case .lostWrite: needed.filter(\.action.isPartition)
       default: []
@@ -42,7 +47,8 @@ extension Scene {
     // A partition can take a dead replica away a second time. The crash then makes no difference, but
     // one of the two must be named.
     let mayOverlap = finding.kind.isLackOfReplicas && all.contains(where: \.action.isPartition)
-    return mayOverlap ? diagnosis.faults(all, addingTo: finding) : all
+    return mayOverlap
+      ? diagnosis.faults(all, addingTo: finding) : diagnosis.main(all, behind: finding)
   }
 
   /// The active faults without which clearly fewer requests fail or wait for this cause.
@@ -54,10 +60,12 @@ extension Scene {
     return diagnosis.faults(of: omissions, besides: [])
   }
 
-  /// Whether most of a cause's stale reads remain without any fault.
+  /// Whether most of a cause's stale reads or overload remains without any fault.
   func isInherent(_ finding: Diagnosis.Finding) -> Bool {
-    guard finding.kind.isStale, let run = diagnosis.blame.withoutFaults else { return false }
-    return run.staleness?.kind == finding.kind
+    guard finding.kind.isStale || finding.kind == .overloaded,
+      let run = diagnosis.blame.withoutFaults
+    else { return false }
+    return (finding.kind.isStale ? run.staleness : run.failure)?.measure == finding.measure
       && diagnosis.blame.remainder(of: finding.measure, in: run) > 0.8
   }
 
@@ -112,14 +120,20 @@ extension Scene {
     return leaders.groupsWithKeys.filter { hosts.isEmpty || led.contains($0) }
   }
 
-  /// Whether an action has changed the cluster since the diagnosed requests, so that its present
-  /// settings and members don't explain them.
+  /// Whether the cluster has changed since the diagnosed requests, so that its present settings,
+  /// members and reachable replicas don't explain them.
   var hasChangedSinceDiagnosis: Bool {
-    simulation.pastActions.reversed().prefix { $0.at >= diagnosis.end }.contains {
-      switch $0.action {
-      case .moveShard, .splitShard: false
-      default: !$0.action.isOperation && !$0.action.endsFault
-      }
+    let haveReplicasReturned = simulation.faults.contains {
+      guard $0.endedAt ?? .zero >= diagnosis.end else { return false }
+      if case .outage = $0.action { return true }
+      return $0.action.stopsHost || $0.action.isPartition || $0.action.degradation == .gray
     }
+    return haveReplicasReturned
+      || simulation.pastActions.reversed().prefix { $0.at >= diagnosis.end }.contains {
+        switch $0.action {
+        case .moveShard, .splitShard, .tier: false
+        default: !$0.action.isOperation && !$0.action.endsFault
+        }
+      }
   }
 }

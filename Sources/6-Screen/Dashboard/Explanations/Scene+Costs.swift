@@ -12,6 +12,15 @@ extension Scene {
     return share > max(0.01, 2 * (cost.baseline.staleShare ?? 0))
   }
 
+  /// Whether panel 6 has measured that requests fare the same without this fault.
+  func isFree(_ fault: FaultTimeline) -> Bool {
+    guard let cost = cost(of: fault), cost.isCompared, cost.actual.total > 0 else { return false }
+    let harmed = Harm.Kind.failedOrWaited.count
+    // Once all requests fail anyway, a fault can only change their cause.
+    return cost.baseline.share(harmed) < 0.9
+      && ![harmed, \.stale].contains { cost.actual.differs(from: cost.baseline, in: $0) }
+  }
+
   /// Whether the two shares of a cost differ, and that may be chance.
   func isNoisy(_ cost: ActionCost) -> Bool {
     let own = simulation.faults(begunBy: cost).map(\.number)
@@ -59,6 +68,14 @@ extension Simulation {
   func haveRequestsMet(_ cost: ActionCost) -> Bool {
     let own = faults(begunBy: cost).map(\.number)
     return metrics.outcomes.totalCauses.contains { $0.cause.fault.map(own.contains) == true }
+  }
+
+  /// How many requests of a cost's period failed or still wait because they ran into its own fault.
+  func ownHarm(of cost: ActionCost) -> Int {
+    let own = faults(begunBy: cost).map(\.number)
+    return metrics.outcomes.causes(in: cost.period).filter {
+      !$0.cause.kind.isStale && $0.cause.fault.map(own.contains) == true
+    }.reduce(0) { $0 + $1.count }
   }
 
   /// The share of the failed and waiting requests of these slices that have such a cause.

@@ -53,8 +53,10 @@ enum Succession: Equatable {
     if let promoted = running.first(where: { $0.role == .primary && !$0.isReady }) {
       let silent = servers.filter { !$0.isRunning || scene.simulation.host($0.host).gray }.map(
         \.host)
+      // A failover leaves out a dead predecessor, but a handover waits for a gray one.
+      let predecessor = last.flatMap { scene.simulation.host($0.host).state == .up ? nil : $0.host }
       self = .starting(
-        promoted.host, silent: silent.filter { ![promoted.host, last?.host].contains($0) })
+        promoted.host, silent: silent.filter { ![promoted.host, predecessor].contains($0) })
     } else if let last, last.until == nil, let time = last.fencedAt {
       self = .fenced(last.host, at: time, obstacle)
     } else if scene.settings.storage.n == 1 {

@@ -51,8 +51,9 @@ struct WhatIfRuns {
         ? named(joint) : nil
     }
     let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
-    // A fault that a cause names keeps its row, however noisy.
-    let kept = single.filter { !isChance($0.run) || $0.faults.contains(where: met.contains) }
+    // A fault that a cause names or that takes replicas away keeps its row, however noisy.
+    let essential = met + scene.blockingFaults.map(\.number)
+    let kept = single.filter { !isChance($0.run) || $0.faults.contains(where: essential.contains) }
     return kept.map(named) + [joint, faultless].compactMap { $0 }.filter { !isChance($0.run) }
   }
 
@@ -184,7 +185,7 @@ struct WhatIfRuns {
   }
 
   /// Such as `No response (n2)`. A cause that the real run has too keeps its title.
-  func name(of cause: Blame.MainCause) -> String {
+  func name(of cause: Blame.MainCause, withHost: Bool = true) -> String {
     let same = (diagnosis.failures + diagnosis.staleReads).first { $0.measure == cause.measure }
     var title = cause.kind == .overloaded ? same?.title(simulation) ?? cause.title : cause.title
     // The run without the hot key must not name the workload's most popular key the same.
@@ -193,7 +194,8 @@ struct WhatIfRuns {
     {
       title = tier.capitalizedFirst + " overloaded"
     }
-    return title + (cause.host.map { " (\($0))" } ?? "")
+    guard withHost, let host = cause.host else { return title }
+    return "\(title) (\(host))"
   }
 
   func noun(of omission: Blame.Omission) -> String {

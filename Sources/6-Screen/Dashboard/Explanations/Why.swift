@@ -104,7 +104,9 @@ struct Why {
       return [fillsQueuesAnyway(newestFailure) ? queued : line([newestFailure], width: width)]
     }
     // The headline reports failed requests even when they are too rare to be colored.
-    if !diagnosis.hasBacklog, let rare = diagnosis.failures.first {
+    if let rare = diagnosis.failures.first,
+      !diagnosis.hasBacklog || rare.count >= WhatIfRuns.fewestRequests
+    {
       return [line([rare], width: width)]
     }
     // Panel 1 also shows stale reads that are too rare for the headline.
@@ -125,9 +127,10 @@ struct Why {
     guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
       return []
     }
-    // No row shows the end of a load.
+    // No row shows the end of a load, but a fault that began at that moment matters more.
     let load = simulation.faults.last {
       $0.action.record?.group == .load && simulation.continuation(of: $0).endedAt == change
+        && scene.disruptions.last?.at != change
     }
     let event = load.map { $0.action.definiteNoun(simulation) + " ended at " } ?? ""
     let start = Phrase("Before \(event)\(NumberFormat.clock(wholeSeconds: change)): ")
@@ -148,8 +151,9 @@ struct Why {
     if rows > 1, causes.count > 1 {
       layouts.append([start + list(first) + ",", list(causes.dropFirst()) + "."])
     }
-    layouts += [list(causes, namesFaults: false), list(first), list(first, namesFaults: false)].map
-    { [start + $0 + "."] }
+    let more: Phrase = causes.count > 1 ? " More: " + .key("w") : ""
+    layouts.append([start + list(causes, namesFaults: false) + "."])
+    layouts += [list(first), list(first, namesFaults: false)].map { [start + $0 + "." + more] }
     return layouts.first { $0.allSatisfy { $0.columns <= width } } ?? layouts.last!
   }
 

@@ -115,10 +115,10 @@ enum ClientsPanel: Panel {
     put(stale, "stale", isStale ? Style(.stale, .bold) : nil, end: 24, y: 0)
     let lost = simulation.lostWrites.count
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
-    let bound = simulation.lostWrites.isExact && simulation.areLostWritesSettled ? "" : "+"
     // A zero would contradict the lost items or transfers that panel 6 reports.
     if lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty {
-      put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
+      put(
+        count + simulation.lossBound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
     }
     for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
       let quoted = scene.lesson?.quotedValue(of: name, in: simulation)

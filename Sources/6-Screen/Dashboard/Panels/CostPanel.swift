@@ -63,7 +63,10 @@ enum CostPanel: Panel {
       let missed = rows.filter { row in
         (row.relevance >= .inEffect || hidden == 1)
           && !shown.contains { $0.at == row.at && $0.short == row.short }
-      }.map(\.short).uniqued
+      }.map { row in
+        let isRepeated = shown.contains { $0.short == row.short }
+        return row.short + (isRepeated ? " at " + NumberFormat.clock(wholeSeconds: row.at) : "")
+      }.uniqued
       let rest = hidden > missed.count ? ", \(hidden - missed.count) more" : ""
       let list =
         (1...2).contains(missed.count) ? "hidden: " + missed.joined(separator: ", ") + rest : nil

@@ -13,6 +13,10 @@ extension AppReducer {
       say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
       return state.limitRefusal(in: simulation)
     }
+    if simulation.isQuiet, ["burst", "hot-key"].contains(record.verb) {
+      say(.note, "This cluster has no steady traffic, so a \(record.name) would change nothing.")
+      return state.limitRefusal(in: simulation)
+    }
     let host = state.target(in: simulation)
     var words = [record.verb]
     switch record.target {

@@ -1,0 +1,96 @@
+import ScenarioFiles
+import Testing
+
+/// A sentence on a cause claims no more than its own requests and the what-if runs have shown.
+@Suite struct MeasuredCauseTests {
+  private func small(_ name: String) throws -> ScriptedScreen {
+    try ScriptedScreen(small: Catalog.find(name, folder: nil))
+  }
+
+  @Test func smallHarmThatRequestsRanInto_isACost() throws {
+    var screen = try small("cold-cache")
+    let text = screen.text(after: "+3 Y +7 Down Down K +4")
+    let pair = try #require(text.firstMatch(of: /first 3.0s: failed (\d+)% → (\d+)%/), "\(text)")
+    let run = screen.simulation
+    for (shown, actions) in [(pair.1, Array(run.actionLog.dropLast())), (pair.2, run.actionLog)] {
+      let history = try ExportedHistory(run.configuration, actions, until: run.now)
+      #expect(abs(Double(shown)! - history.percent("failed", of: "requests", in: 10..<13)) <= 0.5)
+    }
+  }
+
+  /// The scenario freezes its only node at 00:20.
+  @Test func requestsThatHaveStalled_areNotDueToALaterFreeze() throws {
+    var screen = try small("metastable")
+    screen.expect(
+      "+10 H +7 B +3 w", says: ["Fault: burst x5."], not: ["No response", "freeze n1."])
+  }
+
+  /// The scenario restarts n2 at 00:25.
+  @Test func sharesOfKeysAfterARestart_explainNoEarlierRequests() throws {
+    var screen = try small("rolling-restart")
+    screen.expect("+7 H +8 P Enter +8 L +1.9", says: ["east 18%"])
+    screen.expect("+1.1 w", says: ["No quorum"], not: ["50% of keys"])
+  }
+
+  @Test func nodeThatLeft_isNotSaidToBeBack() throws {
+    var screen = try small("failover-async")
+    screen.expect("+9 D +6 w", says: ["Outdated route"], not: ["Restart not detected"])
+  }
+
+  @Test func overloadOfAHealthyCluster_isNotSaidToRiseDuringAFault() throws {
+    var screen = try ScriptedScreen(builtIn: "two-choices")
+    let text = screen.whyText(after: "+9 H +9")
+    #expect(text.contains("wait without any fault"), "\(text)")
+    #expect(text.contains("of its 100 servers") && !text.contains("Rose during"), "\(text)")
+  }
+
+  @Test func staleReadsThatAPartitionRaised_nameIt() throws {
+    var screen = try small("multi-primary-conflict")
+    screen.expect("+12 H +4 Down K +2 w", says: ["Rose during: the partition."])
+  }
+
+  @Test func packetLossThatUnseatsLeaders_isNamedBesideACrash() throws {
+    var screen = try small("shard-split")
+    screen.expect("+8 L +9 H +7", says: ["Leader unavailable: n1 loses 20% of its messages"])
+  }
+
+  @Test func lateRequests_countTowardTheMainCause() throws {
+    var screen = try ScriptedScreen(product: "redis-cluster", nodes: "5", "workload.rate=600")
+    let table = screen.whatIfs(after: "+4 L +6 Down Down K +6")
+    #expect(table["the real run"]?.cause == "Packet loss (n1)", "\(table)")
+  }
+
+  @Test func endedFaultsThatHardlyMatter_leaveTheActiveOnesRoom() throws {
+    var screen = try small("slow-store-backs-up")
+    screen.expect(
+      "+11 H +6 D +9", says: ["n2 and n3 are slow. ", "overloaded: n2 and n3 are slow"],
+      not: ["earlier hot key"])
+  }
+
+  @Test func slowTailOfAHealthyCluster_isSaidToBeThereAnyway() throws {
+    var screen = try small("read-write-back")
+    screen.expect("+12 H +4", says: ["Without any fault, 1% take over 100ms."])
+  }
+
+  @Test func handoverFromAGrayKafkaLeader_takesAsLongAsWhySays() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "5")
+    screen.expect("+15 Y +2 D +7", says: ["waits up to 38s for n1 to leave the in-sync set"])
+    screen.expect("+29", says: ["group 1: no leader"])
+    screen.expect("+4", says: [], not: ["group 1: no leader"])
+  }
+
+  @Test func countOfLostWritesThatWillRise_isALowerBound() throws {
+    var screen = try ScriptedScreen(product: "scylladb", nodes: "3", "workload.rate=600")
+    let counts = try ["+11 P Enter +9 Y +9 Down K +7", "+8"].map { keys in
+      let text = screen.text(after: keys)
+      return try #require(text.firstMatch(of: /(\d+)(\+?) lost in the crash/), "\(text)")
+    }
+    #expect(counts[0].2 == "+" && Int(counts[0].1)! < Int(counts[1].1)!)
+  }
+
+  @Test func burstWithoutSteadyTraffic_isRefused() throws {
+    var screen = try small("jepsen-cassandra")
+    screen.expect("+2 B", says: ["no steady traffic"])
+    #expect(screen.simulation.actionLog.isEmpty)
+  }
+}
