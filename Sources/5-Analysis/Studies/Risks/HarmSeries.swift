@@ -19,7 +19,13 @@ struct HarmSeries {
     }
     // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
     let isPause = slices.count - range.upperBound <= of(worse).longestPause(in: range)
-    return isPause ? range.lowerBound..<slices.count : range
+    // Or it is back by the last second, as when a lossy node was suspected for a while.
+    let last = sum(slices.indices.suffix(Diagnosis.slice(at: .second(1))))
+    let isBack =
+      last.differs(from: usual, in: count)
+      && last.share(count) - usual.share(count) > 0.8
+        * (sum(range).share(count) - usual.share(count))
+    return isPause || isBack ? range.lowerBound..<slices.count : range
   }
 
   private var count: KeyPath<Outcomes, Int> { kind.count }
