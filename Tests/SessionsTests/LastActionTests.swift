@@ -23,7 +23,7 @@ import Testing
       let available = healed.text(after: "\(wait(0, 2)) a \(wait(4, 8))")
       #expect(available.contains(/Now .*% stale.* AP/), "\(available)")
       let text = healed.text(after: "U +3")
-      #expect(text.contains(/\d+ lost at the heal/), "\(text)")
+      #expect(text.contains(/\d+\+? lost at the heal/), "\(text)")
       for _ in 0..<5 {
         var screen = healed
         var text = screen.text(after: "\(wait(0, 4)) K \(wait(5, 7))")
@@ -34,7 +34,7 @@ import Testing
         let headline = Self.headline(text)
         #expect(headline.contains("n1 is down. No ") && !headline.contains("lost"), "\(text)")
         #expect(text.contains("Why  Every key still has"), "\(text)")
-        #expect(text.contains(/\d+ lost at the heal/), "\(text)")
+        #expect(text.contains(/\d+\+? lost at the heal/), "\(text)")
         screen.expect(". +0", says: ["gossip about n1", "suspect"], not: ["is lost"])
       }
     }

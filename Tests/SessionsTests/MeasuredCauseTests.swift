@@ -88,6 +88,27 @@ import Testing
     #expect(counts[0].2 == "+" && Int(counts[0].1)! < Int(counts[1].1)!)
   }
 
+  @Test func grayNodeThatLowersTheShareOfQuorums_isNamed() throws {
+    var screen = try small("gray-failure")
+    screen.expect("+6 P Enter +5 B +6", says: ["too few replicas (partition, n2 gray)"])
+  }
+
+  @Test func writesBesideFrozenReplicas_areExplainedByTheInSyncSet() throws {
+    var screen = try small("jepsen-kafka")
+    screen.expect("+26", says: ["4 servers", "have left the in-sync set"])
+  }
+
+  @Test func lullNearTheEndOfAFailure_isNoRecovery() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "east=3,west=2", "workload.rate=600")
+    let text = screen.text(after: "+5 x +30")
+    #expect(text.contains(/drops 20% of packets +\d+% wait from then on/), "\(text)")
+  }
+
+  @Test func whatIfRunsOverALongerPeriod_beginAfterTheLatestFault() throws {
+    var screen = try ScriptedScreen(product: "consul", nodes: "3", "workload.rate=600")
+    screen.expect("+7 Y +5 P Enter +2 L +2 w", says: ["What-if runs"], not: ["sent 00:12"])
+  }
+
   @Test func burstWithoutSteadyTraffic_isRefused() throws {
     var screen = try small("jepsen-cassandra")
     screen.expect("+2 B", says: ["no steady traffic"])

@@ -137,7 +137,7 @@ public struct BlameStudy {
 extension Diagnosis {
   /// Up to eight seconds that end with `window`, and in which no fault began.
   fileprivate var longerWindow: Range<Int> {
-    let latest = faults.map(\.at).filter { $0 < start }.max() ?? .zero
+    let latest = faults.map(\.at).filter { $0 <= start }.max() ?? .zero
     let first = Self.slice(at: max(latest, end - .seconds(8)))
     return min(first, window.lowerBound)..<window.upperBound
   }

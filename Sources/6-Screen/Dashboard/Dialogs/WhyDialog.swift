@@ -303,7 +303,7 @@ struct WhyDialog: Dialog {
     let share = isOpen || isNew ? nil : row.share(in: present)
     canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
     let x = presentColumn + 3
-    if share == 0, let dates = dates(of: row) {
+    if share == 0 || isOpen, let dates = dates(of: row) {
       canvas.phrase(x - 1, y, .longest(dates + [""], within: canvas.width - x + 1))
     } else if hasBothHarms, finding.kind.isStale {
       canvas.phrase(x - 2, y, .longest([.soft("of reads"), ""], within: canvas.width - x + 2))

@@ -126,8 +126,12 @@ extension CauseText {
     let reasons = groups.map { clauses(for: Succession(ofGroup: $0, scene)) }
       .filter { !$0.isEmpty }.uniqued
     let unstable = groups.filter { Succession(ofGroup: $0, scene) == .unstable }
-    if scene.leaders.groups > 1, reasons.count == 1, unstable.count == 1 {
-      return Mechanism(reasons[0].map { $0 + " in group \(unstable[0] + 1)" })
+    if scene.leaders.groups > 1, reasons.count == 1,
+      (1...FaultText.maxNames).contains(unstable.count)
+    {
+      let numbers = unstable.sorted().map { "\($0 + 1)" }
+      let place = "\(plural(numbers.count, "group", "groups")) \(numbers.listed)"
+      return Mechanism(reasons[0].map { "\($0) in \(place)" })
     }
     guard reasons.count > 1 else { return reasons.first.map { Mechanism($0) } }
     let all = scene.leaders.groupsWithKeys

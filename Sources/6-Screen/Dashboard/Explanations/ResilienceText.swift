@@ -176,7 +176,15 @@ struct ResilienceText {
         ]
       }
       let failover = successor(since: fault).map { "\($0) took over. " } ?? ""
-      return [failover + "Every key has a reachable \(scene.leaders.word)."]
+      // A synchronous write waits for the whole in-sync set, so a stopped replica can't be in it.
+      let replication = scene.settings.replication
+      let hasShrunk =
+        replication.tracksInSyncSet && replication.mode == .sync
+        && diagnosis.outcomes[.write].succeeded > 0
+        && simulation.replicaGroups.allSatisfy { $0.contains { !$0.isRunning } }
+      let shrunk = "Stopped replicas have left the in-sync set, so writes don't wait for them."
+      return (hasShrunk ? [failover + shrunk, "Stopped replicas have left the in-sync set."] : [])
+        + [failover + "Every key has a reachable \(scene.leaders.word)."]
     default:
       if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
         return ["Every key has a sloppy quorum: other nodes stand in for missing replicas."]

@@ -27,8 +27,11 @@ extension Scene {
     let accomplices: [FaultTimeline] =
       switch finding.kind {
       case .noQuorum where settings.storage.engine == .leaderless:
-        // On a ring, every dead node is a replica of some keys.
-        blocking + crashes.filter { isBlocking($0) && addsFailures($0) }
+        // On a ring, every dead or gray node is a replica of some keys.
+        blocking
+          + blockingFaults.filter {
+            !$0.action.isPartition && $0.at < diagnosis.end && addsFailures($0)
+          }
       case .noQuorum, .noReplica, .noServer: blocking
       case .packetLoss where !finding.fillsQueues:
         blocking.filter { diagnosis.isDecisive($0, for: finding) }
