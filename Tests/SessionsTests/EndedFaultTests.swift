@@ -82,7 +82,7 @@ import Testing
 
   @Test func waits_areInThePastOnceNewerRequestsSucceed() throws {
     var screen = try ScriptedScreen(product: "couchdb", nodes: "3", "workload.rate=600")
-    screen.expect("+9 Down K +7 Down K +2 P Enter +2", says: ["waited, but far fewer since 00:"])
+    screen.expect("+9 Down K +7 Down K +2 P Enter +2", says: ["waited, and up to 19% since 00:"])
   }
 
   /// The only majority needs followers with 460 conflicting entries, at a round trip of 18ms.

@@ -206,7 +206,7 @@ import Testing
 
   @Test func restartBesideAPartition_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+10 P Enter +4 B +7", says: ["across the partition (n1 was down)"])
+    screen.expect("+10 P Enter +4 B +7", says: ["across the partition; also n1 was down"])
   }
 
   @Test func leadersOnBothSides_waitForEachOthersNodes() throws {
@@ -238,5 +238,22 @@ import Testing
   @Test func slowVoter_isNotBlamedForAnElectionThatHasYetToBegin() throws {
     var screen = try ScriptedScreen(product: "consul", nodes: "a=2,b=1")
     screen.expect("+10 K +3 Down S +3", says: ["Leader unavailable"], not: ["(n2 slow)"])
+  }
+
+  @Test func lossyVoterOfABareMajority_isSaidToBeNeeded() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "5", "workload.rate=600")
+    screen.expect("+12 P Enter +9 L +8", says: ["3 of 5", "a majority needs the lossy n1"])
+  }
+
+  @Test func failoverBesideNodesWithoutAVote_namesTheVoters() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect("+8 K +3 Down Y +7", says: ["a failover needs the votes of n1 and n2"])
+  }
+
+  /// The scenario removes n1 at 00:25.
+  @Test func promotionDuringARemoval_namesTheRemoval() throws {
+    var screen = try ScriptedScreen(builtIn: "add-replica")
+    screen.expect(
+      "+12 S +7 Y +8 Down Down K +5 w", says: ["n1 is being removed", "with removing n1 but no"])
   }
 }

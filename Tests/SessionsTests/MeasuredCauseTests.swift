@@ -114,4 +114,58 @@ import Testing
     screen.expect("+2 B", says: ["no steady traffic"])
     #expect(screen.simulation.actionLog.isEmpty)
   }
+
+  @Test func repeatedFault_goesOnBeingMeasured() throws {
+    var screen = try small("cache-loss")
+    let text = screen.text(after: "+3 L +3 L +6")
+    let pair = try #require(text.firstMatch(of: /first 8.0s: writes failed 0% → (\d+)%/), "\(text)")
+    let run = screen.simulation
+    let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)
+    #expect(abs(Double(pair.1)! - history.percent("failed", of: "writes", in: 3..<11)) <= 0.5)
+  }
+
+  /// The scenario promotes n2 at 00:22.
+  @Test func promotion_isCalledDoneOnlyIfItWas() throws {
+    var screen = try small("semi-sync-fallback")
+    screen.expect("+3 P Enter +4 L +9 K +8", says: ["not done", "n1 ★"], not: ["n2 becomes"])
+    screen = try small("semi-sync-fallback")
+    screen.expect(
+      "+4 K +8 K +6 K +6", says: ["n2 becomes", "the handover from n1 to n2"], not: ["only at"])
+  }
+
+  @Test func primaryThatStillServes_needsNoQuorumForAsynchronousWrites() throws {
+    var screen = try small("jepsen-mongodb")
+    screen.expect("+6 L +6 w", says: ["Packet loss"], not: ["No quorum"])
+  }
+
+  @Test func leaderThatWasKilled_isNotLostToPacketLoss() throws {
+    var screen = try ScriptedScreen(product: "cockroachdb", nodes: "5", "workload.rate=600")
+    screen.expect(
+      "+7 L +5 Down Down K +4", says: ["groups has no leader"], not: ["Packet loss: 1 of 5"])
+  }
+
+  @Test func primaryThatPacketLossHasFenced_isNamedBesideAPartition() throws {
+    var screen = try small("lagging-replica")
+    screen.expect("+11 P Enter +9 L +6 w", says: ["n1 was fenced"])
+  }
+
+  @Test func outageBeforeAChange_staysInTheHeadline() throws {
+    var screen = try small("cache-loss")
+    screen.expect("+7 B +6 Down Y +5 C +3", says: ["Measuring. Before, "])
+  }
+
+  /// The scenario's hot key begins at 00:10.
+  @Test func hotKeyThatReplacesALargerOne_hasBothShares() throws {
+    var screen = try small("hot-key")
+    screen.expect("+11 H +5", says: ["hot key 50% (was 66%)"])
+  }
+
+  @Test func itemsThatAHealthyClusterLost_areNoCostOfAFault() throws {
+    var screen = try small("jepsen-riak-healthy")
+    _ = screen.text(after: "+6")
+    let early = screen.simulation.items.lost
+    screen.expect(
+      "Down Down K +2 P Enter +4 Down Y +5",
+      says: ["\(early) items lost before any fault", "of reads are stale"])
+  }
 }

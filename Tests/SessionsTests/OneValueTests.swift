@@ -128,8 +128,8 @@ import Testing
   @Test func why_givesEarlierFailuresNoLaterReason() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
     screen.expect(
-      "+3 P Enter +4 K +2 Down K +3 w", says: ["Now: no replica can get"],
-      not: ["No replica can get"])
+      "+3 P Enter +4 K +2 Down K +3 w", says: ["Now: a failover needs 2"],
+      not: ["A failover needs"])
   }
 
   @Test func lostWrite_keepsItsNumber_belowAConclusion() throws {

@@ -180,8 +180,8 @@ import Testing
 
   @Test func sloppyQuorum_isNotPromised_besideAGrayNode() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "a=1,b=1,c=1")
-    screen.expect("+2 P Enter +5", says: ["everywhere 100%"])
-    screen.expect("Y +3", says: ["a 100% wait"], not: ["everywhere 100%"])
+    screen.expect("+2 P Enter +5", says: ["all 100%"])
+    screen.expect("Y +3", says: ["a 100% wait"], not: ["all 100%"])
   }
 
   @Test func loadThatEnds_leavesTheOtherFaultsInTheHeadline() throws {

@@ -94,7 +94,6 @@ import Testing
     let bar = try #require(line?.firstMatch(of: /(\d+)% failed/), "\(dashboard)")
     let table = screen.whatIfs(after: "")
     let row = try #require(table[run.lowercased()], "\(table)")
-    // The bar has only the reads, which are most of the requests.
     #expect(abs(Double(bar.1)! - row.percents[0]) <= 1, "\(dashboard)")
   }
 
@@ -250,5 +249,16 @@ import Testing
     local.expect("+3 K +6 S +4 P Enter +7", says: ["No local replica: n1 is down"])
     var spare = try ScriptedScreen(small: Catalog.find("failover-async", folder: nil))
     spare.expect("+7 Down K +9 Down Down K +4", says: ["(n1 was down, n2 down)"])
+  }
+
+  @Test func faultsThatHideEachOther_haveAJointRun() throws {
+    var screen = try ScriptedScreen(builtIn: "read-repair-only")
+    screen.expect("+6 Down Y +7 L +8 P Enter +5 w", says: ["without gray n2, lossy n2 and kill n3"])
+  }
+
+  /// The scenario would freeze n1 at 00:20.
+  @Test func runWithoutAKill_saysThatItLacksAPlannedFreezeToo() throws {
+    var screen = try ScriptedScreen(builtIn: "metastable")
+    screen.expect("+19 K +9 H +3 w", says: ["without kill or freeze n1"])
   }
 }

@@ -189,6 +189,9 @@ extension KeyTopic {
     let ownCopy =
       !isUnused ? "" : " \(name)'s own copy " + (wasAsked ? "was read too late." : "was not asked.")
     switch failure {
+    case .timeout? where !trace.isRead && simulation.movement != nil:
+      return "While keys move, a write can need more than \(quorum(trace)). \(name) had "
+        + "\(counted(hosts.count, "reply", "replies")) after \(simulation.settings.storage.timeout.rounded)."
     case .timeout?:
       return "\(name) needed \(quorum(trace)) replies, and had \(hosts.count) after "
         + "\(simulation.settings.storage.timeout.rounded)."

@@ -72,6 +72,8 @@ public struct FaultDefinition: Sendable {
   /// The component that the action needs, such as "cache". It completes the message "this cluster
   /// has no …".
   public var prerequisite = ""
+  /// Whether the action only changes the workload's requests, and so needs some.
+  public var needsTraffic = false
   /// What the fault does to its target host. It is set only for faults that use the generic
   /// `Action.fault` case.
   var effect: HostEffect?
@@ -195,11 +197,11 @@ public enum FaultCatalog {
     FaultDefinition(
       verb: "burst", key: "B", group: .load, name: "burst", summary: "clients send more requests",
       extraSyntax: "[xFACTOR] [SPAN]", choices: ["x2 10s", "x5 10s", "x10 10s", "x20 10s"],
-      defaultChoice: 1),
+      defaultChoice: 1, needsTraffic: true),
     FaultDefinition(
       verb: "hot-key", key: "H", group: .load, name: "hot key",
       summary: "most requests go to one key", extraSyntax: "[SHARE%] [SPAN]",
-      choices: ["20% 10s", "50% 10s", "90% 10s"], defaultChoice: 1),
+      choices: ["20% 10s", "50% 10s", "90% 10s"], defaultChoice: 1, needsTraffic: true),
     FaultDefinition(
       verb: "cold-cache", key: "C", group: .load, name: "empty the caches",
       summary: "every read goes to the database", extraSyntax: "[LOCATION]",

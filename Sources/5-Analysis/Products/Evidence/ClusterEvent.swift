@@ -44,7 +44,7 @@ public struct ClusterEvent: Equatable, Sendable {
       case .replicationFactor: "a new replication factor"
       case .load: "overload"
       case .other: "this action"
-      case .series: "these faults together"
+      case .series: "this series of faults"
       }
     }
 

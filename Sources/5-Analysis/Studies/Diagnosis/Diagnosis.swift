@@ -242,7 +242,9 @@ public struct Diagnosis: Sendable {
     guard isDisrupted else { return [] }
     let large = failures.prefix(3).filter { $0.share * outcomes.share(\.unserved) >= 0.1 }
     let leading = large.count > 1 ? large : Self.leading(failures)
-    let main = worseKind.flatMap { kind in
+    // A few writes among many reads can fail as often, but for another reason.
+    let areWritesFailing = outcomes[.write].share(\.unserved) >= 0.05
+    let main = (worseKind ?? (areWritesFailing ? .write : nil)).flatMap { kind in
       failures.indices.max { failures[$0].count(of: kind) < failures[$1].count(of: kind) }
     }
     let ranked = leading.sorted { harmed(by: $0) > harmed(by: $1) }
@@ -268,124 +270,6 @@ public struct Diagnosis: Sendable {
   }
 
   // MARK: Counting
-
-  private static let slicesPerSecond = Int(1 / OutcomeRecord.slice.seconds)
-  /// The requests that a window shorter than half a second must have.
-  private static let fewestRequests = 100
-
-  /// Returns the time slices to diagnose. Normally these are the last two seconds whose requests have
-  /// all finished or stalled, so that the numbers change once a second and slow outcomes are not
-  /// undercounted. The window covers only one state of the cluster: it starts after the last change,
-  /// or ends before it until enough requests since then can be judged.
-  public static func window(_ simulation: Simulation) -> Range<Int> {
-    let record = simulation.metrics.outcomes
-    guard record.settled > 0 else { return 0..<max(1, record.current) }
-    // Count the end of the last fault as a change too, because some faults, such as a traffic
-    // burst, end without a user action. But a cache refills gradually.
-    let ends = simulation.faults.filter { !$0.action.isColdCache }.compactMap(\.endedAt)
-    let times =
-      simulation.pastActions.suffix(16).map(\.at)
-      + [ends.max()].compactMap { $0 }
-    let shortest = slicesPerSecond / 2
-    func lastChange(before end: Int) -> Instant? { times.filter { slice(at: $0) < end }.max() }
-    // These begin with the same slice as the change's cost in panel 6.
-    func slices(after change: Instant, until end: Int) -> Range<Int>? {
-      let slices = OutcomeRecord.slices(from: change, to: Self.start(of: end))
-      // Packet loss has lulls of half a second, which a change must not get the credit for.
-      let isLossy = simulation.activeFaultTimelines.contains {
-        $0.action.degradation == .lossy && $0.at < change
-      }
-      if isLossy, slices.count <= shortest { return nil }
-      return slices.count >= shortest || record.begun(in: slices) >= fewestRequests ? slices : nil
-    }
-    var end = record.settled
-    if let change = lastChange(before: end), slice(at: change) > 0,
-      slices(after: change, until: end) == nil
-    {
-      end = slice(at: change)
-    }
-    let start = lastChange(before: end).map {
-      slices(after: $0, until: end)?.lowerBound ?? end - shortest
-    }
-    return max(0, end - 2 * slicesPerSecond, start ?? 0)..<end
-  }
-
-  public static func slice(at instant: Instant) -> Int {
-    Int(instant.nanoseconds / OutcomeRecord.slice.nanoseconds)
-  }
-
-  /// The end of the period that this diagnosis covers.
-  public var end: Instant { Self.start(of: window.upperBound) }
-
-  public var start: Instant { Self.start(of: window.lowerBound) }
-
-  /// The slices since the period, some of whose requests are still in flight.
-  public var newerSlices: Range<Int> {
-    window.upperBound..<max(window.upperBound, record.current + 1)
-  }
-
-  /// The time since which no request has failed or stalled, if that is well within the period, and
-  /// many would have at the period's share.
-  public var endOfFailures: Instant? {
-    let slices = window.lowerBound..<record.current + 1
-    guard !comesAndGoes,
-      let last = slices.last(where: { record.outcomes(in: $0..<$0 + 1).unserved > 0 }),
-      window.upperBound - last > Self.slicesPerSecond / 2
-    else { return nil }
-    let since = record.outcomes(in: last + 1..<window.upperBound).total
-    return Double(since) * outcomes.share(\.failed) >= 10 ? Self.start(of: last + 1) : nil
-  }
-
-  /// Whether far more of the requests since the period have failed already, even if all those that
-  /// are still in flight succeed.
-  public var isWorsening: Bool {
-    func isWorse(_ slices: Range<Int>) -> Bool {
-      let (failed, begun) = (record.outcomes(in: slices).failed, record.begun(in: slices))
-      return failed >= 10 && Double(failed) > Double(begun) * (outcomes.share(\.unserved) + 0.25)
-    }
-    // The newest requests have had no time to fail yet.
-    let older = newerSlices.prefix(Self.slicesPerSecond / 2)
-    let newer = newerSlices.dropFirst(older.count)
-    return isWorse(newerSlices)
-      || !comesAndGoes && isWorse(older) && record.outcomes(in: newer).failed >= 10
-  }
-
-  /// The share of the requests since the period that have failed already. Others are still in flight.
-  public var leastNewerFailures: Double {
-    Double(record.outcomes(in: newerSlices).failed) / Double(max(1, record.begun(in: newerSlices)))
-  }
-
-  /// Whether far fewer of the requests since the period can fail or stall, even if all those that are
-  /// still in flight do, or hardly any has since its middle.
-  public var isImproving: Bool {
-    guard !comesAndGoes else { return false }
-    let (newer, begun) = (record.outcomes(in: newerSlices), record.begun(in: newerSlices))
-    let open = begun - (newer.succeeded - newer.late)
-    let recent = record.outcomes(in: window.suffix(window.count / 2)) + newer
-    let hasFaded = outcomes.waited == 0 && 50 * max(1, recent.unserved) < outcomes.failed
-    let share = outcomes.share(\.unserved)
-    return hasFaded
-      || begun >= Self.fewestRequests
-        && Double(open) < Double(begun) * min(share - 0.2, share * 2 / 3)
-  }
-
-  /// Whether a lull in the failures is no recovery, because their packet loss or gray failure goes on.
-  private var comesAndGoes: Bool {
-    guard let main = failures.first, main.faults.contains(where: \.isActive) else { return false }
-    return main.kind == .packetLoss
-      || main.kind == .unresponsive && main.faults.allSatisfy { $0.action.degradation == .gray }
-  }
-
-  /// Whether newer requests have already fared clearly otherwise than the diagnosed ones.
-  public var isOutdated: Bool {
-    let newer = record.outcomes(in: newerSlices)
-    let hasTurnedStale = !isStale && newer.stale >= 10 && newer.staleShare ?? 0 > 0.1
-    return hasTurnedStale || endOfFailures != nil || isWorsening || isImproving
-  }
-
-  static func start(of slice: Int) -> Instant {
-    Instant(nanoseconds: Int64(slice) * OutcomeRecord.slice.nanoseconds)
-  }
 
   private static func leading(_ findings: [Finding]) -> [Finding] {
     Array(findings.prefix(findings.first?.share ?? 0 > 2.0 / 3 ? 1 : 2))

@@ -13,7 +13,7 @@ extension LostWrite.Cause {
     case .cache: "The write-back cache died before it had flushed those writes."
     case .failover: "The old primary acknowledged writes that never reached the new one."
     case .splitBrain: "Split brain: a deposed primary went on acknowledging writes."
-    case .conflict: "Conflicts: of two concurrent writes to a key, last-write-wins kept one."
+    case .conflict: "Conflicts: of two writes unaware of each other, last-write-wins kept one."
     case .queue: "The message queue dropped those writes after acknowledging them."
     case .repeated: "A late attempt of an older write overwrote a newer one."
     }

@@ -41,7 +41,7 @@ public struct WorstHarm: Equatable, Sendable {
     if let start, let earlier = prelude.first {
       let isOfSame = earlier.requests == harms[0].requests
       return "\(verb) for \(start), then "
-        + (isOfSame ? NumberFormat.percent(harms[0].share) : harms[0].subject)
+        + (isOfSame ? NumberFormat.percent(harms[0].share) : "\(harms[0].subject) \(verb)")
     }
     // A remainder that is about as large is no end.
     let goesOn = remainder.map {
@@ -54,7 +54,7 @@ public struct WorstHarm: Equatable, Sendable {
     }
     let rest = remainder.map {
       ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
-        + ($0.kind == kind ? "" : " " + $0.kind.verb)
+        + ($0.kind == kind && $0.requests == harms[0].requests ? "" : " " + $0.kind.verb)
     }
     let end = NumberFormat.duration(seconds: until.seconds)
     // "Wait for 500ms" would read like the length of a wait, which is over a second, or has no end yet.

@@ -40,8 +40,10 @@ struct ClientNotes {
 
   private var timeout: String? {
     guard scene.diagnosis.stalledCount > 0 else { return nil }
-    return
-      "The clients' timeout is \(scene.settings.client.timeout)."
+    let client = scene.settings.client
+    let retries =
+      client.retries > 0 ? ", or after " + counted(client.retries, "retry", "retries") : ""
+    return "Clients give up after \(client.timeout)\(retries)."
   }
 
   private var staticFiles: String? {
@@ -87,10 +89,19 @@ struct ClientNotes {
   }
 
   private var popularKeys: String? {
-    let isSkewed = simulation.hottestShare > max(0.05, 2 / Double(scene.settings.workload.keys))
-    guard lacksReplicas, isSkewed, scene.usable.contains(where: { 0 < $0 && $0 < 1 }) else {
-      return nil
+    let keys = scene.settings.workload.keys
+    if lacksReplicas, scene.hasFewKeys, scene.settings.storage.engine == .leaderless,
+      scene.present > scene.replicationFactor, !RingCaption.showsSides(scene)
+    {
+      return "With only \(counted(keys, "key")) in use, shares of the ring and of requests differ."
     }
+    let isSkewed = simulation.hottestShare > max(0.05, 2 / Double(keys))
+    let hitsSomeKeys =
+      scene.situation.isPartitioned
+      ? scene.usable.contains { 0 < $0 && $0 < 1 }
+      : scene.diagnosis.outcomes.share(\.unserved) < 0.95
+    let lacksLeaders = scene.leaders.groups > 1 && scene.leaders.groupLeaders.contains(nil)
+    guard lacksReplicas || lacksLeaders, isSkewed, hitsSomeKeys else { return nil }
     return "Some keys are popular, so shares of keys and of requests differ."
   }
 }

@@ -115,6 +115,7 @@ struct ActionRowBuilder {
     }
     if first.action.changesMachines, isLatest { row.effect = progress }
     if first.action.movesKeys { describeMovement() }
+    describeHandover()
     guard
       let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     else { return }
@@ -177,7 +178,7 @@ struct ActionRowBuilder {
     // Each of two simultaneous actions is in the other's baseline.
     if without >= Diagnosis.failingThreshold,
       let other = scene.counterfactuals.costs.first(where: {
-        $0.at == cost.at && $0.actions != cost.actions && simulation.haveRequestsMet($0)
+        $0.at == cost.at && $0.actions != cost.actions && simulation.ownHarm(of: $0) > 0
       })
     {
       return ActionRows.combined(other.actions)
@@ -218,6 +219,23 @@ struct ActionRowBuilder {
       row.relevance = .costly
       row.addedHarm = max(row.addedHarm, 0.5)
     }
+  }
+
+  /// A promotion only asks a node to take over, which a fault can keep it from doing.
+  private mutating func describeHandover() {
+    let (verb, node): (String, String)
+    switch action {
+    case .promote(let name, _): (verb, node) = ("promote", name)
+    case .transfer(let name, _): (verb, node) = ("hand over to", name)
+    default: return
+    }
+    let hasLed = simulation.leaderships.contains {
+      scene.name($0.host) == node && $0.until ?? scene.now >= first.at
+    }
+    guard !hasLed else { return }
+    row.label = .strong("\(verb) \(node)")
+    row.short += ", not done"
+    notes.append("not done")
   }
 
   private mutating func describeMovement() {
@@ -298,9 +316,17 @@ struct ActionRowBuilder {
     } else if let earlier = simulation.load(replacedBy: fault) {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }
-    if simulation.load(replacedBy: fault) != nil {
-      row.label += .strong(" again")
-      row.short += " again"
+    if let earlier = simulation.load(replacedBy: fault) {
+      let suffix =
+        switch (earlier.action, action) {
+        case (.hotKey(let old, _), .hotKey(let new, _)) where old != new:
+          " \(NumberFormat.percent(new)) (was \(NumberFormat.percent(old)))"
+        case (.burst(let old, _), .burst(let new, _)) where old != new:
+          " (was x\(NumberFormat.compact(old)))"
+        default: " again"
+        }
+      row.label += .strong(suffix)
+      row.short += suffix
     }
     if simulation.faults.contains(where: { simulation.load(replacedBy: $0)?.number == fault.number }
     ) {

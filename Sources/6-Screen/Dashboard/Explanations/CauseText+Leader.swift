@@ -107,6 +107,15 @@ extension CauseText {
     let last = simulation.leaderships.last { groups.contains($0.group - 1) && $0.until == nil }
     guard let last, last.from > scene.diagnosis.start else { return nil }
     let (name, time) = (scene.name(last.host), NumberFormat.clock(last.from))
+    // Nobody has waited for the successor of a leader that served until it handed over.
+    if let handover = scene.recentHandover,
+      let old = simulation.leaderships.last(where: {
+        $0.group == last.group && $0.host != last.host && $0.servedUntil ?? .zero >= handover.at
+      }), simulation.host(old.host).state != .killed,
+      last.from - old.servedUntil! < .milliseconds(500)
+    {
+      return ["the handover from \(scene.name(old.host)) to \(name) at \(time)"]
+    }
     guard scene.leaders.groups == 1 else {
       return ["\(name) took over group \(last.group) only at \(time)"]
     }
@@ -164,12 +173,23 @@ extension CauseText {
           "\(scene.name(primary)) \(wait)",
         ]
       }
+      if let leaving = scene.nodes.first(where: { $0.ringRole == .leaving && $0.state == .up }),
+        scene.leaders.groups == 1, simulation.leaderships.last?.host == leaving.id
+      {
+        let successor = scene.name(primary)
+        return [
+          "\(leaving.name) is being removed, and its successor \(successor) is not ready",
+          "\(successor) can't replace the leaving \(leaving.name)",
+        ]
+      }
       return
         (silent.isEmpty ? [] : ["\(promoted) is not ready, with no response from \(names(silent))"])
         + [promoted + " is not ready"]
     case .unreplicated: return ["there is no replica to take over"]
     case .blocked(.noMajority) where settings.replication.decider == .controllers:
       return ["no replica of some keys reaches a controller quorum"]
+    case .blocked(.noMajority) where neededVotes != nil:
+      return ["a failover needs " + neededVotes!, FailoverObstacle.noMajority.text]
     case .blocked(let obstacle):
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     case .awaitingOperator: return ["failover is manual"]

@@ -62,22 +62,23 @@ extension CauseText {
       return "writes need \(storage.w) of \(replicas), reads \(storage.r)"
     case .leaderless: return Self.quorumRule(scene)
     case .raft:
-      let subject = finding.isMostly(.write) ? "write" : grayFailures.isEmpty ? "leader" : "commit"
+      let areWrites = 10 * finding.count(with: .write) > 9 * finding.count
+      let subject = areWrites ? "write" : grayFailures.isEmpty ? "leader" : "commit"
       return "a \(subject) needs \(rules.votesNeeded) of \(counted(rules.voters, "replica"))"
     default:
       guard case .majority(let size) = rules.write, finding.isMostly(.write) else {
-        return "a \(settings.leaderWord) needs " + neededVotes
+        return "a \(settings.leaderWord) needs " + (neededVotes ?? "a majority of votes")
       }
       return "a write needs \(size) of \(counted(max(size, rules.votingMembers.count), "replica"))"
     }
   }
 
   /// Names the voters of a single group if some nodes have no vote, such as one that is joining.
-  private var neededVotes: String {
+  var neededVotes: String? {
     let (rules, voters) = (scene.rules, scene.rules.votingMembers.map(scene.name))
     guard scene.leaders.groups == 1, voters.count == rules.voters, voters.count < scene.present,
       voters.count <= 3
-    else { return "a majority of votes" }
+    else { return nil }
     let count = rules.votesNeeded < voters.count ? "\(rules.votesNeeded) of " : ""
     return "\(count)the votes of \(voters.listed)"
   }

@@ -51,6 +51,13 @@ extension CauseText {
       return ["\(name) accept requests but never respond", "\(name) never respond"]
     }
     let brief = "\(name) never responds"
+    let local = scene.nodes.filter { $0.location == first.location && $0.state != .left }
+    if local.count > 1, local.filter({ $0.state == .up }).map(\.id) == gray,
+      2 * scene.diagnosis.count(of: finding, in: first.location) > finding.count,
+      case let place = place([first.location]), !place.isEmpty
+    {
+      return ["clients\(place) have only \(name) left, which never responds", brief]
+    }
     if first.kind == .storage, settings.storage.partialQuorum,
       scene.faults(worsening: finding).contains(where: { $0.action.isCrash && scene.isBlocking($0) }
       )
@@ -91,14 +98,50 @@ extension CauseText {
 
   var delayed: Mechanism {
     let faulty = faults.compactMap { $0.host.flatMap(simulation.hostID) }
-    let groups = scene.leaders.groupsWithKeys.filter {
-      scene.leaders.groups == 1
-        || scene.promises.rules(ofGroup: $0).votingMembers.contains(where: faulty.contains)
+    let groups = scene.leaders.groupsWithKeys.filter { group in
+      let hasFaultyVoter =
+        scene.leaders.groups == 1
+        || scene.promises.rules(ofGroup: group).votingMembers.contains(where: faulty.contains)
+      return hasFaultyVoter && !hasLostLeaderToAnotherFault(group)
     }
-    // A partition is the likelier reason for a missing leader.
-    if !scene.situation.isPartitioned, let vacancy = vacancy(among: groups) { return vacancy }
+    if let vacancy = vacancy(among: groups) {
+      return pivot(of: faulty, after: vacancy.clauses.last!) ?? vacancy
+    }
     return finding.kind == .packetLoss && settings.network.transport == .tcp
       ? ["requests wait for TCP retransmissions", "TCP retransmits"] : ["requests wait too long"]
+  }
+
+  /// Explains how one lossy or slow voter can stop a group: other faults have left a bare majority.
+  private func pivot(of faulty: [NodeID], after vacancy: String) -> Mechanism? {
+    let rules = scene.rules
+    guard scene.leaders.groups == 1, faulty.count == 1, rules.votingMembers.count == rules.voters,
+      rules.votingMembers.contains(faulty[0]), let degradation = faults[0].action.degradation
+    else { return nil }
+    let left = rules.votingMembers.count {
+      simulation.host($0).state == .up && simulation.reachable(faulty[0], $0)
+    }
+    guard left == rules.votesNeeded, left < rules.voters else { return nil }
+    let need = "a majority needs the \(degradation) \(names(faulty))"
+    let reach = "only \(left) of \(rules.voters) voters are left"
+    return Mechanism(
+      [
+        "\(vacancy); \(reach), so \(need)", "\(reach), so \(need)",
+        "with \(left) of \(rules.voters) left, \(need)", need,
+      ],
+      describing: [faults[0]])
+  }
+
+  /// Whether the group's last leader has stopped, or didn't serve from a partition until the delay began.
+  private func hasLostLeaderToAnotherFault(_ group: Int) -> Bool {
+    guard let last = simulation.leaderships.last(where: { $0.group == group + 1 }) else {
+      return scene.situation.isPartitioned
+    }
+    guard simulation.host(last.host).state == .up else { return true }
+    guard let partition = scene.disruptions.last(where: \.action.isPartition) else { return false }
+    return !faults.contains {
+      $0.action.degradation != nil && $0.at - partition.at > .seconds(1) && last.from < $0.at
+        && last.servedUntil ?? .zero > $0.at
+    }
   }
 
   /// Explains requests that never got as far as the fault.
@@ -106,7 +149,7 @@ extension CauseText {
     let queues = scene.queuedTier.map { "the \($0)'s queues" } ?? "the queues"
     let stuck =
       switch finding.kind {
-      case _ where finding.isMostly(.moving): "stuck writes to moving keys"
+      case _ where finding.isMostly(.moving): "writes that wait for a key's new replica"
       case .noQuorum: "requests that wait for a quorum"
       case .unreachable: "requests to the other side"
       default: "stuck requests"

@@ -46,8 +46,11 @@ struct CauseText {
     return clauses.flatMap { clause in
       // One "and" is enough for a sentence.
       let link = (reason + clause).contains(" and ") ? "; " : ", and "
-      let rest = clause.hasSuffix("the partition") ? FaultText.brief(others) : brief
-      return [reason + link + clause, "\(clause) (\(rest))"] + (isInHeadline ? [clause] : [])
+      // In parentheses, another fault would read as the reason for the partition's effect.
+      let short =
+        clause.hasSuffix("the partition")
+        ? "\(clause); also \(FaultText.brief(others))" : "\(clause) (\(brief))"
+      return [reason + link + clause, short] + (isInHeadline ? [clause] : [])
     }
   }
 
@@ -66,7 +69,10 @@ struct CauseText {
     return switch finding.kind {
     case _ where finding.wasOnlyQueued: fullQueues
     case _ where finding.isMostly(.moving):
-      ["keys are moving, so writes also need \(hosts)", "moving keys need \(hosts)"]
+      [
+        "keys are moving, so writes need more replicas, such as \(hosts)",
+        "moving keys need \(hosts)",
+      ]
     case .noQuorum: noQuorum
     case .noReplica: noReplica
     case .noLeader: noLeader

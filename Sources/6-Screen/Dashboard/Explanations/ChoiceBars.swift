@@ -109,8 +109,10 @@ struct ChoiceBars {
         name = "With the \(planned.action.verb) at " + NumberFormat.clock(wholeSeconds: planned.at)
       } else if let omitted, simulation.load(replacedBy: omitted) != nil {
         name = "With the earlier " + (omitted.action.record?.name ?? "load")
-      } else if let omitted, omitted.at != action?.at {
-        // A small panel lists only the latest action.
+      } else if let omitted,
+        omitted.at != action?.at || blame.omission(of: omitted)?.faults.count ?? 1 > actions.count
+      {
+        // A small panel lists only the latest action, and the run in `w` lacks its earlier repeats too.
         name += " at " + NumberFormat.clock(wholeSeconds: omitted.at)
       }
       alternativeName = isActive && (baseline != nil || !isMeasured) ? .strong(name) : nil

@@ -45,7 +45,8 @@ enum CostWording {
     // No request needs a tier beside the database, such as the bank, so they could differ only by chance.
     let host = cost.actions[0].host.flatMap(simulation.hostID).map(simulation.host)
     let aside = host?.kind == .tier ? OtherServerPanel.tier(simulation) : nil
-    if aside != nil, !simulation.haveRequestsMet(cost), !simulation.faults(begunBy: cost).isEmpty {
+    let ownHarm = simulation.ownHarm(of: cost)
+    if aside != nil, ownHarm == 0, !simulation.faults(begunBy: cost).isEmpty {
       kinds = []
     }
     // Beside the label CP, stale reads must say that they are not the database's.
@@ -55,7 +56,7 @@ enum CostWording {
       causes.isEmpty
       ? simulation.promisesOfRun.clients.freshReads.hazards == [.cache]
       : causes.allSatisfy { $0.cause.kind == .cache }
-    let isMet = simulation.ownHarm(of: cost) >= WhatIfRuns.fewestRequests
+    let isMet = ownHarm >= WhatIfRuns.fewestRequests
     let pairs = kinds.flatMap { kind, word in
       Self.pairs(
         kind, word, cost, isMet: isMet && ![.stale, .slow].contains(kind),
@@ -165,7 +166,8 @@ enum CostWording {
   private static func pairs(
     _ kind: Harm.Kind, _ word: String, _ cost: ActionCost, isMet: Bool, note: String
   ) -> [Pair] {
-    cost.actual.harms(kind).compactMap { after in
+    // A narrow row keeps only the first, which must not be that of a few writes among many reads.
+    cost.actual.harms(kind).sorted { $0.count > 10 * $1.count }.compactMap { after in
       let (without, with) = (cost.baseline.of(after.requests), cost.actual.of(after.requests))
       let before = without.share(kind.count)
       let isChanged =

@@ -15,7 +15,8 @@ extension FindingText {
     let current = current(finding)
     let blamed = current.map(scene.faults(behind:)) ?? []
     if let current, blamed.isEmpty, let baseline = baseline(of: current) {
-      let suspects = simulation.faults.filter { !$0.isActive || scene.hasDoubledStaleReads($0) }
+      let isCostly = finding.kind.isStale ? scene.hasDoubledStaleReads : scene.hasAddedManyFailures
+      let suspects = simulation.faults.filter { !$0.isActive || isCostly($0) }
       let earlier = coincidence(of: finding, among: suspects)
       return earlier.isEmpty ? baseline : earlier + " " + baseline
     }
@@ -23,7 +24,8 @@ extension FindingText {
     let isTested =
       !blamed.isEmpty && current.flatMap(present.share) ?? 0 >= Diagnosis.failingThreshold
     guard !finding.needsNoFault || isTested else {
-      return coincidence(of: finding, among: simulation.faults)
+      let rise = coincidence(of: finding, among: simulation.faults)
+      return rise.isEmpty ? interruption(of: finding) : rise
     }
     let recorded = ([finding] + (row.late.map { [$0] } ?? [])).flatMap(diagnosis.recordedFaults)
       .filter { fault in
@@ -40,12 +42,15 @@ extension FindingText {
     // Retries record no fault, but their overload is due to one if it was not there before.
     let before = all.map(\.at).min().flatMap(scene.diagnosis(before:))
     let isNew = !finding.kind.isStale && before?.count(of: finding) == 0
-    if finding.needsNoFault, !isNew,
+    let isProven = finding.kind.isStale && blamed.contains { present.isDecisive($0, for: finding) }
+    if finding.needsNoFault, !isNew, !isProven,
       2 * all.map(finding.count(dueTo:)).reduce(0, +) < finding.count
     {
       return "Some are due to \(own.listed)."
     }
-    let others = names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
+    let others =
+      names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
+      + (current.map(scene.removals(worsening:)) ?? []).map { $0.noun(simulation) }
     let worse = others.isEmpty ? "" : " Made worse by \(others.listed)."
     let label =
       finding.kind != .lostWrite && 50 * finding.countWithoutFault >= finding.count
@@ -76,6 +81,14 @@ extension FindingText {
     return "\(harm.subject) \(kind.verb) without any fault."
   }
 
+  /// Names a fault that these requests ran into although all were sent before it. Empty if there is none.
+  private func interruption(of finding: Diagnosis.Finding) -> String {
+    guard let fault = finding.faults.first, let last = diagnosis.lastOccurrence(of: finding),
+      last < fault.at
+    else { return "" }
+    return "They were in flight when \(name(of: fault)) began."
+  }
+
   /// Names the faults during which a cause became far more frequent. Empty if there are none.
   private func coincidence(of finding: Diagnosis.Finding, among faults: [FaultTimeline]) -> String {
     guard finding.count >= WhatIfRuns.fewestRequests else { return "" }
@@ -88,9 +101,12 @@ extension FindingText {
     return names.isEmpty ? "" : "Rose during: \(names.joined(separator: "; "))."
   }
 
-  /// Oldest first. Of a repeated fault, the last one says whether it has ended.
+  /// Oldest first. Of a repeated fault, the last one says whether it has ended. A load that was replaced
+  /// at once has done nothing.
   private func names(of faults: [FaultTimeline]) -> [String] {
-    faults.sorted { $0.at < $1.at }.reversed().uniqued(by: name).reversed().map {
+    faults.filter { $0.endedAt != $0.at || !$0.action.isBurst && !$0.action.isHotKey }.sorted {
+      $0.at < $1.at
+    }.reversed().uniqued(by: name).reversed().map {
       name(of: $0)
         + (scene.disruptions.map(name).contains(name(of: $0)) ? "" : $0.ending(in: simulation))
     }

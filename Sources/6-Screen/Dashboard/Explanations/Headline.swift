@@ -36,7 +36,8 @@ struct Headline {
     // Figures from before a change must not look current, which matters more than the state's details.
     let dated =
       scene.isMeasuring
-      ? stating(names, [results[0]]) : stating(names + state.counts, trend ?? []) + (trend ?? [])
+      ? stating(names + state.counts, [results[0]])
+      : stating(names + state.counts, trend ?? []) + (trend ?? [])
     let wordings =
       dated + stating(names, results) + stating(names, isSecondSmall ? brief : [])
       + stating(state.counts, results) + results
@@ -67,7 +68,7 @@ struct Headline {
     let harms = harms
     if scene.isMeasuring, !scene.isFailingUnmeasured {
       guard let harm = harms.max(by: { $0.share < $1.share }),
-        scene.failuresBeforeTheChange.count == diagnosis.mainFailures.count
+        scene.wasHarmedBeforeTheChange
       else { return ["Measuring."] }
       guard harm.kind == .failed else {
         let verb = [.stale: "were stale", .waited: "waited"][harm.kind] ?? "failed or waited"
@@ -147,7 +148,15 @@ struct Headline {
       }
       return past(", and at least \(newer) \(since)") + past(", now at least \(newer).")
     }
-    return diagnosis.isImproving ? past(", but far fewer \(since)") + past(", now far fewer.") : nil
+    guard diagnosis.isImproving else { return nil }
+    // "Far fewer" would sound like a recovery.
+    if harms.count == 1, first.requests == nil,
+      (0.1..<first.share).contains(diagnosis.mostNewerFailures)
+    {
+      let most = NumberFormat.percent(diagnosis.mostNewerFailures)
+      return past(", and up to \(most) \(since)") + past(", now up to \(most).")
+    }
+    return past(", but far fewer \(since)") + past(", now far fewer.")
   }
 
   /// What is slow or behind although every request succeeds. Nil if nothing is.

@@ -23,8 +23,13 @@ enum Losses {
       $0.count > $1.count
     }
     let items = simulation.items.lost
+    // Appends overlap in a healthy cluster too.
+    let early =
+      simulation.pastActions.first { $0.at == simulation.faults.first?.at }?.loss.items ?? 0
+    let part = early < items ? ", " + NumberFormat.count(early) : ""
+    let period = early > 0 ? part + " before any fault" : " since 00:00"
     let others =
-      (items > 0 ? ["\(counted(items, "item")) lost since 00:00"] : [])
+      (items > 0 ? ["\(counted(items, "item")) lost" + period] : [])
       + simulation.workLostInTiers.map {
         "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
       }

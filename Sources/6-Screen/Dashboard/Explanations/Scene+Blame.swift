@@ -24,22 +24,23 @@ extension Scene {
     }
     let needed = diagnosis.faults(of: runs, besides: recorded)
     let blocking = needed.filter { $0.isActive && isBlocking($0) }
+    let essential = needed.filter {
+      $0.isActive && (isBlocking($0) || $0.action.degradation != nil)
+        && diagnosis.isDecisive($0, for: finding)
+    }
     let accomplices: [FaultTimeline] =
       switch finding.kind {
       case .noQuorum where settings.storage.engine == .leaderless:
         // On a ring, every dead or gray node is a replica of some keys.
         blocking
           + blockingFaults.filter {
-            !$0.action.isPartition && $0.at < diagnosis.end && addsFailures($0)
+            !$0.action.isPartition && $0.at < diagnosis.end
+              && (addsFailures($0) || diagnosis.isDecisive($0, for: finding))
           }
       case .noQuorum, .noReplica, .noServer: blocking
-      case .packetLoss where !finding.fillsQueues:
-        blocking.filter { diagnosis.isDecisive($0, for: finding) }
+      case .packetLoss where !finding.fillsQueues: essential
       case .noLeader:
-        blocking + decisive(crashes, for: finding) + needed.filter(hasMovedLeader)
-          + needed.filter {
-            $0.isActive && $0.action.degradation != nil && diagnosis.isDecisive($0, for: finding)
-          }
+        blocking + decisive(crashes, for: finding) + needed.filter(hasMovedLeader) + essential
       case .overloaded where isDatabaseDown: blockingFaults.filter { $0.at < diagnosis.end }
       case .overloaded where !finding.isHotKey, .replica: needed
       case .lostWrite: needed.filter(\.action.isPartition)
@@ -56,11 +57,19 @@ extension Scene {
 
   /// The active faults without which clearly fewer requests fail or wait for this cause.
   func faults(worsening finding: Diagnosis.Finding) -> [FaultTimeline] {
+    let active = omissions(worsening: finding).filter { WhatIfRuns(self)!.isActive($0) }
+    return diagnosis.faults(of: active, besides: [])
+  }
+
+  func removals(worsening finding: Diagnosis.Finding) -> [Action] {
+    omissions(worsening: finding).map(\.actions[0]).filter { $0.removedNode != nil }
+  }
+
+  private func omissions(worsening finding: Diagnosis.Finding) -> [Blame.Omission] {
     guard let runs = WhatIfRuns(self), !finding.kind.isStale else { return [] }
-    let omissions = diagnosis.actions(behind: finding).filter {
-      $0 != runs.blame.joint && runs.isActive($0) && runs.matters($0, for: finding.measure)
+    return diagnosis.actions(behind: finding).filter {
+      $0 != runs.blame.joint && runs.matters($0, for: finding.measure)
     }
-    return diagnosis.faults(of: omissions, besides: [])
   }
 
   /// Whether most of a cause's stale reads or overload remains without any fault.
@@ -79,6 +88,16 @@ extension Scene {
     else { return false }
     return !simulation.clientHosts.enumerated().contains { location, client in
       diagnosis.count(of: finding, in: location) > 0 && simulation.reachable(client, host)
+    }
+  }
+
+  /// A change of leader on purpose that the diagnosed requests can have run into.
+  var recentHandover: PastAction? {
+    simulation.pastActions.last {
+      let isUnderWay =
+        $0.action.removedNode.flatMap(simulation.hostID).map(simulation.host)?.ringRole == .leaving
+      return $0.action.handsOverLeadership && $0.at < diagnosis.end
+        && (isUnderWay || diagnosis.end - $0.at < .seconds(3))
     }
   }
 

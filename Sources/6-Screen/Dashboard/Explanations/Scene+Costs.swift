@@ -12,6 +12,11 @@ extension Scene {
     return share > max(0.01, 2 * (cost.baseline.staleShare ?? 0))
   }
 
+  func hasAddedManyFailures(_ fault: FaultTimeline) -> Bool {
+    guard let cost = cost(of: fault) else { return false }
+    return cost.actual.share(\.unserved) > max(0.05, 1.5 * cost.baseline.share(\.unserved))
+  }
+
   /// Whether panel 6 has measured that requests fare the same without this fault.
   func isFree(_ fault: FaultTimeline) -> Bool {
     guard let cost = cost(of: fault), cost.isCompared, cost.actual.total > 0 else { return false }
@@ -40,10 +45,6 @@ extension Scene {
 }
 
 extension Simulation {
-  func faults(begunBy cost: ActionCost) -> [FaultTimeline] {
-    faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
-  }
-
   /// Whether two runs that both have this fault differ by chance. The stalls of packet loss come and go
   /// for seconds at a time. So do those of a gray node that now and then gets the one fetch that many
   /// cache misses share.
@@ -62,12 +63,6 @@ extension Simulation {
         && !compared.contains { $0.number == cause.fault }
     }
     return noise > 1.0 / 3
-  }
-
-  /// Whether any request has recorded this action's fault as its cause.
-  func haveRequestsMet(_ cost: ActionCost) -> Bool {
-    let own = faults(begunBy: cost).map(\.number)
-    return metrics.outcomes.totalCauses.contains { $0.cause.fault.map(own.contains) == true }
   }
 
   /// How many requests of a cost's period failed or still wait because they ran into its own fault.

@@ -96,6 +96,13 @@ extension Scene {
     diagnosis.mainFailures.filter { !$0.faults.contains { $0.at >= diagnosis.end } }
   }
 
+  /// Whether the diagnosed harm was there before the change, which also hits the requests in flight.
+  var wasHarmedBeforeTheChange: Bool {
+    let later = simulation.faults.filter { $0.at >= diagnosis.end }.map(\.number)
+    return simulation.share(ofHarmIn: diagnosis.window) { $0.fault.map(later.contains) == true }
+      < 0.1
+  }
+
   var isMeasuring: Bool { unmeasuredChange != nil }
 
   /// Whether many requests have failed since an unmeasured change, before which none was harmed.

@@ -14,7 +14,12 @@ extension WhatIfRuns {
     let other = aggravation(of: main, measure).map(named)
     let cure = other.flatMap { remains(measure, in: $0.run) ? nil : $0 }
     let run = isMostlyOwn ? own : cure ?? own ?? redundancy(of: main, measure) ?? other
-    return run.map { quote($0, beside: main) } ?? []
+    // The table in `w` has such a run over a longer period, and so with another share.
+    guard let run,
+      main.kind.isStale || run.run.failure?.kind != .packetLoss || blame.isSteady(run.run)
+        || run.run == blame.withoutFaults
+    else { return [] }
+    return quote(run, beside: main)
   }
 
   /// Whether much of the failures and waits remains without any fault.
@@ -99,7 +104,9 @@ extension WhatIfRuns {
   /// cause is named if it is not `main`.
   private func quote(_ other: Named, beside main: Diagnosis.Finding) -> [String] {
     let outcomes = other.run.outcomes
-    let measure: Blame.Measure = main.kind.isStale ? .stale : .failedOrWaited(nil)
+    // If only reads or only writes are harmed, the headline and the table in `w` count only those.
+    let measure: Blame.Measure =
+      main.kind.isStale ? .stale : .failedOrWaited(diagnosis.onlyAffected)
     let harm = measure.harm(in: outcomes)
     let verb =
       main.kind.isStale
@@ -118,10 +125,15 @@ extension WhatIfRuns {
     let share = NumberFormat.percent(harm.share)
     let title = other.run.failure.flatMap { isOther ? " (\($0.title.lowercasedFirst))" : nil }
     let brief = "\(condition): \(share)\(title ?? "")."
+    // Fewer failures are no cure if the reads turn stale instead.
+    if !main.kind.isStale, let stale = outcomes.staleShare, stale > diagnosis.staleShare + 0.1 {
+      let both = "\(verb), and \(NumberFormat.percent(stale)) of reads are stale."
+      return [harm.countedSubject, share].map { "\(condition), \($0) \(both)" }
+    }
     return [
       "\(condition), \(harm.countedSubject) \(verb)\(cause).",
       "\(condition), \(share) \(verb)\(cause).",
-    ] + (other.run == blame.withoutFaults ? [brief] : [])
+    ] + (other.run == blame.withoutFaults && scene.recentHandover == nil ? [brief] : [])
   }
 }
 

@@ -46,8 +46,15 @@ struct WhatIfRuns {
         || diagnosis.measures.contains { matters(omission, for: $0) }
     }
     let joint = blame.joint.flatMap { joint -> Named? in
-      let isNeeded = diagnosis.measures.contains { blame.isNeeded(joint, for: $0) }
-      return isNeeded && !omitsEveryFault(joint) && blame.parts(of: joint).count == 2
+      // Two faults that hide each other would look harmless, even if they cause only a part of the harm.
+      let isNeeded = diagnosis.measures.contains { measure in
+        let remainder = blame.remainder(of: measure, in: joint.run)
+        return blame.isNeeded(joint, for: measure)
+          || blame.parts(of: joint).allSatisfy {
+            blame.remainder(of: measure, in: $0.run) > remainder + 0.1
+          }
+      }
+      return isNeeded && !omitsEveryFault(joint) && blame.parts(of: joint).count <= 3
         ? named(joint) : nil
     }
     let faultless = single.contains { $0.run == blame.withoutFaults } ? nil : faultless
@@ -59,11 +66,8 @@ struct WhatIfRuns {
 
   /// The run without any fault. A promotion fails some requests even there.
   var faultless: Named? {
-    let handover = simulation.pastActions.last {
-      $0.action.handsOverLeadership && $0.at < diagnosis.end && diagnosis.end - $0.at < .seconds(3)
-    }
-    return blame.withoutFaults.map { run in
-      guard let handover, run.failure?.kind == .noLeader else {
+    blame.withoutFaults.map { run in
+      guard let handover = scene.recentHandover, run.failure?.kind == .noLeader else {
         return Named(name: "without any fault", run: run)
       }
       return Named(name: "with \(handover.action.noun(simulation)) but no fault", run: run)
@@ -220,6 +224,11 @@ struct WhatIfRuns {
         "'\(action.label(simulation))'"
       default: ActionRows.combined(actions.uniqued(by: \.host)).noun(simulation)
       }
+    if faults.count == 1,
+      let planned = simulation.plannedAction(preventedBy: faults[0].action, at: faults[0].at)
+    {
+      return "\(faults[0].action.verb) or \(planned.action.shortLabel)"
+    }
     let hadEnded = !faults.isEmpty && faults.allSatisfy { $0.endedAt ?? scene.now < diagnosis.end }
     return hadEnded ? name + " (ended)" : name
   }

@@ -117,7 +117,12 @@ struct DetectorText {
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
     let short = marks.joined(separator: ", ")
     let means = meanTimer == nil ? [] : [full + " on average", short + " (mean)"]
-    return (means + [full, short]).map(Phrase.soft)
+    let timer = means.last ?? short
+    // Masters that hear each other have a long bar too, if they are too few.
+    let ofMinority =
+      scene.settings.replication.decider == .masters && scene.situation.isPartitioned
+      ? ["━ time without a majority of masters  ┊ " + timer, "━ no majority, " + timer] : []
+    return (ofMinority + means + [full, short]).map(Phrase.soft)
   }
 
   // MARK: What it sees now

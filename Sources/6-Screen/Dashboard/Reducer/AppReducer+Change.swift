@@ -13,7 +13,7 @@ extension AppReducer {
       say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
       return state.limitRefusal(in: simulation)
     }
-    if simulation.isQuiet, ["burst", "hot-key"].contains(record.verb) {
+    if simulation.isQuiet, record.needsTraffic {
       say(.note, "This cluster has no steady traffic, so a \(record.name) would change nothing.")
       return state.limitRefusal(in: simulation)
     }

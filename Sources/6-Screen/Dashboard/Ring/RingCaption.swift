@@ -195,14 +195,15 @@ struct RingCaption {
     }
     if shares.count == 1 { sides = [Phrase(shares[0])] }
     if isGrouped, let common {
-      sides.append(Phrase((sides.isEmpty ? "everywhere " : "others ") + common))
+      sides.append(Phrase((sides.isEmpty ? "all " : "others ") + common))
     }
     // A key counts only if it has both quorums, so name the larger one if they differ.
     let isUneven = storage.usesNumericQuorum && storage.r != storage.w
     let need =
       switch storage.engine {
       case .leaderless where storage.quorum == .sloppy: "sloppy quorum"
-      case .leaderless where storage.partialQuorum || scene.needsOneReplica:
+      case .leaderless where storage.partialQuorum: "replica"
+      case .leaderless where scene.needsOneReplica:
         scene.simulation.movement == nil ? "replica" : "write quorum"
       case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
       case .leaderless where scene.simulation.movement != nil: "write quorum"

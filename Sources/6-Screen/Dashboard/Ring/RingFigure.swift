@@ -102,23 +102,25 @@ struct RingFigure {
     if let key = scene.state.message?.step?.key {
       mark(scene.simulation.keyName(key), "●", (circle.inner + circle.outer) / 2)
     }
-    guard !showsSides, let position = keyPosition else { return }
-    for key in hasWalk ? KeysInUse(scene, marks)?.keys ?? [] : [] {
+    for key in hasWalk && keyPosition != nil ? KeysInUse(scene, marks)?.keys ?? [] : [] {
       mark(key, "○", circle.walkRadius)
     }
-    var taken = [circle.cell(position, hasWalk ? circle.walkRadius : circle.inner + 0.5)]
-    canvas.put(taken[0].x, taken[0].y, "◆", .strong)
-    for stop in walk where !circle.isDense {
-      // The key's replicas are marked with numbered labels. Move a label toward the center if it is
-      // too close to another one.
-      let cell = [0, 3, 6].map { circle.cell(stop.position, circle.walkRadius - $0) }.first {
-        cell in
-        taken.allSatisfy { $0.y != cell.y || abs($0.x - cell.x) > 1 }
+    for (cell, text) in keyMarks { canvas.text(cell.x, cell.y, text, .strong) }
+  }
+
+  /// The followed key's diamond, and the numbers of its replicas.
+  var keyMarks: [(cell: Point, text: String)] {
+    guard !showsSides, let position = keyPosition else { return [] }
+    let radius = hasWalk ? circle.walkRadius : circle.inner + 0.5
+    var taken = [(cell: circle.cell(position, radius), text: "◆")]
+    for stop in hasWalk && !circle.isDense ? model.walk(from: position) : [] {
+      // Move a number toward the center if it is too close to another one.
+      let cell = [0, 3, 6].map { circle.cell(stop.position, radius - $0) }.first { cell in
+        taken.allSatisfy { $0.cell.y != cell.y || abs($0.cell.x - cell.x) > 1 }
       }
-      guard let rank = stop.rank, let cell else { continue }
-      canvas.text(cell.x, cell.y, "\(rank)", .strong)
-      taken.append(cell)
+      if let rank = stop.rank, let cell { taken.append((cell, "\(rank)")) }
     }
+    return taken
   }
 
   private func drawCircle(_ walk: [RingModel.Stop], _ canvas: inout Canvas) {

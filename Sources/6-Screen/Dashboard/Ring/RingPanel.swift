@@ -44,7 +44,7 @@ enum RingPanel: Panel {
           guard !hasBands || caption.lines.allSatisfy({ $0.columns <= figure.freeColumns }) else {
             return
           }
-          drawMiddle(caption, [], width: figure.freeColumns, &part)
+          drawMiddle(caption, [], in: figure, &part)
         }
       }
       picture.inside(side) { RingZoom(scene, marks).draw(hasBands: hasBands, &$0) }
@@ -69,7 +69,7 @@ enum RingPanel: Panel {
         figure.draw(&part)
         let key = [.strong(scene.followedLabel), replicas(scene, marks)]
         drawMiddle(
-          caption, hasKeyRow || marks.marksKey ? [] : key, width: figure.freeColumns, &part)
+          caption, hasKeyRow || marks.marksKey ? [] : key, in: figure, &part)
       }
     } else {
       canvas.inside(area.inset(left: 1).splitTop(isGrid ? 2 : area.height).top) {
@@ -139,8 +139,9 @@ enum RingPanel: Panel {
   /// Draws the caption in the middle of the ring. If there is room, the database key that the user
   /// is tracking is drawn below it.
   private static func drawMiddle(
-    _ caption: RingCaption, _ key: [Phrase], width: Int, _ canvas: inout Canvas
+    _ caption: RingCaption, _ key: [Phrase], in figure: RingFigure, _ canvas: inout Canvas
   ) {
+    let width = figure.freeColumns
     // The caption is drawn inside the circle. Limit its height, because the circle is too narrow
     // for text near the top and bottom.
     let rows = max(4, width / 3)
@@ -163,8 +164,15 @@ enum RingPanel: Panel {
     let top = (canvas.height - lines.count) / 2
     // On the smallest rings, it is better to cover some dots than to cut a word.
     let limit = max(14, width + 2)
+    let marks = figure.keyMarks.map(\.cell)
     for (row, line) in lines.enumerated() {
-      let x = (canvas.width - min(limit, line.columns) + 1) / 2
+      let columns = min(limit, line.columns)
+      let centered = (canvas.width - columns + 1) / 2
+      // A replica's number must not read as a part of the caption.
+      let x =
+        [centered, centered + 1, centered - 1].first { x in
+          !marks.contains { $0.y == top + row && (x - 1...x + columns).contains($0.x) }
+        } ?? centered
       canvas.phrase(x, top + row, line, end: x + limit)
     }
   }

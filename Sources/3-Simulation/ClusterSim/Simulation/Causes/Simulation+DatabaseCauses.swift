@@ -295,22 +295,23 @@ extension Simulation.State {
     let replication = world.settings.replication
     let isRaft = world.settings.storage.engine == .raft
     let voters = isRaft ? [] : outsideVoters()
+    let group = world.shardGroup(of: inquiry.key)
+    // A primary without its voters goes on serving until it is fenced.
+    let term = groups.servers.leaderships.last { $0.host == leader && $0.group == group + 1 }
+    let isServing = term.map { $0.fencedAt == nil && $0.until == nil } ?? false
     if !voters.isEmpty {
       let absent = self.troubles(from: leader, to: voters, inquiry).filter(\.isBlocking)
-      // A primary without these voters goes on serving until it is fenced.
-      let group = world.shardGroup(of: inquiry.key) + 1
-      let term = groups.servers.leaderships.last { $0.host == leader && $0.group == group }
-      let isServing = term.map { $0.fencedAt == nil && $0.until == nil } ?? false
       if replication.fencing, replication.decider != .members, !isServing,
         absent.count * 2 >= voters.count
       {
         return noQuorum(absent, spare: (voters.count - 1) / 2, inquiry)
       }
-    } else if isRaft || replication.fencing, missing.count * 2 > followers.count {
+    } else if isRaft || replication.fencing && !(isServing && replication.mode == .async),
+      missing.count * 2 > followers.count
+    {
       return noQuorum(missing, spare: followers.count / 2, inquiry)
     }
     guard isRaft || inquiry.kind == .write else { return nil }
-    let group = world.shardGroup(of: inquiry.key)
     let engine = groups.primaryReplica
     let needs = engine?.writeNeeds(of: group, groups.servers)
     let usable = followers.filter { needs?.excluded.contains($0) != true }
@@ -362,16 +363,22 @@ extension Simulation.State {
     hosts.compactMap { trouble(from: sender, to: $0, inquiry) }
   }
 
-  /// Finds a lossy or gray host, which a coordinator goes on using because its heartbeats arrive.
+  /// Finds a host that a coordinator goes on using: a lossy or gray one, whose heartbeats arrive, or
+  /// else one whose crash it has yet to detect.
   private mutating func hiddenTrouble(from sender: NodeID, to hosts: [NodeID], _ inquiry: Inquiry)
     -> Cause?
   {
-    let hidden = troubles(from: sender, to: hosts, inquiry).filter {
+    let troubles = troubles(from: sender, to: hosts, inquiry)
+    let table = world.members[sender.index]?.table
+    let undetected = troubles.filter {
+      $0.kind == .unresponsive && table?.isNotDead($0.host!) == true
+    }
+    let hidden = troubles.filter {
       $0.kind == .packetLoss
         || $0.kind == .unresponsive && world.hosts[$0.host!.index].gray
           && world.hosts[$0.host!.index].isRunning
     }
-    return inquiry.pick(hidden)
+    return inquiry.pick(hidden) ?? inquiry.pick(undetected)
   }
 
   /// Picks the fault to blame for a missing quorum. It prefers a fault whose removal would restore

@@ -91,3 +91,17 @@ struct Tally {
     return closed.extended(to: open.upperBound, in: record)
   }
 }
+
+extension Simulation {
+  /// The faults that a cost's actions began, and the repeats that have taken their place.
+  public func faults(begunBy cost: ActionCost) -> [FaultTimeline] {
+    faults.reduce(into: []) { own, fault in
+      let isRepeat =
+        fault.action.degradation != nil
+        && own.contains { $0.action == fault.action && $0.endedAt == fault.at }
+      if isRepeat || fault.at == cost.at && cost.actions.contains(fault.action) {
+        own.append(fault)
+      }
+    }
+  }
+}

@@ -104,6 +104,9 @@ public struct Counterfactuals {
     _ action: Action, before: Simulation, after: Simulation, earlier: [Action] = []
   ) {
     let now = after.now
+    // A node that is slow already gets no slower, so the cost of its fault goes on being measured.
+    let isRepeat =
+      action.degradation != nil && before.activeFaultTimelines.contains { $0.action == action }
     func fork(applying actions: [Action]) -> Fork {
       var fork = Fork(before)
       for action in actions { fork.schedule(Self.step(action, at: now, before)) }
@@ -121,20 +124,20 @@ public struct Counterfactuals {
     let step = Self.step(action, at: now, before)
     let isFault = after.injected.nextFault > before.injected.nextFault
     for index in entries.indices.dropLast(joinsLast ? 1 : 0) {
-      // A key press can repeat a planned fault, whose baseline must not get it that way.
-      if isFault, entries[index].cost.at == now,
+      // The baseline of a fault must not get it by a repeat.
+      if isFault, entries[index].cost.at == now || isRepeat && entries[index].end == nil,
         before.haveSameEffect(entries[index].cost.actions[0], action)
       {
         continue
       }
       entries[index].baseline?.schedule(step)
       // Simultaneous actions share their period.
-      let isLater = !action.isOperation && entries[index].cost.at < now
+      let isLater = !action.isOperation && !isRepeat && entries[index].cost.at < now
       guard isLater, entries[index].end == nil else { continue }
       entries[index].end = now
       if isFault || action.isSetting { entries[index].lossDelay = .zero }
     }
-    if action.endsFault || action.isOperation {
+    if action.endsFault || action.isOperation || isRepeat {
       oppositeCAPFork?.schedule(step)
       if action.endsFault { recovery.begin() }
       return
@@ -171,8 +174,7 @@ public struct Counterfactuals {
   /// Records what clients have got so far in the main run. When the action's baseline reaches the
   /// same time, the two are compared.
   private static func requestComparison(_ entry: inout Entry, _ simulation: Simulation) {
-    let cost = entry.cost
-    let faults = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
+    let faults = simulation.faults(begunBy: entry.cost)
     if !faults.contains(where: \.isActive), let ended = faults.compactMap(\.endedAt).max() {
       entry.end = min(entry.end ?? ended, ended)
     }
