@@ -165,4 +165,10 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
     screen.expect("+6 Down Y +9 K +5", says: ["Hot key", "No quorum"])
   }
+
+  @Test func isolationOfADeadNode_leavesItsCrashAmongTheFaults() throws {
+    var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
+    screen.expect(
+      "+9 B +2 Down Down K +6 P Enter +2 w", says: ["west; kill n2"], not: ["Made worse"])
+  }
 }

@@ -122,4 +122,14 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "retry-storm")
     screen.expect("+2 L +4 S +5 w", says: ["in flight when burst x5 began"])
   }
+
+  @Test func lullUnderAHotKey_isNoRecovery() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    screen.expect("+7 H +3 K +5", says: ["are failing"], not: ["none since"])
+  }
+
+  @Test func endedFlush_isNotBlamedForTheFirstSecondOfAGrayFailure() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+12 H +9 C +5 Y +2", says: ["gray"], not: ["Without cold caches"])
+  }
 }

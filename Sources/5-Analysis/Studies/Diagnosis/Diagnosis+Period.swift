@@ -107,10 +107,11 @@ extension Diagnosis {
         && mostNewerFailures < min(share - 0.2, share * 2 / 3)
   }
 
-  /// Whether a lull in the failures is no recovery, because their packet loss or gray failure goes on.
+  /// Whether a lull in the failures is no recovery, because their packet loss, gray failure or hot key goes on.
   private var comesAndGoes: Bool {
     guard let main = failures.first, main.faults.contains(where: \.isActive) else { return false }
     return main.kind == .packetLoss
+      || main.isHotKey && main.faults.contains { $0.isActive && $0.action.isHotKey }
       || main.kind == .unresponsive && main.faults.allSatisfy { $0.action.degradation == .gray }
   }
 

@@ -146,11 +146,13 @@ extension WorstHarm {
     // The latest requests of a lasting harm are still waiting for the timeout that the earlier ones
     // have met.
     func firstHalf(_ range: Range<Int>) -> Outcomes { sum(range.prefix((range.count + 1) / 2)) }
-    self.kind = kind.narrowed(to: isLasting ? firstHalf(range) : outcomes)
-    let latest = sum(range.suffix(Diagnosis.slice(at: .second(6))))
-    failsAfterWait = isLasting && self.kind == .failed && latest.stalled > latest.failed
     stillWaiting = isLasting ? 0 : whole.stalled
     areWaitsOpen = 10 * stillWaiting > 9 * whole.waited
+    // "Wait for 16s" would say that these requests then succeed.
+    let mayFail = !areWaitsOpen && 2 * stillWaiting > whole.waited
+    self.kind = mayFail ? kind : kind.narrowed(to: isLasting ? firstHalf(range) : outcomes)
+    let latest = sum(range.suffix(Diagnosis.slice(at: .second(6))))
+    failsAfterWait = isLasting && self.kind == .failed && latest.stalled > latest.failed
     observed = OutcomeRecord.slice * slices.count
     // Replicas that can't reach each other differ on ever more keys, so a stale share doesn't hold.
     isUnsettled = kind == .stale || isRising && outcomes.share(kind.count) < 0.95

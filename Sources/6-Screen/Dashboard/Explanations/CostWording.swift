@@ -167,7 +167,7 @@ enum CostWording {
     _ kind: Harm.Kind, _ word: String, _ cost: ActionCost, isMet: Bool, note: String
   ) -> [Pair] {
     // A narrow row keeps only the first, which must not be that of a few writes among many reads.
-    cost.actual.harms(kind).sorted { $0.count > 10 * $1.count }.compactMap { after in
+    cost.actual.harms(kind).sorted { $0.count > 30 * $1.count }.compactMap { after in
       let (without, with) = (cost.baseline.of(after.requests), cost.actual.of(after.requests))
       let before = without.share(kind.count)
       let isChanged =

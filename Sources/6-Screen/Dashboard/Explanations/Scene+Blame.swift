@@ -58,7 +58,10 @@ extension Scene {
   /// The active faults without which clearly fewer requests fail or wait for this cause.
   func faults(worsening finding: Diagnosis.Finding) -> [FaultTimeline] {
     let active = omissions(worsening: finding).filter { WhatIfRuns(self)!.isActive($0) }
-    return diagnosis.faults(of: active, besides: [])
+    // One run can omit two partitions, of which the second may separate nothing.
+    return diagnosis.faults(of: active, besides: []).filter {
+      !$0.action.isPartition || isBlocking($0)
+    }
   }
 
   func removals(worsening finding: Diagnosis.Finding) -> [Action] {
@@ -81,10 +84,14 @@ extension Scene {
       && diagnosis.blame.remainder(of: finding.measure, in: run) > 0.8
   }
 
-  /// Whether clients without a server couldn't reach this dead one anyway.
+  /// Whether clients without a server couldn't reach this dead one anyway. Isolating it after its crash
+  /// doesn't count.
   func isOutOfReach(_ fault: FaultTimeline, of finding: Diagnosis.Finding) -> Bool {
     guard finding.kind == .noServer, fault.action.isCrash,
-      let host = fault.host.flatMap(simulation.hostID)
+      let host = fault.host.flatMap(simulation.hostID),
+      !disruptions.contains(where: {
+        $0.action.isPartition && $0.host == fault.host && $0.at > fault.at
+      })
     else { return false }
     return !simulation.clientHosts.enumerated().contains { location, client in
       diagnosis.count(of: finding, in: location) > 0 && simulation.reachable(client, host)

@@ -151,6 +151,14 @@ struct WhatIfRuns {
     {
       return true
     }
+    // An earlier flush only shifts the moment at which a gray node's first stuck fetches fill the queues.
+    if omission.actions.allSatisfy(\.isColdCache), !isActive(omission),
+      scene.disruptions.contains(where: {
+        $0.action.degradation == .gray && diagnosis.end - $0.at < .seconds(4)
+      })
+    {
+      return true
+    }
     if scene.settings.workload.queryShare > 0, omission.actions.contains(where: \.isBurst),
       diagnosis.mainFailures.first?.kind != .overloaded
     {
