@@ -42,4 +42,23 @@ import Testing
     #expect(Self.text("33333333333333333333", isRising: true) == "30% fail for at least 20s")
     #expect(Self.text("xxxxxxxxxxxxxxxxxxxx", isRising: true) == "100% fail from then on")
   }
+
+  /// The failure takes 5 failures a slice from the 950 reads, and gives them to the 50 writes.
+  @Test func writesThatFail_showAlthoughTheShareOfAllRequestsStays() {
+    func outcomes(failedReads: Int, failedWrites: Int) -> Outcomes {
+      var outcomes = Outcomes()
+      outcomes.reads = 950 - failedReads
+      outcomes.failed = failedReads + failedWrites
+      outcomes.failedWrites = failedWrites
+      outcomes.fresh = 1000 - outcomes.failed
+      return outcomes
+    }
+    let count = Diagnosis.slice(at: .second(20))
+    let usual = repeatElement(outcomes(failedReads: 95, failedWrites: 0), count: count)
+    let harm = WorstHarm(
+      Array(repeating: outcomes(failedReads: 90, failedWrites: 5), count: count),
+      span: .seconds(20),
+      usual: usual.reduce(Outcomes(), +), isDisrupted: true, among: [.failedOrWaited])
+    #expect(harm?.text == "10% of writes fail from then on")
+  }
 }

@@ -207,9 +207,13 @@ extension Risk {
   /// Says why no remedy helped against this failure of `cluster`, from the recorded causes of its harm.
   fileprivate func whyNothingHelps(_ cluster: Simulation) -> String {
     let (cost, diagnosis) = (cost!, cost!.diagnosis)
+    let failures =
+      cost.worstHarm?.harms[0].requests == .write
+      ? diagnosis.failures.sorted { $0.count(with: .write) > $1.count(with: .write) }
+      : diagnosis.failures
     let reason: String? =
       if cost.recoveryTime != .zero, cost.recoveryTime == nil || cost.loss.writes <= 0 {
-        diagnosis.failures.first { $0.kind != .timeout }.map {
+        failures.first { $0.kind != .timeout }.map {
           why(requestsFailed: $0, cost, cluster)
         }
       } else if let cause = cost.lossCauses.first {

@@ -38,7 +38,7 @@ struct HarmSeries {
     Double(sum(range)[keyPath: count]) - usual.share(count) * Double(sum(range).total)
   }
 
-  private func of(_ requests: RequestKind) -> Self {
+  func of(_ requests: RequestKind) -> Self {
     Self(slices: slices.map { $0[requests] }, usual: usual[requests], kind: kind)
   }
 

@@ -127,11 +127,19 @@ extension WorstHarm {
       isDisrupted && (usual[keyPath: harmed] == 0 || all.differs(from: usual, in: harmed))
       && extra(.failedOrWaited, of: nil, in: all)
         > (isFrequent(.slow) ? extra(.slow, of: nil, in: all) / 100 : 0)
+    // The few writes can fail while the many reads keep the share of all requests as it was.
+    let harmsOnlyWrites =
+      kinds.contains(.failedOrWaited) && !isFrequent(.failedOrWaited)
+      && [early, all].allSatisfy { extra(.failedOrWaited, of: .write, in: $0) >= 0.05 }
+      && all[.write].differs(from: usual[.write], in: harmed)
     guard
-      let kind = kinds.first(where: isFrequent)
-        ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
+      let kind = harmsOnlyWrites
+        ? .failedOrWaited
+        : kinds.first(where: isFrequent)
+          ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
     else { return nil }
-    var range = HarmSeries(slices: slices, usual: usual, kind: kind).period
+    let series = HarmSeries(slices: slices, usual: usual, kind: kind)
+    var range = (harmsOnlyWrites ? series.of(.write) : series).period
     guard !range.isEmpty else { return nil }
     // The text leaves out a start in the first second, which matters for the share of a brief harm.
     let isShort = range.upperBound <= Diagnosis.slice(at: .second(2))
@@ -141,7 +149,7 @@ extension WorstHarm {
     let (whole, inner) = (sum(range), sum(range.dropFirst().dropLast()))
     let isDiluted = inner.share(kind.count) > max(whole.share(kind.count), isShort ? 0.95 : 0)
     let outcomes = isDiluted ? inner : whole
-    harms = outcomes.mainHarms(kind)
+    harms = harmsOnlyWrites ? [Harm(kind, of: .write, in: outcomes)] : outcomes.mainHarms(kind)
     let isLasting = range.upperBound == slices.count
     // The latest requests of a lasting harm are still waiting for the timeout that the earlier ones
     // have met.
