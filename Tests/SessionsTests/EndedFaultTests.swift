@@ -29,7 +29,8 @@ import Testing
 
   @Test func partitionWithADeadSide_isNotBlamedForStaleReads() throws {
     var screen = try small("multi-primary-conflict")
-    screen.expect("+9 B +7 Down K +5", says: ["Replica lag: replication is"], not: ["cross the"])
+    screen.expect(
+      "+9 B +7 Down K +5", says: ["Replica lag: each primary acknowledges"], not: ["cross the"])
   }
 
   @Test func healedSplitBrain_leavesLostWrites() throws {
@@ -94,5 +95,46 @@ import Testing
   @Test func replicaThatStillAppliesItsLog_hasNotConverged() throws {
     var screen = try ScriptedScreen(builtIn: "lagging-replica")
     screen.expect("+11 B +7 Down Down K +9", says: ["Replica lag"], not: ["converged"])
+  }
+
+  @Test func restartedNode_hasToDetectAnOldCrashAnew() throws {
+    var screen = try ScriptedScreen(
+      product: "multi-primary", nodes: "east=3,west=3", "workload.rate=600")
+    let text = screen.whyText(after: "+2 K +3 Down K +8 K +5")
+    #expect(text.contains("the restarted n2 sent requests to n1"), "\(text)")
+  }
+
+  @Test func requestsThatStillWait_keepTheirFaultInALaterIncident() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "east=4,west=2", "workload.rate=600")
+    let text = screen.whyText(after: "+11 Y +3 u +4 Down K +9")
+    #expect(text.contains("gray n1 until 00:14") && !text.contains("Sent before"), "\(text)")
+  }
+
+  @Test func staleReadsAfterASmallerQuorum_nameTheChange() throws {
+    var screen = try ScriptedScreen(builtIn: "gray-failure")
+    let text = screen.whyText(after: "+4 H +9 a +7 U +6")
+    #expect(text.contains("All came after the change to R=1 W=1."), "\(text)")
+    var strict = try ScriptedScreen(builtIn: "gray-failure")
+    strict.expect("+4 H +16 U +6 w", says: ["Stale: Cache"], not: ["Replica lag"])
+  }
+
+  @Test func nodeThatHasLeft_hasNoPlannedHeal() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-store-backs-up")
+    screen.expect("+15 D +3", says: ["heal n2"], not: ["heal n1"])
+  }
+
+  @Test func recoveryThatAnotherFaultHeldUp_isNotTimed() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+12 Down K +2 u +9 Y +6", says: ["are in sync"], not: ["recovered from kill n2"])
+  }
+
+  @Test func fewFailuresRightAfterAHeal_areInThePast() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
+    screen.expect("+10 C +2 Down Down K +3 A +7 U +2", says: ["none since"], not: ["are failing"])
+  }
+
+  @Test func joinBehindOpenRequests_saysWhatItWaitsFor() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=1,b=1")
+    screen.expect("+5 P Enter +11 A +6 U +7", says: ["(stalled)", "waits for older requests"])
   }
 }

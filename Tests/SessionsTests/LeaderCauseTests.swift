@@ -256,4 +256,21 @@ import Testing
     screen.expect(
       "+12 S +7 Y +8 Down Down K +5 w", says: ["n1 is being removed", "with removing n1 but no"])
   }
+
+  @Test func leaderThatPacketLossUnseatedBeforeAPartition_isMissed() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=2,b=2,c=2", "workload.rate=600")
+    screen.expect("+7 L +7 P Enter +2 w", says: ["no new leader has been elected"])
+  }
+
+  @Test func fullQueuesBehindAFencedPrimary_nameTheFencing() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect("+8 L +4 B +4", says: ["n1 was fenced at 00:09; stuck requests fill"])
+  }
+
+  @Test func deposedPrimaryThatTakesWrites_isNotCalledMissing() throws {
+    var screen = try ScriptedScreen(builtIn: "lagging-replica")
+    screen.expect(
+      "+11 A +7 P Enter a +7", says: ["only a deposed primary", "100% ok"],
+      not: ["no writable primary", "✗ no primary"])
+  }
 }

@@ -151,7 +151,7 @@ import Testing
 
   @Test func outageBeforeAChange_staysInTheHeadline() throws {
     var screen = try small("cache-loss")
-    screen.expect("+7 B +6 Down Y +5 C +3", says: ["Measuring. Before, "])
+    screen.expect("+7 B +6 Down Y +5 C +3", says: ["Measuring. Before 00:"])
   }
 
   /// The scenario's hot key begins at 00:10.

@@ -1,3 +1,4 @@
+import ScenarioFiles
 import Testing
 
 /// An overload is blamed on what adds the load or takes the capacity.
@@ -120,7 +121,8 @@ import Testing
   /// The scenario's burst begins at 00:10.
   @Test func requestsThatABurstHitInFlight_nameIt() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")
-    screen.expect("+2 L +4 S +5 w", says: ["in flight when burst x5 began"])
+    let text = screen.whyText(after: "+2 L +4 S +5 w")
+    #expect(text.contains("They were in flight when burst x5 began."), "\(text)")
   }
 
   @Test func lullUnderAHotKey_isNoRecovery() throws {
@@ -131,5 +133,34 @@ import Testing
   @Test func endedFlush_isNotBlamedForTheFirstSecondOfAGrayFailure() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
     screen.expect("+12 H +9 C +5 Y +2", says: ["gray"], not: ["Without cold caches"])
+  }
+
+  @Test func overloadThatBeganBeforeItsFault_hasOnlyAMainFault() throws {
+    var screen = try ScriptedScreen(builtIn: "hot-key")
+    screen.expect("+6 D +8 H +9 B +6 w", says: ["Main fault: burst x5", "were sent before that"])
+  }
+
+  @Test func backlogOfAnEndedBurst_hasTheBurstInTheHeadline() throws {
+    var screen = try ScriptedScreen(builtIn: "two-choices")
+    screen.expect("+12 B +4 H +6 A +6", says: ["raffic was 5x normal"], not: ["No faults"])
+  }
+
+  @Test func runThatIsNoBetterWithoutTheBlamedFault_isQuotedOnASmallScreen() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("slow-store-backs-up", folder: nil))
+    screen.expect("+5 B +5 A +2 Y +8", says: ["(n1 gray)", "Without gray n1, 4"])
+  }
+
+  @Test func overloadThatNeedsABurst_namesIt() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "6", "workload.rate=600")
+    screen.expect("+10 B +9 S +5", says: ["on top of burst"])
+    #expect(screen.whyText(after: "").contains("slow n1, on top of burst x5"))
+    var alone = try ScriptedScreen(product: "redis", nodes: "6", "workload.rate=600")
+    _ = alone.text(after: "+19 S +5")
+    #expect(alone.simulation.metrics.outcomes.total.failed == 0)
+  }
+
+  @Test func replacedBurst_isNotQuotedAfterItsEnd() throws {
+    var screen = try ScriptedScreen(builtIn: "burst-overload")
+    screen.expect("+12 B +4 D +2 u +8", says: ["Without burst x4"], not: ["With the earlier"])
   }
 }

@@ -188,7 +188,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
       "+2 K +2 H +10",
-      says: ["n1 is down and one key was hot. Measuring. Before, ", "the hot key ended"])
+      says: ["n1 is down and one key was hot. Measuring. Before 00:", "the hot key ended"])
   }
 
   @Test func partitionOfADeadPrimary_isNotBlamed() throws {

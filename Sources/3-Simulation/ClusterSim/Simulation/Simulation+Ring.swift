@@ -9,7 +9,8 @@ extension Simulation.State {
     }
     return ring.move.map { move in
       let isBlocked = move.blockedAt.map { world.now - $0 < .seconds(1) } ?? false
-      return MovementView(total: move.total, done: move.done, isBlocked: isBlocked)
+      return MovementView(
+        total: move.total, done: move.done, isBlocked: isBlocked, awaitsRequests: move.isHeldUp)
     }
   }
 

@@ -66,7 +66,10 @@ extension Diagnosis {
       window.upperBound - last > Self.slicesPerSecond / 2
     else { return nil }
     let since = record.outcomes(in: last + 1..<window.upperBound).total
-    return Double(since) * outcomes.share(\.failed) >= 10 ? Self.start(of: last + 1) : nil
+    // Five failures among the first quarter of the requests are no chance either.
+    let isEarly = outcomes.failed >= 5 && 4 * since > 3 * outcomes.total
+    return Double(since) * outcomes.share(\.failed) >= 10 || isEarly
+      ? Self.start(of: last + 1) : nil
   }
 
   /// Whether far more of the requests since the period have failed already, even if all those that

@@ -26,9 +26,11 @@ struct ClientNotes {
 
   private var movingKeys: String? {
     guard lacksReplicas, scene.settings.storage.engine == .leaderless, simulation.movement != nil,
-      scene.diagnosis.worseKind == .write
+      scene.diagnosis.worseKind == .write || simulation.movement?.isBlocked == true
     else { return nil }
-    return "While a key moves, its writes also need its new replicas."
+    let leaving = scene.nodes.filter { $0.ringRole == .leaving }.map(\.name)
+    let reason = leaving.count == 1 ? "As \(leaving[0]) leaves, writes" : "Writes"
+    return reason + " to moving keys also need their new replicas."
   }
 
   private var fanOut: String? {
@@ -74,7 +76,7 @@ struct ClientNotes {
       "Clients use their nodes in turn, which forward to the \(scene.settings.leaderWord) if needed."
   }
 
-  private var skippedWrites: String? {
+  var skippedWrites: String? {
     scene.settings.workload.readModifyWrite && scene.diagnosis.worseKind == .read
       ? "Each write follows a read, and is not sent if that fails." : nil
   }

@@ -17,6 +17,8 @@ struct WhyDialog: Dialog {
   private let rest: [CauseRow]
   private var findings: [Diagnosis.Finding] { rows.map(\.finding) }
   private let notes: [Phrase]
+  /// The note without which panel 1 would seem to contradict the causes.
+  private let essentialNote: [Phrase]
   private let hidesCause: Bool
   /// When the requests of `present` were sent.
   private let period: String?
@@ -30,9 +32,14 @@ struct WhyDialog: Dialog {
     period = scene.lesson == nil ? scene.diagnosis.period : nil
     // A fault that begins while clients are harmed, or as another ends, continues the incident.
     let ends = simulation.faults.compactMap(\.endedAt)
+    func hasOpenWaits(before start: Instant) -> Bool {
+      let record = scene.simulation.metrics.outcomes
+      let since = record.outcomes(in: Diagnosis.slice(at: start)..<record.current + 1)
+      return !scene.hidesCause && record.total.stalled > since.stalled
+    }
     let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).dropFirst()
       .filter { start in
-        scene.diagnosis(before: start)?.affectsClients != true
+        scene.diagnosis(before: start)?.affectsClients != true && !hasOpenWaits(before: start)
           && !ends.contains { $0 <= start && start - $0 <= .seconds(1) }
       }
     // Until a new incident is measured, the harm on the dashboard is that of the previous one.
@@ -43,6 +50,7 @@ struct WhyDialog: Dialog {
     let first = Diagnosis.slice(at: .second(max(0, since.second - 1)))
     let start = max(min(first, scene.diagnosis.window.lowerBound), end - OutcomeRecord.capacity)
     notes = Why.failedQueries(simulation) + ClientNotes(scene).sentences.map(Phrase.soft)
+    essentialNote = notes.filter { $0.text == ClientNotes(scene).skippedWrites }
     let hidden = hidesCause ? FindingText.revealingKinds : []
     diagnosis = Diagnosis(simulation, slices: start..<end).merging(hidden)
     present = scene.diagnosis.merging(hidden)
@@ -232,6 +240,7 @@ struct WhyDialog: Dialog {
     budget.grow(.counts, to: [rest.isEmpty ? [] : [counts[0]]])
     explain(current, versions: 2)
     explain(current.prefix(1), versions: .max)
+    budget.grow(.notes, to: [essentialNote])
     budget.grow(.counts, to: [counts])
     budget.grow(.whatIfs, to: tables)
     explain(ranked.filter { !current.contains($0) }, versions: 1)

@@ -35,6 +35,7 @@ struct ActionRowBuilder {
   // MARK: Settings
 
   private mutating func nameSetting(_ path: String, _ value: String) {
+    row.isSetting = true
     if pastActions.count > 1 {
       let labels = simulation.pastActions[pastActions].map(\.action.shortLabel)
       row.label = .strong(labels.uniqued.joined(separator: ", "))
@@ -187,7 +188,9 @@ struct ActionRowBuilder {
     guard with > 2 * without + Diagnosis.failingThreshold else { return nil }
     return simulation.faults.last { fault in
       fault.at < cost.at && fault.endedAt ?? scene.now > cost.at
-        && simulation.share(ofHarmIn: cost.period) { $0.fault == fault.number } > 0.9
+        && simulation.share(ofHarmIn: cost.period) {
+          $0.fault == fault.number || fault.action.isBurst && $0.kind == .overloaded
+        } > 0.9
     }?.action
   }
 
@@ -262,6 +265,9 @@ struct ActionRowBuilder {
     } else if next == nil, simulation.movement?.isBlocked == true {
       notes.append("stalled")
       row.effect = "waits for unavailable replicas"
+    } else if next == nil, simulation.movement?.awaitsRequests == true {
+      notes.append("stalled")
+      row.effect = "waits for older requests"
     }
   }
 
@@ -326,7 +332,7 @@ struct ActionRowBuilder {
         default: " again"
         }
       row.label += .strong(suffix)
-      row.short += suffix
+      row.short = action.isBurst && suffix != " again" ? row.label.text : row.short + suffix
     }
     if simulation.faults.contains(where: { simulation.load(replacedBy: $0)?.number == fault.number }
     ) {

@@ -42,6 +42,7 @@ struct ActionRows {
     /// By how much the action raised the share of requests that fail, wait or are stale. At least 0.5 if it
     /// lost writes.
     var addedHarm = 0.0
+    var isSetting = false
     /// Whether the cost may be chance.
     var isNoisy = false
 
@@ -145,6 +146,14 @@ extension Action {
     case (.burst(let one, _), .burst(let two, _)), (.hotKey(let one, _), .hotKey(let two, _)):
       one == two
     default: false
+    }
+  }
+
+  /// How long a burst or a hot key lasts unless another replaces it. Zero for other actions.
+  var loadLength: SimDuration {
+    switch self {
+    case .burst(_, let length), .hotKey(_, let length): length
+    default: .zero
     }
   }
 

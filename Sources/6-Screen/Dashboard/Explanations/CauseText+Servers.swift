@@ -35,12 +35,29 @@ extension CauseText {
     else {
       return [undetected, brief]
     }
+    if host.kind == .storage, let sender = restartedNode(since: faults[0]) {
+      return Mechanism(
+        [
+          "the restarted \(sender) sent requests to \(hosts) until it detected that crash anew",
+          "the restarted \(sender) had to detect \(hosts)'s crash anew",
+        ], describing: faults)
+    }
     return Mechanism(
       [
         "requests went to \(hosts) before \(watchers) detected its crash",
         brief + ", which is down",
       ],
       describing: faults)
+  }
+
+  /// The database node that has just restarted, and so has forgotten a crash that all had detected.
+  private func restartedNode(since crash: FaultTimeline) -> String? {
+    guard let detected = crash.agreement, detected < scene.diagnosis.start else { return nil }
+    let start = max(detected, scene.diagnosis.start - .seconds(5))
+    return simulation.faults.last { fault in
+      fault.action.isCrash && fault.endedAt.map((start..<scene.diagnosis.end).contains) == true
+        && scene.nodes.contains { $0.name == fault.host }
+    }?.host
   }
 
   /// Says why servers in gray failure, of which `first` has the most requests, still get any.
@@ -97,6 +114,13 @@ extension CauseText {
   }
 
   var delayed: Mechanism {
+    if let unseating { return unseating }
+    return finding.kind == .packetLoss && settings.network.transport == .tcp
+      ? ["requests wait for TCP retransmissions", "TCP retransmits"] : ["requests wait too long"]
+  }
+
+  /// Says why lossy or slow voters leave a group without a steady leader. Nil if they don't.
+  var unseating: Mechanism? {
     let faulty = faults.compactMap { $0.host.flatMap(simulation.hostID) }
     let groups = scene.leaders.groupsWithKeys.filter { group in
       let hasFaultyVoter =
@@ -104,11 +128,7 @@ extension CauseText {
         || scene.promises.rules(ofGroup: group).votingMembers.contains(where: faulty.contains)
       return hasFaultyVoter && !hasLostLeaderToAnotherFault(group)
     }
-    if let vacancy = vacancy(among: groups) {
-      return pivot(of: faulty, after: vacancy.clauses.last!) ?? vacancy
-    }
-    return finding.kind == .packetLoss && settings.network.transport == .tcp
-      ? ["requests wait for TCP retransmissions", "TCP retransmits"] : ["requests wait too long"]
+    return vacancy(among: groups).map { pivot(of: faulty, after: $0.clauses.last!) ?? $0 }
   }
 
   /// Explains how one lossy or slow voter can stop a group: other faults have left a bare majority.
@@ -131,13 +151,14 @@ extension CauseText {
       describing: [faults[0]])
   }
 
-  /// Whether the group's last leader has stopped, or didn't serve from a partition until the delay began.
+  /// Whether the group's last leader has crashed, or a partition may be what ended its term.
   private func hasLostLeaderToAnotherFault(_ group: Int) -> Bool {
     guard let last = simulation.leaderships.last(where: { $0.group == group + 1 }) else {
       return scene.situation.isPartitioned
     }
     guard simulation.host(last.host).state == .up else { return true }
     guard let partition = scene.disruptions.last(where: \.action.isPartition) else { return false }
+    if let end = last.servedUntil, end < partition.at { return false }
     return !faults.contains {
       $0.action.degradation != nil && $0.at - partition.at > .seconds(1) && last.from < $0.at
         && last.servedUntil ?? .zero > $0.at
@@ -145,7 +166,9 @@ extension CauseText {
   }
 
   /// Explains requests that never got as far as the fault.
-  var fullQueues: Mechanism {
+  ///
+  /// - Parameter obstacle: Why the other requests are stuck.
+  func fullQueues(after obstacle: Mechanism? = nil) -> Mechanism {
     let queues = scene.queuedTier.map { "the \($0)'s queues" } ?? "the queues"
     let stuck =
       switch finding.kind {
@@ -154,7 +177,9 @@ extension CauseText {
       case .unreachable: "requests to the other side"
       default: "stuck requests"
       }
-    return ["\(stuck) fill \(queues)", "stuck requests fill queues"]
+    let clauses = ["\(stuck) fill \(queues)", "stuck requests fill queues"]
+    guard let reason = obstacle?.clauses.last else { return Mechanism(clauses) }
+    return Mechanism(clauses.map { "\(reason); \($0)" } + ["\(reason); queues are full"] + clauses)
   }
 
   var distance: Mechanism {

@@ -67,7 +67,9 @@ struct CauseText {
   var mechanism: Mechanism {
     guard !scene.hasChangedSinceDiagnosis else { return [] }
     return switch finding.kind {
-    case _ where finding.wasOnlyQueued: fullQueues
+    case .packetLoss where finding.wasOnlyQueued, .slow where finding.wasOnlyQueued:
+      fullQueues(after: unseating)
+    case _ where finding.wasOnlyQueued: fullQueues()
     case _ where finding.isMostly(.moving):
       [
         "keys are moving, so writes need more replicas, such as \(hosts)",

@@ -107,7 +107,9 @@ struct ChoiceBars {
         let planned = simulation.plannedAction(preventedBy: omitted.action, at: omitted.at)
       {
         name = "With the \(planned.action.verb) at " + NumberFormat.clock(wholeSeconds: planned.at)
-      } else if let omitted, simulation.load(replacedBy: omitted) != nil {
+      } else if let omitted, let earlier = simulation.load(replacedBy: omitted),
+        earlier.at + earlier.action.loadLength > scene.diagnosis.start
+      {
         name = "With the earlier " + (omitted.action.record?.name ?? "load")
       } else if let omitted,
         omitted.at != action?.at || blame.omission(of: omitted)?.faults.count ?? 1 > actions.count

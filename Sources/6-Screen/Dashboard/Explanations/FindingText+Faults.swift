@@ -52,10 +52,39 @@ extension FindingText {
       names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
       + (current.map(scene.removals(worsening:)) ?? []).map { $0.noun(simulation) }
     let worse = others.isEmpty ? "" : " Made worse by \(others.listed)."
+    let earlier = overload(finding, before: all)
+    let unexplained = max(finding.countWithoutFault, earlier)
+    let prelude =
+      50 * earlier >= finding.count ? " \(NumberFormat.count(earlier)) were sent before that." : ""
     let label =
-      finding.kind != .lostWrite && 50 * finding.countWithoutFault >= finding.count
+      finding.kind != .lostWrite && 50 * unexplained >= finding.count
       ? "Main fault" : "Fault"
-    return "\(plural(own.count, label, label + "s")): \(own.joined(separator: "; "))." + worse
+    return "\(plural(own.count, label, label + "s")): \(own.joined(separator: "; "))." + prelude
+      + worse
+  }
+
+  /// How many of an overload's requests were sent too early to have been in flight at any of these faults.
+  private func overload(_ finding: Diagnosis.Finding, before faults: [FaultTimeline]) -> Int {
+    guard finding.kind == .overloaded, let first = faults.map(\.at).min() else { return 0 }
+    let (start, end) = (
+      diagnosis.window.lowerBound, Diagnosis.slice(at: first - Outcomes.stallAfter)
+    )
+    return start < end ? Diagnosis(simulation, slices: start..<end).count(of: finding) : 0
+  }
+
+  /// Names a change of the database's settings before which no replica served a stale read. Empty if
+  /// there is none.
+  func setting(behind finding: Diagnosis.Finding) -> String {
+    guard finding.kind == .replica, !hidesCause else { return "" }
+    let change = simulation.pastActions.last {
+      guard case .set(let path, _) = $0.action, $0.at > diagnosis.start else { return false }
+      let before = Diagnosis(
+        simulation, slices: diagnosis.window.lowerBound..<Diagnosis.slice(at: $0.at))
+      return ["storage.", "replication."].contains(where: path.hasPrefix)
+        && before.count(of: finding) == 0
+    }
+    let row = ActionRows.rows(scene, limit: 12).first { $0.at == change?.at && $0.isSetting }
+    return row.map { "All came after the change to \($0.short)." } ?? ""
   }
 
   /// Counts the requests that ran into no fault after a node was removed. Empty if there are none.
@@ -93,12 +122,27 @@ extension FindingText {
   private func coincidence(of finding: Diagnosis.Finding, among faults: [FaultTimeline]) -> String {
     guard finding.count >= WhatIfRuns.fewestRequests else { return "" }
     // An earlier fault's stale reads can hide a rise that panel 6 has measured.
-    let names = names(
-      of: faults.filter {
-        diagnosis.hasRisen(finding, during: $0) && !scene.isFree($0)
-          || finding.kind.isStale && finding.count(dueTo: $0) > 0 && scene.hasDoubledStaleReads($0)
-      })
-    return names.isEmpty ? "" : "Rose during: \(names.joined(separator: "; "))."
+    let risen = faults.filter {
+      diagnosis.hasRisen(finding, during: $0) && !scene.isFree($0)
+        || finding.kind.isStale && finding.count(dueTo: $0) > 0 && scene.hasDoubledStaleReads($0)
+    }
+    let names = names(of: risen)
+    guard !names.isEmpty else { return "" }
+    let loads = self.names(of: self.loads(during: finding)).filter { !names.contains($0) }
+    let base = loads.isEmpty ? "" : ", on top of " + loads.listed
+    return "Rose during: \(names.joined(separator: "; "))\(base)."
+  }
+
+  /// The bursts and hot keys during which nearly all requests of an overload were sent.
+  private func loads(during finding: Diagnosis.Finding) -> [FaultTimeline] {
+    guard finding.kind == .overloaded else { return [] }
+    return simulation.faults.filter { fault in
+      guard fault.action.isBurst || fault.action.isHotKey else { return false }
+      let slices =
+        Diagnosis.slice(at: fault.at)..<Diagnosis.slice(at: fault.endedAt ?? scene.now) + 1
+      let period = Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window))
+      return 10 * period.count(of: finding) > 9 * finding.count
+    }
   }
 
   /// Oldest first. Of a repeated fault, the last one says whether it has ended. A load that was replaced

@@ -45,8 +45,8 @@ struct FindingText {
     {
       return ["These queued behind stuck requests, and took over \(Outcomes.stallAfter)."]
     }
-    let faults = [faults(behind: row), removal(behind: finding)].filter { !$0.isEmpty }.joined(
-      separator: " ")
+    let faults = [setting(behind: finding), faults(behind: row), removal(behind: finding)]
+      .filter { !$0.isEmpty }.joined(separator: " ")
     let meaning = summary(of: finding).capitalizedFirst + "."
     let brief = faults.isEmpty ? meaning : faults
     let now = mechanism(of: finding).map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? ""

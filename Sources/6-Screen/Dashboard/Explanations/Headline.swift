@@ -68,15 +68,16 @@ struct Headline {
     let harms = harms
     if scene.isMeasuring, !scene.isFailingUnmeasured {
       guard let harm = harms.max(by: { $0.share < $1.share }),
-        scene.wasHarmedBeforeTheChange
+        scene.wasHarmedBeforeTheChange, let change = scene.unmeasuredChange
       else { return ["Measuring."] }
-      guard harm.kind == .failed else {
-        let verb = [.stale: "were stale", .waited: "waited"][harm.kind] ?? "failed or waited"
-        return [Phrase("Measuring. Before, \(harm.countedSubject) \(verb)."), "Measuring."]
-      }
+      let verbs: [Harm.Kind: String] = [.failed: "failed", .stale: "were stale", .waited: "waited"]
       let isOneKind = harm.requests != nil && diagnosis.onlyAffected != nil
-      let share = isOneKind ? harm.countedSubject : NumberFormat.percent(outcomes.share(\.failed))
-      return [Phrase("Measuring. Before, \(share) failed."), "Measuring."]
+      let share =
+        harm.kind != .failed || isOneKind
+        ? harm.countedSubject : NumberFormat.percent(outcomes.share(\.failed))
+      let time = NumberFormat.clock(wholeSeconds: change)
+      let past = "Before \(time), \(share) \(verbs[harm.kind] ?? "failed or waited")."
+      return [Phrase("Measuring. " + past), "Measuring."]
     }
     if let trend { return trend }
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)

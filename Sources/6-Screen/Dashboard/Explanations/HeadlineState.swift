@@ -138,6 +138,9 @@ struct HeadlineState {
     let loss = scene.settings.network.loss
     if loss > 0 { return [NumberFormat.percent(loss) + " packet loss"] }
     let isHealthy = diagnosis.harms.isEmpty && !diagnosis.hasBacklog && !isDelayed
+    if !isHealthy, !scene.isMeasuring, scene.lesson == nil, !endedCauses.isEmpty {
+      return naming(endedCauses)
+    }
     let state = isHealthy && !scene.hasLostWork ? "Healthy" : "No faults"
     guard scene.state.focus == .path || !isHealthy, scene.marksBottleneck,
       let bottleneck = scene.bottleneck

@@ -28,8 +28,10 @@ enum Losses {
       simulation.pastActions.first { $0.at == simulation.faults.first?.at }?.loss.items ?? 0
     let part = early < items ? ", " + NumberFormat.count(early) : ""
     let period = early > 0 ? part + " before any fault" : " since 00:00"
+    // Beside the count of lost writes in panel 1, the items must say what they are.
+    let item = lost.count > 0 ? "appended item" : "item"
     let others =
-      (items > 0 ? ["\(counted(items, "item")) lost" + period] : [])
+      (items > 0 ? ["\(counted(items, item)) lost" + period] : [])
       + simulation.workLostInTiers.map {
         "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
       }

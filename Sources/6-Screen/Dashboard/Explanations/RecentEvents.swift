@@ -75,8 +75,12 @@ enum RecentEvents {
     case .detected(let fault, let time)?:
       "detected in \(NumberFormat.duration(seconds: time.seconds)): \(fault.label(simulation))"
     // TCP can hold up clients for seconds longer, and a node that was removed never came back.
-    case .recovered(let fault, _)?
+    // Another fault may be what has held up the recovery.
+    case .recovered(let fault, let time)?
     where fault.degradation == .lossy
+      || simulation.faults.compactMap(\.endedAt).contains(where: {
+        $0 > entry.at - time && $0 <= entry.at
+      })
       || fault.host.flatMap(simulation.hostID).map(simulation.host)?.state == .left:
       "the replicas are in sync"
     case .recovered(let fault, let time)? where fault.isPartition:

@@ -85,8 +85,7 @@ enum CostPanel: Panel {
     -> Bool
   {
     guard let choice = scene.choice else { return false }
-    let ended = rows.dropFirst().count { $0.relevance == .harmedEarlier }
-    let needed = count(of: rows, from: .inEffect) - ended
+    let needed = countInEffect(rows)
     let isObscured =
       scene.disruptions.count > 1
       && (choice.isAlternativeIdentical || count(of: rows, from: .costly) > 1)
@@ -99,6 +98,11 @@ enum CostPanel: Panel {
   /// How many rows are those of the latest action, or at least this relevant.
   private static func count(of rows: [ActionRows.Row], from least: ActionRows.Relevance) -> Int {
     rows.count { $0.at == rows[0].at || $0.relevance >= least }
+  }
+
+  /// How many rows are those of the latest action, or of one that still has an effect.
+  private static func countInEffect(_ rows: [ActionRows.Row]) -> Int {
+    count(of: rows, from: .inEffect) - rows.dropFirst().count { $0.relevance == .harmedEarlier }
   }
 
   /// The status message, if it belongs in a panel of this height. One that ends by itself goes over
@@ -156,10 +160,10 @@ enum CostPanel: Panel {
     let rows = hasMessage && isTight && needsWhy ? [] : rows
     var free = height - min(1, rows.count) - (bars?.height ?? 0)
     let isComplex = isCrowded || scene.disruptions.count > 1
-    let wanted = count(of: rows, from: isComplex ? .past : .inEffect)
+    let wanted = count(of: rows, from: isComplex ? .past : .explainsPast)
     // The remark gets a line of its own if that displaces no action that matters.
     let width = canvas.width - whyColumn(canvas) - 1
-    let hasSpareRow = free >= count(of: rows, from: .inEffect) + whyCount(scene)
+    let hasSpareRow = free >= countInEffect(rows) + whyCount(scene)
     let remark =
       hasSpareRow ? Array(Why(scene).remark.filter { $0.columns <= width }.prefix(1)) : []
     free -= remark.count

@@ -12,13 +12,17 @@ struct PlannedActions {
   init(_ scene: Scene) {
     self.scene = scene
     let all = scene.lesson == nil ? scene.simulation.configuration.actions : []
-    // A node that has been removed can't be restarted, and one that stays dead can't be killed.
+    // A node that has been removed can't be restarted, healed or degraded, one that stays up needs no
+    // restart, and one that stays dead can't be killed.
     func isVoid(_ planned: TimedAction) -> Bool {
       func state(_ name: String) -> HostState? {
         scene.simulation.hostID(named: name).map(scene.simulation.host)?.state
       }
       switch planned.action {
-      case .restart(let name): return state(name) == .left
+      case .restart(let name) where state(name) == .up:
+        return !all.contains { !$0.action.endsFault && $0.at > scene.now && $0.at <= planned.at }
+      case .restart(let name), .recover(let name), .fault(_, let name, _):
+        return state(name) == .left
       case .kill(let name):
         return state(name) == .killed
           && !all.contains { $0.action.endsFault && $0.at > scene.now && $0.at < planned.at }

@@ -54,9 +54,15 @@ struct QuorumControls {
           Rect(x: firstSquare + 2 * square, y: y, width: 2, height: 1),
           .quorum(field, square + 1))
       }
-      let words = level == .count ? meanings(field) : [level.rawValue.uppercased()]
+      let words = level == .count ? meanings(field) : meanings(of: level, value)
       canvas.phrase(wordsStart, y, .longest(words.map { Phrase($0) }, within: width - wordsStart))
     }
+  }
+
+  private func meanings(of level: Settings.Level, _ replicas: Int) -> [String] {
+    let endings =
+      storage.partialQuorum && replicas > 1 ? [", or fewer if fewer are up", ", or fewer"] : []
+    return (endings + [""]).map { level.rawValue.uppercased() + $0 }
   }
 
   private func meanings(_ field: QuorumField) -> [String] {

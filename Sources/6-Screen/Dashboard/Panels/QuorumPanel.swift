@@ -269,7 +269,7 @@ enum QuorumPanel: Panel {
       && storage.writeLevel.isLocal && width >= 40
     let label = scene.followedLabel + "  "
     let leader = scene.leaders.leader(ofKey: key, scene.simulation)
-    let hasNoPrimary = storage.engine == .primaryReplica && leader == nil
+    let hasNoPrimary = storage.engine == .primaryReplica && leader == nil && !scene.leaders.isSplit
     let isLeaderGray = !scene.hidesCause && leader.map(scene.simulation.host)?.gray == true
     return names.enumerated().map { location, name in
       let side = scene.simulation.side(ofLocation: location)

@@ -93,7 +93,8 @@ struct ReplicaTree {
       if let leader { return drawName(leader, &part, x: 0, y: 0) }
       let word = scene.leaders.word
       let lack = members.contains(where: \.isPrimary) ? "✗ no writable \(word)" : "✗ no \(word)"
-      let problem = isSplit ? "✗ split brain" : lack
+      let isDeposed = members.contains(where: \.leads) && scene.leaders.isSplit
+      let problem = isSplit ? "✗ split brain" : isDeposed ? "✗ only a deposed \(word)" : lack
       part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }
   }

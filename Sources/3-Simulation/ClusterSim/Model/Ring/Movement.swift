@@ -71,4 +71,6 @@ public struct MovementView: Sendable, Equatable {
   public let done: Int
   /// Whether some keys can't move, because the replicas that have them are down or unreachable.
   public internal(set) var isBlocked = false
+  /// Whether no key has moved for over a second, because requests from before the move are still open.
+  public internal(set) var awaitsRequests = false
 }
