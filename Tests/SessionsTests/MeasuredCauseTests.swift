@@ -168,4 +168,12 @@ import Testing
       "Down Down K +2 P Enter +4 Down Y +5",
       says: ["\(early) items lost before any fault", "of reads are stale"])
   }
+
+  @Test func staleReadsOfANewReplica_areNotSaidToBeThereAnyway() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "6", "workload.rate=600")
+    screen.expect("+6 Down K +2 A +14", says: ["but no fault"], not: ["ithout any fault"])
+    var untouched = try ScriptedScreen(product: "mysql", nodes: "6", "workload.rate=600")
+    _ = untouched.text(after: "+22")
+    #expect(untouched.simulation.metrics.outcomes.total.stale == 0)
+  }
 }

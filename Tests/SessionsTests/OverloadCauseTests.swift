@@ -121,7 +121,7 @@ import Testing
   /// The scenario's burst begins at 00:10.
   @Test func requestsThatABurstHitInFlight_nameIt() throws {
     var screen = try ScriptedScreen(builtIn: "retry-storm")
-    let text = screen.whyText(after: "+2 L +4 S +5 w")
+    let text = screen.whyText(after: "+2 L +4 S +5")
     #expect(text.contains("They were in flight when burst x5 began."), "\(text)")
   }
 
@@ -142,7 +142,7 @@ import Testing
 
   @Test func backlogOfAnEndedBurst_hasTheBurstInTheHeadline() throws {
     var screen = try ScriptedScreen(builtIn: "two-choices")
-    screen.expect("+12 B +4 H +6 A +6", says: ["raffic was 5x normal"], not: ["No faults"])
+    screen.expect("+12 B +4 H +6 A +6", says: ["There was a traffic burst."], not: ["No faults"])
   }
 
   @Test func runThatIsNoBetterWithoutTheBlamedFault_isQuotedOnASmallScreen() throws {

@@ -107,7 +107,8 @@ extension FindingText {
     guard scene.isInherent(cause), let run = present.blame.withoutFaults else { return nil }
     let harm = cause.measure.harm(in: run.outcomes)
     let kind = cause.kind.isStale ? .stale : Harm.Kind.describing(run.outcomes)
-    return "\(harm.subject) \(kind.verb) without any fault."
+    let condition = WhatIfRuns(scene)?.faultless?.name ?? "without any fault"
+    return "\(harm.subject) \(kind.verb) \(condition)."
   }
 
   /// Names a fault that these requests ran into although all were sent before it. Empty if there is none.

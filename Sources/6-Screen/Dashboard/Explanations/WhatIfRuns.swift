@@ -64,14 +64,22 @@ struct WhatIfRuns {
     return kept.map(named) + [joint, faultless].compactMap { $0 }.filter { !isChance($0.run) }
   }
 
-  /// The run without any fault. A promotion fails some requests even there.
+  /// The run without any fault. A promotion fails some requests even there, and a new replica can serve
+  /// stale reads.
   var faultless: Named? {
     blame.withoutFaults.map { run in
+      if run.staleness != nil, let change = changeBehindStaleReads {
+        return Named(name: "with \(noun(of: change)) but no fault", run: run)
+      }
       guard let handover = scene.recentHandover, run.failure?.kind == .noLeader else {
         return Named(name: "without any fault", run: run)
       }
       return Named(name: "with \(handover.action.noun(simulation)) but no fault", run: run)
     }
+  }
+
+  private var changeBehindStaleReads: Blame.Omission? {
+    blame.omissions.last { $0.actions[0].changesMembers && blame.isNeeded($0, for: .stale) }
   }
 
   /// The run without the active fault that does the most harm, or else without any, if omitting
