@@ -187,4 +187,16 @@ import Testing
     #expect(row.title == "The leader dies" && fix.risk.text == "kill n1")
     #expect(try #require(fix.risk.cost?.recoveryTime) > .zero)
   }
+
+  @Test func fixAfterWhichWritesKeepFailing_helpsOnlyInPart() throws {
+    var study = try ProductFailure.study(
+      Catalog.find("bounded-cache", folder: nil), of: "outage east")
+    let row = study.results.rows[0]
+    while study.findFix(for: row, events: .max) {}
+    guard case .found(let fix)? = study.results.fix(for: row) else {
+      Issue.record("no fix was found")
+      return
+    }
+    #expect(fix.effect.hasPrefix("This helps only in part. Then: 100% of writes fail"))
+  }
 }

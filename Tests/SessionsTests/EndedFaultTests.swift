@@ -135,6 +135,17 @@ import Testing
 
   @Test func joinBehindOpenRequests_saysWhatItWaitsFor() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "a=1,b=1")
-    screen.expect("+5 P Enter +11 A +6 U +7", says: ["(stalled)", "waits for older requests"])
+    screen.expect("+5 P Enter +11 A +6 U +7", says: ["(stalled)", "until open requests end"])
+  }
+
+  @Test func longerPeriodOfNoisyRuns_beginsAfterTheLastFaultEnded() throws {
+    var screen = try ScriptedScreen(builtIn: "power-failure")
+    screen.expect("+6 L +2 Y +6 u +2 w", says: ["sent 00:14-00:16"], not: ["sent 00:10"])
+  }
+
+  @Test func repeatedFault_endsWithItsRepeat() throws {
+    var screen = try ScriptedScreen(builtIn: "metastable")
+    let text = screen.whyText(after: "+7 S +6 S +9 K +7")
+    #expect(text.contains("slow n1 until 00:22") && !text.contains("until 00:13"), "\(text)")
   }
 }

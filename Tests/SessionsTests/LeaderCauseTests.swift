@@ -273,4 +273,42 @@ import Testing
       "+11 A +7 P Enter a +7", says: ["only a deposed primary", "100% ok"],
       not: ["no writable primary", "✗ no primary"])
   }
+
+  /// The leader's snapshot has replaced the entries at which the logs part.
+  @Test func deposedRaftLeader_lacksEveryWriteSinceThePartition() throws {
+    var screen = try ScriptedScreen(builtIn: "etcd-stale")
+    _ = screen.text(after: "+10 C +9 A +8")
+    let since = Diagnosis.slice(at: .second(11))..<Diagnosis.slice(at: .second(26))
+    let writes = screen.simulation.metrics.outcomes.outcomes(in: since)[.write]
+    let lag = try #require(screen.simulation.raftGroups[0].servers[0].lag)
+    #expect(lag >= writes.total - writes.unserved && lag < writes.total)
+  }
+
+  @Test func promotionThatAFaultPrevented_isNamedInTheRunWithoutFaults() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+9 C +5 S +6 Down K +3 w", says: ["with the promotion of n2 but no fault"])
+  }
+
+  @Test func heartbeatsDuringAPartition_sayWhoHearsThem() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-mongodb")
+    screen.expect("+13", says: ["seen by a majority"])
+  }
+
+  /// Each election waits for a timeout of 150ms or more, less the time since the last heartbeat.
+  @Test func longestGap_includesTheElectionsAfterAnotherFaultHasEnded() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-nats")
+    let text = screen.text(after: "+3 Y +2 B +4 P Enter +4 u +8")
+    #expect(text.contains(/longest gap: [12]\d\dms/), "\(text)")
+  }
+
+  @Test func leaderThatWasElectedTwice_isNotCalledNew() throws {
+    var screen = try ScriptedScreen(builtIn: "etcd-stale")
+    screen.expect("+5 S +4 K +8 Down Down K +6 u +9", says: ["n4 became leader again"])
+  }
+
+  @Test func fencingAfterTheDiagnosedRequests_isMentioned() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-mongodb")
+    screen.expect(
+      "+10 Down Down K +8", says: ["no writable primary", "Since then, n1 has been fenced."])
+  }
 }

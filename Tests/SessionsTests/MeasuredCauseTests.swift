@@ -166,7 +166,7 @@ import Testing
     let early = screen.simulation.items.lost
     screen.expect(
       "Down Down K +2 P Enter +4 Down Y +5",
-      says: ["\(early) items lost before any fault", "of reads are stale"])
+      says: ["\(early)+ items lost, \(early) before any fault", "of reads are stale"])
   }
 
   @Test func staleReadsOfANewReplica_areNotSaidToBeThereAnyway() throws {
@@ -175,5 +175,12 @@ import Testing
     var untouched = try ScriptedScreen(product: "mysql", nodes: "6", "workload.rate=600")
     _ = untouched.text(after: "+22")
     #expect(untouched.simulation.metrics.outcomes.total.stale == 0)
+  }
+
+  @Test func staleReadsOfAHotKeyAndABurst_nameBoth() throws {
+    var screen = try ScriptedScreen(
+      product: "cassandra", nodes: "east=3,west=3", "workload.rate=600")
+    let text = screen.whyText(after: "+8 H +4 B +9")
+    #expect(text.contains("the hot key until 00:18; burst x5"), "\(text)")
   }
 }

@@ -137,7 +137,7 @@ import Testing
 
   @Test func overloadThatBeganBeforeItsFault_hasOnlyAMainFault() throws {
     var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+6 D +8 H +9 B +6 w", says: ["Main fault: burst x5", "were sent before that"])
+    screen.expect("+6 D +8 H +9 B +6 w", says: ["Main fault: burst x5", "are from before 00:23"])
   }
 
   @Test func backlogOfAnEndedBurst_hasTheBurstInTheHeadline() throws {
@@ -162,5 +162,16 @@ import Testing
   @Test func replacedBurst_isNotQuotedAfterItsEnd() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     screen.expect("+12 B +4 D +2 u +8", says: ["Without burst x4"], not: ["With the earlier"])
+  }
+
+  @Test func retryStormWithTwoTriggers_namesBoth() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    let text = screen.whyText(after: "+11 A +6 P Enter +3 u +8")
+    #expect(text.contains("Without it, the partition would have been enough."), "\(text)")
+  }
+
+  @Test func burstThatEndsWithTheMeasuredRequests_isNotCalledEarlier() throws {
+    var screen = try ScriptedScreen(builtIn: "cache-loss")
+    screen.expect("+10 B +7 D +3", says: ["Before 00:20: Database overloaded (burst)."])
   }
 }

@@ -72,7 +72,7 @@ import Testing
     }
     let end = run.queryMetrics
     let start = try #require(totals.last { $0.ok + $0.failed == end.ok + end.failed - 16 })
-    let count = "\(end.failed - start.failed) of the last 16 finished queries failed"
+    let count = "\(end.failed - start.failed) of the last 16 queries failed"
     #expect(text.contains(count), "\(text)")
     screen.expect("w", says: [count])
   }
@@ -341,5 +341,57 @@ import Testing
     screen.expect(
       "+11 P Enter +3 Down Down L +5", says: ["Every key still has"],
       not: ["TCP", "heartbeats continue"])
+  }
+
+  @Test func queriesThatStillWait_areCounted() throws {
+    var screen = try ScriptedScreen(builtIn: "tail-at-scale")
+    let text = screen.whyText(after: "+4 Y +7")
+    let queries = screen.simulation.queryMetrics
+    let open = queries.begun - queries.ok - queries.failed
+    #expect(text.contains("and \(open) more are unfinished"), "\(text)")
+  }
+
+  @Test func plannedRestarts_giveWayToFaults() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+7 Y +9 H +5 Down Down K +9", says: ["@ kill n1"], not: ["@ restart n3"])
+  }
+
+  @Test func burstThatLosesAppendedItems_hasThemInItsCost() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak-healthy")
+    let text = screen.text(after: "+3 B +8")
+    var calm = try ScriptedScreen(builtIn: "jepsen-riak-healthy").simulation
+    calm.run(until: .second(3))
+    let before = calm.items.lost
+    calm.run(until: .second(11))
+    let pair = "items lost \(calm.items.lost - before) → \(screen.simulation.items.lost - before)"
+    #expect(text.contains(pair), "\(text)")
+  }
+
+  @Test func itemsThatAPartitionHasYetToLose_makeTheCountALowerBound() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak")
+    screen.expect("+9 K +3 C +6 D +7", says: ["+ items lost"])
+  }
+
+  @Test func healOfOneOfTwoFaults_saysWhichRemains() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "3")
+    screen.expect("+2 Y +2 L +2 u +2", says: ["heal n1 (still gray)"])
+  }
+
+  @Test func slowNodeThatWasRemoved_isNotBlamedForTheLackOfServers() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "2")
+    screen.expect(
+      "+6 D +8 P Enter +7 S +3",
+      says: ["draining", "No healthy server: the network is partitioned, and clients"])
+    screen.expect("w", says: ["Harmless without removing n1."])
+  }
+
+  @Test func dataCenterWithoutClients_hasNoneThatFailOver() throws {
+    var screen = try ScriptedScreen(builtIn: "bounded-cache")
+    screen.expect("+2 :kill_n6 +4 w", says: ["Why did"], not: ["another data center"])
+  }
+
+  @Test func ejectedWebServer_isWhyItsSlownessIsHarmless() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+12 L +5 S +2", says: ["web1 failed its health checks"], not: ["check ✓"])
   }
 }

@@ -112,10 +112,10 @@ import Testing
     screen.expect("+9 L +13 w", says: ["released them in bursts"], not: ["More requests arrived"])
   }
 
-  @Test func periodWithoutFailures_countsTheEarlierOnes() throws {
+  @Test func failuresBeforeAHarmlessFault_keepTheirCause_untilTheyAreTooOld() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect(
-      "+2 K +4 K +8 S +6 w", says: ["since 00:13.0", "No requests failed", "Sent before 00:13.0: "])
+    screen.expect("+2 K +4 K +8 S +6 w", says: ["since the start", "kill n1 until 00:06"])
+    screen.expect("Esc +55 w", says: ["No requests failed", "Sent before 00:11"])
   }
 
   @Test func writesThatAreNotYetLost_areMissing() throws {
@@ -180,7 +180,8 @@ import Testing
 
   @Test func failuresThatHaveEnded_areInThePast() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
-    screen.expect("+11 Down Down K +11", says: ["none since", "became primary only at 00:21"])
+    screen.expect(
+      "+11 Down Down K +11", says: ["none since", "became primary again only at 00:21"])
     screen.expect("w", says: ["sent 00:20-00:22", "Then:"], not: ["Now:"])
   }
 

@@ -113,8 +113,9 @@ extension Simulation.State {
     otherwise: String
   ) throws(ActionError) {
     let id = try world.server(host)
-    guard states.contains(world.hosts[id.index].state) else {
-      throw ActionError("\(host) \(otherwise)")
+    let state = world.hosts[id.index].state
+    guard states.contains(state) else {
+      throw ActionError("\(host) \(state == .left ? "has left the cluster" : otherwise)")
     }
     world.note(source, action.text)
     endFaults(on: id) { fault in if case .down = fault.effect { true } else { false } }

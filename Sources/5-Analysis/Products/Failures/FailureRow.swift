@@ -157,6 +157,7 @@ extension Risk.Cost {
   /// Whether a reader would call the two outcomes the same.
   fileprivate func isAbout(_ other: Risk.Cost) -> Bool {
     endsLike(other) && abs(worstShare - other.worstShare) <= 0.1
+      && (staleReads == nil) == (other.staleReads == nil)
   }
 
   /// Whether the two outcomes last about as long, and leave about the same behind.

@@ -135,11 +135,18 @@ public struct BlameStudy {
 }
 
 extension Diagnosis {
-  /// Up to eight seconds that end with `window`, and in which no fault began.
+  /// Up to eight seconds that end with `window`, and in which no fault began or ended.
   fileprivate var longerWindow: Range<Int> {
-    let latest = faults.map(\.at).filter { $0 <= start }.max() ?? .zero
-    let first = Self.slice(at: max(latest, end - .seconds(8)))
-    return min(first, window.lowerBound)..<window.upperBound
+    let latest =
+      (faults.map(\.at) + faults.compactMap(\.endedAt)).filter { $0 <= start }.max() ?? .zero
+    let first = min(Self.slice(at: max(latest, end - .seconds(8))), window.lowerBound)
+    // The period is to even out packet loss, not to bring back a crash's election.
+    let period = Diagnosis(record, slices: first..<window.upperBound, faults: faults)
+    let over = (period.failures + period.lateRequests).filter {
+      $0.share >= 0.1 && $0.faults.contains(where: \.action.stopsHost) && count(of: $0) == 0
+    }
+    let resumed = over.compactMap(period.lastOccurrence).map { Self.slice(at: $0) + 1 }.max()
+    return min(resumed ?? first, window.lowerBound)..<window.upperBound
   }
 
   /// Whether some of the harm might be there even without a lone fault.

@@ -92,7 +92,7 @@ extension Diagnosis.Finding {
   /// Whether the suspected node had really been down.
   private var isAfterRestart: Bool {
     kind == .falseSuspicion && !faults.isEmpty
-      && faults.allSatisfy { $0.action.isCrash && !$0.isActive }
+      && faults.allSatisfy { ($0.action.isCrash || $0.action.isOutage) && !$0.isActive }
   }
 
   /// Whether the nodes that counted as down were really leaving.
@@ -127,6 +127,9 @@ extension Diagnosis.Finding {
     }
     if kind == .overloaded, !isHotKey, (1...3).contains(hosts.count) {
       let names = hosts.sorted().map { simulation.host($0).name }.listed
+      if simulation.host(hosts[0]).kind == .web {
+        return "every worker of \(names) was busy, or waited for another tier"
+      }
       return "more requests arrived than \(names) could handle"
         + (isMostly(.hotKey) ? ", most of them for one key" : "")
     }

@@ -57,10 +57,16 @@ extension Diagnosis {
   public func faults(_ faults: [FaultTimeline], addingTo finding: Finding) -> [FaultTimeline] {
     let kept = faults.filter { fault in
       guard let omission = blame.omission(of: fault) else { return true }
-      return blame.remainder(of: finding.measure, in: omission.run) < 0.97
+      return addsFailures(fault) || blame.remainder(of: finding.measure, in: omission.run) < 0.97
         || !blame.isCleared(omission, of: finding.measure) || !isCleared(fault)
     }
     return kept.isEmpty || kept.count < faults.count - 1 ? faults : kept
+  }
+
+  /// Whether fewer requests fail or wait without the fault, whatever their cause.
+  public func addsFailures(_ fault: FaultTimeline) -> Bool {
+    guard let run = blame.omission(of: fault)?.run else { return false }
+    return blame.remainder(of: .failedOrWaited(nil), in: run) < 0.95
   }
 
   /// Whether under a third of a cause remains without the fault.

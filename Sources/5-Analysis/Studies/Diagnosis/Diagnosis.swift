@@ -173,6 +173,11 @@ public struct Diagnosis: Sendable {
     count(of: finding, in: location, slices: window)
   }
 
+  /// How many of a finding's diagnosed requests were sent in these slices.
+  public func count(of finding: Finding, sent slices: Range<Int>) -> Int {
+    count(of: finding, in: nil, slices: slices.clamped(to: window))
+  }
+
   private func count(of finding: Finding, in location: Int?, slices: Range<Int>) -> Int {
     let causes = Set(finding.counts.map(\.cause))
     let counts =
@@ -184,21 +189,21 @@ public struct Diagnosis: Sendable {
   /// Whether a third of a finding's requests or more were sent during a fault, and their rate doubled
   /// with it. The rates are those since the previous fault began, and until the next one did.
   public func hasRisen(_ finding: Finding, during fault: FaultTimeline) -> Bool {
-    func count(_ slices: Range<Int>) -> Int { self.count(of: finding, in: nil, slices: slices) }
+    func count(_ slices: Range<Int>) -> Int { self.count(of: finding, sent: slices) }
     let starts = faults.map { Self.slice(at: $0.at) }
     let first = Self.slice(at: fault.at)
     let end = max(first, fault.endedAt.map(Self.slice) ?? record.current) + 1
     let next = starts.filter { $0 > first }.min() ?? end
     let before = ((starts.filter { $0 < first }.max() ?? 0)..<first).clamped(to: window)
     let after = (first..<min(next, end)).clamped(to: window)
-    return 3 * count((first..<end).clamped(to: window)) >= finding.count
+    return 3 * count(first..<end) >= finding.count
       && 10 * count(after) >= finding.count
       && count(after) * before.count >= 2 * count(before) * after.count
   }
 
   /// When the last of the diagnosed requests with one of a finding's causes was sent.
   public func lastOccurrence(of finding: Finding) -> Instant? {
-    window.last { count(of: finding, in: nil, slices: $0..<$0 + 1) > 0 }.map(Self.start)
+    window.last { count(of: finding, sent: $0..<$0 + 1) > 0 }.map(Self.start)
   }
 
   /// A finding's count as a share of the diagnosed requests, or of the reads if it is of stale ones.

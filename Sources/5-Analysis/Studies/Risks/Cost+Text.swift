@@ -11,7 +11,10 @@ extension Risk.Cost {
 
   private func service(_ harm: String?, unharmed: String) -> String {
     if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
-    if let harm { return harm + (staleReads.map { "; " + $0.clause } ?? "") }
+    if let harm {
+      let isNoisy = isErratic && worstHarm?.until != nil
+      return harm + (staleReads.map { "; " + $0.clause } ?? "") + (isNoisy ? " (noisy)" : "")
+    }
     if settlement.isCutShort { return "the cluster is overloaded" }
     guard recoveryTime != .zero else {
       // A few requests were on their way to the host. They are certain only if none fails anyway.

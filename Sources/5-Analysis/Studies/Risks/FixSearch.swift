@@ -22,7 +22,8 @@ public struct Fix: Equatable, Sendable {
     if before.loss.writes > 0, cost.losesNoWrite { outcome += ", no writes lost" }
     if before.worstHarm?.kind == .stale, cost.worstHarm == nil { outcome += ", reads stay fresh" }
     let price = ([remedy.price] + drawbacks).filter { !$0.isEmpty }.joined(separator: "; ")
-    return "\(cost.isLasting ? "This helps only in part. " : "")Then: \(outcome)."
+    return
+      "\(cost.isLasting || cost.keepsFailing ? "This helps only in part. " : "")Then: \(outcome)."
       + (price.isEmpty ? "" : " Price: \(price).")
   }
 }
@@ -142,7 +143,11 @@ public struct FixSearch {
     let fix = Fix(
       remedy: remedy, cluster: trial.cluster, risk: tried, before: before,
       drawbacks: study.health!.drawbacks(comparedWith: health))
-    if relief == .full { result = .found(fix) } else { partial = partial ?? fix }
+    if relief == .full, !cost.keepsFailing {
+      result = .found(fix)
+    } else {
+      partial = partial ?? fix
+    }
   }
 
   /// Aims an action at a node of the same role, since another node may lead in a new cluster.
@@ -167,6 +172,12 @@ extension Simulation {
 
 extension Risk.Cost {
   public enum Relief: Comparable, Sendable { case none, partial, full }
+
+  /// Whether a share of the requests never recovers, even if those are only the few writes.
+  fileprivate var keepsFailing: Bool {
+    guard let worstHarm, worstHarm.until == nil else { return false }
+    return ![.stale, .slow].contains(worstHarm.kind) && worstShare >= 0.05
+  }
 
   /// The number of writes that a failover catches in flight varies by chance.
   fileprivate func differsInLostWrites(from other: Risk.Cost) -> Bool {

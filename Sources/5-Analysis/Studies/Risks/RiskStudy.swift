@@ -237,8 +237,7 @@ public struct RiskStudy {
     let earlier = fork.start.activeFaultTimelines.map(\.number)
     let faults = fork.simulation.activeFaultTimelines.filter {
       // A data center that is down has taken no writes that a heal would have to merge.
-      if case .outage = $0.action { return false }
-      return $0.action.record?.group == .network && !earlier.contains($0.number)
+      !$0.action.isOutage && $0.action.record?.group == .network && !earlier.contains($0.number)
     }
     guard !faults.isEmpty,
       fork.simulation.hasUnsettledConflicts
@@ -362,6 +361,7 @@ public struct RiskStudy {
       clients: clients, loss: Loss(failed: extra.failed, stale: extra.stale),
       staleBeyondGrace: extra.staleBeyondGrace, span: end - fork.start.now,
       isWatched: risk.actions.contains(where: fork.start.watches),
+      isErratic: risk.actions.contains { $0.degradation == .lossy },
       locations: fork.simulation.locationNames,
       record: fork.simulation.metrics.outcomes,
       start: fork.start.now,

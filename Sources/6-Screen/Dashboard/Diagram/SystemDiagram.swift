@@ -191,7 +191,7 @@ struct SystemDiagram {
     let name = scene.name(server.host)
     return [
       "\(name) \(result) \(count) health checks", "\(name) \(result) a check",
-      "\(name) check \(server.isUsed ? "✗" : "✓")",
+      "\(name) \(result) \(count)",
     ].map { Phrase($0) }
   }
 
@@ -203,11 +203,12 @@ struct SystemDiagram {
       serving.contains(simulation.webServers[$0])
     }
     guard let fullest = servers.map(simulation.webServer).max(by: { $0.occupancy < $1.occupancy }),
-      fullest.occupancy >= Bottleneck.saturation
+      fullest.occupancy >= Bottleneck.saturation || bottleneck == .tier(.web)
     else { return [] }
     let waiting = fullest.occupancy - simulation.sustainedUtilization(of: fullest.host)
     guard waiting >= 0.05 else {
-      return scene.diagnosis.isDisrupted ? ["no worker is free", "no free worker"] : []
+      let isFull = fullest.occupancy >= Bottleneck.saturation && scene.diagnosis.isDisrupted
+      return isFull ? ["no worker is free", "no free worker"] : []
     }
     let share = "+\(NumberFormat.wholePercent(waiting))%"
     let tiers = [SystemTier.sessions, .services, .cache, .database].map(Bottleneck.tier)

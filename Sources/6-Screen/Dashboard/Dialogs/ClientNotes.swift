@@ -57,7 +57,7 @@ struct ClientNotes {
 
   private var separation: String? {
     let apart = scene.nodes.filter {
-      $0.state == .up && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
+      $0.state != .left && !simulation.reachable(simulation.clientHosts[$0.location], $0.id)
     }
     guard !apart.isEmpty else { return nil }
     let nodes = FaultText.list(apart.map(\.name), of: "node")

@@ -4,7 +4,7 @@ import Formatting
 import MessageDiagrams
 import Studies
 
-/// Breaks down the failures, stalls and stale reads since the last fault by cause and data center. Also
+/// Breaks down the failures, stalls and stale reads of the recent past by cause and data center. Also
 /// shows one of the affected requests hop by hop.
 struct WhyDialog: Dialog {
   private let overlay: Overlay
@@ -30,26 +30,12 @@ struct WhyDialog: Dialog {
     simulation = scene.simulation
     hidesCause = scene.hidesCause
     period = scene.lesson == nil ? scene.diagnosis.period : nil
-    // A fault that begins while clients are harmed, or as another ends, continues the incident.
-    let ends = simulation.faults.compactMap(\.endedAt)
-    func hasOpenWaits(before start: Instant) -> Bool {
-      let record = scene.simulation.metrics.outcomes
-      let since = record.outcomes(in: Diagnosis.slice(at: start)..<record.current + 1)
-      return !scene.hidesCause && record.total.stalled > since.stalled
-    }
-    let incidents = simulation.metrics.phases.filter(\.beginsIncident).map(\.from).dropFirst()
-      .filter { start in
-        scene.diagnosis(before: start)?.affectsClients != true && !hasOpenWaits(before: start)
-          && !ends.contains { $0 <= start && start - $0 <= .seconds(1) }
-      }
-    // Until a new incident is measured, the harm on the dashboard is that of the previous one.
-    let isHarmed = scene.diagnosis.affectsClients && !hidesCause
-    let since = incidents.last { !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
+    let since = scene.lesson == nil ? .zero : Self.startOfIncident(scene)
     let end = simulation.metrics.outcomes.current + 1
     // A fault also hits the requests that are in flight, so the period begins a second early.
     let first = Diagnosis.slice(at: .second(max(0, since.second - 1)))
     let start = max(min(first, scene.diagnosis.window.lowerBound), end - OutcomeRecord.capacity)
-    notes = Why.failedQueries(simulation) + ClientNotes(scene).sentences.map(Phrase.soft)
+    notes = Why.failedQueries(scene) + ClientNotes(scene).sentences.map(Phrase.soft)
     essentialNote = notes.filter { $0.text == ClientNotes(scene).skippedWrites }
     let hidden = hidesCause ? FindingText.revealingKinds : []
     diagnosis = Diagnosis(simulation, slices: start..<end).merging(hidden)
@@ -57,6 +43,20 @@ struct WhyDialog: Dialog {
     text = FindingText(diagnosis, present: present, scene)
     whatIfs = scene.isInLesson ? nil : WhatIfRuns(scene).flatMap(WhatIfTable.init)
     (rows, rest) = CauseRow.rows(of: diagnosis, present: present)
+  }
+
+  /// A lesson's earlier steps had faults of their own, which would distract from the present one.
+  private static func startOfIncident(_ scene: Scene) -> Instant {
+    // A fault that begins while clients are harmed, or as another ends, continues the incident.
+    let ends = scene.simulation.faults.compactMap(\.endedAt)
+    let incidents = scene.simulation.metrics.phases.filter(\.beginsIncident).map(\.from).dropFirst()
+      .filter { start in
+        scene.diagnosis(before: start)?.affectsClients != true
+          && !ends.contains { $0 <= start && start - $0 <= .seconds(1) }
+      }
+    // Until a new incident is measured, the harm on the dashboard is that of the previous one.
+    let isHarmed = scene.diagnosis.affectsClients && !scene.hidesCause
+    return incidents.last { !(isHarmed && $0 >= scene.diagnosis.end) } ?? .zero
   }
 
   var title: String {

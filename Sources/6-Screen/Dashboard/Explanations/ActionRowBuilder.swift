@@ -35,7 +35,6 @@ struct ActionRowBuilder {
   // MARK: Settings
 
   private mutating func nameSetting(_ path: String, _ value: String) {
-    row.isSetting = true
     if pastActions.count > 1 {
       let labels = simulation.pastActions[pastActions].map(\.action.shortLabel)
       row.label = .strong(labels.uniqued.joined(separator: ", "))
@@ -77,7 +76,9 @@ struct ActionRowBuilder {
 
   private mutating func describeRepair() {
     row.relevance = .explainsPast
-    if let host = action.restartedHost,
+    row.isRepair = true
+    let healed = simulation.faults.first { action == .heal(fault: $0.number) }?.host
+    if let host = action.restartedHost ?? healed,
       let lasting = scene.disruptions.first(where: { $0.host == host && $0.at < first.at })?.action
         .degradation
     {
@@ -122,7 +123,13 @@ struct ActionRowBuilder {
     else { return }
     row.effect = FaultEffect.phrase(of: fault, scene)
     let continuation = simulation.continuation(of: fault)
-    row.hasEnded = pastActions.count == 1 && !continuation.isActive && !fault.action.isColdCache
+    let own = simulation.faults.filter { fault in
+      simulation.pastActions[pastActions].contains {
+        $0.at == fault.at && $0.action == fault.action
+      }
+    }
+    row.hasEnded =
+      !own.map(simulation.continuation).contains(where: \.isActive) && !fault.action.isColdCache
     // Once a lone fault has ended, there is no other that could be mistaken for the cause.
     if !scene.disruptions.isEmpty || simulation.faults.count > 1,
       scene.diagnosis.blamedFaults.contains(where: {
@@ -184,6 +191,14 @@ struct ActionRowBuilder {
     {
       return ActionRows.combined(other.actions)
     }
+    // A burst leaves the shares as they are, but multiplies the writes that another fault loses.
+    if cost.lostWrites != nil,
+      let burst = simulation.faults.last(where: {
+        $0.action.isBurst && $0.at < cost.at && $0.endedAt ?? scene.now > cost.at
+      })
+    {
+      return burst.action
+    }
     // An action that is harmless alone can send far more requests into an earlier fault.
     guard with > 2 * without + Diagnosis.failingThreshold else { return nil }
     return simulation.faults.last { fault in
@@ -218,7 +233,7 @@ struct ActionRowBuilder {
       row.relevance = .blamed
     }
     if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
-    if cost.lostWrites != nil {
+    if cost.lostWrites != nil || cost.lostItems != nil {
       row.relevance = .costly
       row.addedHarm = max(row.addedHarm, 0.5)
     }
@@ -267,7 +282,7 @@ struct ActionRowBuilder {
       row.effect = "waits for unavailable replicas"
     } else if next == nil, simulation.movement?.awaitsRequests == true {
       notes.append("stalled")
-      row.effect = "waits for older requests"
+      row.effect = "no key moves until open requests end"
     }
   }
 

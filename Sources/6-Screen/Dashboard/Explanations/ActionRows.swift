@@ -42,7 +42,8 @@ struct ActionRows {
     /// By how much the action raised the share of requests that fail, wait or are stale. At least 0.5 if it
     /// lost writes.
     var addedHarm = 0.0
-    var isSetting = false
+    /// Whether the actions ended faults.
+    var isRepair = false
     /// Whether the cost may be chance.
     var isNoisy = false
 

@@ -116,6 +116,12 @@ extension CauseText {
     {
       return ["the handover from \(scene.name(old.host)) to \(name) at \(time)"]
     }
+    let previous = simulation.leaderships.last { $0.group == last.group && $0.from < last.from }
+    if previous?.host == last.host, scene.leaders.groups == 1 {
+      return [
+        "\(name) became \(role) again only at \(time)", "\(name) led again only from \(time)",
+      ]
+    }
     guard scene.leaders.groups == 1 else {
       return ["\(name) took over group \(last.group) only at \(time)"]
     }
@@ -159,7 +165,7 @@ extension CauseText {
     case .electing: return ["no new leader has been elected"]
     case .fenced(let primary, let time, let obstacle):
       let fenced = "\(scene.name(primary)) was fenced at \(NumberFormat.clock(wholeSeconds: time))"
-      return [fenced + (obstacle.map { "; " + $0.text } ?? " for lack of a majority"), fenced]
+      return [fenced + (obstacle.map { "; " + $0.text } ?? " when no majority answered"), fenced]
     case .starting(let primary, let silent):
       let promoted = "the promoted " + scene.name(primary)
       let gray = silent.filter { simulation.host($0).state == .up }

@@ -122,7 +122,9 @@ extension CauseText {
     else { return nil }
     let quorum = "\(needed) of \(counted(replicas, "replica"))"
     let shares = locations.map { scene.usable[$0] }
-    guard !shares.contains(1) else { return ["some coordinators can't reach \(quorum)"] }
+    guard !shares.contains(1) else {
+      return ["some coordinators can't reach \(quorum)", "some nodes reach too few replicas"]
+    }
     let voters = scene.rules.votingMembers
     let isEvenSplit =
       scene.leaders.groups == 1

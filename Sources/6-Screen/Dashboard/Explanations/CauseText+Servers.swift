@@ -42,9 +42,11 @@ extension CauseText {
           "the restarted \(sender) had to detect \(hosts)'s crash anew",
         ], describing: faults)
     }
+    // Raft's own timers detect a crash long before gossip has told everyone.
+    let verb = host.kind == .storage ? "learned of" : "detected"
     return Mechanism(
       [
-        "requests went to \(hosts) before \(watchers) detected its crash",
+        "requests went to \(hosts) before \(watchers) \(verb) its crash",
         brief + ", which is down",
       ],
       describing: faults)

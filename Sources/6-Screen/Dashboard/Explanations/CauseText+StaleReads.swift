@@ -95,7 +95,8 @@ extension CauseText {
           "quorums need not overlap"
         )
       }
-      let sum = r + w < scene.replicationFactor ? "R+W < N" : "R+W = N"
+      let replicas = PromiseText.replicas(scene.promises, settings)
+      let sum = "R+W \(r + w < scene.replicationFactor ? "<" : "=") \(replicas)"
       let sizes = settings.storage.usesNumericQuorum ? "R=\(r) W=\(w)" : sum
       return ("with \(sizes), a read can miss the latest write", sum)
     case .partialQuorum:

@@ -85,6 +85,10 @@ enum CostWording {
     if isNoisy, let index = parts.firstIndex(where: { !stale.contains($0) }) {
       parts[index] += .soft(" (noisy)")
     }
+    if lost == nil, !cost.period.isEmpty, let items = cost.lostItems {
+      let before = Phrase("items lost \(NumberFormat.count(items.baseline)) → ")
+      parts.insert(before + .bold(NumberFormat.count(items.actual), .failed), at: changed)
+    }
     if parts.isEmpty, lost == nil, !cost.period.isEmpty, let doomed = cost.doomedWrites {
       let before = Phrase("conflicting writes \(NumberFormat.count(doomed.baseline)) → ")
       parts = [before + .strong(NumberFormat.count(doomed.actual))]

@@ -3,7 +3,11 @@ import Formatting
 
 extension FaultText {
   /// Names several faults in few words, such as `partition, earlier burst, n1 gray, n2 down`.
-  static func brief(_ faults: [FaultTimeline], capitalized: Bool = false) -> String {
+  ///
+  /// - Parameter end: The end of the period that is described, if that is past.
+  static func brief(_ faults: [FaultTimeline], capitalized: Bool = false, until end: Instant? = nil)
+    -> String
+  {
     var states: [(host: String, word: String)] = []
     var others: [String] = []
     for fault in faults {
@@ -25,7 +29,9 @@ extension FaultText {
           case .coldCache: "cache flush"
           default: fault.action.record?.name
           }
-        if let name { others.append(fault.isActive ? name : "earlier " + name) }
+        if let name {
+          others.append(fault.isActive || fault.endedAt == end ? name : "earlier " + name)
+        }
       }
     }
     func state(of host: String) -> String {

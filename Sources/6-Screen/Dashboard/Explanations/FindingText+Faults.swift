@@ -36,7 +36,12 @@ extension FindingText {
         }
         return !present.isCleared(fault, of: current) && !scene.isOutOfReach(fault, of: current)
       }
-    let all = (recorded + lostVoters(of: finding) + blamed).uniqued(by: \.number)
+    // A stale read records one fault, although a hot key and a burst multiply each other's.
+    let loads = simulation.faults.filter {
+      finding.kind.isStale && !(recorded + blamed).isEmpty && $0.action.record?.group == .load
+        && scene.hasDoubledStaleReads($0) && $0.endedAt ?? scene.now > diagnosis.start
+    }
+    let all = (recorded + loads + lostVoters(of: finding) + blamed).uniqued(by: \.number)
     let own = names(of: all)
     guard !own.isEmpty else { return "" }
     // Retries record no fault, but their overload is due to one if it was not there before.
@@ -51,11 +56,20 @@ extension FindingText {
     let others =
       names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
       + (current.map(scene.removals(worsening:)) ?? []).map { $0.noun(simulation) }
-    let worse = others.isEmpty ? "" : " Made worse by \(others.listed)."
-    let earlier = overload(finding, before: all)
+    let isNeeded = current.map(scene.isCuredWithoutRemoval) == true && others.count == 1
+    let worse =
+      others.isEmpty
+      ? standIns(for: all, behind: finding)
+      : " \(isNeeded ? "Harmless without" : "Made worse by") \(others.listed)."
+    // These were sent too early to have been in flight at the first fault.
+    let first = all.map(\.at).min()!
+    let earlier =
+      finding.kind == .overloaded ? count(of: finding, before: first - Outcomes.stallAfter) : 0
     let unexplained = max(finding.countWithoutFault, earlier)
     let prelude =
-      50 * earlier >= finding.count ? " \(NumberFormat.count(earlier)) were sent before that." : ""
+      50 * earlier >= finding.count
+      ? " \(NumberFormat.count(earlier)) are from before \(NumberFormat.clock(wholeSeconds: first))."
+      : ""
     let label =
       finding.kind != .lostWrite && 50 * unexplained >= finding.count
       ? "Main fault" : "Fault"
@@ -63,28 +77,30 @@ extension FindingText {
       + worse
   }
 
-  /// How many of an overload's requests were sent too early to have been in flight at any of these faults.
-  private func overload(_ finding: Diagnosis.Finding, before faults: [FaultTimeline]) -> Int {
-    guard finding.kind == .overloaded, let first = faults.map(\.at).min() else { return 0 }
-    let (start, end) = (
-      diagnosis.window.lowerBound, Diagnosis.slice(at: first - Outcomes.stallAfter)
-    )
-    return start < end ? Diagnosis(simulation, slices: start..<end).count(of: finding) : 0
+  /// Says that other faults set off the same overload in the run without this one. Empty if they don't.
+  private func standIns(for faults: [FaultTimeline], behind finding: Diagnosis.Finding) -> String {
+    let blame = present.blame
+    guard finding.kind == .overloaded, faults.count == 1, current(finding) != nil,
+      let run = blame.omission(of: faults[0])?.run, let faultless = blame.withoutFaults,
+      blame.remainder(of: finding.measure, in: run) > 0.8,
+      blame.remainder(of: finding.measure, in: faultless) < 0.3
+    else { return "" }
+    let others = simulation.faults.map(name).uniqued.filter { $0 != name(of: faults[0]) }
+    return others.isEmpty ? "" : " Without it, \(others.listed) would have been enough."
   }
 
-  /// Names a change of the database's settings before which no replica served a stale read. Empty if
-  /// there is none.
+  private func count(of finding: Diagnosis.Finding, before time: Instant) -> Int {
+    diagnosis.count(of: finding, sent: 0..<max(0, Diagnosis.slice(at: time)))
+  }
+
+  /// Names a change of settings before which no replica served a stale read. Empty if there is none.
   func setting(behind finding: Diagnosis.Finding) -> String {
     guard finding.kind == .replica, !hidesCause else { return "" }
-    let change = simulation.pastActions.last {
-      guard case .set(let path, _) = $0.action, $0.at > diagnosis.start else { return false }
-      let before = Diagnosis(
-        simulation, slices: diagnosis.window.lowerBound..<Diagnosis.slice(at: $0.at))
-      return ["storage.", "replication."].contains(where: path.hasPrefix)
-        && before.count(of: finding) == 0
+    let changes = simulation.pastActions.filter {
+      $0.action.isSetting && $0.at > diagnosis.start && count(of: finding, before: $0.at) == 0
     }
-    let row = ActionRows.rows(scene, limit: 12).first { $0.at == change?.at && $0.isSetting }
-    return row.map { "All came after the change to \($0.short)." } ?? ""
+    let labels = changes.filter { $0.at == changes.last?.at }.map { $0.action.label(simulation) }
+    return labels.isEmpty ? "" : "All came after the change to \(labels.joined(separator: " "))."
   }
 
   /// Counts the requests that ran into no fault after a node was removed. Empty if there are none.
@@ -99,7 +115,20 @@ extension FindingText {
       simulation, slices: Diagnosis.slice(at: first.at)..<diagnosis.window.upperBound)
     let count = since.failures.first(where: finding.hasSameCause)?.countWithoutFault ?? 0
     let nodes = removals.compactMap(\.action.removedNode).listed(with: "or")
-    return count == 0 ? "" : "\(NumberFormat.count(count)) followed the removal of \(nodes)."
+    return count == 0
+      ? "" : "\(NumberFormat.count(count)) of these followed the removal of \(nodes)."
+  }
+
+  /// Names the larger quorum of a group that had grown before these requests. Empty if it hadn't.
+  func growth(behind finding: Diagnosis.Finding) -> String {
+    let added = simulation.pastActions.last { if case .add = $0.action { true } else { false } }
+    guard finding.kind == .noQuorum, !hidesCause, current(finding) == nil, let added,
+      scene.settings.storage.engine == .raft,
+      scene.rules.voters > simulation.configuration.settings.storage.n,
+      count(of: finding, before: added.at) == 0
+    else { return "" }
+    return
+      "After '\(added.action.label(simulation))', a quorum is \(scene.rules.votesNeeded) of \(scene.rules.voters)."
   }
 
   /// Quotes the run without any fault, if it has most of a present cause.
@@ -122,9 +151,14 @@ extension FindingText {
   /// Names the faults during which a cause became far more frequent. Empty if there are none.
   private func coincidence(of finding: Diagnosis.Finding, among faults: [FaultTimeline]) -> String {
     guard finding.count >= WhatIfRuns.fewestRequests else { return "" }
+    // TCP releases what it has held back so late that another fault may have begun by then.
+    if finding.isRetransmissionBurst(simulation.settings) {
+      return "Rose during: \(names(of: finding.faults).joined(separator: "; "))."
+    }
     // An earlier fault's stale reads can hide a rise that panel 6 has measured.
     let risen = faults.filter {
-      diagnosis.hasRisen(finding, during: $0) && !scene.isFree($0)
+      (diagnosis.hasRisen(finding, during: $0) || $0.action.isHotKey && finding.isMostly(.hotKey))
+        && !scene.isFree($0, of: finding.kind)
         || finding.kind.isStale && finding.count(dueTo: $0) > 0 && scene.hasDoubledStaleReads($0)
     }
     let names = names(of: risen)
@@ -141,8 +175,7 @@ extension FindingText {
       guard fault.action.isBurst || fault.action.isHotKey else { return false }
       let slices =
         Diagnosis.slice(at: fault.at)..<Diagnosis.slice(at: fault.endedAt ?? scene.now) + 1
-      let period = Diagnosis(simulation, slices: slices.clamped(to: diagnosis.window))
-      return 10 * period.count(of: finding) > 9 * finding.count
+      return 10 * diagnosis.count(of: finding, sent: slices) > 9 * finding.count
     }
   }
 

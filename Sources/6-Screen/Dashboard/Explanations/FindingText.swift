@@ -45,8 +45,11 @@ struct FindingText {
     {
       return ["These queued behind stuck requests, and took over \(Outcomes.stallAfter)."]
     }
-    let faults = [setting(behind: finding), faults(behind: row), removal(behind: finding)]
-      .filter { !$0.isEmpty }.joined(separator: " ")
+    let faults = [
+      setting(behind: finding), faults(behind: row), removal(behind: finding),
+      growth(behind: finding),
+    ]
+    .filter { !$0.isEmpty }.joined(separator: " ")
     let meaning = summary(of: finding).capitalizedFirst + "."
     let brief = faults.isEmpty ? meaning : faults
     let now = mechanism(of: finding).map { " \(isOutdated ? "Then" : "Now"): \($0)." } ?? ""
@@ -99,14 +102,17 @@ struct FindingText {
 
   /// Dates the latest fencing that has ended. Its requests recorded only one of the missing voters.
   private func fencing(behind finding: Diagnosis.Finding) -> String {
-    guard finding.kind == .noLeader, !hidesCause, scene.leaders.groups == 1,
-      let primary = simulation.leaderships.last,
+    let isWhole = scene.leaders.groups == 1
+    guard finding.kind == .noLeader, !hidesCause,
+      isWhole || scene.settings.replication.fullCoverage,
+      let primary = simulation.leaderships.last(where: { isWhole || !$0.pastFencings.isEmpty }),
       let period = primary.pastFencings.last(where: { $0.upperBound - $0.lowerBound >= .seconds(1) }
       ),
       period.upperBound > diagnosis.start
     else { return "" }
     let times = [period.lowerBound, period.upperBound].map { NumberFormat.clock(wholeSeconds: $0) }
-    return " \(scene.name(primary.host)) was fenced from \(times[0]) to \(times[1])."
+    let rule = isWhole ? "" : " All shards stop while one has no \(scene.settings.leaderWord)."
+    return " \(scene.name(primary.host)) was fenced from \(times[0]) to \(times[1])." + rule
   }
 
   /// Explains requests that missed their leader long after the one crash had been made up for.
@@ -134,8 +140,8 @@ struct FindingText {
       2 * cache.coalesced > cache.misses && !hidesCause
       ? " Cache misses are coalesced, so many wait for one stuck fetch." : ""
     let queued = NumberFormat.count(finding.count(with: .queued))
-    return " Full queues held up or rejected \(queued) of these."
-      + coalescing
+    let verb = diagnosis.outcomes.failed > 0 ? "held up or rejected" : "held up"
+    return " Full queues \(verb) \(queued) of these." + coalescing
   }
 
   // MARK: While a lesson asks for the fault

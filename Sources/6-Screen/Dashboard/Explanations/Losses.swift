@@ -26,12 +26,13 @@ enum Losses {
     // Appends overlap in a healthy cluster too.
     let early =
       simulation.pastActions.first { $0.at == simulation.faults.first?.at }?.loss.items ?? 0
-    let part = early < items ? ", " + NumberFormat.count(early) : ""
+    let part =
+      early < items || simulation.mayHaveLostMoreItems ? ", " + NumberFormat.count(early) : ""
     let period = early > 0 ? part + " before any fault" : " since 00:00"
     // Beside the count of lost writes in panel 1, the items must say what they are.
     let item = lost.count > 0 ? "appended item" : "item"
     let others =
-      (items > 0 ? ["\(counted(items, item)) lost" + period] : [])
+      (items > 0 ? ["\(simulation.lostItemCount(item)) lost" + period] : [])
       + simulation.workLostInTiers.map {
         "\(NumberFormat.count($0.count)) \($0.text)" + crashOfTier(simulation)
       }
@@ -153,6 +154,13 @@ extension Scene {
 }
 
 extension Simulation {
+  fileprivate var mayHaveLostMoreItems: Bool { !items.isExact || !areLostItemsSettled }
+
+  /// Such as `5 items`, or `5+ items` if that could be too low.
+  func lostItemCount(_ noun: String) -> String {
+    mayHaveLostMoreItems ? "\(NumberFormat.count(items.lost))+ \(noun)s" : counted(items.lost, noun)
+  }
+
   /// Follows a count of lost writes: `+` if it could be too low.
   var lossBound: String { lostWrites.isExact && areLostWritesSettled ? "" : "+" }
 }

@@ -36,8 +36,7 @@ enum PromiseText {
   ) {
     let hazards = promises.database.freshReads.hazards
     if hazards.contains(.skewedClock), !hidesFaults { return (.stale, labels(.skewedClock)) }
-    // A cluster with fewer than N nodes has fewer than N replicas of each key.
-    let replicas = promises.n == settings.storage.n ? "N" : counted(promises.n, "replica")
+    let replicas = replicas(promises, settings)
     guard promises.isQuorumPossible else {
       let excess = "\(promises.r ?? 0 > promises.n ? "R" : "W") > \(replicas)"
       return (.failed, ["\(excess): no quorum is possible", "\(excess): impossible"])
@@ -56,6 +55,11 @@ enum PromiseText {
     }
     let rule = "R+W > \(replicas)"
     return (.soft, ["\(rule): read and write quorums overlap", "\(rule): they overlap"])
+  }
+
+  /// What R+W is compared with. A cluster with fewer than N nodes has fewer than N replicas of each key.
+  static func replicas(_ promises: Promises, _ settings: Settings) -> String {
+    promises.n == settings.storage.n ? "N" : counted(promises.n, "replica")
   }
 
   private static func groups(_ promises: Promises, _ hidesFaults: Bool) -> (Role, [String]) {

@@ -34,7 +34,9 @@ struct ResilienceText {
   }
 
   var remoteClients: [String]? {
-    scene.usable.indices.first(where: scene.usesRemoteNodes).map {
+    scene.usable.indices.first {
+      scene.usesRemoteNodes(in: $0) && simulation.metrics.outcomes.totals[$0].total > 0
+    }.map {
       ["Clients in \(simulation.shortLocationNames[$0]) now use another data center."]
     }
   }
@@ -55,6 +57,11 @@ struct ResilienceText {
         guard host.state == .left else { return [] }
         let state = host.kind == .storage ? "off the ring" : "out of service"
         return ["\(host.name) is \(state), so it gets no requests."]
+      }
+      if let index = simulation.webServers.firstIndex(of: id), host.state == .up,
+        simulation.webServer(index).isEjected
+      {
+        return ["\(host.name) failed its health checks, so the balancer sends it no requests."]
       }
       let isReached = simulation.clientHosts.contains { simulation.reachable($0, id) }
       if case .fault = fault.action, host.state == .up, !host.gray, isReached {

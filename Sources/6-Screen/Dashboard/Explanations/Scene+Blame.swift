@@ -35,7 +35,7 @@ extension Scene {
         blocking
           + blockingFaults.filter {
             !$0.action.isPartition && $0.at < diagnosis.end
-              && (addsFailures($0) || diagnosis.isDecisive($0, for: finding))
+              && (diagnosis.addsFailures($0) || diagnosis.isDecisive($0, for: finding))
           }
       case .noQuorum, .noReplica, .noServer: blocking
       case .packetLoss where !finding.fillsQueues: essential
@@ -68,6 +68,12 @@ extension Scene {
     omissions(worsening: finding).map(\.actions[0]).filter { $0.removedNode != nil }
   }
 
+  func isCuredWithoutRemoval(_ finding: Diagnosis.Finding) -> Bool {
+    omissions(worsening: finding).contains {
+      $0.actions[0].removedNode != nil && $0.run.outcomes.unserved == 0
+    }
+  }
+
   private func omissions(worsening finding: Diagnosis.Finding) -> [Blame.Omission] {
     guard let runs = WhatIfRuns(self), !finding.kind.isStale else { return [] }
     return diagnosis.actions(behind: finding).filter {
@@ -85,8 +91,11 @@ extension Scene {
   }
 
   /// Whether clients without a server couldn't reach this dead one anyway. Isolating it after its crash
-  /// doesn't count.
+  /// doesn't count. The same goes for a slow one, if its speed makes no difference.
   func isOutOfReach(_ fault: FaultTimeline, of finding: Diagnosis.Finding) -> Bool {
+    if finding.kind == .noServer, fault.action.degradation == .slow {
+      return diagnosis.isCleared(fault)
+    }
     guard finding.kind == .noServer, fault.action.isCrash,
       let host = fault.host.flatMap(simulation.hostID),
       !disruptions.contains(where: {
@@ -112,11 +121,6 @@ extension Scene {
   private func hasMovedLeader(_ fault: FaultTimeline) -> Bool {
     fault.action.isCrash && situation.isPartitioned
       && simulation.leaderships.contains { name($0.host) == fault.host && $0.until == fault.at }
-  }
-
-  private func addsFailures(_ fault: FaultTimeline) -> Bool {
-    guard let run = diagnosis.blame.omission(of: fault)?.run else { return false }
-    return diagnosis.blame.remainder(of: .failedOrWaited(nil), in: run) < 0.95
   }
 
   /// The fault that has taken this one's place, such as the crash of the node that it had isolated.
@@ -154,8 +158,8 @@ extension Scene {
   var hasChangedSinceDiagnosis: Bool {
     let haveReplicasReturned = simulation.faults.contains {
       guard $0.endedAt ?? .zero >= diagnosis.end else { return false }
-      if case .outage = $0.action { return true }
-      return $0.action.stopsHost || $0.action.isPartition || $0.action.degradation == .gray
+      return $0.action.isOutage || $0.action.stopsHost || $0.action.isPartition
+        || $0.action.degradation == .gray
     }
     return haveReplicasReturned
       || simulation.pastActions.reversed().prefix { $0.at >= diagnosis.end }.contains {

@@ -17,9 +17,10 @@ extension Scene {
     return cost.actual.share(\.unserved) > max(0.05, 1.5 * cost.baseline.share(\.unserved))
   }
 
-  /// Whether panel 6 has measured that requests fare the same without this fault.
-  func isFree(_ fault: FaultTimeline) -> Bool {
+  /// Whether panel 6 has measured that this fault doesn't add to the harm of such a cause.
+  func isFree(_ fault: FaultTimeline, of cause: Cause.Kind) -> Bool {
     guard let cost = cost(of: fault), cost.isCompared, cost.actual.total > 0 else { return false }
+    if cause.isStale { return !cost.actual.differs(from: cost.baseline, in: \.stale) }
     let harmed = Harm.Kind.failedOrWaited.count
     // Once all requests fail anyway, a fault can only change their cause.
     return cost.baseline.share(harmed) < 0.9

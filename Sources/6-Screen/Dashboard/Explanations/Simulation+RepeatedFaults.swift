@@ -28,10 +28,15 @@ extension Simulation {
     return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
   }
 
-  /// When a fault stopped having an effect. A degradation outlasts a kill, but shows again only if the
+  /// When a fault and its repeats stopped having an effect. A degradation outlasts a kill, but shows again only if the
   /// host restarts first.
   func effectiveEnd(of fault: FaultTimeline) -> Instant? {
     guard let end = fault.endedAt, fault.action.degradation != nil else { return fault.endedAt }
+    if let again = faults.first(where: {
+      $0.number > fault.number && $0.action == fault.action && $0.at == end
+    }) {
+      return effectiveEnd(of: again)
+    }
     return faults.first {
       $0.action.isCrash && $0.host == fault.host && (fault.at...end).contains($0.at)
         && $0.endedAt ?? now >= end

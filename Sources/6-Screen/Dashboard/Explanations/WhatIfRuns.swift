@@ -40,8 +40,16 @@ struct WhatIfRuns {
     }.map(\.number)
     let current = simulation.faultsAndRestarts.filter { $0.endedAt ?? scene.now > diagnosis.start }
       .map(\.number)
+    // If each of two ended faults was enough to set off an overload, only both rows show that.
+    let isUnexplained = diagnosis.measures.contains { measure in
+      blame.withoutFaults.map { blame.remainder(of: measure, in: $0) < 0.7 } == true
+        && !(blame.omissions + [blame.joint].compactMap { $0 }).contains {
+          blame.isNeeded($0, for: measure)
+        }
+    }
     let single = blame.omissions.filter { omission in
-      omission.faults.contains(where: current.contains) && !isOnDeadHost(omission)
+      isUnexplained && !omission.faults.isEmpty
+        || omission.faults.contains(where: current.contains) && !isOnDeadHost(omission)
         || omission.faults.contains(where: met.contains)
         || diagnosis.measures.contains { matters(omission, for: $0) }
     }
@@ -69,17 +77,32 @@ struct WhatIfRuns {
   var faultless: Named? {
     blame.withoutFaults.map { run in
       if run.staleness != nil, let change = changeBehindStaleReads {
-        return Named(name: "with \(noun(of: change)) but no fault", run: run)
+        return Named(name: "with \(change) but no fault", run: run)
       }
-      guard let handover = scene.recentHandover, run.failure?.kind == .noLeader else {
+      // A fault can have prevented a planned promotion, which this run has.
+      let planned = simulation.configuration.actions.last {
+        $0.action.handsOverLeadership && $0.at < diagnosis.end
+          && diagnosis.end - $0.at < .seconds(4)
+      }
+      guard let handover = scene.recentHandover?.action ?? planned?.action,
+        run.failure?.kind == .noLeader
+      else {
         return Named(name: "without any fault", run: run)
       }
-      return Named(name: "with \(handover.action.noun(simulation)) but no fault", run: run)
+      return Named(name: "with \(handover.noun(simulation)) but no fault", run: run)
     }
   }
 
-  private var changeBehindStaleReads: Blame.Omission? {
-    blame.omissions.last { $0.actions[0].changesMembers && blame.isNeeded($0, for: .stale) }
+  /// No run omits a change from before the first fault, but its own cost can have shown stale reads.
+  private var changeBehindStaleReads: String? {
+    let omission = blame.omissions.last {
+      $0.actions[0].changesMembers && blame.isNeeded($0, for: .stale)
+    }
+    let cost = scene.counterfactuals.costs.last {
+      $0.actions[0].changesMembers && $0.baseline.stale == 0
+        && $0.actual.stale >= Self.fewestRequests
+    }
+    return omission.map(noun) ?? cost.map { "'\($0.actions[0].label(simulation))'" }
   }
 
   /// The run without the active fault that does the most harm, or else without any, if omitting

@@ -27,7 +27,7 @@ struct Why {
   /// How many causes would get a line of their own if there were room.
   var causeCount: Int {
     scene.isMeasuring
-      ? min(2, groups.joined().count) : groups.joined().count + Self.failedQueries(simulation).count
+      ? min(2, groups.joined().count) : groups.joined().count + (doQueriesFareWorse ? 1 : 0)
   }
 
   /// What newer requests or the what-if runs add to the main cause, in wordings from long to short.
@@ -35,6 +35,12 @@ struct Why {
     guard !scene.isMeasuring, let main = groups.first?[0] else { return [] }
     if let newest = newestFailure, !diagnosis.mainFailures.contains(where: newest.hasSameCause) {
       return [since(newest)]
+    }
+    // Panel 2 already shows this, but the diagnosed requests are older.
+    if scene.lesson == nil, scene.leaders.groups == 1, let primary = simulation.leaderships.last,
+      primary.until == nil, let time = primary.fencedAt, time >= diagnosis.end
+    {
+      return [Phrase("Since then, \(scene.name(primary.host)) has been fenced.")]
     }
     let quotes = WhatIfRuns(scene)?.remark(on: main) ?? []
     return (quotes.isEmpty ? ResilienceText(scene).remoteClients ?? [] : quotes).map { Phrase($0) }
@@ -80,10 +86,10 @@ struct Why {
       let own = all.prefix(min(all.count, rows) - 1)
       let split =
         groups.count == rows ? groups : own.map { [$0] } + [Array(all.dropFirst(own.count))]
-      let queries = Self.failedQueries(simulation).filter { _ in diagnosis.isDisrupted }
+      let queries = doQueriesFareWorse ? Self.failedQueries(scene) : []
       // Far more queries fail than the headline's requests, so they keep a place in the last line.
       let isFull = split.count == rows && !queries.isEmpty
-      let brief = isFull ? " " + Self.failedQueries(simulation, isBrief: true)[0] : ""
+      let brief = isFull ? " " + Self.failedQueries(scene, isBrief: true)[0] : ""
       var lines = split.indices.map { index in
         let inherent = WhatIfRuns(scene)?.remark(onInherent: split[index][0]) ?? []
         let quotes = index == 0 ? remark : inherent.map { Phrase($0) }
@@ -141,7 +147,7 @@ struct Why {
         }
         let notes =
           (cause.kind.isStale ? ["stale reads"] : [])
-          + (namesFaults && !faults.isEmpty ? [FaultText.brief(faults)] : [])
+          + (namesFaults && !faults.isEmpty ? [FaultText.brief(faults, until: change)] : [])
         return Phrase.strong(cause.title(simulation))
           + Phrase(notes.isEmpty ? "" : " (\(notes.joined(separator: "; ")))")
       }.joined(", ")
@@ -157,13 +163,24 @@ struct Why {
     return layouts.first { $0.allSatisfy { $0.columns <= width } } ?? layouts.last!
   }
 
-  /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
-  static func failedQueries(_ simulation: Simulation, isBrief: Bool = false) -> [Phrase] {
+  /// Whether the headline's share of requests understates what the multi-key queries get.
+  private var doQueriesFareWorse: Bool {
     let (failed, total) = simulation.latestQueries
-    guard failed > 0 else { return [] }
+    let share = diagnosis.outcomes.share(\.unserved)
+    return diagnosis.isDisrupted && failed > 0
+      && (diagnosis.stalledCount > 0 ? share < 0.9 : Double(failed) > share * Double(total))
+  }
+
+  /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
+  static func failedQueries(_ scene: Scene, isBrief: Bool = false) -> [Phrase] {
+    let ((failed, total), all) = (scene.simulation.latestQueries, scene.simulation.queryMetrics)
+    // A query can time out long after the cluster has recovered.
+    guard failed > 0, scene.diagnosis.outcomes.unserved > 0 else { return [] }
+    let open = scene.diagnosis.stalledCount > 0 ? all.begun - all.ok - all.failed : 0
+    let rest = open > 0 ? ", and \(NumberFormat.count(open)) more are unfinished" : ""
     let count = Phrase.strong(
-      "\(failed) of the last \(counted(total, "finished query", "finished queries")) failed")
-    return [count + (isBrief ? "." : ": each needs all of its reads.")]
+      "\(failed) of the last \(counted(total, "query", "queries")) failed" + rest)
+    return [count + (isBrief || open > 0 ? "." : ": each needs all of its reads.")]
   }
 
   /// Returns one line that explains the first cause in detail and only names the other causes.

@@ -59,11 +59,13 @@ enum CostPanel: Panel {
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
       let hidden = rows.count - shown.count
       let amount = rows.count < limit ? "+\(hidden)" : "more"
-      // The faults that are in effect matter more than the number of rows.
-      let missed = rows.filter { row in
-        (row.relevance >= .inEffect || hidden == 1)
-          && !shown.contains { $0.at == row.at && $0.short == row.short }
-      }.map { row in
+      // The faults that are in effect or have done harm matter more than the number of rows.
+      let unseen = rows.filter { row in !shown.contains { $0.at == row.at && $0.short == row.short }
+      }
+      let active = unseen.filter { $0.relevance >= .inEffect || hidden == 1 }
+      let harmful = unseen.filter { $0.relevance == .explainsPast && !$0.isRepair }
+      let missed = (active.isEmpty && scene.simulation.loss.writes == 0 ? harmful : active).map {
+        row in
         let isRepeated = shown.contains { $0.short == row.short }
         return row.short + (isRepeated ? " at " + NumberFormat.clock(wholeSeconds: row.at) : "")
       }.uniqued
@@ -194,10 +196,12 @@ enum CostPanel: Panel {
     -> [ActionRows.Row]
   {
     let latest = rows.indices.filter { rows[$0].at == rows[0].at }
-    // Harms count in tenths, so that similar rows don't trade places by chance.
+    // A fault's row says that it has ended, so repairs come last. Harms count in tenths, so that similar
+    // rows don't trade places by chance.
     let ranks = rows.map {
       (
-        min($0.relevance, .costly), $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0,
+        $0.isRepair ? 0 : 1, min($0.relevance, .costly),
+        $0.relevance != .inEffect ? Int($0.addedHarm * 10) : 0,
         $0.relevance
       )
     }

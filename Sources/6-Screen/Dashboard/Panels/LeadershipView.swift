@@ -146,11 +146,13 @@ enum LeadershipView {
       where fencing.lowerBound > scene.simulation.faults.first?.at ?? scene.now {
         longest = max(longest, fencing.upperBound - fencing.lowerBound)
       }
-      guard let fault = scene.simulation.faults.last(where: { $0.at <= leadership.from }),
+      guard
         let previous = leaderships.last(where: {
           $0.group == leadership.group && $0.from < leadership.from
         }), let end = previous.servedUntil,
-        previous.from < fault.at || end <= fault.endedAt ?? scene.now
+        scene.simulation.faults.contains(where: {
+          $0.at <= leadership.from && (previous.from < $0.at || end <= $0.endedAt ?? scene.now)
+        })
       else { continue }
       longest = max(longest, leadership.from - end)
     }

@@ -21,6 +21,10 @@ enum NodeGridView {
     guard isShown(scene), scene.settings.actsOnGossip, let fault = scene.gossip.fault else {
       return false
     }
+    // Among several faults, it matters more which of them harms clients.
+    if scene.disruptions.count > 1, scene.diagnosis.affectsClients, scene.lesson == nil {
+      return false
+    }
     return fault.agreement.map { scene.now - $0 < .seconds(10) } ?? true
   }
 

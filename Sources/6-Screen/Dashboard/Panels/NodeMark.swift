@@ -22,7 +22,11 @@ enum NodeMark {
     var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
     switch scene.belief(index) {
     case .alive?:
-      if node.state == .up, let degraded { return degraded }
+      // That a node gets no more requests matters more than its slowness.
+      let isOnlySlow = !node.gray && link == nil
+      if node.state == .up, node.ringRole != .leaving || !isOnlySlow, let degraded {
+        return degraded
+      }
       if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
       let isUnnoticed = node.state != .up && !scene.hidesCause
       let isDraining = scene.simulation.movement == nil

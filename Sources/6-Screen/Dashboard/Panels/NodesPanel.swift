@@ -113,6 +113,11 @@ enum NodesPanel: Panel {
     if scene.settings.actsOnGossip, let observer = scene.observer {
       notes = [.soft("seen by ") + scene.label(scene.nodes[observer])]
       extras = [.key("o") + .soft(" observer")]
+    } else if scene.situation.isPartitioned, scene.detection.exists,
+      scene.settings.storage.engine == .primaryReplica
+    {
+      // Each side of a partition hears other nodes.
+      notes = [.soft("seen by a majority of voters"), .soft("seen by a majority")]
     }
     func with(_ extras: [Phrase]) -> [Phrase] {
       extras.flatMap { extra in notes.map { [$0, extra].joined("   ") } }

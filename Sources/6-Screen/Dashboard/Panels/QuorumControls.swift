@@ -61,7 +61,7 @@ struct QuorumControls {
 
   private func meanings(of level: Settings.Level, _ replicas: Int) -> [String] {
     let endings =
-      storage.partialQuorum && replicas > 1 ? [", or fewer if fewer are up", ", or fewer"] : []
+      storage.partialQuorum && replicas > 1 ? [", or as many as are up", ", or fewer"] : []
     return (endings + [""]).map { level.rawValue.uppercased() + $0 }
   }
 

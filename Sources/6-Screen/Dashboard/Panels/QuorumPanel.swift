@@ -104,7 +104,8 @@ enum QuorumPanel: Panel {
   private static func rule(_ engine: EngineRecord, _ scene: Scene, width: Int, rows: Int)
     -> [Phrase]
   {
-    let n = scene.settings.storage.n
+    // A shard can have more replicas than the others.
+    let n = max(scene.settings.storage.n, scene.simulation.isChanging ? 0 : scene.replicas.count)
     let text = summary(of: engine, scene).capitalizedFirst + "."
     let lines = TextWrap.lines(text, width: width).prefix(max(1, rows - 2)).map { Phrase($0) }
     let isChanging = scene.simulation.isChanging && scene.replicas.count != n

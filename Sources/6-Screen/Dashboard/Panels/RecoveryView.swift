@@ -28,7 +28,9 @@ enum RecoveryView {
     canvas.phrase(x + width + 2, 1 + height, words, end: canvas.width)
     let hasKeys = scene.lesson == nil && last >= 5
     let room = max(0, min(limit, hasKeys ? last : last + 1) - 2 - height)
-    let kept = rows.indices.dropFirst().sorted { rows[$0].addedHarm > rows[$1].addedHarm }
+    // What happened together with the heal may be what has helped.
+    let ranks = rows.map { ($0.at == heal.at ? 1 : 0, $0.addedHarm) }
+    let kept = rows.indices.dropFirst().sorted { ranks[$0] > ranks[$1] }
       .prefix(room).sorted().map { rows[$0] }
     for (y, row) in zip((2 + height)..., kept) { row.draw(&canvas, y) }
     if hasKeys { drawKeys(scene, &canvas, last) }

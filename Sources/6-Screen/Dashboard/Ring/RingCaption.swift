@@ -164,7 +164,7 @@ struct RingCaption {
         .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
       if isDueToGray {
         lines.append(
-          .soft(gray.count == 1 ? scene.name(gray[0]) + " is gray" : "\(gray.count) are gray"))
+          .soft(gray.count == 1 ? scene.name(gray[0]) + " is gray" : "\(gray.count) gray nodes"))
         // One death must not seem to break a quorum.
         brief = [lines[0]] + lines.suffix(2).reversed()
       }

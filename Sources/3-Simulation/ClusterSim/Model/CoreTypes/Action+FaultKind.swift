@@ -19,6 +19,7 @@ extension Action {
   /// Whether a host crashes or freezes.
   public var stopsHost: Bool { if case .freeze = self { true } else { isCrash } }
 
+  public var isOutage: Bool { if case .outage = self { true } else { false } }
   public var isBurst: Bool { if case .burst = self { true } else { false } }
   public var isHotKey: Bool { if case .hotKey = self { true } else { false } }
   public var isColdCache: Bool { if case .coldCache = self { true } else { false } }

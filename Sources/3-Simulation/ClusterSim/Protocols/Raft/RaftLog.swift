@@ -95,10 +95,14 @@ package struct RaftLog {
   /// Returns how many entries of the log `other` are missing from this log. It counts the entries
   /// after the last index at which both logs have the same term. Raft's Log Matching property
   /// guarantees that the logs are identical up to that index.
-  func missingEntries(of other: RaftLog) -> UInt64 {
+  ///
+  /// - Parameter commit: This log's commit index. It stands in for the last common index if a
+  ///   snapshot has replaced the entries of `other` that would show where the logs part.
+  func missingEntries(of other: RaftLog, commit: UInt64 = .max) -> UInt64 {
     var common = min(lastIndex, other.lastIndex)
     while common > max(base, other.base), term(at: common) != other.term(at: common) { common -= 1 }
-    return other.lastIndex - common
+    let isUnknown = common >= base && common <= other.base && term(at: common) != other.baseTerm
+    return other.lastIndex - (isUnknown ? min(common, commit) : common)
   }
 
   func lastTerms(_ count: Int) -> [Int] { entries.suffix(count).map { Int($0.term) } }

@@ -23,6 +23,8 @@ public struct ActionCost: Sendable {
   /// The acknowledged writes that each run was then going to overwrite, once its replicas converge.
   /// Nil unless the action clearly adds some.
   public internal(set) var doomedWrites: (baseline: Int, actual: Int)?
+  /// The appended items that each run had lost by then. Nil unless the action clearly adds some.
+  public internal(set) var lostItems: (baseline: Int, actual: Int)?
   /// The switches and modes that the action changed on the side, each as `path=value`.
   public internal(set) var sideEffects: [String] = []
   /// Whether one of them has spread the reads over the replicas.
@@ -44,6 +46,9 @@ extension ActionCost {
     doomedWrites =
       added >= 5 && Double(added) > noise(around: doomed.baseline + max(0, baseline.conflicts))
       ? doomed : nil
+    let addsItems =
+      Double(actual.items - baseline.items) > max(4, noise(around: max(0, baseline.items)))
+    lostItems = addsItems ? (baseline.items, actual.items) : nil
     let postponed = doomed.baseline - doomed.actual
     let (without, with) = (max(0, baseline.writes), actual.writes)
     let expected = without + max(0, min(postponed, actual.conflicts))

@@ -41,9 +41,10 @@ extension Simulation.State {
       guard 2 * connected.count <= staying.count + 1,
         let absent = staying.first(where: { !connected.contains($0) }).map({ world.name($0) })
       else { continue }
+      let removal = 2 * connected.count > staying.count ? " or `remove \(absent)`" : ""
       throw ActionError(
-        "unhealthy cluster: \(connected.count) connected of \(staying.count + 1) members would be no "
-          + "majority; recover \(absent) or `remove \(absent)` first")
+        "unhealthy cluster: with the new member, \(connected.count) connected of \(staying.count + 1) "
+          + "would be no majority; recover \(absent)\(removal) first")
     }
   }
 }

@@ -142,7 +142,9 @@ extension Simulation {
         leader: node.leader.map { groups.servers.host(at: $0, of: group) },
         last: node.disk.log.lastIndex,
         commit: node.commit,
-        lag: leader.map { node.disk.log.missingEntries(of: nodes[$0].disk.log) },
+        lag: leader.map {
+          node.disk.log.missingEntries(of: nodes[$0].disk.log, commit: node.commit)
+        },
         logLength: node.disk.log.count, terms: node.disk.log.lastTerms(RaftServerView.maxTerms),
         snapshotProgress: groups.servers.snapshotProgress(group, to: groups.servers[server].host))
     }
