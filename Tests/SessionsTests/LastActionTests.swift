@@ -54,7 +54,7 @@ import Testing
       "workload.read_share=50%", "workload.read_modify_write=true", "workload.keys=30")
     screen.expect("+5", says: [" items lost"])
     let text = screen.text(after: ":delay_n1_1ms +6")
-    #expect(text.contains(/What it cost .*\d+\+? appended items lost/), "\(text)")
+    #expect(text.contains(/What it cost .*\d+ appended items lost/), "\(text)")
     #expect(!text.contains(/delay.*lost/), "\(text)")
   }
 
