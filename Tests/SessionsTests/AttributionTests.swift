@@ -80,7 +80,8 @@ import Testing
 
   @Test func endOfAHarmfulBurst_datesItsFigures() throws {
     var screen = try ScriptedScreen(builtIn: "default")
-    screen.expect("+2 B +3 Down Y +7", says: ["Measuring. Before 00:", "burst x5 ended at 00:12"])
+    screen.expect(
+      "+2 B +3 Down Y +7", says: ["Measuring. Just before 00:", "burst x5 ended at 00:12"])
   }
 
   @Test func reliefByAHotKey_followsTheShareThatFell() throws {

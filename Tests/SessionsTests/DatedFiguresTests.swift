@@ -50,4 +50,10 @@ import Testing
     let counted = try #require(try history(of: screen).latency(0.99, in: 15..<21, pendingSince: 21))
     #expect(abs(Double(pair.1)! - 1000 * counted) <= 1.5)
   }
+
+  @Test func outageThatBeginsHalfwayThroughThePeriod_isNotAveragedWithTheSecondBefore() throws {
+    var screen = try ScriptedScreen(builtIn: "stampede")
+    screen.expect(
+      "+12 K +6 Down K +2 Down K +3", says: ["sent 00:21-00:22"], not: ["48% of requests"])
+  }
 }

@@ -135,7 +135,7 @@ import Testing
 
   @Test func joinBehindOpenRequests_saysWhatItWaitsFor() throws {
     var screen = try ScriptedScreen(product: "riak", nodes: "a=1,b=1")
-    screen.expect("+5 P Enter +11 A +6 U +7", says: ["(stalled)", "until open requests end"])
+    screen.expect("+5 P Enter +11 A +6 U +7", says: ["(stalled)", "once waiting requests end"])
   }
 
   @Test func longerPeriodOfNoisyRuns_beginsAfterTheLastFaultEnded() throws {
@@ -147,5 +147,30 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "metastable")
     let text = screen.whyText(after: "+7 S +6 S +9 K +7")
     #expect(text.contains("slow n1 until 00:22") && !text.contains("until 00:13"), "\(text)")
+  }
+
+  @Test func staleReadsAfterARestart_areInTheRowOfTheKill() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "fra=2,par=3", "workload.rate=600")
+    screen.expect("+9 Down Down K +7 K +7", says: ["% stale   lasted"])
+    let text = screen.whyText(after: "")
+    #expect(text.contains("Rose when n3 came back at 00:16."), "\(text)")
+  }
+
+  @Test func pastCauseThatNeededASecondFault_namesIt() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-riak")
+    let text = screen.whyText(after: "+11 K +8 H +4 u +8 Down K +4")
+    #expect(text.contains("Fault: the partition. They began with kill n1."), "\(text)")
+  }
+
+  @Test func faultBehindLessThanHalfOfACause_isNotItsMainFault() throws {
+    var screen = try ScriptedScreen(builtIn: "shard-move")
+    let text = screen.whyText(after: "+3 H +3 D +5 H +9")
+    #expect(text.contains("Some are due to kill n2.") && !text.contains("Main fault"), "\(text)")
+  }
+
+  @Test func killThatPreventsAPlannedGrayFailure_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "gray-failure")
+    screen.expect("+7 Down K +9 Down K +7", says: ["avoids planned gray n2"])
+    screen.expect("w", says: ["without kill n2 (then gray)"])
   }
 }

@@ -7,7 +7,7 @@ import Testing
 @Suite struct HeadlineTests {
   @Test func whileMeasuring_earlierFailuresAreDated_butNotThoseOfRequestsInFlight() throws {
     var healed = try ScriptedScreen(builtIn: "default")
-    healed.expect("+2 P Enter +6 K", says: ["Measuring. Before 00:"])
+    healed.expect("+2 P Enter +6 K", says: ["Measuring. Just before 00:"])
     var outage = try ScriptedScreen(builtIn: "raft-dc-outage")
     outage.expect("+21", says: ["Measuring."], not: ["Before"])
   }

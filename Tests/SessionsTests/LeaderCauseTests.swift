@@ -94,7 +94,7 @@ import Testing
   @Test func fencing_explainsNoEarlierRequests() throws {
     var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
     screen.expect(
-      "+5 Down K +13", says: ["clients in b can't reach the primary"], not: ["n1 was fenced"])
+      "+5 Down K +13", says: ["Since then, n1 has been fenced."], not: ["n1 was fenced"])
   }
 
   @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
@@ -310,5 +310,20 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "jepsen-mongodb")
     screen.expect(
       "+10 Down Down K +8", says: ["no writable primary", "Since then, n1 has been fenced."])
+  }
+
+  @Test func unreachableLeaderOfAnotherGroup_isNotBlamed() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+4 P Enter +4 P Enter +3", says: ["the old leader n1"], not: ["the leader n7"])
+  }
+
+  @Test func failoverThatNeededARestart_saysSo() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    screen.expect("+8 K +3 Down K +4 B +6", says: ["no majority could vote until n1 restarted"])
+  }
+
+  @Test func groupWithoutALeader_isNotCalledHealthy() throws {
+    var screen = try ScriptedScreen(builtIn: "federation")
+    screen.expect("+2 L +6 D +2", says: ["no leader", "No faults."], not: ["Healthy"])
   }
 }

@@ -86,4 +86,14 @@ import Testing
     #expect(dead.count == 1, "\(rows)")
     #expect(!rows.contains { $0.contains("gray failure") && $0.contains(" n1 ") }, "\(rows)")
   }
+
+  @Test func slowNodeBesideAPartition_costsLatency() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "5", "workload.rate=600")
+    screen.expect("+9 P Enter +3 S +6", says: ["first 5.0s: p99"], not: ["no measurable cost"])
+  }
+
+  @Test func writesLostAfterAFallback_nameTheDeadReplicasToo() throws {
+    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
+    screen.expect("+11 H +7 Down Down K +3 P Enter +4 U +3", says: ["(3 servers were down)"])
+  }
 }

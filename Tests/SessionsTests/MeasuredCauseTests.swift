@@ -130,7 +130,7 @@ import Testing
     screen.expect("+3 P Enter +4 L +9 K +8", says: ["not done", "n1 ★"], not: ["n2 becomes"])
     screen = try small("semi-sync-fallback")
     screen.expect(
-      "+4 K +8 K +6 K +6", says: ["n2 becomes", "the handover from n1 to n2"], not: ["only at"])
+      "+4 K +8 K +6 K +6", says: ["n2 becomes", "n1 handed over to n2"], not: ["only at"])
   }
 
   @Test func primaryThatStillServes_needsNoQuorumForAsynchronousWrites() throws {
@@ -151,7 +151,7 @@ import Testing
 
   @Test func outageBeforeAChange_staysInTheHeadline() throws {
     var screen = try small("cache-loss")
-    screen.expect("+7 B +6 Down Y +5 C +3", says: ["Measuring. Before 00:"])
+    screen.expect("+7 B +6 Down Y +5 C +3", says: ["Measuring. Just before 00:"])
   }
 
   /// The scenario's hot key begins at 00:10.

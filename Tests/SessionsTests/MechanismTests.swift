@@ -67,4 +67,9 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("partition", folder: nil))
     screen.expect("+13 Down Y +9", says: ["00:13  Y n2 gray", "@ partition"], not: ["hidden"])
   }
+
+  @Test func packetLossOnASlowNode_isNotExplainedByItsSpeed() throws {
+    var screen = try ScriptedScreen(builtIn: "jepsen-kafka")
+    screen.expect("+11 S +6 L +4", says: ["TCP retransmits"], not: ["n1 is slow and"])
+  }
 }

@@ -129,7 +129,7 @@ import Testing
 
   @Test func hotKeyWithoutAWriteQuorum_isNamed() throws {
     var screen = try ScriptedScreen(builtIn: "bounded-cache")
-    screen.expect("+5 K +9 C +8", says: ["the hot key user:1 has no quorum"])
+    screen.expect("+5 K +9 C +8", says: ["the hot key user:1 has no write quorum"])
   }
 
   @Test func sloppyQuorumThatNeedsALossyNode_blamesNoDetectedCrash() throws {
@@ -170,5 +170,10 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
     screen.expect(
       "+9 B +2 Down Down K +6 P Enter +2 w", says: ["west; kill n2"], not: ["Made worse"])
+  }
+
+  @Test func coordinatorsWithoutAQuorum_areNamed() throws {
+    var screen = try ScriptedScreen(builtIn: "bridge")
+    screen.expect("+12 D +7 C +3 Down Down K +2", says: ["n2 and n5 can't reach 3 of 4 replicas"])
   }
 }

@@ -188,7 +188,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default")
     screen.expect(
       "+2 K +2 H +10",
-      says: ["n1 is down and one key was hot. Measuring. Before 00:", "the hot key ended"])
+      says: ["n1 is down and one key was hot. Measuring. Just before 00:", "the hot key ended"])
   }
 
   @Test func partitionOfADeadPrimary_isNotBlamed() throws {
@@ -382,7 +382,7 @@ import Testing
     screen.expect(
       "+6 D +8 P Enter +7 S +3",
       says: ["draining", "No healthy server: the network is partitioned, and clients"])
-    screen.expect("w", says: ["Harmless without removing n1."])
+    screen.expect("w", says: ["Harmful only after removing n1."])
   }
 
   @Test func dataCenterWithoutClients_hasNoneThatFailOver() throws {

@@ -40,7 +40,21 @@ extension Diagnosis {
     let start = lastChange(before: end).map {
       slices(after: $0, until: end)?.lowerBound ?? end - shortest
     }
-    return max(0, end - 2 * slicesPerSecond, start ?? 0)..<end
+    let window = max(0, end - 2 * slicesPerSecond, start ?? 0)..<end
+    return beginsOutageHalfway(window, simulation) ? window.suffix(slicesPerSecond) : window
+  }
+
+  /// Whether an outage began long after its fault, such as when a hot key left the cache. If 1% fail in
+  /// one second and 97% in the next, their average describes neither.
+  private static func beginsOutageHalfway(_ window: Range<Int>, _ simulation: Simulation) -> Bool {
+    guard window.count == 2 * slicesPerSecond,
+      !simulation.activeFaultTimelines.contains(where: { $0.action.degradation == .lossy })
+    else { return false }
+    let halves = [window.prefix(slicesPerSecond), window.suffix(slicesPerSecond)].map {
+      simulation.metrics.outcomes.outcomes(in: $0)
+    }
+    return halves.allSatisfy { $0.total >= fewestRequests }
+      && halves[1].share(\.unserved) > halves[0].share(\.unserved) + 0.5
   }
 
   public static func slice(at instant: Instant) -> Int {

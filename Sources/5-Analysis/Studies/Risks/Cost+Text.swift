@@ -12,7 +12,7 @@ extension Risk.Cost {
   private func service(_ harm: String?, unharmed: String) -> String {
     if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
     if let harm {
-      let isNoisy = isErratic && worstHarm?.until != nil
+      let isNoisy = dropsPackets && worstHarm?.until != nil
       return harm + (staleReads.map { "; " + $0.clause } ?? "") + (isNoisy ? " (noisy)" : "")
     }
     if settlement.isCutShort { return "the cluster is overloaded" }
@@ -31,14 +31,17 @@ extension Risk.Cost {
   /// The lost writes for a column: a count, or `all` if older data is gone too.
   public var lostWritesText: String {
     if losesAllData { return "all" }
-    let isLowerBound = laggingSuccessor != nil || !areLostWritesExact || keepsLosingWrites
+    let isLowerBound = laggingSuccessor != nil || !bound.isEmpty || keepsLosingWrites
     return NumberFormat.count(max(0, loss.writes)) + (isLowerBound ? "+" : "")
   }
 
   /// Whether a complete count has found no lost write.
   public var losesNoWrite: Bool { loss.writes <= 0 && areLostWritesExact }
 
-  private var bound: String { areLostWritesExact ? "" : "at least " }
+  /// A group that is still without a primary can lose more writes when it gets one.
+  private var bound: String {
+    areLostWritesExact && (obstacle == nil || loss.writes <= 0) ? "" : "at least "
+  }
 
   /// Says what else is lost from the time before the run began.
   public var earlierLoss: String? {

@@ -23,7 +23,7 @@ public struct Fix: Equatable, Sendable {
     if before.worstHarm?.kind == .stale, cost.worstHarm == nil { outcome += ", reads stay fresh" }
     let price = ([remedy.price] + drawbacks).filter { !$0.isEmpty }.joined(separator: "; ")
     return
-      "\(cost.isLasting || cost.keepsFailing ? "This helps only in part. " : "")Then: \(outcome)."
+      "\(cost.bestRelief < .full ? "This helps only in part. " : "")Then: \(outcome)."
       + (price.isEmpty ? "" : " Price: \(price).")
   }
 }
@@ -134,7 +134,8 @@ public struct FixSearch {
         "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
       return
     }
-    let relief = min(cost.relief(from: before), cost.relief(from: control ?? before))
+    let relief = min(
+      cost.relief(from: before), cost.relief(from: control ?? before), cost.bestRelief)
     if before.loss.writes > 0, !before.isLasting, cost.losesNoWrite, cost.isLasting, tradeoff == nil
     {
       tradeoff = "With '\(remedy.title)', no write is lost, but \(cost.effect)."
@@ -143,7 +144,7 @@ public struct FixSearch {
     let fix = Fix(
       remedy: remedy, cluster: trial.cluster, risk: tried, before: before,
       drawbacks: study.health!.drawbacks(comparedWith: health))
-    if relief == .full, !cost.keepsFailing {
+    if relief == .full {
       result = .found(fix)
     } else {
       partial = partial ?? fix
@@ -173,10 +174,11 @@ extension Simulation {
 extension Risk.Cost {
   public enum Relief: Comparable, Sendable { case none, partial, full }
 
-  /// Whether a share of the requests never recovers, even if those are only the few writes.
-  fileprivate var keepsFailing: Bool {
-    guard let worstHarm, worstHarm.until == nil else { return false }
-    return ![.stale, .slow].contains(worstHarm.kind) && worstShare >= 0.05
+  /// A fix is partial at best if a share of the requests never recovers, even if those are only the few
+  /// writes.
+  fileprivate var bestRelief: Relief {
+    let keepsFailing = worstHarm.map { $0.until == nil && ![.stale, .slow].contains($0.kind) }
+    return isLasting || keepsFailing == true && worstShare >= 0.05 ? .partial : .full
   }
 
   /// The number of writes that a failover catches in flight varies by chance.

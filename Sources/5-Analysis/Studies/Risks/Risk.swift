@@ -50,8 +50,9 @@ public struct Risk: Equatable, Sendable {
     public internal(set) var detectionTime: SimDuration?
     /// Whether anything in the cluster is meant to detect such a failure.
     public let isWatched: Bool
-    /// Whether the failure drops packets at random, so that the end of its harm differs between runs.
-    let isErratic: Bool
+    /// Whether this or an earlier fault drops packets at random, so that the end of the harm differs
+    /// between runs.
+    let dropsPackets: Bool
     public internal(set) var settlement = Settlement()
     /// The names of the locations, in the same order as the per-location recovery times in
     /// `settlement`.

@@ -361,7 +361,9 @@ public struct RiskStudy {
       clients: clients, loss: Loss(failed: extra.failed, stale: extra.stale),
       staleBeyondGrace: extra.staleBeyondGrace, span: end - fork.start.now,
       isWatched: risk.actions.contains(where: fork.start.watches),
-      isErratic: risk.actions.contains { $0.degradation == .lossy },
+      dropsPackets: (risk.actions + fork.start.activeFaultTimelines.map(\.action)).contains {
+        $0.degradation == .lossy
+      },
       locations: fork.simulation.locationNames,
       record: fork.simulation.metrics.outcomes,
       start: fork.start.now,

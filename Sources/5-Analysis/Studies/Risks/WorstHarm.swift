@@ -39,9 +39,7 @@ public struct WorstHarm: Equatable, Sendable {
     let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
     let period = "\(verb) \(start.map { "from \($0) to" } ?? "for") "
     if let start, let earlier = prelude.first {
-      let isOfSame = earlier.requests == harms[0].requests
-      return "\(verb) for \(start), then "
-        + (isOfSame ? NumberFormat.percent(harms[0].share) : "\(harms[0].subject) \(verb)")
+      return "\(verb) for \(start), then " + Self.sequel(harms[0], to: earlier)
     }
     // A remainder that is about as large is no end.
     let goesOn = remainder.map {
@@ -53,8 +51,7 @@ public struct WorstHarm: Equatable, Sendable {
         : "\(verb) from \(start ?? "then") on" + (failsAfterWait ? ", after a wait" : "")
     }
     let rest = remainder.map {
-      ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
-        + ($0.kind == kind && $0.requests == harms[0].requests ? "" : " " + $0.kind.verb)
+      ", then " + Self.sequel($0, to: harms[0]) + ($0.kind == kind ? "" : " " + $0.kind.verb)
     }
     let end = NumberFormat.duration(seconds: until.seconds)
     // "Wait for 500ms" would read like the length of a wait, which is over a second, or has no end yet.
@@ -62,6 +59,12 @@ public struct WorstHarm: Equatable, Sendable {
       return "wait, in the first \(end)" + (rest ?? "")
     }
     return (start == end ? "\(verb) briefly at " : period) + end + (rest ?? "")
+  }
+
+  /// Words a later share, and says of which requests only if those differ: `33%` or `33% of all`.
+  private static func sequel(_ harm: Harm, to first: Harm) -> String {
+    let whose = harm.requests == first.requests ? "" : " of \(harm.requests?.plural ?? "all")"
+    return NumberFormat.percent(harm.share) + whose
   }
 }
 

@@ -22,7 +22,12 @@ struct LossReport {
     if let brief {
       let reason = Why.lostTransfers(simulation)?.last
       let more = reason.map { [$0, "Transfers don't count as requests here."] } ?? []
-      return [brief + more.map(Phrase.soft), brief]
+      let lost = simulation.workLostInTiers.first.map { counted($0.count, "acknowledged transfer") }
+      let line =
+        reason == nil
+        ? nil
+        : lost.map { Phrase("The bank crashed before fsync, and lost \($0).", Style(.failed)) }
+      return [brief + more.map(Phrase.soft), line.map { [$0] } ?? brief]
     }
     guard !simulation.areLostWritesSettled else { return [] }
     let text = "0 writes lost so far. " + simulation.unsettledLossText

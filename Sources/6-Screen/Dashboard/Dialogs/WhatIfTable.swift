@@ -45,11 +45,16 @@ struct WhatIfTable {
     measures =
       own + (!hasFailures && appears(.failedOrWaited(nil)) ? [.failedOrWaited(nil)] : [])
       + (!own.contains(.stale) && appears(.stale) ? [.stale] : [])
+    // The queues of an overloaded cluster fill and drain in waves, which any change shifts.
+    func isSwing(_ run: Blame.Run) -> Bool {
+      [actual, run].allSatisfy { $0.failure?.kind == .overloaded }
+        && (1.05..<1.3).contains(runs.blame.remainder(of: .failedOrWaited(nil), in: run))
+    }
     let isNoisy =
       own.contains(where: runs.isNoisy)
       || diagnosis.frequentFailures.contains { $0.kind == .packetLoss }
       || runs.blame.omissions.contains { $0.run.failure?.kind == .packetLoss }
-      || notable.contains { runs.isChance($0.run) }
+      || notable.contains { runs.isChance($0.run) || isSwing($0.run) }
     // If any run is in a lull, all are compared over a longer period, whose causes aren't kept.
     let hasLull = isNoisy && hasFailures && !notable.map(\.run).allSatisfy(runs.blame.isSteady)
     func row(_ name: String, _ run: Blame.Run, latest: Outcomes) -> Row {

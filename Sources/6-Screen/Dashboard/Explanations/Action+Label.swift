@@ -79,7 +79,7 @@ extension Action {
     case .hotKey: "hot key"
     case .ramp: "traffic"
     case .join(let node, _, _, _): "add \(node)"
-    case .decommission(let node): "remove \(node)"
+    case .decommission(let host), .remove(let host): "remove \(host)"
     case .moveShard: "shard move"
     case .splitShard: "shard split"
     case .kill(let host), .freeze(let host): "\(verb) \(host)"

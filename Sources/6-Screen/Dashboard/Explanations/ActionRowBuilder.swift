@@ -122,6 +122,9 @@ struct ActionRowBuilder {
       let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     else { return }
     row.effect = FaultEffect.phrase(of: fault, scene)
+    if !row.costs.isEmpty, let share = scene.staleShare(after: fault) {
+      row.costs.append(Phrase("then ") + .bold(NumberFormat.percent(share) + " stale", .stale))
+    }
     let continuation = simulation.continuation(of: fault)
     let own = simulation.faults.filter { fault in
       simulation.pastActions[pastActions].contains {
@@ -282,7 +285,7 @@ struct ActionRowBuilder {
       row.effect = "waits for unavailable replicas"
     } else if next == nil, simulation.movement?.awaitsRequests == true {
       notes.append("stalled")
-      row.effect = "no key moves until open requests end"
+      row.effect = "keys move once waiting requests end"
     }
   }
 

@@ -15,6 +15,7 @@ extension CauseText {
       return Mechanism(
         ["clients\(place(locations)) can't reach any replica"], describing: partitions)
     }
+    if let lateMajority { return lateMajority }
     let groups = scene.groups(ledBy: finding.hosts)
     let leaders = groups.compactMap { Succession(ofGroup: $0, scene).leader }
     // Requests that arrive during an election record no leader.
@@ -26,7 +27,9 @@ extension CauseText {
       takeover(in: groups.filter { !unstable.contains($0) }),
     ].compactMap { $0 }
     guard let first = facts.first else { return outdatedRoutes(to: leaders) }
-    let restart = takeover(in: groups) == nil ? restart : nil
+    let restart =
+      takeover(in: groups) == nil
+      ? restarted.map { Mechanism(["\($0) had only just restarted"]) } : nil
     guard let second = facts.dropFirst().first ?? restart else { return first }
     let both = "\(first.clauses.last!); \(second.clauses.last!)"
     return Mechanism([both] + first.clauses, describing: first.described)
@@ -75,17 +78,18 @@ extension CauseText {
 
   private var separation: Mechanism? {
     guard !partitions.isEmpty else { return nil }
-    let all = scene.leaders.groupsWithKeys.compactMap {
-      Succession(ofGroup: $0, scene).leader
-    }
+    // The requests of another unreachable leader's group can have a cause of their own.
+    let tried = simulation.metrics.outcomes.causes(in: scene.diagnosis.window)
+      .filter { $0.cause.kind == .noLeader }.compactMap(\.cause.host)
+    let leaders = scene.groups(ledBy: tried).compactMap { Succession(ofGroup: $0, scene).leader }
     func unreachable(from location: Int) -> [NodeID] {
-      all.filter { !simulation.reachable(simulation.clientHosts[location], $0) }.uniqued
+      leaders.filter { !simulation.reachable(simulation.clientHosts[location], $0) }.uniqued
     }
     let apart = locations.filter { !unreachable(from: $0).isEmpty }
     // Clients that reach the leader can still send their requests through a node that doesn't.
     let subject = apart.isEmpty ? "some nodes" : "clients" + place(apart)
     let missed =
-      apart.isEmpty ? finding.hosts.filter(all.contains) : apart.flatMap(unreachable).uniqued
+      apart.isEmpty ? finding.hosts.filter(leaders.contains) : apart.flatMap(unreachable).uniqued
     guard !missed.isEmpty else { return nil }
     // Each side misses the other side's leaders, so a list would have them all.
     let object =
@@ -96,11 +100,20 @@ extension CauseText {
     return Mechanism([lack + " across the partition", lack], describing: partitions)
   }
 
-  private var restart: Mechanism? {
-    let crash = faults.last {
-      $0.action.isCrash && $0.endedAt.map { $0 >= scene.diagnosis.start } == true
-    }
-    return crash.map { ["\($0.host!) had only just restarted"] }
+  /// The node among the faults that has restarted during the diagnosed requests.
+  private var restarted: String? {
+    faults.last { $0.action.isCrash && $0.endedAt.map { $0 >= scene.diagnosis.start } == true }?
+      .host
+  }
+
+  /// Explains a failover that could begin only with a restart.
+  private var lateMajority: Mechanism? {
+    guard let restarted, scene.leaders.groupLeaders == [nil],
+      settings.replication.failsOverByItself,
+      !scene.crashesOfMajority(of: scene.rules, among: faults).isEmpty,
+      scene.crashesOfMajority(of: scene.rules, among: faults.filter(\.isActive)).isEmpty
+    else { return nil }
+    return ["no majority could vote until \(restarted) restarted"]
   }
 
   private func takeover(in groups: [Int]) -> Mechanism? {
@@ -114,7 +127,8 @@ extension CauseText {
       }), simulation.host(old.host).state != .killed,
       last.from - old.servedUntil! < .milliseconds(500)
     {
-      return ["the handover from \(scene.name(old.host)) to \(name) at \(time)"]
+      // Requests that ran into a fault were not waiting for it either.
+      return faults.isEmpty ? ["\(scene.name(old.host)) handed over to \(name) at \(time)"] : nil
     }
     let previous = simulation.leaderships.last { $0.group == last.group && $0.from < last.from }
     if previous?.host == last.host, scene.leaders.groups == 1 {

@@ -35,7 +35,10 @@ extension CauseText {
       let left = counted(scene.replicationFactor, "node")
       return ["a quorum needs \(needed), but the ring has only \(left)", "too few nodes are left"]
     }
-    if let key = blockedHotKey { return ["the hot key \(key) has no quorum"] }
+    if let key = blockedHotKey {
+      let whose = scene.diagnosis.onlyAffected.map { $0 == .write ? "write " : "read " } ?? ""
+      return ["the hot key \(key) has no \(whose)quorum"]
+    }
     if !partitions.isEmpty, let reach = isolatedCoordinators ?? reach {
       return Mechanism(reach, describing: partitions)
     }
@@ -48,6 +51,14 @@ extension CauseText {
       return Mechanism(
         ["\(lack) neither \(primary) nor a majority", "\(lack) no majority"], describing: partitions
       )
+    }
+    if settings.storage.engine == .primaryReplica, scene.leaders.groups > 1,
+      !partitions.isEmpty, partitions.count == faults.count
+    {
+      let lack = "for some keys, clients\(place(locations)) reach"
+      return Mechanism(
+        ["\(lack) neither a working \(settings.leaderWord) nor a majority", "\(lack) no majority"],
+        describing: partitions)
     }
     let isVoterGray = !grayFailures.isEmpty && settings.storage.engine != .leaderless
     return Mechanism(
@@ -123,7 +134,14 @@ extension CauseText {
     let quorum = "\(needed) of \(counted(replicas, "replica"))"
     let shares = locations.map { scene.usable[$0] }
     guard !shares.contains(1) else {
-      return ["some coordinators can't reach \(quorum)", "some nodes reach too few replicas"]
+      let running = scene.nodes.filter { $0.state == .up }.map(\.id)
+      let lacking = running.filter { node in
+        running.count { simulation.reachable(node, $0) } < needed
+      }
+      let named =
+        "clients also send requests through \(names(lacking)), which can't reach \(quorum)"
+      return (lacking.isEmpty ? [] : [named, "\(names(lacking)) can't reach \(quorum)"])
+        + ["some coordinators can't reach \(quorum)", "some coordinators lack a quorum"]
     }
     let voters = scene.rules.votingMembers
     let isEvenSplit =
@@ -140,6 +158,11 @@ extension CauseText {
     }
     let names = simulation.shortLocationNames
     let percents = shares.map { NumberFormat.percent($0) }
+    if let none = shares.firstIndex(of: 0) {
+      let start = "\(FaultText.subject(location: names[none])) has no quorum"
+      let other = "\(names[1 - none]) only for \(percents[1 - none]) of keys"
+      return ["\(start) (\(quorum)), and \(other)", "\(start), \(other)", brief]
+    }
     let keys = "for \(percents[0]) of keys, \(names[1]) for \(percents[1])"
     let first = FaultText.subject(location: names[0])
     return ["\(first) reaches \(quorum) \(keys)", "\(first) has a quorum \(keys)", brief]

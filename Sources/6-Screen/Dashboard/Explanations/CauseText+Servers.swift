@@ -106,6 +106,11 @@ extension CauseText {
     guard faults.isEmpty || faults.contains(where: { $0.action.degradation == nil }) else {
       return ["clients\(place) had marked \(hosts) as down"]
     }
+    if !partitions.isEmpty, place.isEmpty {
+      return Mechanism(
+        ["clients are partitioned from every working node", "clients reach no node"],
+        describing: partitions)
+    }
     guard !settings.client.remoteFailover, !place.isEmpty else {
       return ["clients\(place) can't reach any working node", "clients\(place) reach no node"]
     }

@@ -50,7 +50,9 @@ struct CauseText {
       let short =
         clause.hasSuffix("the partition")
         ? "\(clause); also \(FaultText.brief(others))" : "\(clause) (\(brief))"
-      return [reason + link + clause, short] + (isInHeadline ? [clause] : [])
+      // A write is lost at one moment, so it doesn't matter how long the faults lasted.
+      let long = finding.kind == .lostWrite ? [] : [reason + link + clause]
+      return long + [short] + (isInHeadline ? [clause] : [])
     }
   }
 

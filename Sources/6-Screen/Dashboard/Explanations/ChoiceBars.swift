@@ -106,7 +106,10 @@ struct ChoiceBars {
       } else if let omitted,
         let planned = simulation.plannedAction(preventedBy: omitted.action, at: omitted.at)
       {
-        name = "With the \(planned.action.verb) at " + NumberFormat.clock(wholeSeconds: planned.at)
+        let fault =
+          planned.action.degradation.map { "\(omitted.host!) \($0)" } ?? "the "
+          + planned.action.verb
+        name = "With \(fault) at " + NumberFormat.clock(wholeSeconds: planned.at)
       } else if let omitted, let earlier = simulation.load(replacedBy: omitted),
         earlier.at + earlier.action.loadLength > scene.diagnosis.start
       {

@@ -65,7 +65,12 @@ enum CostWording {
     func phrases(_ change: Change) -> [Phrase] {
       pairs.filter { $0.change == change }.map(\.phrase)
     }
-    var parts = phrases(.large) + phrases(.small)
+    // The first pair is of the gravest harm. A narrow row has room for one more, which is the largest.
+    let large = pairs.filter { $0.change == .large }
+    var parts =
+      (large.prefix(1) + large.dropFirst().sorted { abs($0.difference) > abs($1.difference) }).map(
+        \.phrase)
+      + phrases(.small)
     let gains = pairs.filter { $0.isGain && $0.change != .unclear }.map(\.phrase)
     if let relief, let gain = gains.first {
       parts = parts.filter { !gains.contains($0) } + [gain, Phrase(relief)] + gains.dropFirst()
@@ -79,7 +84,9 @@ enum CostWording {
       simulation.plannedTime(of: $0) != nil
     }
     let lost = isEarly ? nil : cost.lostWrites
-    if areServed, let change = cost.latency { parts.append(phrase(change)) }
+    if areServed || areComparable && parts.isEmpty, let change = cost.latency {
+      parts.append(phrase(change))
+    }
     parts += phrases(.unclear)
     let stale = pairs.filter { $0.kind == .stale }.map(\.phrase)
     if isNoisy, let index = parts.firstIndex(where: { !stale.contains($0) }) {
@@ -161,7 +168,8 @@ enum CostWording {
     let kind: Harm.Kind
     let phrase: Phrase
     let change: Change
-    let isGain: Bool
+    let difference: Double
+    var isGain: Bool { difference < 0 }
   }
 
   /// The pairs for a harm that is frequent in either run, or that the action clearly changes.
@@ -192,7 +200,7 @@ enum CostWording {
       return Pair(
         kind: kind, phrase: phrase + .soft(note),
         change: !isChanged ? .unclear : abs(after.share - before) < 0.05 ? .small : .large,
-        isGain: after.share < before
+        difference: after.share - before
       )
     }
   }

@@ -41,7 +41,8 @@ extension FaultText {
     let hosts = states.map(\.host).uniqued.sorted { ($0.count, $0) < ($1.count, $1) }
     let groups = hosts.map(state).uniqued.map { word in
       let alike = hosts.filter { state(of: $0) == word }
-      return (alike.count <= 2 ? alike.listed : counted(alike.count, "server")) + " " + word
+      let subject = alike.count <= 2 ? alike.listed : counted(alike.count, "server")
+      return subject + " " + (alike.count > 1 ? word.replacing("was ", with: "were ") : word)
     }
     let separator = groups.contains { $0.contains(" and ") } ? "; " : ", "
     let all = (others.uniqued + groups).joined(separator: separator)

@@ -48,10 +48,11 @@ extension FindingText {
     let before = all.map(\.at).min().flatMap(scene.diagnosis(before:))
     let isNew = !finding.kind.isStale && before?.count(of: finding) == 0
     let isProven = finding.kind.isStale && blamed.contains { present.isDecisive($0, for: finding) }
+    let some = "Some are due to \(own.listed)."
     if finding.needsNoFault, !isNew, !isProven,
       2 * all.map(finding.count(dueTo:)).reduce(0, +) < finding.count
     {
-      return "Some are due to \(own.listed)."
+      return some
     }
     let others =
       names(of: current.map(scene.faults(worsening:)) ?? []).filter { !own.contains($0) }
@@ -60,7 +61,7 @@ extension FindingText {
     let worse =
       others.isEmpty
       ? standIns(for: all, behind: finding)
-      : " \(isNeeded ? "Harmless without" : "Made worse by") \(others.listed)."
+      : " \(isNeeded ? "Harmful only after" : "Made worse by") \(others.listed)."
     // These were sent too early to have been in flight at the first fault.
     let first = all.map(\.at).min()!
     let earlier =
@@ -70,11 +71,23 @@ extension FindingText {
       50 * earlier >= finding.count
       ? " \(NumberFormat.count(earlier)) are from before \(NumberFormat.clock(wholeSeconds: first))."
       : ""
-    let label =
-      finding.kind != .lostWrite && 50 * unexplained >= finding.count
-      ? "Main fault" : "Fault"
+    let isPart = finding.kind != .lostWrite && 50 * unexplained >= finding.count
+    if isPart, !finding.needsNoFault, 2 * unexplained > finding.count { return some }
+    let label = isPart ? "Main fault" : "Fault"
     return "\(plural(own.count, label, label + "s")): \(own.joined(separator: "; "))." + prelude
-      + worse
+      + worse + (current == nil ? trigger(of: finding, besides: all) : "")
+  }
+
+  /// Names a later fault with which a cause began, since the what-if runs test only present causes.
+  /// Under a partition, requests can lack a quorum only once a node dies too. Empty if there is none.
+  private func trigger(of finding: Diagnosis.Finding, besides known: [FaultTimeline]) -> String {
+    let margin = SimDuration.seconds(2)
+    let trigger = simulation.faults.first { fault in
+      !known.contains { $0.number == fault.number || fault.at - $0.at < margin }
+        && count(of: finding, before: fault.at - Outcomes.stallAfter) == 0
+        && count(of: finding, before: fault.at + margin + margin) >= WhatIfRuns.fewestRequests
+    }
+    return trigger.map { " They began with \(name(of: $0))." } ?? ""
   }
 
   /// Says that other faults set off the same overload in the run without this one. Empty if they don't.
@@ -96,8 +109,13 @@ extension FindingText {
   /// Names a change of settings before which no replica served a stale read. Empty if there is none.
   func setting(behind finding: Diagnosis.Finding) -> String {
     guard finding.kind == .replica, !hidesCause else { return "" }
+    let spreading = scene.counterfactuals.costs.filter(\.spreadsReads).map(\.at)
     let changes = simulation.pastActions.filter {
-      $0.action.isSetting && $0.at > diagnosis.start && count(of: finding, before: $0.at) == 0
+      ($0.action.isSetting || spreading.contains($0.at)) && $0.at > diagnosis.start
+        && count(of: finding, before: $0.at) == 0
+    }
+    if let last = changes.last, !last.action.isSetting {
+      return "All came after '\(last.action.label(simulation))' sent reads to replicas."
     }
     let labels = changes.filter { $0.at == changes.last?.at }.map { $0.action.label(simulation) }
     return labels.isEmpty ? "" : "All came after the change to \(labels.joined(separator: " "))."
@@ -162,7 +180,12 @@ extension FindingText {
         || finding.kind.isStale && finding.count(dueTo: $0) > 0 && scene.hasDoubledStaleReads($0)
     }
     let names = names(of: risen)
-    guard !names.isEmpty else { return "" }
+    guard !names.isEmpty else {
+      let returned = faults.last { finding.kind == .replica && scene.staleShare(after: $0) != nil }
+      return returned.map {
+        "Rose when \($0.host!) came back at \(NumberFormat.clock(wholeSeconds: $0.endedAt!))."
+      } ?? ""
+    }
     let loads = self.names(of: self.loads(during: finding)).filter { !names.contains($0) }
     let base = loads.isEmpty ? "" : ", on top of " + loads.listed
     return "Rose during: \(names.joined(separator: "; "))\(base)."

@@ -76,7 +76,7 @@ struct Headline {
         harm.kind != .failed || isOneKind
         ? harm.countedSubject : NumberFormat.percent(outcomes.share(\.failed))
       let time = NumberFormat.clock(wholeSeconds: change)
-      let past = "Before \(time), \(share) \(verbs[harm.kind] ?? "failed or waited")."
+      let past = "Just before \(time), \(share) \(verbs[harm.kind] ?? "failed or waited")."
       return [Phrase("Measuring. " + past), "Measuring."]
     }
     if let trend { return trend }
@@ -120,7 +120,8 @@ struct Headline {
     }
     if scene.lesson == nil, harms.map(\.kind) == [.stale], scene.situation.isRepaired,
       diagnosis.mainStaleReads.first?.kind == .replica,
-      simulation.lastEndedFault?.recovered ?? .zero > diagnosis.start
+      simulation.lastEndedFault?.recovered ?? .zero > diagnosis.start,
+      !scene.promises.database.freshReads.hazards.contains(.replicaReads)
     {
       return [Phrase(harms[0].countedSubject + " were stale", kind.style) + "."]
     }

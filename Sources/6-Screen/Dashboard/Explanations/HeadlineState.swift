@@ -67,9 +67,11 @@ struct HeadlineState {
   }
 
   private var activeFaults: [String] {
-    // A deposed primary that no client reaches does no harm.
+    // A deposed primary that no client reaches does no harm, and one whose successor isn't ready
+    // has no rival.
     let isSplitBrain =
       scene.settings.storage.engine == .primaryReplica
+      && !scene.leaders.groupLeaders.allSatisfy { $0 == nil }
       && scene.leaders.nodes(claims: true).contains { simulation.host($0).servedPerSecond > 0 }
     let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
     let others = faults.filter { !$0.action.isPartition }
@@ -141,7 +143,8 @@ struct HeadlineState {
     if !isHealthy, !scene.isMeasuring, scene.lesson == nil, !endedCauses.isEmpty {
       return naming(endedCauses)
     }
-    let state = isHealthy && !scene.hasLostWork ? "Healthy" : "No faults"
+    let isElecting = scene.leaders.groupsWithKeys.contains { scene.leaders.groupLeaders[$0] == nil }
+    let state = isHealthy && !isElecting && !scene.hasLostWork ? "Healthy" : "No faults"
     guard scene.state.focus == .path || !isHealthy, scene.marksBottleneck,
       let bottleneck = scene.bottleneck
     else { return [state] }

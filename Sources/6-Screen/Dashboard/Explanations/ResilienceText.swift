@@ -65,9 +65,15 @@ struct ResilienceText {
       }
       let isReached = simulation.clientHosts.contains { simulation.reachable($0, id) }
       if case .fault = fault.action, host.state == .up, !host.gray, isReached {
-        return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault, on: host)
+        return fault.action.degradation == .slow ? slowness(of: host) : linkFault(fault, on: host)
       }
       if host.kind == .storage { return redundancy(fault) }
+      let hasPeer = simulation.otherServers.map(simulation.host).contains {
+        $0.kind == .cache && $0.location == host.location && $0.state == .up
+      }
+      if host.kind == .cache, !hasPeer {
+        return ["With no cache, reads go to the database.", "Reads go to the database."]
+      }
       guard host.kind == .cache || host.kind == .web, fault.trafficMoved != nil else { return [] }
       let avoided = scene.disruptions.filter { $0.trafficMoved != nil }
         .compactMap { $0.host.flatMap(simulation.hostID) }.uniqued.sorted().map(simulation.host)

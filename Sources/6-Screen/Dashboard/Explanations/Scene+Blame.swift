@@ -7,7 +7,8 @@ extension Scene {
   /// A request records only one fault. If it runs into the dead primary n1, it knows nothing of the dead
   /// voter n2 that prevents the failover. So the faults that the what-if runs need count too.
   func faults(behind finding: Diagnosis.Finding) -> [FaultTimeline] {
-    guard !isInherent(finding) else { return [] }
+    let isTooRareToTest = finding.kind == .overloaded && finding.count < WhatIfRuns.fewestRequests
+    guard !isInherent(finding), !isTooRareToTest else { return [] }
     let crashes = disruptions.filter { $0.action.isCrash && $0.at < diagnosis.end }
     // Once most voters are dead, no other fault matters to a quorum.
     if finding.kind == .noQuorum, !leaders.groupsWithKeys.isEmpty {
@@ -43,7 +44,7 @@ extension Scene {
         blocking + decisive(crashes, for: finding) + needed.filter(hasMovedLeader) + essential
       case .overloaded where isDatabaseDown: blockingFaults.filter { $0.at < diagnosis.end }
       case .overloaded where !finding.isHotKey, .replica: needed
-      case .lostWrite: needed.filter(\.action.isPartition)
+      case .lostWrite: needed.filter { $0.action.isPartition || $0.action.stopsHost }
       default: []
       }
     let all = (recorded + accomplices).map(successor).uniqued(by: \.number)

@@ -8,8 +8,23 @@ extension Scene {
   }
 
   func hasDoubledStaleReads(_ fault: FaultTimeline) -> Bool {
-    guard let cost = cost(of: fault), let share = cost.actual.staleShare else { return false }
-    return share > max(0.01, 2 * (cost.baseline.staleShare ?? 0))
+    cost(of: fault)?.doublesStaleReads == true
+  }
+
+  /// The stale share in the first seconds after a stopped node came back, if it has clearly doubled. The
+  /// fault's own cost ends too early to show that the node serves reads before it has caught up.
+  func staleShare(after fault: FaultTimeline) -> Double? {
+    guard fault.action.stopsHost, let end = fault.endedAt else { return nil }
+    let (record, span) = (simulation.metrics.outcomes, SimDuration.seconds(5))
+    let next = simulation.pastActions.first { $0.at > end }?.at ?? now - Outcomes.stallAfter
+    guard next - end >= .seconds(1) else { return nil }
+    let before = record.outcomes(in: OutcomeRecord.slices(from: max(fault.at, end - span), to: end))
+    let after = record.outcomes(in: OutcomeRecord.slices(from: end, to: min(next, end + span)))
+    guard let earlier = before.staleShare, let share = after.staleShare,
+      share > max(0.01, 2 * earlier), after.differs(from: before, in: \.stale)
+    else { return nil }
+    // If the reads failed before, the comparison says nothing.
+    return before[.read].share(\.unserved) < 0.3 ? share : nil
   }
 
   func hasAddedManyFailures(_ fault: FaultTimeline) -> Bool {
@@ -43,6 +58,10 @@ extension Scene {
     return isLull
       || simulation.isNoisy(in: cost.period, besides: simulation.faults.filter { $0.at >= cost.at })
   }
+}
+
+extension ActionCost {
+  var doublesStaleReads: Bool { actual.staleShare ?? 0 > max(0.01, 2 * (baseline.staleShare ?? 0)) }
 }
 
 extension Simulation {

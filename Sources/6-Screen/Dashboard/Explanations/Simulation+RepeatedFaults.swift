@@ -77,7 +77,8 @@ extension Simulation {
     let host = action.removedNode ?? (action.isCrash ? action.host : nil)
     return configuration.actions.first { planned in
       host != nil && planned.action.host == host && planned.action != action
-        && planned.action.stopsHost && time <= planned.at && planned.at <= now
+        && (planned.action.stopsHost || planned.action.degradation != nil) && time <= planned.at
+        && planned.at <= now
         && refusedActions.contains { $0.action == planned.action.text }
     }
   }

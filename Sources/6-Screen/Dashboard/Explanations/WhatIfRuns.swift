@@ -266,7 +266,9 @@ struct WhatIfRuns {
     if faults.count == 1,
       let planned = simulation.plannedAction(preventedBy: faults[0].action, at: faults[0].at)
     {
-      return "\(faults[0].action.verb) or \(planned.action.shortLabel)"
+      // The run lacks a planned crash too, but it has a planned degradation.
+      return planned.action.degradation.map { "\(name) (then \($0))" }
+        ?? "\(faults[0].action.verb) or \(planned.action.shortLabel)"
     }
     let hadEnded = !faults.isEmpty && faults.allSatisfy { $0.endedAt ?? scene.now < diagnosis.end }
     return hadEnded ? name + " (ended)" : name

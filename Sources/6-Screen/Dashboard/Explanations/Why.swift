@@ -33,17 +33,20 @@ struct Why {
   /// What newer requests or the what-if runs add to the main cause, in wordings from long to short.
   var remark: [Phrase] {
     guard !scene.isMeasuring, let main = groups.first?[0] else { return [] }
-    if let newest = newestFailure, !diagnosis.mainFailures.contains(where: newest.hasSameCause) {
-      return [since(newest)]
-    }
-    // Panel 2 already shows this, but the diagnosed requests are older.
-    if scene.lesson == nil, scene.leaders.groups == 1, let primary = simulation.leaderships.last,
-      primary.until == nil, let time = primary.fencedAt, time >= diagnosis.end
-    {
-      return [Phrase("Since then, \(scene.name(primary.host)) has been fenced.")]
-    }
+    if let news { return [news] }
     let quotes = WhatIfRuns(scene)?.remark(on: main) ?? []
     return (quotes.isEmpty ? ResilienceText(scene).remoteClients ?? [] : quotes).map { Phrase($0) }
+  }
+
+  /// What the other panels already show, but the diagnosed requests are too old for.
+  private var news: Phrase? {
+    if let newest = newestFailure, !diagnosis.mainFailures.contains(where: newest.hasSameCause) {
+      return since(newest)
+    }
+    guard scene.lesson == nil, scene.leaders.groups == 1, let primary = simulation.leaderships.last,
+      primary.until == nil, let time = primary.fencedAt, time >= diagnosis.end
+    else { return nil }
+    return Phrase("Since then, \(scene.name(primary.host)) has been fenced.")
   }
 
   private func since(_ newest: Diagnosis.Finding) -> Phrase {
@@ -118,7 +121,7 @@ struct Why {
     // Panel 1 also shows stale reads that are too rare for the headline.
     if backlog == nil, lostWrites == nil, !diagnosis.isSlow, diagnosis.staleShare >= 0.015,
       let rare = diagnosis.staleReads.first,
-      scene.disruptions.contains(where: scene.hasDoubledStaleReads)
+      !scene.disruptions.isEmpty, scene.counterfactuals.costs.contains(where: \.doublesStaleReads)
     {
       return [line([rare], width: width)]
     }
@@ -130,14 +133,13 @@ struct Why {
   private func beforeTheChange(width: Int, rows: Int) -> [Phrase] {
     let (failures, stale) = (scene.failuresBeforeTheChange, diagnosis.mainStaleReads)
     let causes = groups.first?[0].kind.isStale == true ? stale + failures : failures + stale
-    guard !scene.disruptions.isEmpty, !causes.isEmpty, let change = scene.unmeasuredChange else {
-      return []
-    }
+    guard !causes.isEmpty, let change = scene.unmeasuredChange else { return [] }
     // No row shows the end of a load, but a fault that began at that moment matters more.
     let load = simulation.faults.last {
       $0.action.record?.group == .load && simulation.continuation(of: $0).endedAt == change
         && scene.disruptions.last?.at != change
     }
+    guard !scene.disruptions.isEmpty || load != nil else { return [] }
     let event = load.map { $0.action.definiteNoun(simulation) + " ended at " } ?? ""
     let start = Phrase("Before \(event)\(NumberFormat.clock(wholeSeconds: change)): ")
     func list(_ causes: some Sequence<Diagnosis.Finding>, namesFaults: Bool = true) -> Phrase {
@@ -180,7 +182,7 @@ struct Why {
     let rest = open > 0 ? ", and \(NumberFormat.count(open)) more are unfinished" : ""
     let count = Phrase.strong(
       "\(failed) of the last \(counted(total, "query", "queries")) failed" + rest)
-    return [count + (isBrief || open > 0 ? "." : ": each needs all of its reads.")]
+    return [count + (isBrief || open > 0 ? "." : ": one failed read fails a query.")]
   }
 
   /// Returns one line that explains the first cause in detail and only names the other causes.
@@ -215,9 +217,14 @@ struct Why {
       remark.map { wording + " " + $0 }
     }
     // What the run would have anyway matters more than the details of a cause that no heal would end.
+    // So does a newer state.
+    let isNews = news.map(remark.contains) == true
     let bare =
-      text.faults.isEmpty && !first.kind.isLackOfReplicas
-      ? remark.map { title + "." + endings.last! + " " + $0 } : []
+      isNews || text.faults.isEmpty && !first.kind.isLackOfReplicas
+      ? (sentences(isNews ? text.faultsOnly : []) + [title + "." + endings.last!]).flatMap {
+        wording in
+        remark.map { wording + " " + $0 }
+      } : []
     let titles = findings.map { $0.title(simulation) }.joined(separator: ", ")
     // One cause that is explained says more than two that are only named, but each harm needs one.
     let more: Phrase = " More: " + .key("w")

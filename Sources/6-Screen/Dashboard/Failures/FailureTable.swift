@@ -93,8 +93,12 @@ struct FailureTable {
     canvas.phrase(ends.title + Self.gap - 1, 0, .soft(" clients get "))
     canvas.phraseRight(ends.lost + 1, 0, .soft(" writes lost "))
     let (lines, height) = (lines, canvas.height - 1)
-    let first = Scroll.offset(
+    let offset = Scroll.offset(
       0, selected: lines.lastIndex { $0.row == chosen }, rows: height, count: lines.count)
+    // The rest of a row means nothing without its first line.
+    let first =
+      lines.indices.dropFirst(offset).first { lines[$0].line == 0 || lines[$0].row == chosen }
+      ?? offset
     for (offset, (index, line)) in lines.dropFirst(first).prefix(max(0, height)).enumerated() {
       let (row, y, isChosen) = (rows[index], offset + 1, index == chosen)
       let (cells, background) = (cells(row), isChosen ? Role.chip : .page)

@@ -57,28 +57,34 @@ enum CostPanel: Panel {
         .count { $0 }
       let isTight = others >= (canvas.width < 100 ? 1 : 2)
       let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
-      let hidden = rows.count - shown.count
-      let amount = rows.count < limit ? "+\(hidden)" : "more"
-      // The faults that are in effect or have done harm matter more than the number of rows.
-      let unseen = rows.filter { row in !shown.contains { $0.at == row.at && $0.short == row.short }
-      }
-      let active = unseen.filter { $0.relevance >= .inEffect || hidden == 1 }
-      let harmful = unseen.filter { $0.relevance == .explainsPast && !$0.isRepair }
-      let missed = (active.isEmpty && scene.simulation.loss.writes == 0 ? harmful : active).map {
-        row in
-        let isRepeated = shown.contains { $0.short == row.short }
-        return row.short + (isRepeated ? " at " + NumberFormat.clock(wholeSeconds: row.at) : "")
-      }.uniqued
-      let rest = hidden > missed.count ? ", \(hidden - missed.count) more" : ""
-      let list =
-        (1...2).contains(missed.count) ? "hidden: " + missed.joined(separator: ", ") + rest : nil
-      let wordings =
-        hidden > 0 && !shown.isEmpty ? [list, amount + " hidden"].compactMap { $0 } : []
       let notes = [lead, hasPair ? legend : ""]
       drawTitle(
-        title, hidden: wordings.map(Phrase.soft),
+        title, hidden: hiddenRows(of: rows, besides: shown, isAll: rows.count < limit, scene),
         notes: (planned.next.isEmpty ? notes : notes.reversed()) + [undo], scene, &canvas)
     }
+  }
+
+  /// Names or else counts the rows that have no room, in wordings from long to short.
+  ///
+  /// - Parameter isAll: Whether the run has no older actions than `rows`.
+  private static func hiddenRows(
+    of rows: [ActionRows.Row], besides shown: [ActionRows.Row], isAll: Bool, _ scene: Scene
+  ) -> [Phrase] {
+    let hidden = rows.count - shown.count
+    guard hidden > 0, !shown.isEmpty else { return [] }
+    let count = Phrase.soft((isAll ? "+\(hidden)" : "more") + " hidden")
+    // The faults that are in effect or have done harm matter more than the number of rows.
+    let unseen = rows.filter { row in !shown.contains { $0.at == row.at && $0.short == row.short } }
+    let active = unseen.filter { $0.relevance >= .inEffect || hidden == 1 }
+    let harmful = unseen.filter { $0.relevance == .explainsPast && !$0.isRepair }
+    let names = (active.isEmpty && scene.simulation.loss.writes == 0 ? harmful : active).map {
+      row in
+      let isRepeated = shown.contains { $0.short == row.short }
+      return row.short + (isRepeated ? " at " + NumberFormat.clock(wholeSeconds: row.at) : "")
+    }.uniqued
+    guard (1...2).contains(names.count) else { return [count] }
+    let rest = hidden > names.count ? ["\(hidden - names.count) more"] : []
+    return [.soft("hidden: " + (names + rest).joined(separator: ", ")), count]
   }
 
   /// Whether the bars leave no room for an action that matters or for a cause. The rows have each
@@ -152,9 +158,7 @@ enum CostPanel: Panel {
   ) -> [ActionRows.Row] {
     let height = canvas.height - (hasMessage ? 2 : 1)
     // A slow request is as fresh as a quick one, so the two bars would be alike.
-    let areAlike =
-      scene.diagnosis.measures == [.slow] && scene.choice?.key == nil
-      && scene.choice?.isAlternativeIdentical == true
+    let areAlike = scene.diagnosis.measures == [.slow] && scene.choice?.key == nil
     let bars = canvas.height >= 5 && !isCrowded && !areAlike ? scene.choice : nil
     let isTight = height - (bars?.height ?? 0) < 2
     let needsWhy =

@@ -66,9 +66,10 @@ struct QuorumControls {
   }
 
   private func meanings(_ field: QuorumField) -> [String] {
-    switch field {
-    case .n where scene.present < storage.n:
-      ["replicas, but only ", "only "].map { $0 + counted(scene.present, "node") }
+    let staying = scene.nodes.count { $0.state != .left && $0.ringRole != .leaving }
+    return switch field {
+    case .n where staying < storage.n:
+      ["replicas, but only ", "only "].map { $0 + counted(staying, "node") }
     case .n: ["replicas per key", "replicas"]
     case .r: ["must answer a read", "to read"]
     case .w: ["must acknowledge a write", "must ack a write", "to write"]

@@ -212,9 +212,14 @@ struct RingCaption {
       default: scene.leaders.word
       }
     let adjective = need.hasSuffix("quorum") ? "" : "reachable "
+    // Without the name of a side, the share would seem to be that of the whole cluster.
+    let isQualified = !adjective.isEmpty && sides.count == 1
+    // A circle is narrowest at the top.
+    let plain = need.contains(" ") ? ["keys with a", need + ":"] : ["keys with", "a \(need):"]
     var caption = RingCaption(
-      [.soft("keys with a"), .soft(need + ":")] + sides,
+      (isQualified ? ["keys with", "a reachable", need + ":"] : plain).map(Phrase.soft) + sides,
       [.strong("Keys with a \(adjective)\(need):"), sides.joined(", ") + "."])
+    if isQualified { caption.briefLines = plain.map(Phrase.soft) + sides }
     if need.contains(" ") {
       caption.briefLines =
         (need + ":").split(separator: " ").map { .soft(String($0)) } + sides.prefix(2)
