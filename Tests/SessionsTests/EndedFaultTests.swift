@@ -173,4 +173,11 @@ import Testing
     screen.expect("+7 Down K +9 Down K +7", says: ["avoids planned gray n2"])
     screen.expect("w", says: ["without kill n2 (then gray)"])
   }
+
+  /// The third replica is across the partition, but a read needs only one, and asks the two others.
+  @Test func timeoutsAfterPacketLoss_areNotPutDownToASpareReplica() throws {
+    var screen = try ScriptedScreen(builtIn: "global-write")
+    let text = screen.whyText(after: "+6 P Enter +5 L +2 u +9")
+    #expect(text.contains("Packet loss") && !text.contains("Server unreachable"), "\(text)")
+  }
 }

@@ -174,4 +174,10 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "cache-loss")
     screen.expect("+10 B +7 D +3", says: ["Before 00:20: Database overloaded (burst)."])
   }
+
+  @Test func overloadDuringAPartition_namesItsBurst() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.whyText(after: "+11 P Enter +4 B +4 U +3")
+    #expect(text.contains("Rose during: burst x5"), "\(text)")
+  }
 }

@@ -176,7 +176,8 @@ extension FindingText {
     // An earlier fault's stale reads can hide a rise that panel 6 has measured.
     let risen = faults.filter {
       (diagnosis.hasRisen(finding, during: $0) || $0.action.isHotKey && finding.isMostly(.hotKey))
-        && !scene.isFree($0, of: finding.kind)
+        // A burst can turn other failures into an overload without adding to their share.
+        && (!scene.isFree($0, of: finding.kind) || $0.action.isBurst && finding.kind == .overloaded)
         || finding.kind.isStale && finding.count(dueTo: $0) > 0 && scene.hasDoubledStaleReads($0)
     }
     let names = names(of: risen)

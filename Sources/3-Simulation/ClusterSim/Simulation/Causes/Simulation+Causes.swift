@@ -195,12 +195,10 @@ extension Simulation.State {
       replicas.compactMap { obstacle(from: coordinator, to: $0, inquiry) }.filter(\.isBlocking))
   }
 
-  /// Finds recent packet loss on a link that the request needed. TCP backs off after each lost
-  /// message, so a connection can stay stalled for seconds after the loss has ended.
+  /// Finds recent packet loss on a link that the request needed.
   private mutating func retransmissionCause(
     of operation: Operation, through reporter: NodeID? = nil
   ) -> Cause? {
-    guard world.settings.network.transport == .tcp else { return nil }
     let client = world.clients[Int(operation.location)].host
     // The route of a request ends at its cache, which asks a coordinator of its own.
     let coordinator = operation.coordinator == .max ? nil : NodeID(operation.coordinator)
@@ -208,8 +206,15 @@ extension Simulation.State {
       [NodeID(operation.server), reporter ?? coordinator].compactMap { $0 } + operation.route.hosts
       + groups.servers.replicaNodes(of: operation.key, world)
     let hosts = needed.filter { world.reachable(client, $0) && !wasDown($0, at: operation.invoked) }
+    return stalledLink(from: client, to: hosts)
+  }
+
+  /// Finds recent packet loss between the sender and one of the hosts. TCP backs off after each lost
+  /// message, so a connection can stay stalled for seconds after the loss has ended.
+  mutating func stalledLink(from sender: NodeID, to hosts: [NodeID]) -> Cause? {
+    guard world.settings.network.transport == .tcp else { return nil }
     for fault in faults(since: (world.now - Self.aftermath).nanoseconds) {
-      if let host = hosts.first(where: { fault.obstacle(from: client, to: $0) == .packetLoss }) {
+      if let host = hosts.first(where: { fault.obstacle(from: sender, to: $0) == .packetLoss }) {
         return Cause(.packetLoss, host: host, fault: fault.timeline.number)
       }
     }

@@ -108,6 +108,14 @@ extension Simulation.State {
     }
     if let host = inquiry.pick(queued) { return overload(of: host, inquiry) }
     if let delayed { return delayed }
+    // The coordinator doesn't wait for a replica that it has declared dead.
+    let table = world.members[coordinator.index]?.table
+    if !missing.isEmpty, missing.allSatisfy({ table?.isNotDead($0.host!) == false }),
+      let stall = stalledLink(
+        from: coordinator, to: replicas.filter { table?.isNotDead($0) == true })
+    {
+      return stall
+    }
     return inquiry.pick(missing) ?? (reason == nil ? nil : inquiry.pick(incoming))
   }
 
