@@ -56,4 +56,9 @@ import Testing
     screen.expect(
       "+12 K +6 Down K +2 Down K +3", says: ["sent 00:21-00:22"], not: ["48% of requests"])
   }
+
+  @Test func fewFailuresThatEndedWithTheHeal_areInThePast() throws {
+    var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
+    screen.expect("+11 Down K +3 S +7 U +2", says: ["of requests failed."], not: ["are failing"])
+  }
 }

@@ -326,4 +326,10 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "federation")
     screen.expect("+2 L +6 D +2", says: ["no leader", "No faults."], not: ["Healthy"])
   }
+
+  @Test func voterThatDiedAfterThePrimary_isNamedAfterTheHeal() throws {
+    var screen = try ScriptedScreen(builtIn: "failover-async")
+    let text = screen.whyText(after: "+6 H +6 Down K +8 u +7")
+    #expect(text.contains("primary. Faults: kill n1 until 00:20; kill n2"), "\(text)")
+  }
 }

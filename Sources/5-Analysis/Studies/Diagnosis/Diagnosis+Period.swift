@@ -80,8 +80,8 @@ extension Diagnosis {
       window.upperBound - last > Self.slicesPerSecond / 2
     else { return nil }
     let since = record.outcomes(in: last + 1..<window.upperBound).total
-    // Five failures among the first quarter of the requests are no chance either.
-    let isEarly = outcomes.failed >= 5 && 4 * since > 3 * outcomes.total
+    // Five failures among the first third of the requests are no chance either.
+    let isEarly = outcomes.failed >= 5 && 3 * since > 2 * outcomes.total
     return Double(since) * outcomes.share(\.failed) >= 10 || isEarly
       ? Self.start(of: last + 1) : nil
   }

@@ -217,10 +217,18 @@ extension FindingText {
   /// The crashes that left a single group no majority for a failover, even if they have ended.
   private func lostVoters(of finding: Diagnosis.Finding) -> [FaultTimeline] {
     guard finding.kind == .noLeader, scene.leaders.groups == 1,
-      scene.settings.replication.failsOverByItself, let time = finding.faults.first?.at
+      scene.settings.replication.failsOverByItself, let first = finding.faults.first
     else { return [] }
-    let active = simulation.faults.filter { $0.at <= time && $0.endedAt ?? scene.now > time }
-    return scene.crashesOfMajority(of: scene.rules, among: active)
+    // A voter can also die after the primary, while the failover is still to come.
+    let times = simulation.faults.map(\.at).filter {
+      $0 == first.at
+        || (first.at..<(first.endedAt ?? scene.now)).contains($0)
+          && 10 * count(of: finding, before: $0) < 9 * finding.count
+    }
+    return times.lazy.map { time in
+      let active = simulation.faults.filter { $0.at <= time && $0.endedAt ?? scene.now > time }
+      return scene.crashesOfMajority(of: scene.rules, among: active)
+    }.first { !$0.isEmpty } ?? []
   }
 
   /// The name that the what-if runs have for this fault too.
