@@ -48,7 +48,8 @@ import Testing
 
   @Test func loadThatHasJustEnded_isNamedBesideTheActiveFaults() throws {
     var screen = try ScriptedScreen(small: Catalog.find("cache-loss", folder: nil))
-    screen.expect("+4 B +8 K +3", says: ["Earlier burst, n1 down.", "Before burst x5 ended"])
+    screen.expect(
+      "+4 B +8 K +3", says: ["n1 is down and there was a traffic burst.", "Before burst x5 ended"])
   }
 
   /// Half of the gray node's requests have timed out, and the others are about to.
