@@ -381,7 +381,7 @@ import Testing
     var screen = try ScriptedScreen(product: "couchdb", nodes: "2")
     screen.expect(
       "+6 D +8 P Enter +7 S +3",
-      says: ["draining", "No healthy server: the network is partitioned, and clients"])
+      says: ["draining", "No healthy server: clients are partitioned from every working node."])
     screen.expect("w", says: ["Harmful only after removing n1."])
   }
 

@@ -208,7 +208,7 @@ import Testing
     let run = screen.simulation
     let without = try ExportedHistory(
       run.configuration, Array(run.actionLog.dropFirst()), until: .second(34))
-    let shown = try #require(table["without kill n2"], "\(table)").percents
+    let shown = try #require(table["without kill n2 (then slow)"], "\(table)").percents
     #expect(abs(shown[0] - without.percent("failed", of: "writes", in: 30..<32)) <= 1)
   }
 
