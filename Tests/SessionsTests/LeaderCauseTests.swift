@@ -95,6 +95,7 @@ import Testing
     var screen = try ScriptedScreen(small: Catalog.find("jepsen-mongodb", folder: nil))
     screen.expect(
       "+5 Down K +13", says: ["Since then, n1 has been fenced."], not: ["n1 was fenced"])
+    screen.expect("w", says: ["clients in b can't reach the primary"], not: ["n1 was fenced"])
   }
 
   @Test func packetLoss_thatLeavesGroupsWithoutAPrimary_saysSo() throws {
