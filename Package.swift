@@ -1,15 +1,18 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-/// `CLUSTERTOP_QUICK=1` makes a debug build optimize nothing. It compiles fastest and suits a
-/// debugger, but it simulates 10 to 28 times slower.
-let isQuickBuild = Context.environment["CLUSTERTOP_QUICK"] != nil
-
-/// `CLUSTERTOP_STRICT=1` makes warnings errors, as in `.ci/run`. A user's build must survive the new
-/// warnings of a newer compiler.
+/// `CLUSTERTOP_STRICT=1` is the developers' switch, which `.ci/run` sets. It makes warnings errors, and
+/// compiles the unoptimized modules file by file. A user's build must survive the new warnings of a
+/// newer compiler, and is never edited.
 let isStrict = Context.environment["CLUSTERTOP_STRICT"] != nil
 
 let warnings: [SwiftSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
+
+/// A release build compiles a whole module again after any edit. These flags limit that to the files
+/// that the edit affects. They make a clean build a little slower, and the compiler remarks for each
+/// module that it ignores `-num-threads`.
+let fileByFile =
+  isStrict ? ["-no-whole-module-optimization", "-incremental", "-enable-batch-mode"] : []
 
 /// Release builds are testable, because `RandomChecks` looks inside the simulation, and because
 /// `swift test -c release` would otherwise compile every module a second time.
@@ -19,21 +22,20 @@ let common: [SwiftSetting] =
 /// For the modules without a hot loop, whose code runs once, or words a sentence. They compile four
 /// to five times faster without optimization.
 let coldPath: [SwiftSetting] =
-  common + [.unsafeFlags(["-Onone", "-assert-config", "Release"], .when(configuration: .release))]
+  common + [
+    .unsafeFlags(
+      ["-Onone", "-assert-config", "Release"] + fileByFile, .when(configuration: .release))
+  ]
 
 /// For the loops over events, keys, lines and cells, which debug builds optimize too, with assertions on. The
 /// tests run hours of virtual time, which takes up to 28 times as long without optimization.
 let hotPath: [SwiftSetting] =
-  isQuickBuild
-  ? common
-  : common + [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+  common + [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
 
 /// Debug builds compile file by file, and can then specialize only another module's generics.
 /// Without these flags on `Containers`, the tests take five times as long.
 let generics: [SwiftSetting] =
-  isQuickBuild
-  ? common
-  : hotPath + [
+  hotPath + [
     .unsafeFlags(["-cross-module-optimization"]),
     .unsafeFlags(
       ["-disable-batch-mode", "-whole-module-optimization", "-num-threads", "2"],
@@ -41,7 +43,8 @@ let generics: [SwiftSetting] =
   ]
 
 /// Test code takes longer to optimize than to run, and is not part of the product.
-let tests: [SwiftSetting] = warnings + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+let tests: [SwiftSetting] =
+  warnings + [.unsafeFlags(["-Onone"] + fileByFile, .when(configuration: .release))]
 
 let cWarnings: [CSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
 
