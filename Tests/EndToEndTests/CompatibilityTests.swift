@@ -4,6 +4,7 @@ import Testing
 struct CompatibilityTests {
   private static let versions = [
     "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293", "ee93e32",
+    "64bf942",
   ]
 
   /// Runs lines of `bash` in the folder of a version's files.
@@ -48,6 +49,7 @@ struct CompatibilityTests {
       ("936e86a/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("42d6293/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("ee93e32/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("64bf942/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -78,7 +80,7 @@ struct CompatibilityTests {
       """)
     #expect(outcome.code == 0 && outcome.errors.isEmpty, "\(outcome)")
     // Only these configurations name no theme, so the last one that was chosen applies.
-    let isLight = ["f87d2ca", "936e86a", "42d6293", "ee93e32"].contains(version)
+    let isLight = ["f87d2ca", "936e86a", "42d6293", "ee93e32", "64bf942"].contains(version)
     let theme = isLight ? "Clustertop Light" : "Clustertop Dark"
     #expect(outcome.output.contains(theme), "\(outcome)")
     let progress = version == "844bc33" ? /\b2 of 10 steps done/ : /\b1 of \d+ steps done/
@@ -216,8 +218,8 @@ struct CompatibilityTests {
     #expect(outcome.code == 0 && outcome.output.contains("orders are linearizable"), "\(outcome)")
   }
 
-  @Test func failingOrder_ofFormat7_stillFails() {
-    let outcome = Self.shell("ee93e32", "\"$CT\" run scenarios/failing-order.yaml")
+  @Test(arguments: ["ee93e32", "64bf942"]) func failingOrder_stillFails(version: String) {
+    let outcome = Self.shell(version, "\"$CT\" run scenarios/failing-order.yaml")
     #expect(outcome.output.contains("Linearizable: no"), "\(outcome)")
   }
 
@@ -238,23 +240,63 @@ struct CompatibilityTests {
   }
 
   /// The stored paths are those of another machine, so the lessons count as moved.
-  @Test func progress_ofFormat7_isWhole() {
+  @Test(arguments: [
+    ("ee93e32", "three-slots", " min, done\n"), ("64bf942", "a-million-people", " steps done\n"),
+  ])
+  func progress_ofACourse_isWhole(version: String, lesson: String, progress: String) {
     let outcome = Self.shell(
-      "ee93e32",
+      version,
       """
       mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
       "$CT" lessons --notes course/week5; "$CT" lessons --notes course/week6
-      "$CT" lessons | grep three-slots
+      "$CT" lessons | grep \(lesson)
       echo 'answer 1' | "$CT" lesson two-coasts --plain > /dev/null
       diff -r -x lesson-files state ~/.local/state/clustertop | grep '^<' >&2
       """)
     #expect(outcome.errors.isEmpty, "\(outcome.errors)")
     for part in [
       "week 5? | 500 req/s | 500 req/s | right |", "week 6? | 9 req/s | 600 req/s | wrong |",
-      " min, done\n",
+      progress,
     ] {
       #expect(outcome.output.contains(part), "\(part): \(outcome.output)")
     }
+  }
+
+  @Test(
+    arguments: ["etcd", "postgresql", "sandbox"].map { "run scenarios/\($0).yaml --for 2s" } + [
+      "verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt",
+    ])
+  func storedFiles_ofFormat8_stillSucceed(command: String) {
+    let outcome = Self.shell("64bf942", "\"$CT\" \(command)")
+    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
+  }
+
+  /// A replay reaches the state hash in the file only if it has every action. The appended recording
+  /// has its typed actions after its planned ones, and `for` after both.
+  @Test(arguments: [
+    ("recordings/appended", "6b9c315448f150fd"), ("recordings/sandbox", "45d6f907d4dd8767"),
+    ("state/recording-sandbox-0m15s", "d6834b809c42aac7"),
+  ])
+  func recordings_ofFormat8_reachTheirState(file: String, hash: String) {
+    let outcome = Self.shell("64bf942", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""state_hash": "\#(hash)""#), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("etcd", ["engine: raft", "election-timeout is assumed", "client.routing=round-robin"]),
+    ("postgresql", ["voters: {a: 2, b: 1}", "lease: 25s", "ttl is assumed to be 30s."]),
+  ])
+  func clusters_ofFormat8_areWhole(name: String, parts: [String]) {
+    let outcome = Self.shell(
+      "64bf942", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  @Test func sandbox_ofFormat8_holdsItsMessages() {
+    let outcome = Self.shell(
+      "64bf942", "\"$CT\" picture scenarios/sandbox.yaml --format text --keys 'w +1'")
+    #expect(outcome.output.contains("#1") && outcome.output.contains("#2"), "\(outcome)")
   }
 
   @Test func progress_inAUsersLesson_countsInAnyFolder() {
@@ -295,8 +337,8 @@ struct CompatibilityTests {
       """)
     let lines = outcome.output.split(separator: "\n").map(String.init)
     let codes = lines.filter { $0.count == 1 }
-    // The history of this version is not linearizable.
-    let expected = [version == "42d6293" ? "1" : "0", "0"]
+    // The histories of these versions are not linearizable.
+    let expected = [["42d6293", "64bf942"].contains(version) ? "1" : "0", "0"]
     #expect(codes == expected && outcome.errors.isEmpty, "\(outcome)")
   }
 }
