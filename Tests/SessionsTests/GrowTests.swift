@@ -19,7 +19,7 @@ import Testing
     mutating func shows(_ text: String) -> Bool { dashboard.draw().text.contains(text) }
 
     mutating func press(_ keys: String) throws {
-      for word in keys.split(separator: " ") { dashboard.press(try #require(Key(String(word)))) }
+      for case .press(let key) in try KeyScript(keys).steps { dashboard.press(key) }
     }
 
     mutating func type(_ line: String) throws {

@@ -51,7 +51,7 @@ import Testing
     let fault = try #require(before.simulation.configuration.actions.last)
     if let host = fault.action.host { before.command("select \(host)") }
     var during = before
-    during.play("+\((fault.at - before.simulation.now).seconds + 4)")
+    during.play("+\(max(0, (fault.at - before.simulation.now).seconds + 4))")
     #expect(during.session.activeLesson?.runner.isUnguided == true)
     let words = telltales(fault.action)
     for keys in Self.screens {

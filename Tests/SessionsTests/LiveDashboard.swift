@@ -35,13 +35,13 @@ struct LiveDashboard {
 
   /// Plays keys and waits, written as for `clustertop picture --keys`.
   mutating func play(_ script: String) {
-    for word in script.split(separator: " ").map(String.init) {
-      if word.count > 1, word.hasPrefix("+"), let seconds = Double(word.dropFirst()) {
+    for step in try! KeyScript(script).steps {
+      switch step {
+      case .press(let key): press(key)
+      case .wait(let span):
         detach()
-        session.advance(.seconds(seconds))
+        session.advance(span)
         session.draw()
-      } else {
-        press(Key(word)!)
       }
     }
   }

@@ -130,7 +130,7 @@ extension Command {
   }
 
   /// Returns the cluster with the options applied. Throws `Failure` if the result is invalid.
-  private static func applying(
+  static func applying(
     _ arguments: Arguments, to start: UserCluster
   ) throws(Failure) -> UserCluster {
     var cluster = start

@@ -117,27 +117,22 @@ struct ScreenTrial {
     for _ in 0..<3 where violations.isEmpty {
       if commandStream.below(4) == 0 {
         let command = commandStream.pick(Self.commands)
-        press([":"] + command.map { $0 == " " ? "Space" : String($0) } + ["Enter"])
+        press("':\(command)' Enter")
         // The prompt stays open after an invalid command, and would swallow the next keys.
-        if dashboard.showsPrompt { press(["Esc"]) }
+        if dashboard.showsPrompt { press("Esc") }
       }
       let names = random.pick(Self.presses).split(separator: " ").map(String.init)
       // A single node refuses `P`, and `Enter` would then open details that cover the headline.
-      for name in names where name != "Enter" || dashboard.showsDialog { press([name]) }
+      for name in names where name != "Enter" || dashboard.showsDialog { press(name) }
       wait(1 + random.below(3))
       if violations.isEmpty { wait(1 + random.below(longestWait)) }
     }
     story[0] += " --format text --keys \"\(keys.dropFirst())\""
   }
 
-  private mutating func press(_ names: [String]) {
-    let special: [String: Key] = [
-      "Down": .down, "Esc": .escape, "Enter": .enter, "Space": .character(" "),
-    ]
-    for name in names {
-      dashboard.press(special[name] ?? .character(name.unicodeScalars.first!))
-      keys += " \(name)"
-    }
+  private mutating func press(_ script: String) {
+    for case .press(let key) in try! KeyScript(script).steps { dashboard.press(key) }
+    keys += " \(script)"
   }
 
   private mutating func wait(_ seconds: Int) {

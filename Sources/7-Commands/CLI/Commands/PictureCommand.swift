@@ -32,77 +32,87 @@ extension Command {
         clustertop picture reload --keys "Enter B +25" > lesson.svg
         clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg
       If --keys has no +N wait, the keys are pressed halfway between the start and the --at time.
+      Text in single quotes is typed, as in --keys "+5 ':kill n3' Enter +5".
       """,
-    run: { arguments throws(Failure) in try takePicture(arguments) })
-
-  private static func takePicture(_ arguments: Arguments) throws(Failure) -> Int32 {
-    let start = try DashboardStart(.init(operandOf: arguments), arguments)
-    let title = "clustertop: \(start.lesson ?? start.scenario.name)"
-    let size = try size(arguments.text(.pictureSize) ?? "120x40")
-    let at = try arguments.duration(.pictureTime, in: .zero...Scenario.maxDuration)
-    let steps = try steps(arguments.text(.pictureKeys) ?? "", at: at ?? .seconds(30))
-    let theme = try ThemeStore.find(arguments.text(.theme) ?? ThemeStore.bundledNames[0])
-    var session = HeadlessDashboard(start, theme: theme, size: size)
-    if arguments.text(.pictureForm) == "text" { session.dropColor() }
-    let frame = try arguments.duration(
-      .pictureFrames, in: .milliseconds(50)...SimDuration.seconds(60))
-    if let frame {
-      guard arguments.text(.pictureForm) != "text" else {
-        throw Failure("--every needs --format svg: text can't be animated")
-      }
-      try Descriptor.print(
-        try renderAnimation(
-          &session, steps, each: frame, theme.theme, title))
+    run: { arguments throws(Failure) in
+      var picture = try Picture(.init(operandOf: arguments), arguments)
+      try Descriptor.print(try picture.render())
       return ExitCode.success
-    }
-    for step in steps {
-      switch step {
-      case .press(let key): session.pressAndWait(key)
-      case .wait(let span): session.advance(span)
-      }
-    }
-    if let at { session.advance(at - (session.now - .zero)) }
-    session.settle()
-    let shown = session.draw()
-    let text =
-      arguments.text(.pictureForm) == "text"
-      ? shown.withoutColor.text
-      : SVGPicture(shown, theme.theme).text(title: title)
-    try Descriptor.print(text)
-    return ExitCode.success
-  }
+    })
+}
+
+/// The dashboard that the options of `picture` describe, and the keys to play on it.
+struct Picture {
+  private(set) var dashboard: HeadlessDashboard
+  private let title: String
+  private let theme: Theme
+  private let steps: [KeyScript.Step]
+  private let time: SimDuration?
+  private let frameInterval: SimDuration?
+  private let isText: Bool
 
   private static let maxFrames = 500
 
-  private static func renderAnimation(
-    _ session: inout HeadlessDashboard, _ steps: [Step], each frame: SimDuration, _ theme: Theme,
-    _ title: String
-  ) throws(Failure) -> String {
+  init(_ request: DashboardStart.Request, _ arguments: Arguments) throws(Failure) {
+    let start = try DashboardStart(request, arguments)
+    title = "clustertop: \(start.lesson ?? start.scenario.name)"
+    let size = try Self.size(arguments.text(.pictureSize) ?? "120x40")
+    time = try arguments.duration(.pictureTime, in: .zero...Scenario.maxDuration)
+    steps = Self.timed(
+      try KeyScript(arguments.text(.pictureKeys) ?? "").steps, until: time ?? .seconds(30))
+    let entry = try ThemeStore.find(arguments.text(.theme) ?? ThemeStore.bundledNames[0])
+    theme = entry.theme
+    frameInterval = try arguments.duration(
+      .pictureFrames, in: .milliseconds(50)...SimDuration.seconds(60))
+    isText = arguments.text(.pictureForm) == "text"
+    if isText, frameInterval != nil {
+      throw Failure("--every needs --format svg: text can't be animated")
+    }
+    dashboard = HeadlessDashboard(start, theme: entry, size: size)
+    if isText { dashboard.dropColor() }
+  }
+
+  /// Plays the keys, and returns the screen as text, as an SVG or as an animation.
+  mutating func render() throws(Failure) -> String {
+    if let frameInterval { return try animation(each: frameInterval) }
+    let screen = lastScreen()
+    return isText ? screen.text : SVGPicture(screen, theme).text(title: title)
+  }
+
+  /// Plays the keys, finishes all measurements, and returns the screen.
+  mutating func lastScreen() -> CellGrid {
+    for step in steps {
+      switch step {
+      case .press(let key): dashboard.pressAndWait(key)
+      case .wait(let span): dashboard.advance(span)
+      }
+    }
+    if let time { dashboard.advance(time - (dashboard.now - .zero)) }
+    dashboard.settle()
+    return isText ? dashboard.draw().withoutColor : dashboard.draw()
+  }
+
+  private mutating func animation(each frame: SimDuration) throws(Failure) -> String {
     var animation = SVGAnimation(theme)
     var count = 0
     for step in steps {
       var remaining = SimDuration.zero
       switch step {
-      case .press(let key): session.pressAndWait(key)
+      case .press(let key): dashboard.pressAndWait(key)
       case .wait(let span): remaining = span
       }
       while remaining > .zero {
-        session.advance(min(remaining, frame))
+        dashboard.advance(min(remaining, frame))
         remaining = remaining - frame
-        session.settle()
-        animation.add(session.draw())
+        dashboard.settle()
+        animation.add(dashboard.draw())
         count += 1
-        guard count <= maxFrames else {
-          throw Failure("--every: more than \(maxFrames) frames; use a longer interval")
+        guard count <= Self.maxFrames else {
+          throw Failure("--every: more than \(Self.maxFrames) frames; use a longer interval")
         }
       }
     }
     return animation.text(title: title, length: frame.seconds)
-  }
-
-  private enum Step {
-    case press(Key)
-    case wait(SimDuration)
   }
 
   private static func size(_ text: String) throws(Failure) -> Size {
@@ -115,26 +125,10 @@ extension Command {
     return Size(width: width, height: height)
   }
 
-  /// Parses `--keys` into the key presses and waits that come before the picture is taken.
-  private static func steps(_ text: String, at end: SimDuration) throws(Failure) -> [Step] {
-    let words = text.split(separator: " ").map(String.init)
-    var steps: [Step] = []
-    for word in words {
-      if word.count > 1, word.hasPrefix("+") {
-        guard let seconds = Double(word.dropFirst()), (0...86_400).contains(seconds) else {
-          throw Failure("--keys: invalid wait '\(word)'; expected 0 to 86400 seconds, such as +15")
-        }
-        steps.append(.wait(.seconds(seconds)))
-      } else {
-        guard let key = Key(word) else {
-          throw Failure(
-            "--keys: unknown key '\(word)'; expected a name such as K, ^P, F1, Enter, Esc or Space")
-        }
-        steps.append(.press(key))
-      }
-    }
+  /// Puts the keys halfway to `end`, unless they have waits of their own.
+  private static func timed(_ steps: [KeyScript.Step], until end: SimDuration) -> [KeyScript.Step] {
     let isTimed = steps.contains { if case .wait = $0 { true } else { false } }
-    return isTimed
-      ? steps : [.wait(.seconds(end.seconds / 2))] + steps + [.wait(.seconds(end.seconds / 2))]
+    let half = [KeyScript.Step.wait(.seconds(end.seconds / 2))]
+    return isTimed ? steps : half + steps + half
   }
 }

@@ -141,8 +141,10 @@ package struct HeadlessDashboard {
       grid, shared.state, shared.timeline.simulation, shared.activeLesson?.runner)
   }
 
+  /// The parts of the last frame, with their meanings.
+  package var regions: [Region] { shared.regions }
   /// The texts of which the last frame shows only the beginning.
-  package var truncatedTexts: [String] { shared.regions.truncatedTexts }
+  package var truncatedTexts: [String] { regions.truncatedTexts }
 
   package var simulation: Simulation { shared.timeline.simulation }
   /// The diagnosis that the screen shows.
