@@ -292,7 +292,7 @@ let package = Package(
       name: "ReportsTests",
       dependencies: [
         "ClusterSim", "Consistency", "FileFormats", "Formatting", "HistoryFiles", "Platform",
-        "Predictions", "Reports", "ScenarioFiles", "Traces",
+        "Predictions", "Reports", "ScenarioFiles", "TestSupport", "Traces",
       ], exclude: ["Monitor", "state-hashes.txt"], swiftSettings: tests),
     .testTarget(
       name: "CellUITests",
@@ -316,11 +316,12 @@ let package = Package(
       name: "CLITests",
       dependencies: [
         "CLI", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
-        "Lessons", "Platform", "Products", "Reports", "ScenarioFiles", "Sessions", "Studies",
+        "Lessons", "Products", "Reports", "ScenarioFiles", "Sessions", "Studies", "TestSupport",
       ],
       swiftSettings: tests),
     .testTarget(
-      name: "EndToEndTests", dependencies: ["CLI", "CellUI", "Platform", "ScenarioFiles"],
+      name: "EndToEndTests",
+      dependencies: ["CLI", "CellUI", "Platform", "ScenarioFiles", "TestSupport"],
       exclude: ["Cases", "Released", "Stored"], swiftSettings: tests),
   ]
 )

@@ -1,7 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
-import Platform
+import TestSupport
 import Testing
 
 @testable import CLI
@@ -12,11 +12,8 @@ import Testing
 @testable import Sessions
 
 /// The manual's reference tables are generated from the catalogs. To write them again after a
-/// catalog has changed, run this suite with `CLUSTERTOP_RECORD=1`.
+/// catalog has changed, run `.ci/record`.
 struct ManualReferenceTests {
-  private static let folder =
-    "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/Sources/Manual"
-
   @Test(arguments: ["dial", "dials", "guarantee", "guarantees"])
   func explain_knowsAFeatureByItsName(_ name: String) { #expect(Topic.find(name) != nil) }
 
@@ -47,14 +44,8 @@ struct ManualReferenceTests {
         let text = try #require(Self.tables[String(match.1)])
         return "<!-- generated: \(match.1) -->\n\(text)\n<!-- end -->"
       }
-      if getenv("CLUSTERTOP_RECORD") != nil {
-        let file = try #require(fopen("\(Self.folder)/\(page.name).md", "w"))
-        fputs(current, file)
-        fclose(file)
-      } else {
-        let isCurrent = current == page.markdown
-        #expect(isCurrent, "Sources/Manual/\(page.name).md is out of date")
-      }
+      let isCurrent = RecordedFile("Sources/Manual/\(page.name).md").holds(current)
+      #expect(isCurrent, "Sources/Manual/\(page.name).md is out of date")
     }
     #expect(generated == Set(Self.tables.keys))
   }
@@ -208,7 +199,7 @@ struct ManualReferenceTests {
   private static func ownKeys(after keys: String, upTo priority: ScreenKey.Priority) -> String {
     let size = Size(width: 80, height: 24)
     var live = try! HeadlessDashboard("default", [], size: size)
-    for word in keys.split(separator: " ") { live.press(Key(String(word))!) }
+    for case .press(let key) in try! KeyScript(keys).steps { live.press(key) }
     let scene = Scene(live.simulation, live.state, lesson: nil)
     let rows = KeyTable(scene, size: size) { [] }.reachableRows
       .filter { $0.priority <= priority && $0.name != "Esc" }

@@ -53,30 +53,4 @@ enum Fixture {
     guard let cluster = try? cluster(seconds: 20) else { fatalError("the default cluster") }
     return cluster
   }()
-
-  static func file(_ name: String, _ here: String = #filePath) -> String {
-    var path = here
-    while path.last != "/" { path.removeLast() }
-    return path + "Golden/" + name
-  }
-
-  static func read(_ path: String) -> String? {
-    guard let file = fopen(path, "r") else { return nil }
-    defer { fclose(file) }
-    var bytes: [UInt8] = []
-    var buffer = [UInt8](repeating: 0, count: 65_536)
-    while true {
-      let count = fread(&buffer, 1, buffer.count, file)
-      if count == 0 { break }
-      bytes += buffer[..<count]
-    }
-    return String(decoding: bytes, as: UTF8.self)
-  }
-
-  static func write(_ text: String, to path: String) {
-    guard let file = fopen(path, "w") else { return }
-    defer { fclose(file) }
-    let bytes = Array(text.utf8)
-    _ = fwrite(bytes, 1, bytes.count, file)
-  }
 }

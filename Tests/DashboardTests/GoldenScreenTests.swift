@@ -1,11 +1,11 @@
 import CellUI
 import ClusterSim
-import Platform
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
-/// Screens as text. Record them with `CLUSTERTOP_RECORD=1`, and read them before you commit them.
+/// Screens as text. Record them with `.ci/record`, and read them before you commit them.
 @Suite struct GoldenScreenTests {
   func check(
     _ name: String, _ canvas: Canvas, sourceLocation: SourceLocation = #_sourceLocation
@@ -16,13 +16,8 @@ import Testing
   func check(
     _ name: String, text: String, sourceLocation: SourceLocation = #_sourceLocation
   ) {
-    let path = Fixture.file(name + ".txt")
-    if getenv("CLUSTERTOP_RECORD") != nil {
-      Fixture.write(text, to: path)
-      return
-    }
-    let golden = Fixture.read(path)
-    #expect(golden == text, "\(name) has changed", sourceLocation: sourceLocation)
+    let isCurrent = RecordedFile("Tests/DashboardTests/Golden/\(name).txt").holds(text)
+    #expect(isCurrent, "\(name) has changed:\n\(text)", sourceLocation: sourceLocation)
   }
 
   /// With a dead web server, the screen shows the load balancer's view, the health checks and the

@@ -5,7 +5,7 @@ import Testing
 @testable import Dashboard
 
 @Suite struct GoldenStateTests {
-  /// Record them with `CLUSTERTOP_RECORD=1`, and read them before you commit them.
+  /// Record them with `.ci/record`, and read them before you commit them.
   @Test(arguments: Golden.states.map(\.name)) func screen_ofEachState_asRecorded(_ name: String)
     throws
   {

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import ScenarioFiles
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -91,7 +92,7 @@ import Testing
   /// In grayscale, failed requests and stale reads differ clearly in brightness.
   @Test(arguments: ["dark", "light"]) func partitionScreens_differInGrayscale(_ name: String) throws
   {
-    let file = try #require(Fixture.read(Fixture.file("../../../Themes/\(name).yaml")))
+    let file = RecordedFile("Themes/\(name).yaml").text
     let theme = try ThemeFile(Array(file.utf8)).theme
     /// The mean brightness of the failed and stale areas in the most recent tenth of the chart.
     func brightness(_ name: String) throws -> Double {

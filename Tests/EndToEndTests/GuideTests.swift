@@ -1,12 +1,11 @@
-import Platform
+import TestSupport
 import Testing
 
 /// The guide shows what the program really prints and draws. To write its outputs and pictures
-/// again, run this suite with `CLUSTERTOP_RECORD=1`.
+/// again, run `.ci/record`.
 struct GuideTests {
-  private static let folder = "\(Program.package)/Sources/Manual"
-  private static let guide = Folder.text(of: "\(folder)/guide.md")
-  private static let isRecording = getenv("CLUSTERTOP_RECORD") != nil
+  private static var file: RecordedFile { RecordedFile("Sources/Manual/guide.md") }
+  private static let guide = file.text
   private static let prelude = "clustertop() { \"$CT\" \"$@\"; }\n"
 
   /// Runs the commands of all `console` blocks in one folder, in which the YAML examples are saved.
@@ -27,27 +26,22 @@ struct GuideTests {
       outputs.count >= 4
         && !outputs.contains { $0.contains("\nclustertop: ") && !$0.contains("note:") })
     let current = Self.guide.replacing(blocks) { _ in "```console\n\(outputs.popFirst() ?? "")```" }
-    if Self.isRecording {
-      let scratch = Folder()
-      scratch.write("guide.md", current)
-      #expect(Program.shell("cp '\(scratch.path)/guide.md' '\(Self.folder)'").code == 0)
-    } else {
-      let changed = Set(current.split(separator: "\n")).subtracting(
-        Self.guide.split(separator: "\n"))
-      let isCurrent = current == Self.guide
-      #expect(isCurrent, "the program now prints \(changed)")
-    }
+    let changed = Set(current.split(separator: "\n")).subtracting(Self.guide.split(separator: "\n"))
+    let isCurrent = Self.file.holds(current)
+    #expect(isCurrent, "the program now prints \(changed)")
   }
 
   /// A picture's title is the command that draws it.
   @Test func pictures_showTheProgramAsItIs() {
     let pictures = Self.guide.matches(of: /\]\((pictures\/[a-z-]+\.svg) '(.*)'\)/)
     for picture in pictures {
-      let (file, verb) = ("\(Self.folder)/\(picture.1)", Self.isRecording ? ">" : "| cmp -")
-      let outcome = Program.shell(Self.prelude + "set -o pipefail; \(picture.2) \(verb) '\(file)'")
-      #expect(outcome.code == 0, "\(picture.1): \(outcome.output)\(outcome.errors)")
+      let outcome = Program.shell(Self.prelude + picture.2)
+      let isCurrent =
+        outcome.code == 0 && RecordedFile("Sources/Manual/\(picture.1)").holds(outcome.output)
+      #expect(isCurrent, "\(picture.1) is out of date. \(outcome.errors)")
     }
-    let files = Program.shell("cd '\(Self.folder)' && ls pictures/*").output.split(separator: "\n")
+    let files = Program.shell("cd '\(Program.package)/Sources/Manual' && ls pictures/*").output
+      .split(separator: "\n")
     #expect(pictures.count >= 6 && Set(files) == Set(pictures.map(\.1)))
   }
 }

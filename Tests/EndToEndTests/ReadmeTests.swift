@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// The README promises nothing that the program doesn't do.
@@ -16,14 +17,13 @@ struct ReadmeTests {
     #expect(Self.readme.utf8.count < 6_000)
   }
 
-  /// If the screen has changed on purpose, regenerate the pictures with the command below.
+  /// If the screen has changed on purpose, `.ci/record` draws the pictures again.
   @Test(arguments: ["dark", "light"])
   func pictures_showTheProgramAsItIs(_ theme: String) {
-    let file = "\(Program.package)/Themes/\(theme).svg"
-    let outcome = Program.shell(
-      "\"$CT\" picture --theme \(theme) --size 100x30 --every 1s "
-        + "--keys '+3 P Enter +8 a +8 U +6' | cmp - '\(file)'")
-    #expect(outcome.code == 0, "\(outcome.output)\(outcome.errors)")
+    let outcome = Program.run(
+      "picture --theme \(theme) --size 100x30 --every 1s --keys '+3 P Enter +8 a +8 U +6'")
+    let isCurrent = outcome.code == 0 && RecordedFile("Themes/\(theme).svg").holds(outcome.output)
+    #expect(isCurrent, "Themes/\(theme).svg is out of date. \(outcome.errors)")
   }
 
   /// Every option of an example belongs to its command.

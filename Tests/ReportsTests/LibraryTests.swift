@@ -1,5 +1,5 @@
 import ClusterSim
-import Platform
+import TestSupport
 import Testing
 
 @testable import Predictions
@@ -21,13 +21,10 @@ import Testing
     }
     for outcome in outcomes { #expect(outcome.problems == [], "\(outcome.name)") }
     let lines = outcomes.map(\.line).filter { !$0.isEmpty }
-    if getenv("CLUSTERTOP_RECORD") != nil {
-      try Self.write(lines.map { $0 + "\n" }.joined())
-    }
-    let recorded = Set(Self.read().split(separator: "\n").map(String.init))
-    let changed = lines.filter { !recorded.contains($0) }
-    #expect(changed == [], "these no longer end in the state recorded in state-hashes.txt")
-    #expect(recorded.count == lines.count)
+    let file = RecordedFile("Tests/ReportsTests/state-hashes.txt")
+    let isCurrent = file.holds(lines.map { $0 + "\n" }.joined())
+    let changed = Set(lines).subtracting(file.text.split(separator: "\n").map(String.init))
+    #expect(isCurrent, "these no longer end in their recorded state: \(changed.sorted())")
   }
 
   private struct Outcome: Sendable {
@@ -61,22 +58,5 @@ import Testing
         line = "\(name) \(simulation.stateHash) \(simulation.eventsProcessed) \(texts.hex)"
       } catch { problems = ["\(error)"] }
     }
-  }
-
-  private static func file(_ here: String = #filePath) -> String {
-    here.split(separator: "/").dropLast().reduce("") { $0 + "/" + $1 } + "/state-hashes.txt"
-  }
-
-  private static func read() -> String {
-    guard let stream = fopen(file(), "r") else { return "" }
-    defer { fclose(stream) }
-    var bytes = [UInt8](repeating: 0, count: 1 << 16)
-    return String(decoding: bytes[..<fread(&bytes, 1, bytes.count, stream)], as: UTF8.self)
-  }
-
-  private static func write(_ text: String) throws {
-    let stream = try #require(fopen(file(), "w"))
-    fputs(text, stream)
-    fclose(stream)
   }
 }

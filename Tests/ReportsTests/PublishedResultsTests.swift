@@ -1,7 +1,7 @@
 import ClusterSim
 import Consistency
 import Formatting
-import Platform
+import TestSupport
 import Testing
 
 @testable import Reports
@@ -171,9 +171,6 @@ import Testing
 
   // MARK: Measuring
 
-  private static let tests =
-    "/" + #filePath.split(separator: "/").dropLast(2).joined(separator: "/")
-
   private func scenario(_ name: String, _ overrides: [String]) throws -> Scenario {
     try #require(try Catalog.builtIn(name)).applying(overrides: overrides)
   }
@@ -206,13 +203,11 @@ import Testing
 
   /// Expects the manual's row for this scenario to end with the measured result.
   private func show(_ name: String, _ result: String) throws {
-    let path = "\(Self.tests)/../Sources/Manual/published.md"
-    let page = String(decoding: try FileBytes.read(path), as: UTF8.self)
+    let file = RecordedFile("Sources/Manual/published.md")
+    let page = file.text
     let row = try #require(page.split(separator: "\n").first { $0.hasPrefix("| `\(name)` |") })
     let current = row.split(separator: "|").dropLast().map { "|" + $0 }.joined() + "| \(result) |"
-    guard getenv("CLUSTERTOP_RECORD") != nil else { return #expect(String(row) == current) }
-    let file = try #require(fopen(path, "w"))
-    fputs(page.replacing(row, with: current), file)
-    fclose(file)
+    let isCurrent = file.holds(page.replacing(row, with: current))
+    #expect(isCurrent, "the row is now \(current)")
   }
 }
