@@ -313,6 +313,12 @@ let package = Package(
         "Sessions", "Studies", "TestSupport",
       ], swiftSettings: tests),
     .testTarget(
+      name: "ScreenCaseTests",
+      dependencies: [
+        "BatchCommands", "CLI", "CellUI", "CommandSupport", "Dashboard", "Platform", "Products",
+        "ScenarioFiles", "Sessions", "TestSupport",
+      ], exclude: ["Cases"], swiftSettings: tests),
+    .testTarget(
       name: "CLITests",
       dependencies: [
         "CLI", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",

@@ -1,4 +1,5 @@
 import CellUI
+import TestSupport
 import Testing
 
 /// Tests pictures and asciicasts of the dashboard.
@@ -83,10 +84,29 @@ import Testing
     #expect(run.output.contains("ms  clients-east to "), "\(run.output)")
   }
 
+  @Test func quotedText_isTypedKeyByKey() {
+    let (typed, pressed) = ("':kill n3' Enter", ": k i l l Space n 3 Enter")
+    let runs = [typed, pressed].map { Program.run("picture --format text --keys \"+1 \($0) +1\"") }
+    #expect(runs[0].output == runs[1].output && runs[0].output.contains("7 of 8"), "\(runs)")
+  }
+
+  /// The cases are played inside their test, so one with each kind of scenario is run by a shell too.
+  @Test(arguments: ["$ clustertop picture default", "$ clustertop new", "<<END"])
+  func screenCase_showsTheSameRowsInAShell(kind: String) throws {
+    let cases = RecordedFile("Tests/ScreenCaseTests/Cases/first-thing-to-say.txt").text
+    let shot = try #require(cases.split(separator: "\n$ ").first { ("$ " + $0).contains(kind) })
+    let lines = shot.split(separator: "\n")
+    let command = lines.prefix { !$0.hasPrefix("[") }.joined(separator: "\n")
+    let screen = Program.shell("clustertop() { \"$CT\" \"$@\"; }\n\(command)\n").output
+    let rows = lines.filter { $0.hasPrefix("|") }.map { $0.dropFirst() }
+    #expect(!rows.isEmpty && rows.allSatisfy(screen.contains), "\(shot)\n\(screen)")
+  }
+
   @Test func picture_mistakes_areOneLine() {
     for (arguments, says) in [
       ("--size big", "120x40"), ("--keys 'P Entre'", "unknown key 'Entre'"),
       ("--keys +soon", "+15"), ("--theme nonsense", "nonsense"),
+      ("--keys \"':kill n3 Enter\"", "no closing quote"),
     ] {
       let run = Program.run("picture \(arguments)")
       #expect(run.code == 2 && run.output.isEmpty, "\(arguments)")

@@ -16,17 +16,4 @@ import Testing
     }
     #expect(rows.contains { $0.contains("acknowledged, but lost: milk") }, "\(rows)")
   }
-
-  @Test func raft_saysWhyItLosesAnItem() throws {
-    var screen = try ScriptedScreen(
-      yaml: """
-        name: race
-        cluster: {nodes: 3}
-        storage: {engine: raft, shards: 1}
-        cache: {enabled: false}
-        workload: {rate: 5}
-        actions: [{at: 2s, append: cart milk via n1}, {at: 2s, append: cart eggs via n1}]
-        """)
-    screen.expect("+5", says: ["1 item lost", "overlapped"])
-  }
 }

@@ -35,30 +35,11 @@ import Testing
     #expect(shown.count == 1 && abs(shown[0] - counted) <= 1, "\(table)")
   }
 
-  @Test func newlyGrayNode_hasNoRateOfItsHealthyPast() throws {
-    var screen = try ScriptedScreen(builtIn: "default")
-    let early = screen.text(after: "+4 Y +2")
-    #expect(early.contains(/≈ gray +-/), "\(early)")
-    let later = screen.text(after: "+3")
-    #expect(later.contains(/≈ gray +0\b/), "\(later)")
-  }
-
   @Test func p99ThatRisesByHalf_isACost() throws {
     var screen = try ScriptedScreen(builtIn: "slow-node")
     let text = screen.text(after: "+7 H +6 K +9")
     let pair = try #require(text.firstMatch(of: /first 6.0s: p99 \d+ms → (\d+)ms/), "\(text)")
     let counted = try #require(try history(of: screen).latency(0.99, in: 15..<21, pendingSince: 21))
     #expect(abs(Double(pair.1)! - 1000 * counted) <= 1.5)
-  }
-
-  @Test func outageThatBeginsHalfwayThroughThePeriod_isNotAveragedWithTheSecondBefore() throws {
-    var screen = try ScriptedScreen(builtIn: "stampede")
-    screen.expect(
-      "+12 K +6 Down K +2 Down K +3", says: ["sent 00:21-00:22"], not: ["48% of requests"])
-  }
-
-  @Test func fewFailuresThatEndedWithTheHeal_areInThePast() throws {
-    var screen = try ScriptedScreen(builtIn: "anti-entropy-only")
-    screen.expect("+11 Down K +3 S +7 U +2", says: ["of requests failed."], not: ["are failing"])
   }
 }

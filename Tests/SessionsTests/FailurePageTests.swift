@@ -110,28 +110,4 @@ import Testing
     let shares = page.matches(of: /master dies(?:,| or is wiped) +(\d+)%/).map { Int($0.1)! }
     #expect(shares.count == 2 && shares[0] == shares[1] && shares[0] > 35, "\(page)")
   }
-
-  /// The lossy cache happens to be out of rotation for the last seconds that are simulated.
-  @Test func pauseOfALastingHarm_isNoEnd() throws {
-    var screen = try ScriptedScreen(builtIn: "default")
-    let page = screen.text(after: "+5 x +30")
-    #expect(page.contains(/cache drops 20% of packets +\d+% of reads fail from then on/), "\(page)")
-  }
-
-  @Test func outage_namesAGrayNodeBesideADeadOne() throws {
-    var screen = try ScriptedScreen(builtIn: "default", "workload.rate=60")
-    screen.expect("+2 K +4 Down Y +8 x +0", says: ["Already down", "(gray n2)"])
-  }
-
-  @Test func outageThatGrowsAsCachesExpire_hasBothShares() throws {
-    var screen = try ScriptedScreen(builtIn: "cold-cache")
-    screen.expect("+5 P Enter +5 L +8 Down K +5", says: ["west 0/4 writes ok"])
-    screen.expect("x +0", says: ["fail, and later 66% of requests fail"])
-  }
-
-  @Test func nodeWithoutData_isNoReplica() throws {
-    var screen = try ScriptedScreen(builtIn: "failover-async", "workload.rate=30")
-    let page = screen.text(after: "+2 x +0")
-    #expect(page.contains(/spare node is delayed/), "\(page)")
-  }
 }

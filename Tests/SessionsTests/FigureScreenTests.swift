@@ -68,28 +68,6 @@ import Testing
     #expect(words(&dashboard).contains(variant), "\(dashboard.draw().text)")
   }
 
-  @Test func figure_pausesBeforeALaterAction_andThenGoesOn() throws {
-    var screen = try ScriptedScreen(builtIn: "dynamo-figure3")
-    screen.expect("Space +8", says: ["paused", "Spc play"], not: ["D5"])
-    screen.expect("Space +3", says: ["stored D1 D2 D3 D4 D5"], not: ["…"])
-  }
-
-  @Test func namesOfColumns_neverTouch() throws {
-    var screen = try ScriptedScreen(
-      yaml: """
-        nodes: 9
-        storage: {n: 9, r: 5, w: 5}
-        cache: {enabled: false}
-        workload: {rate: 0}
-        opens: {screen: messages, at: 2s}
-        actions:
-          - {at: 1s, write: x as annabelle}
-          - {at: 1s, write: x as bernadette}
-          - {at: 1s, write: x as christopher}
-        """)
-    screen.expect("+1", says: ["annabell bernadet christop"])
-  }
-
   @Test func conclusion_isLeftOut_ifTheRunWasChanged() throws {
     var screen = try ScriptedScreen(builtIn: "ddia-9-6")
     screen.expect("e Space +3", says: ["differs from the figure"], not: ["bob got the old value"])
@@ -114,43 +92,5 @@ import Testing
         """)
     screen.expect("+0", says: ["Mine", "Is it stale?"])
     screen.expect("Space +4", says: ["Mine"], not: ["It was.", "Is it stale?"])
-  }
-
-  @Test func twoKeys_shareOneDiagram() throws {
-    var screen = try ScriptedScreen(
-      yaml: """
-        nodes: 1
-        storage: {n: 1, r: 1, w: 1}
-        cache: {enabled: false}
-        workload: {rate: 0}
-        opens: {screen: messages, at: 2s}
-        actions: [{at: 1s, write: x}]
-        """)
-    screen.expect(":write_y +1 :read_x +1", says: ["keys x and y", "x=1 y=2", "y = 2", "x?"])
-  }
-
-  @Test func figure9_6_canBePlayedFromThePrompt_releasedAndUndone() throws {
-    var screen = try ScriptedScreen(
-      yaml: "nodes: 3\nstorage: {read_repair: false}\nworkload: {rate: 0}")
-    screen.expect(
-      ":write_x_as_writer_holding_n2_n3 +1 :read_x_as_first_from_n1_n2 +1 "
-        + ":read_x_as_second_from_n2_n3 +1 :messages +1",
-      says: ["writer", "second", "1, held", "after 1 was read", "release 2 held"])
-    screen.expect("e +1", says: ["ok, W=2"], not: ["release 2 held"])
-    screen.expect("u +0.1", says: ["release 2 held"], not: ["ok, W=2"])
-  }
-
-  @Test func join_showsTheOneRangeThatMoves() throws {
-    var screen = try ScriptedScreen(builtIn: "ring-of-64")
-    screen.expect(
-      "Space +5", says: ["The range 1 to 8 moved from B to E.", "B→E 8"], not: ["Streamed"])
-  }
-
-  @Test func openMenu_findsAFigureBySourceAndNumber() throws {
-    var screen = try ScriptedScreen(yaml: "nodes: 1\nworkload: {rate: 0}")
-    screen.expect("O 9 - 6", says: ["Textbook figures", "figure 9-6"], not: ["figure 2"])
-    screen.expect("Esc O 1 0 - 6", says: ["figure 9-6"], not: ["figure 9-1"])
-    var lessons = try ScriptedScreen(yaml: "nodes: 1\nworkload: {rate: 0}")
-    lessons.expect("t 1 0 - 6 Enter", says: ["A quorum is not linearizable"])
   }
 }

@@ -79,9 +79,12 @@ import Testing
         cache: {enabled: false}
         workload: {rate: 60, read_share: 70%, keys: 20}
         """)
-    var actions = [":kill_n2", ":burst_x3_2s", ":delay_n3_150ms", "U", ":slow_n3_x10"]
-    var text = screen.text(
-      after: "+2 \(random.pick([":gray_n1", ":partition_data-center_west"])) +4")
+    var actions = [
+      "':kill n2' Enter", "':burst x3 2s' Enter", "':delay n3 150ms' Enter", "U",
+      "':slow n3 x10' Enter",
+    ]
+    let fault = random.pick(["gray n1", "partition data-center west"])
+    var text = screen.text(after: "+2 ':\(fault)' Enter +4")
     var pairs = try Self.check(text, screen.simulation)
     for _ in 1...2 {
       let action = actions.remove(at: random.below(actions.count))
@@ -94,7 +97,7 @@ import Testing
   /// The table keeps 64s, and the failover frees requests that began long before it.
   @Test func longFault_isSummedWhole() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3", "workload.rate=20")
-    let text = screen.text(after: "+2 :kill_n1 +80")
+    let text = screen.text(after: "+2 ':kill n1' Enter +80")
     #expect(try Self.check(text, screen.simulation) > 0 && text.contains("first 79s"), "\(text)")
   }
 

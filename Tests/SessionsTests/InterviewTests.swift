@@ -143,13 +143,4 @@ import Testing
     puzzle.stepsDone = puzzle.steps
     #expect(puzzle.shownTakeaway != nil)
   }
-
-  @Test func menu_countsThePath_andFindsTheCheatSheet() throws {
-    var live = try LiveDashboard(width: 80, height: 24)
-    live.play("t")
-    #expect(live.text.contains("CAP theorem: 0 of 11 lessons"), "\(live.text)")
-    live.play("c h e a t Enter")
-    #expect(
-      live.text.contains("Cheat sheet") && live.text.contains("answers alone"), "\(live.text)")
-  }
 }

@@ -72,16 +72,4 @@ import Testing
     live.play("+1 P Enter +1 V")
     #expect(live.state.top?.kind == .forks && live.session.regions.truncatedTexts.isEmpty)
   }
-
-  @Test func scriptedCluster_saysWhatWillHappen() throws {
-    var live = try LiveDashboard("gray-failure", ["workload.rate=20"])
-    live.play("+1 Z +1 1")
-    #expect(live.text.contains("in 14s") && live.text.contains("says it is alive"))
-  }
-
-  @Test func webShop_opensHealthy() throws {
-    var live = try LiveDashboard("web-shop")
-    live.play("+3")
-    #expect(live.text.contains("Healthy"), "\(live.text)")
-  }
 }

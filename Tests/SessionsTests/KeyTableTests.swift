@@ -120,16 +120,6 @@ import Testing
     }
   }
 
-  @Test func footer_omitsAKeyThatWouldRefuse_andTheHelpSaysWhy() throws {
-    var live = try LiveDashboard("raft-dc-outage", ["workload.rate=20"], width: 200, height: 50)
-    live.play("3")
-    #expect(!live.text.contains("o observe") && !live.text.contains("r heal it"))
-    live.play("?")
-    #expect(live.text.contains("Not now: nothing to heal."))
-    live.play("Esc K")
-    #expect(live.text.contains("r heal it"))
-  }
-
   @Test func guarantees_leadBackToWhy() throws {
     for key in ["Esc", "Tab"] {
       var live = try start("default")

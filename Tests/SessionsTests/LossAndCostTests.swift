@@ -53,30 +53,10 @@ import Testing
   @Test func strandedWrites_countFromTheFailoverOn() throws {
     var screen = try ScriptedScreen(
       product: "postgresql", nodes: "a=3", "replication.rejoin_diverged=true")
-    screen.expect("+2 :partition_peers_n1 +5", says: [" 0 lost"])
+    screen.expect("+2 ':partition peers n1' Enter +5", says: [" 0 lost"])
     screen.expect("+35", says: ["lost in the failover at", "stranded on n1", "if it resyncs"])
     let lost = screen.simulation.lostWrites.count
     screen.expect("U +5", says: [" \(NumberFormat.count(lost)) lost"], not: ["stranded on n1"])
-  }
-
-  @Test func rareConflicts_areShown_butTheClusterIsHealthy() throws {
-    var screen = try ScriptedScreen(
-      builtIn: "default", "storage.r=3", "storage.w=1", "cache.enabled=false",
-      "workload.read_share=50%", "workload.rate=40")
-    screen.expect("+20", says: ["Healthy.", "lost in conflicts"])
-  }
-
-  @Test func latency_isACost_onlyAboveTheNoise() throws {
-    var slow = try ScriptedScreen(product: "postgresql", nodes: "a=3")
-    slow.expect("+2 :delay_n1_40ms +5", says: ["p99 ", "ms → "])
-    var same = try ScriptedScreen(product: "postgresql", nodes: "a=3")
-    same.expect("+2 :kill_n3 +5", says: ["no measurable cost"])
-  }
-
-  @Test(arguments: ["3.1", "3.3", "3.45"])
-  func why_opensRightAfterAFault_onAQuietCluster(_ seconds: String) throws {
-    var screen = try ScriptedScreen(builtIn: "default", "workload.rate=0")
-    screen.expect("+\(seconds) K w", says: ["No requests failed"])
   }
 
   @Test func faultMenu_offersToRestartADeadHost() throws {
@@ -85,15 +65,5 @@ import Testing
     let dead = rows.filter { $0.contains("│") && $0.contains(" n1 ") && $0.contains("restart ") }
     #expect(dead.count == 1, "\(rows)")
     #expect(!rows.contains { $0.contains("gray failure") && $0.contains(" n1 ") }, "\(rows)")
-  }
-
-  @Test func slowNodeBesideAPartition_costsLatency() throws {
-    var screen = try ScriptedScreen(product: "couchdb", nodes: "5", "workload.rate=600")
-    screen.expect("+9 P Enter +3 S +6", says: ["first 5.0s: p99"], not: ["no measurable cost"])
-  }
-
-  @Test func writesLostAfterAFallback_nameTheDeadReplicasToo() throws {
-    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+11 H +7 Down Down K +3 P Enter +4 U +3", says: ["(3 servers were down)"])
   }
 }

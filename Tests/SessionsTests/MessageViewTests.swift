@@ -60,28 +60,6 @@ import Testing
     #expect(live.text.contains("ok, W=2") && live.state.isPaused, "\(live.text)")
   }
 
-  @Test func afterARewind_theDiagramForgetsTheFuture() throws {
-    var live = try LiveDashboard("default", ["workload.rate=0"])
-    live.play("+3 . w +0.5")
-    #expect(live.text.contains("user:1 = 1"))
-    live.play("[")
-    live.settle()
-    #expect(!live.text.contains("user:1 = 1"), "\(live.text)")
-  }
-
-  @Test func gossipAboutANodeThatJustJoined_survivesARewind() throws {
-    var live = try LiveDashboard("default", ["workload.rate=0"])
-    live.play("+3")
-    live.command("join n9")
-    live.play("+0.3")
-    live.command("messages gossip n9")
-    live.settle()
-    #expect(live.text.contains("gossip about n9"))
-    live.play("[")
-    live.settle()
-    #expect(!live.text.contains("gossip about n9"))
-  }
-
   @Test func aStaleRead_opensWithTheWriteThatItMissed() throws {
     var live = try LiveDashboard("prove-cap")
     for command in ["partition data-center west", "write cart via n1", "read cart via n3"] {

@@ -60,12 +60,6 @@ import Testing
     #expect(screen.simulation.requestsByHand.isEmpty)
   }
 
-  @Test(arguments: ["N", "o"]) func busyCluster_offersTheSandbox(key: String) throws {
-    var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
-    screen.expect("+1 . " + key, says: ["X for a sandbox"])
-    screen.expect("X +1", says: ["Three empty nodes", "you deliver"])
-  }
-
   @Test func requestUnderTraffic_barelyMovesThePausedClock() throws {
     var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
     screen.expect("+3 . N w r", says: ["you deliver"], not: ["Nothing more"])
@@ -86,17 +80,5 @@ import Testing
       screen.simulation.requestsByHand.map(\.script?.client)
         == ["writer", "writer2", "alice", "bob", "carol"])
     #expect(screen.simulation.now.seconds < 3)
-  }
-
-  @Test func droppedWrite_timesOut_andItsHintsAreHeld() throws {
-    var screen = try screen("cache: {enabled: false}")
-    screen.expect("+1 . N w +1 Del +1 G Del +1", says: ["✗", "#3", "#4", "hint: 1"], not: ["#1"])
-  }
-
-  @Test func keys_areOfferedOnlyWhereTheEngineAllowsThem() throws {
-    var raft = try screen("cache: {enabled: false}\nstorage: {engine: raft}")
-    raft.expect("+2 . N", says: ["can't be held"], not: ["be the network", "you deliver"])
-    var primary = try screen("cache: {enabled: false}\nstorage: {engine: primary-replica}")
-    primary.expect("+2 . N w +1 G", says: ["Enter deliver"], not: ["Del drop", "o orders"])
   }
 }

@@ -43,24 +43,14 @@ struct ScriptedScreen {
     try self.init(cluster.scenario(), ["workload.rate=150"] + changes)
   }
 
-  /// Presses the keys as `clustertop picture` does, where `+5` waits for five seconds, and returns
-  /// the screen's text. A word such as `:remove_n1` types a command.
+  /// Plays keys and waits, written as for `clustertop picture --keys`, and returns the screen's text.
   mutating func text(after keys: String) -> String {
-    let named: [Substring: Key] = [
-      "Left": .left, "Down": .down, "Up": .up, "Enter": .enter, "Esc": .escape,
-      "Space": .character(" "), "Tab": .tab, "Right": .right, "Del": .delete,
-    ]
-    for word in keys.split(separator: " ") {
-      if word.hasPrefix("+"), let seconds = Double(word) {
-        dashboard.advance(.seconds(seconds))
+    for step in try! KeyScript(keys).steps {
+      switch step {
+      case .press(let key): dashboard.press(key)
+      case .wait(let span):
+        dashboard.advance(span)
         dashboard.settle()
-      } else if word.hasPrefix(":") {
-        for scalar in word.unicodeScalars {
-          dashboard.press(.character(scalar == "_" ? " " : scalar))
-        }
-        dashboard.press(.enter)
-      } else {
-        dashboard.press(named[word] ?? .character(word.unicodeScalars.first!))
       }
     }
     let grid = dashboard.draw()

@@ -39,13 +39,6 @@ import Testing
     )
   }
 
-  @Test func scriptedCluster_saysWhatWillHappen() throws {
-    var live = try LiveDashboard("failover-async")
-    #expect(live.text.contains("00:10  @ kill n1  in 10s"))
-    live.play("+11")
-    #expect(live.text.contains("at 00:20: restart n1"))
-  }
-
   @Test(arguments: [
     "?", "? PgDn", "? PgDn PgDn", "? End", "O", "O End", "O Enter", "P", "d", ",", "w Tab",
   ])

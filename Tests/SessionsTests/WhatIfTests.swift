@@ -47,34 +47,6 @@ import Testing
     #expect(table["without the partition and kill n3"]?.percents[0] ?? 100 < 50, "\(table)")
   }
 
-  @Test func scenariosOwnOverload_isNotBlamedOnAKeyThatWasHot() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("bounded-cache", folder: nil))
-    screen.expect("+7 H +7 P Enter +5", says: ["Hot key: ", "Without any fault"])
-  }
-
-  @Test func partitionThatConcentratesAHotKey_isNamed() throws {
-    var screen = try ScriptedScreen(builtIn: "hot-key")
-    screen.expect("+5 B +9 P Enter +3 Down Down Down L +3", says: ["Without the partition"])
-  }
-
-  @Test func slowReplicaBehindStaleReads_isNamedBesideAPartition() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("lagging-replica", folder: nil))
-    screen.expect("+9 Down L +3 P Down Enter +2", says: ["Replica lag", "partition, n3 slow"])
-  }
-
-  @Test func staleReadsOfAHealthyCluster_areNotBlamedOnAFault() throws {
-    var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3", "workload.rate=600")
-    screen.expect("+6 S +11", says: ["Without any fault, 3% of reads are stale."])
-  }
-
-  /// The dead web servers overload the last one, but not the services behind it.
-  @Test func faultThatOverloadsOneTier_isNotBlamedForAnother() throws {
-    var screen = try ScriptedScreen(builtIn: "web-shop")
-    let text = screen.text(after: "+5 Down K +2 Down K +3 B +3")
-    #expect(text.contains("Web tier overloaded"), "\(text)")
-    #expect(!text.contains(/Service overloaded: [^.]*web2/), "\(text)")
-  }
-
   /// The scenario restarts n2 at 18s and promotes it at 22s, which the second kill prevents.
   @Test func promotionThatAFaultPrevents_happensWithoutIt() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
@@ -121,17 +93,6 @@ import Testing
     #expect(!text.contains("n3 is slow and"), "\(text)")
   }
 
-  @Test func faultsThatAreEachEnough_areBothNamed() throws {
-    var screen = try ScriptedScreen(builtIn: "metastable")
-    screen.expect("+3 L +3 S +8", says: ["Without lossy n1 and slow n1"])
-  }
-
-  @Test func harmlessKill_doesNotDisplaceThePartitionFromWhy() throws {
-    var screen = try ScriptedScreen(small: Catalog.find("shard-move", folder: nil))
-    screen.expect(
-      "+10 P Enter +7 Down Y +7", says: ["Primary unavailable: "], not: ["Without kill"])
-  }
-
   /// Under packet loss, any other order of the planned kill's events gives other figures.
   @Test func whatIfAfterAPlannedFault_isTheRunWithoutTheKey() throws {
     var screen = try ScriptedScreen(builtIn: "failover-async")
@@ -145,29 +106,10 @@ import Testing
     #expect(abs(shown - history.percent("failed", of: "requests", in: 12.125..<14)) <= 1)
   }
 
-  @Test func removedNode_givesNoSloppyQuorum() throws {
-    var screen = try ScriptedScreen(builtIn: "jepsen-riak-healthy")
-    screen.expect("+3 D +7 B +4 P Enter +6", says: ["Without removing n1, 0%"], not: ["a 100%"])
-  }
-
-  @Test func overloadThatABurstLeft_isNoHotKey() throws {
-    for (name, keys) in [
-      ("cache-loss", "+5 B +5 Down Y +8 H +2"), ("default", "+12 C +5 B +8 S +8"),
-    ] {
-      var screen = try ScriptedScreen(builtIn: name)
-      screen.expect(keys, says: ["Database overloaded"], not: ["Hot key:", ": Hot key"])
-    }
-  }
-
   @Test func faultThatHelps_hasItsRun() throws {
     var screen = try ScriptedScreen(builtIn: "split-brain")
     let table = screen.whatIfs(after: "+4 Down S +3 H +5 Down Down K +4")
     #expect(table["without kill n4"]?.cause == "Stale primary", "\(table)")
-  }
-
-  @Test func runWithoutAnEarlyKill_saysThatItLacksThePlannedOne() throws {
-    var screen = try ScriptedScreen(builtIn: "shard-move")
-    screen.expect("+8 Down S +8 K +5 w", says: ["without any kill of n2"])
   }
 
   /// Without the slow node, about 17% fail in every second but the two that the table is about.
@@ -175,18 +117,6 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "skewed-clocks")
     let table = screen.whatIfs(after: "+10 L +3 S +6 B +6")
     #expect(table["without lossy n1"] != nil && table["without slow n1"] == nil, "\(table)")
-  }
-
-  @Test func runWhoseReadsWait_isNoCureForStaleReads() throws {
-    var screen = try ScriptedScreen(product: "couchdb", nodes: "east=2,west=1")
-    let text = screen.text(after: "+2 Down Y +8 P Enter +4 K +9")
-    #expect(text.contains("Replica lag") && !text.contains(/stayed gray[,:]/), "\(text)")
-  }
-
-  /// With other seeds, from 5% to 27% fail in these requests' second, with or without the burst.
-  @Test func otherQueries_areNoEffectOfABurst() throws {
-    var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    screen.expect("+11 B +4 H +3 Y +2", says: ["No response"], not: ["Without burst x5, "])
   }
 
   @Test func runWithoutTwoKillsOfOneNode_saysSo() throws {
@@ -219,46 +149,10 @@ import Testing
     #expect(table["without gray n2"]?.percents[0] == 0, "\(table)")
   }
 
-  @Test func partitionsThatCutTheSameLinks_shareARun() throws {
-    var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
-    #expect(screen.whatIfs(after: "+5 B +3 B +5 P Enter +4")["without the partitions"] != nil)
-  }
-
   /// No read is stale without the promotion, because none is answered.
   @Test func runThatTradesOneHarmForAnother_showsBoth() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
     let table = screen.whatIfs(after: "+12 B +8 Down Down K +7")
     #expect(table["without the promotion of n2"]?.percents == [0, 100], "\(table)")
-  }
-
-  @Test func failuresOfAPlannedPromotion_areNotThoseOfAHealthyCluster() throws {
-    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect(
-      "+4 Down Y +7 B +6 H +7 w", says: ["with the promotion of n2 but no fault"],
-      not: ["ithout any fault"])
-  }
-
-  @Test func mainCauseWhoseFaultChangesNothing_saysSo() throws {
-    var screen = try ScriptedScreen(builtIn: "stampede")
-    let text = screen.text(after: "+9 S +3 P Enter +2 Down Y +3")
-    #expect(text.contains(/Why [^\n]*(\n {8}[^\n]*)*Without gray n2[,:] (99|100)/), "\(text)")
-  }
-
-  @Test func faultThatAddsNothingToALackOfReplicas_isNotNamed() throws {
-    var local = try ScriptedScreen(small: Catalog.find("global-write", folder: nil))
-    local.expect("+3 K +6 S +4 P Enter +7", says: ["No local replica: n1 is down"])
-    var spare = try ScriptedScreen(small: Catalog.find("failover-async", folder: nil))
-    spare.expect("+7 Down K +9 Down Down K +4", says: ["(n1 was down, n2 down)"])
-  }
-
-  @Test func faultsThatHideEachOther_haveAJointRun() throws {
-    var screen = try ScriptedScreen(builtIn: "read-repair-only")
-    screen.expect("+6 Down Y +7 L +8 P Enter +5 w", says: ["without gray n2, lossy n2 and kill n3"])
-  }
-
-  /// The scenario would freeze n1 at 00:20.
-  @Test func runWithoutAKill_saysThatItLacksAPlannedFreezeToo() throws {
-    var screen = try ScriptedScreen(builtIn: "metastable")
-    screen.expect("+19 K +9 H +3 w", says: ["without kill or freeze n1"])
   }
 }
