@@ -26,8 +26,9 @@ import Testing
   {
     let layout = try KeyLayout(lines, choices: choices)
     var keys: [[UInt8]] = []
-    return lines.map { line in
-      guard case .request(let operation, let key)? = layout.entry(in: line[...], number: 1) else {
+    return zip(1..., lines).map { number, line in
+      guard case .request(let operation, let key)? = layout.entry(in: line[...], number: number)
+      else {
         return "?"
       }
       if !keys.contains(key) { keys.append(key) }
@@ -36,14 +37,81 @@ import Testing
     }.joined(separator: " ")
   }
 
-  @Test(arguments: [
+  private static let formats = [
     #"79a5 %h-bucket %t 192.0.2.3 - 3E57 REST.%m.OBJECT x.png "%r" %s - 512 512 7 6 "-" "curl""#,
     #"198.51.100.%n:80 203.0.113.1 - - %t "%r" %s 512"#,
     "%h.example 192.0.2.7 - - %t \"\u{1b}[1m\u{1b}[36m%r\u{1b}[0m\" %s -",
     #"192.0.2.7:80 %t web app/s1 0/0/0/8/8 %s 628 - - ---- 1/1/0/0/0 0/0 "%m https://%h.example%p HTTP/2.0""#,
     #"192.0.2.7 - - %t "%r" 512 %s host=%h"#, #"%h.example 192.0.2.7 - - %t "%r" %s"#,
     #"192.0.2.7|-|-|%t|"%r"|%s|404|%h.example"#,
+    #"[2026-02-06T10:00:00.100Z] "%r" %s - 0 48 2 2 "-" "curl" "id" "%h:9080" "192.0.2.1:9080""#,
+    #"{"server_name": "%h.example", "status": %s, "request_method": "%m", "request_uri": "%p"}"#,
+    #"{"host": "192.0.2.7", "vhost": "%h.example", "method": "%m", "uri": "%p", "status": "%s"}"#,
+  ]
+
+  private static let prefixes = [
+    "2026-02-06T10:00:00.500000000Z stdout F ", "web-6d4b75cb6d-x#k2p nginx ", "shop web-# nginx ",
+    "\u{1b}[32mweb-#\u{1b}[0m \u{1b}[36mnginx\u{1b}[0m 2026-02-06T10:00:00.5+01:00 ",
+    "[pod/web-6d4b75cb6d-x#k2p/nginx] ", "web-#  | ", "Feb  6 10:00:00 lb nginx[#]: ",
+  ]
+
+  /// In a prefix, `#` is the line's number, so that each line comes from another pod.
+  private static func prefixed(_ lines: [[UInt8]], with prefix: String) -> [[UInt8]] {
+    lines.enumerated().map { prefix.replacing("#", with: "\($0)").utf8 + $1 }
+  }
+
+  @Test(arguments: formats, prefixes)
+  func prefix_changesNoKey(_ format: String, _ prefix: String) throws {
+    let lines = Self.prefixed(Self.lines(format), with: prefix)
+    #expect(try Self.summary(lines) == "1 2 -1 !3")
+    #expect(try KeyLayout(lines).fieldDoubts == [])
+    let bare = Self.prefixed(Self.lines(#"192.0.2.7 - - %t "%r" %s 512"#), with: prefix)
+    #expect(try Self.summary(bare) == "1 1 -1 !2")
+  }
+
+  @Test(arguments: ["#Fields: host method uri status", "host,method,uri,status"], prefixes)
+  func prefixBeforeATable_changesNoKey(_ header: String, _ prefix: String) throws {
+    let rows = Self.lines(header.first == "#" ? "%h.example %m %p %s" : "%h.example,%m,%p,%s")
+    let lines = Self.prefixed([Array(header.utf8)] + rows, with: prefix)
+    #expect(try Self.summary(lines) == "? 1 2 -1 !3")
+  }
+
+  @Test(arguments: formats)
+  func dockersOwnFile_isUnwrapped(_ format: String) throws {
+    let lines = Self.lines(format).map { line in
+      let text = String(decoding: line, as: UTF8.self).replacing("\"", with: "\\\"")
+        .replacing("\u{1b}", with: "\\u001b")
+      return Array(#"{"log":"\#(text)\n","stream":"stdout","time":"2026-02-06T10:00:00Z"}"#.utf8)
+    }
+    #expect(try Self.summary(lines) == "1 2 -1 !3")
+  }
+
+  @Test func fieldNumbers_countTheWordsOfAPrefix() throws {
+    let lines = Self.lines(#"web-%n nginx 192.0.2.7 - - %t "%r" %s 512"#)
+    #expect(try Self.summary(lines, FieldChoices(host: "1", status: "8")) == "1 2 -1 !3")
+  }
+
+  @Test(arguments: [
+    (#"{"host": "192.0.2.%n", "method": "%m", "uri": "%p", "status": %s}"#, "host"),
+    (#"{"host": "web-%n", "method": "%m", "uri": "%p", "status": %s}"#, "host"),
+    (#"{"shop": "%h.example", "method": "%m", "uri": "%p", "status": %s}"#, "shop"),
+    (#"web-%n 192.0.2.7 - - %t "%r" %s 512"#, "1"),
+    (#"- - - %t "%r" %s 5 host=192.0.2.%n"#, "host"),
   ])
+  func doubtfulHost_isNotUsed_butNamed(_ format: String, _ field: String) throws {
+    let lines = Self.lines(format)
+    #expect(try Self.summary(lines) == "1 1 -1 !2")
+    #expect(try KeyLayout(lines).fieldDoubts.count { $0.contains(FieldChoices.hostOption) } == 1)
+    #expect(try Self.summary(lines, FieldChoices(host: field)) == "1 2 -1 !3")
+  }
+
+  @Test func statusUnderAnotherName_isNamed() throws {
+    let lines = Self.lines(#"{"host": "%h", "method": "%m", "uri": "%p", "rc": %s}"#)
+    #expect(
+      try KeyLayout(lines).fieldDoubts.count { $0.contains("`rc`; choose with --status") } == 1)
+  }
+
+  @Test(arguments: formats)
   func log_isReadWithoutADoubt(_ format: String) throws {
     #expect(try Self.summary(Self.lines(format)) == "1 2 -1 !3")
     #expect(try KeyLayout(Self.lines(format)).fieldDoubts == [])

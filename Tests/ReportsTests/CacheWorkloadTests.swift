@@ -145,7 +145,8 @@ import Traces
     let line = format.replacing(" T", with: " [01/Mar/2026:10:00:00 +0000]")
       .replacing(" R", with: #" "GET /a HTTP/1.1""#)
     #expect(
-      try KeyLayout([Array(line.utf8)]).description?.replacing(#/ in field \d+/#, with: "")
+      try KeyLayout([Array(line.utf8)]).description?.replacing(
+        #/ in field \d+|, after a prefix .*/#, with: "")
         == "an access log with \(hasHost ? "the" : "no") host and "
         + "\(hasStatus ? "the" : "no") status: keys such as \(hasHost ? "a.example" : "")/a")
     #expect(try Self.marks([line, line]) == (hasStatus ? "MM" : "MH"))

@@ -31,13 +31,13 @@ struct AccessLogFormat: Equatable, Sendable {
       guard case .field(let name) = choice, index == nil else { continue }
       throw KeyLayout.ColumnError(
         message: "has no field `\(Sanitized.line(name))`; expected `none`, or one of "
-          + Self.list(usual[0].fields.indices.prefix(40), in: usual), option: option)
+          + Self.list(usual[0].indices.prefix(40), in: usual), option: option)
     }
     let statuses = usual.compactMap { $0[reading.status] }
     if case .field = choices.status, !statuses.contains(where: \.isStatus) {
       throw KeyLayout.ColumnError(
         message: "has no HTTP status in field \(Self.list([reading.status!], in: usual)); expected "
-          + "`none`, or one of \(Self.list(usual[0].fields.indices.prefix(40), in: usual))",
+          + "`none`, or one of \(Self.list(usual[0].indices.prefix(40), in: usual))",
         option: FieldChoices.statusOption)
     }
     describe(reading, of: usual, among: lines)
@@ -62,7 +62,7 @@ struct AccessLogFormat: Equatable, Sendable {
     func index(_ choice: FieldChoices.Choice) -> Int? {
       guard case .field(let name) = choice else { return nil }
       return lines.lazy.compactMap { line in
-        Int(name).flatMap { (1...line.fields.count).contains($0) ? $0 - 1 : nil }
+        line.indices.first { line.number(of: $0) == Int(name) }
           ?? line.fields.firstIndex { !name.isEmpty && $0.label.elementsEqual(name.utf8) }
       }.first
     }
@@ -134,21 +134,25 @@ struct AccessLogFormat: Equatable, Sendable {
     let hosts = lines.map { host(of: $0, readings[$0.request]!) }
     let example = usual.first { host(of: $0, reading) != nil } ?? usual[0]
     let hasURLs = choices.host == .detected && !example.authority.isEmpty
-    let hostPlace = reading.host.map { "field \($0 + 1)" } ?? (hasURLs ? "the request" : nil)
+    func place(_ index: Int) -> String { "field \(example.number(of: index))" }
+    let hostPlace = reading.host.map(place) ?? (hasURLs ? "the request" : nil)
     description =
       "an access log with \(hostPlace.map { "the host in \($0)" } ?? "no host") and "
-      + (reading.status.map { "the status in field \($0 + 1)" } ?? "no status")
+      + (reading.status.map { "the status in \(place($0))" } ?? "no status")
       + ": keys such as \(Self.shown(entry(example).keys[0][...], limit: 60))"
+    if !example.prefix.isEmpty {
+      let prefix = Array(example.prefix.joined(separator: [0x20]))
+      description += ", after a prefix such as `\(Self.shown(prefix[...], limit: 60))`"
+    }
     for (noun, taken, others, option) in [
       ("host", reading.host, reading.otherHosts, FieldChoices.hostOption),
       ("status", reading.status, reading.otherStatuses, FieldChoices.statusOption),
     ] where !others.isEmpty {
-      let present =
-        taken.map { "takes the \(noun) from field \(Self.list([$0], in: usual))" }
-        ?? "is read without a \(noun)"
       doubts.append(
-        "\(present), but it could be in \(plural(others.count, "field")) "
-          + "\(Self.list(others.prefix(6), in: usual)); choose with \(option) NUMBER or none")
+        FieldChoices.doubt(
+          noun, option, taken: taken.map { "field \(Self.list([$0], in: usual))" },
+          others: "\(plural(others.count, "field")) \(Self.list(others.prefix(6), in: usual))",
+          choice: "NUMBER"))
     }
     let (bare, named) = (hosts.count { $0 == nil }, hosts.count { $0 != nil })
     if choices.host == .detected, 20 * min(bare, named) > lines.count {
@@ -163,7 +167,7 @@ struct AccessLogFormat: Equatable, Sendable {
   private static func list(_ indices: some Sequence<Int>, in lines: [AccessLogLine]) -> String {
     indices.map { index in
       let value = lines.lazy.compactMap { $0[index] }.first
-      return "\(index + 1) (\(value.map { shown($0, limit: 30) } ?? "-"))"
+      return "\(lines[0].number(of: index)) (\(value.map { shown($0, limit: 30) } ?? "-"))"
     }.joined(separator: ", ")
   }
 

@@ -1,3 +1,5 @@
+import Formatting
+
 /// A request in the access log of a web server or a load balancer, split into fields. The line
 /// `192.0.2.7 - - [06/Feb/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 512` has seven.
 struct AccessLogLine {
@@ -9,6 +11,8 @@ struct AccessLogLine {
     var isQuoted = false
   }
 
+  /// The words of a prefix that the server didn't write. They have the indices below 0.
+  let prefix: [ArraySlice<UInt8>]
   let fields: [Field]
   /// The index of the field that holds the request.
   let request: Int
@@ -19,13 +23,14 @@ struct AccessLogLine {
 
   /// Returns nil for any other line.
   init?(_ line: ArraySlice<UInt8>) {
-    let fields = Self.fields(Self.withBlanks(Self.withoutColors(line)))
+    let line = LogLine(line)
+    let fields = Self.fields(Self.withBlanks(line.message))
     for index in fields.indices where fields[index].isQuoted {
       let words = fields[index].text.split(separator: 0x20)
       guard words.count == 3, words[2].starts(with: "HTTP/".utf8) else { continue }
       let (target, scheme) = (words[1], words[1].prefix(while: \.isLetter).count)
       let isURL = target.dropFirst(scheme).starts(with: "://".utf8)
-      (self.fields, request, method) = (fields, index, words[0])
+      (prefix, self.fields, request, method) = (line.prefix, fields, index, words[0])
       authority = isURL ? target.dropFirst(scheme + 3).prefix { $0 != UInt8(ascii: "/") } : []
       path = isURL ? target.dropFirst(scheme + 3 + authority.count) : target
       return
@@ -33,10 +38,15 @@ struct AccessLogLine {
     return nil
   }
 
+  var indices: Range<Int> { -prefix.count..<fields.count }
+
+  /// The number by which the user knows a field. It counts from the start of the whole line.
+  func number(of index: Int) -> Int { prefix.count + index + 1 }
+
   /// The text of a field, or nil if the line has none there.
   subscript(index: Int?) -> ArraySlice<UInt8>? {
-    guard let index, index < fields.count else { return nil }
-    let text = fields[index].text
+    guard let index, indices.contains(index) else { return nil }
+    let text = index < 0 ? prefix[prefix.count + index] : fields[index].text
     return text.isEmpty || text.elementsEqual("-".utf8) ? nil : text
   }
 
@@ -45,13 +55,6 @@ struct AccessLogLine {
     guard let text = self[index], text.first == UInt8(ascii: "{") else { return self[index] }
     let headers = text.split { "{|}".utf8.contains($0) }
     return headers.first(where: \.isDomain) ?? headers.first
-  }
-
-  /// Removes sequences such as `ESC [ 3 6 m`, which a development server writes even to a file.
-  private static func withoutColors(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    guard line.contains(0x1b) else { return line }
-    let parts = line.split(separator: 0x1b, omittingEmptySubsequences: false)
-    return parts[0] + parts.dropFirst().flatMap { $0.drop { !$0.isLetter }.dropFirst() }
   }
 
   /// A line such as `a.example|"GET / HTTP/1.1"|200` gets spaces for its separators outside quotes.
@@ -159,7 +162,9 @@ extension AccessLogLine {
     let early =
       time.map(hostFields(beforeTime:)) ?? (likely: nil, possible: domains(in: 0..<request))
     let middle = domains(in: (time ?? request)..<request)
-    let labeled = field(labeled: "host", "vhost", "http_host")
+    let vague = field(labeled: "host")
+    let named = field(labeled: "vhost", "http_host", "authority", "server_name")
+    let labeled = self[vague]?.isClientOrPod == false ? vague : named
     // The combined format has the referrer and the user agent in quotes after the status.
     let status = after.first { fields[$0].text.isStatus } ?? request
     let headers = quoted.filter { $0 > status }
@@ -167,15 +172,16 @@ extension AccessLogLine {
     let likely =
       early.likely ?? middle.first ?? labeled
       ?? late.first { headers.count < 2 || !headers.prefix(2).contains($0) }
-    return (likely, early.possible + middle + late)
+    let all = domains(in: indices.lowerBound..<0) + early.possible + middle + late
+    // An address before the client's may be a proxy's, unless it has the port of a server.
+    let isClient = likely != named && self[likely]?.isClientOrPod == true
+    return (isClient ? nil : likely, (all + [vague, named].compactMap { $0 }).uniqued)
   }
 
   /// Finds the host among the words of `CLIENT IDENTITY USER`, as in `HOST CLIENT - -` or `CLIENT HOST
   /// -`. A client without an address and a user can have a name with dots too.
   private func hostFields(beforeTime time: Int) -> (likely: Int?, possible: [Int]) {
-    // Syslog and Compose begin each line with its source, which ends in `:` or `|`.
-    let source = fields[..<time].lastIndex { ":|".utf8.contains($0.text.last ?? 0) }
-    var words = Array((source ?? -1) + 1..<time)
+    var words = Array(0..<time)
     guard words.count >= 3 else { return (nil, words.filter { fields[$0].text.isDomain }) }
     let (client, isLong) = (words.count - 3, words.count > 3)
     let hasAddress = words.contains { fields[$0].text.isAddress }
@@ -184,58 +190,6 @@ extension AccessLogLine {
     let domains = words.filter { fields[$0].text.isDomain }
     let first = fields[words[0]].text
     guard isLong, first.isName || first.isAddress else { return (domains.first, domains) }
-    // An address before the client's may also be a proxy's, unless it has the port of a server.
-    let isServer = first.isName || (2...5).contains(first.count - first.withoutPort.count)
-    return (domains.first ?? (isServer ? words[0] : nil), domains.isEmpty ? [words[0]] : domains)
-  }
-}
-
-extension UInt8 {
-  fileprivate var isDigit: Bool { (0x30...0x39).contains(self) }
-  fileprivate var isLetter: Bool { (0x61...0x7a).contains(self | 0x20) }
-}
-
-extension ArraySlice<UInt8> {
-  /// The statuses of HTTP, and those that nginx, AWS and Cloudflare have added.
-  private static let statuses = [
-    100...103, 200...208, 226...226, 300...308, 400...431, 444...444, 451...451, 460...464,
-    494...511, 520...530, 561...561, 598...599,
-  ]
-
-  var isStatus: Bool {
-    guard count == 3, let code = Int(String(decoding: self, as: UTF8.self)) else { return false }
-    return Self.statuses.contains { $0.contains(code) }
-  }
-
-  fileprivate var withoutPort: Self {
-    guard let colon = lastIndex(of: UInt8(ascii: ":")) else { return self }
-    return self[(colon + 1)...].allSatisfy(\.isDigit) ? self[..<colon] : self
-  }
-
-  /// Whether this is a host's name, perhaps with a port, such as `localhost:80`.
-  fileprivate var isName: Bool {
-    first?.isLetter == true
-      && withoutPort.allSatisfy { $0.isLetter || $0.isDigit || "-_".utf8.contains($0) }
-  }
-
-  /// Whether this is a word such as `REST.GET.OBJECT`.
-  fileprivate var isS3Operation: Bool {
-    ["REST.", "SOAP.", "WEBSITE.", "BATCH.", "S3."].contains { starts(with: $0.utf8) }
-  }
-
-  /// Whether this is a name with dots, perhaps with a port, such as `a.example:80`.
-  fileprivate var isDomain: Bool {
-    let name = withoutPort
-    guard let dot = name.lastIndex(of: UInt8(ascii: ".")), name.endIndex - dot > 2 else {
-      return false
-    }
-    return name[(dot + 1)...].allSatisfy(\.isLetter) && !isS3Operation
-      && name.allSatisfy { $0.isLetter || $0.isDigit || "-_.".utf8.contains($0) }
-  }
-
-  /// Whether this is an IP address, or a list of them.
-  fileprivate var isAddress: Bool {
-    count { $0 == UInt8(ascii: ":") } > 1 && !contains { "-/".utf8.contains($0) }
-      || count > 6 && allSatisfy { $0.isDigit || ".,: ".utf8.contains($0) }
+    return (domains.first ?? words[0], domains.isEmpty ? [words[0]] : domains)
   }
 }

@@ -32,7 +32,11 @@ extension KeyLayout {
 
   /// Returns what a line asks for, or nil if the line does not match the layout.
   package func entry(in line: ArraySlice<UInt8>, number: Int) -> TraceEntry? {
-    let line = Self.trimmed(line)
+    let whole = Self.trimmed(line)
+    if case .accessLog(let format) = form, let request = AccessLogLine(whole) {
+      return format.entry(request)
+    }
+    let line = isWrapped ? LogLine(whole).message : whole
     let nothing = TraceEntry.keys([])
     if number <= headerLines || line.isEmpty || hasDirectives && line.first == UInt8(ascii: "#")
       || hasFooter && (Self.isRule(line) || Self.isFooter(line))
@@ -45,7 +49,7 @@ extension KeyLayout {
       return RedisCommand(line).map { .redis($0) } ?? (Self.isRedisOK(line) ? nothing : nil)
     case .redisReply:
       return Self.redisReply(line).map { .keys([$0]) } ?? (Self.isRedisPrompt(line) ? nothing : nil)
-    case .accessLog(let format): return AccessLogLine(line).map(format.entry)
+    case .accessLog: return nil
     case .json(let columns):
       guard let fields = Self.jsonFields(line) else { return nil }
       return columns.entry { index in fields.first { $0.name == columns.names[index] }?.value }

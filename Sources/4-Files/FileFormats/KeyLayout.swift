@@ -29,6 +29,8 @@ public struct KeyLayout: Sendable {
   let hasFooter: Bool
   /// Whether lines that begin with `#` are directives, as in a W3C log.
   private(set) var hasDirectives = false
+  /// Whether each line is read as a `LogLine`.
+  let isWrapped: Bool
   /// One of the lines, if whole lines are taken as keys only for want of a known format, although
   /// most of them have spaces.
   public private(set) var doubtfulKey: String?
@@ -72,9 +74,14 @@ public struct KeyLayout: Sendable {
     }
   }
 
-  /// Says where an access log's hosts or statuses could be in other fields than those that are used.
+  /// Says where a log's hosts or statuses could be in other fields than those that are used.
   public var fieldDoubts: [String] {
-    if case .accessLog(let format) = form { format.doubts } else { [] }
+    switch form {
+    case .table(let columns, _): columns.doubts("column")
+    case .json(let columns): columns.doubts("field")
+    case .accessLog(let format): format.doubts
+    case .lines, .redisReply, .redisMonitor, .blockRuns: []
+    }
   }
 
   /// - Parameters:
@@ -95,7 +102,10 @@ public struct KeyLayout: Sendable {
   private init(detecting start: [[UInt8]], column: String?, _ choices: FieldChoices)
     throws(ColumnError)
   {
-    let lines = start.map { Self.trimmed($0[...]) }
+    let whole = start.map { Self.trimmed($0[...]) }
+    let messages = Self.messages(in: whole, column: column)
+    let lines = messages ?? whole
+    isWrapped = messages != nil
     let filled = lines.indices.filter { !lines[$0].isEmpty }
     // MySQL draws a box around its tables, and psql draws a horizontal line below the header.
     let isBoxed = filled.count > 2 && Self.isRule(lines[filled[0]]) && Self.isRule(lines[filled[2]])
@@ -105,28 +115,25 @@ public struct KeyLayout: Sendable {
       !Self.isRule(lines[$0]) && !Self.isFooter(lines[$0])
         && (fieldNames == nil || lines[$0].first != UInt8(ascii: "#"))
     }
-    let objects = numbers.lazy.map { Self.jsonFields(lines[$0]) }
-    if column != "0", let first = filled.first.flatMap({ Self.jsonFields(lines[$0]) }),
-      !objects.contains(where: { $0 == nil })
-    {
-      // A log may begin with lines of another kind, such as a server's startup messages.
-      let all = Array(objects).map { Dictionary($0!.map { ($0.name, $0.value) }) { one, _ in one } }
-      var (names, seen) = ([String](), Set<String>())
-      for field in first + objects.flatMap({ $0! })
-      where names.count < max(first.count, 100) && seen.insert(field.name).inserted {
-        names.append(field.name)
+    // A container's log has other lines too, such as the server's startup messages.
+    let objects = numbers.compactMap { Self.jsonFields(lines[$0]) }
+    if column != "0", 2 * objects.count > numbers.count {
+      do {
+        let columns = try Self.columns(of: objects, column, choices)
+        (form, headerLines, hasFooter) = (.json(columns), 0, false)
+        return
+      } catch {
+        // Objects without a key can still quote a request, as an access log does.
+        guard column == nil, isWrapped || objects.count < numbers.count,
+          AccessLogLine(whole[numbers[numbers.count / 2]]) != nil
+        else { throw error }
       }
-      let rows = all.map { fields in
-        names.map { String(decoding: fields[$0].flatMap { $0 } ?? [], as: UTF8.self) }
-      }
-      let columns = try TraceColumns(column, choices, names: names, count: names.count, rows: rows)
-      (form, headerLines, hasFooter) = (.json(columns), 0, false)
-      return
     }
     // The values in a Redis command and the fields of an access log may contain separators, so
     // these formats are tried before tables.
     if column == nil, !isRuled, !numbers.isEmpty,
-      let form = try Self.known(numbers.map { lines[$0] }, choices)
+      let form = try Self.known(
+        numbers.map { lines[$0] }, whole: numbers.map { whole[$0] }, choices)
     {
       (self.form, headerLines, hasFooter) = (form, 0, false)
       return
@@ -140,7 +147,8 @@ public struct KeyLayout: Sendable {
       hasDirectives = true
       return
     }
-    let separators = Self.separators(below: numbers.first.map { lines[$0] }, column: column)
+    let declared = Self.declaredSeparators(numbers.first.map { lines[$0] }, column)
+    let separators = declared.isEmpty ? Self.separators : declared
     if column != "0" { numbers = try Self.table(numbers, lines, separators) ?? numbers }
     let sample = numbers.map { lines[$0] }
     hasFooter = isRuled
@@ -198,16 +206,49 @@ public struct KeyLayout: Sendable {
 
 // This extension detects whether a file's lines form a table.
 extension KeyLayout {
-  private static func known(_ lines: [ArraySlice<UInt8>], _ choices: FieldChoices)
-    throws(ColumnError) -> Form?
+  /// The lines without their wrappers, if some have one and the rest is a log. A plain key may look
+  /// like a prefix too, and a column that is given by its number counts from the start of the line.
+  private static func messages(in lines: [ArraySlice<UInt8>], column: String?)
+    -> [ArraySlice<UInt8>]?
   {
+    let messages = lines.map { LogLine($0).message }
+    guard messages != lines, column.flatMap({ Int($0) }) == nil, column != "log" else { return nil }
+    let filled = messages.filter { !$0.isEmpty }
+    let records = filled.count {
+      jsonFields($0) != nil
+        || column == nil && (RedisCommand($0) != nil || AccessLogLine($0) != nil)
+    }
+    let hasHeader = fieldNames(filled) != nil || !declaredSeparators(filled.first, column).isEmpty
+    let isAllWrapped = zip(lines, messages).allSatisfy { $0.isEmpty || $0 != $1 }
+    return 2 * records > filled.count || hasHeader && isAllWrapped ? messages : nil
+  }
+
+  private static func columns(of objects: [[JSONField]], _ column: String?, _ choices: FieldChoices)
+    throws(ColumnError) -> TraceColumns
+  {
+    var (names, seen) = ([String](), Set<String>())
+    for field in objects.joined()
+    where names.count < max(objects[0].count, 100) && seen.insert(field.name).inserted {
+      names.append(field.name)
+    }
+    let rows = objects.map { object in
+      let fields = Dictionary(object.map { ($0.name, $0.value) }) { one, _ in one }
+      return names.map { String(decoding: fields[$0].flatMap { $0 } ?? [], as: UTF8.self) }
+    }
+    return try TraceColumns(column, choices, names: names, count: names.count, rows: rows)
+  }
+
+  /// - Parameter whole: the same lines with their prefixes, whose words count as an access log's fields.
+  private static func known(
+    _ lines: [ArraySlice<UInt8>], whole: [ArraySlice<UInt8>], _ choices: FieldChoices
+  ) throws(ColumnError) -> Form? {
     // A recording may begin with a prompt or a warning and end in the middle of a line, and a
     // server also logs malformed requests, so a majority of the lines decides.
     let records = lines.filter { !isRedisOK($0) }
     if 2 * records.count(where: { RedisCommand($0) != nil }) > records.count {
       return .redisMonitor
     }
-    let requests = lines.compactMap { AccessLogLine($0) }
+    let requests = whole.compactMap { AccessLogLine($0) }
     if 2 * requests.count > lines.count {
       return .accessLog(try AccessLogFormat(requests, choices))
     }
@@ -230,16 +271,18 @@ extension KeyLayout {
     return nil
   }
 
-  /// The characters that may separate columns. A header that names the key's column declares one.
-  private static func separators(below header: ArraySlice<UInt8>?, column: String?) -> [UInt8] {
-    let all = Array("\t,;|".utf8)
+  /// The characters that may separate columns.
+  private static let separators = Array("\t,;|".utf8)
+
+  /// The separators with which a header names the key's column.
+  private static func declaredSeparators(_ header: ArraySlice<UInt8>?, _ column: String?) -> [UInt8]
+  {
     let wanted = TraceColumns.keyNames.joined() + [column?.lowercased()].compactMap { $0 }
-    let declared = all.filter { separator in
+    return separators.filter { separator in
       let names = fields(header ?? [], separator).map { String(decoding: $0, as: UTF8.self) }
       return names.count > 1
         && names.contains { Int($0) == nil && wanted.contains($0.lowercased()) }
     }
-    return declared.isEmpty ? all : declared
   }
 
   /// Returns the indices of the lines that form a table, skipping any title, code fence or Excel

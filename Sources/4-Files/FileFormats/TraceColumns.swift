@@ -18,6 +18,9 @@ struct TraceColumns: Equatable, Sendable {
   private var ignored: [Int] = []
   /// The other columns whose names suggest keys, if the key's column was detected.
   private var rivals: [Int] = []
+  /// The unused columns that look like a host or a status, by their names or their values.
+  private var otherHosts: [Int] = []
+  private var otherStatuses: [Int] = []
 
   /// Column names that usually hold the keys, most likely first.
   static let keyNames = [
@@ -28,7 +31,7 @@ struct TraceColumns: Equatable, Sendable {
   ]
   private static let hostNames = [
     "x-host-header", "requesthost", "cs-host", "cs(host)", "http_host", "host", "authority",
-    "vhost",
+    "vhost", "request_host", "clientrequesthost", "server_name", "servername",
   ]
   private static let queryNames = ["cs-uri-query", "query", "query_string", "querystring", "args"]
   private static let statusNames = [
@@ -80,7 +83,21 @@ struct TraceColumns: Equatable, Sendable {
     }
     repeats = find(Self.repeatNames)
     if isPath, isHTTP || operation == nil { status = find(Self.statusNames) }
-    if wanted == nil, isPath { (host, query) = (find(Self.hostNames), find(Self.queryNames)) }
+    func values(_ column: Int) -> [ArraySlice<UInt8>] {
+      rows.map { Array($0[column].utf8)[...] }.filter { !$0.isEmpty && !$0.isOne(of: "-") }
+    }
+    func most(_ column: Int, are isSuch: (ArraySlice<UInt8>) -> Bool) -> Bool {
+      let all = values(column)
+      return 2 * all.count(where: isSuch) > all.count
+    }
+    let namedHosts = Self.hostNames.flatMap { name in lower.indices.filter { lower[$0] == name } }
+    if wanted == nil, isPath {
+      query = find(Self.queryNames)
+      // A plain `host` may also be the client, or the machine that wrote the log.
+      host = namedHosts.first { column in
+        !values(column).isEmpty && !(lower[column] == "host" && most(column, are: \.isClientOrPod))
+      }
+    }
     func chosen(_ choice: FieldChoices.Choice, _ option: String, else detected: Int?)
       throws(KeyLayout.ColumnError) -> Int?
     {
@@ -100,6 +117,31 @@ struct TraceColumns: Equatable, Sendable {
       }
     }
     let used = [key, operation, host, query, status, repeats]
+    func others(than taken: Int?, where fits: (Int) -> Bool) -> [Int] {
+      guard isPath || most(key, are: { $0.first == UInt8(ascii: "/") }) else { return [] }
+      return (0..<count).filter { column in
+        !used.contains(column) && !values(column).isEmpty && fits(column)
+          && taken.map { values($0) != values(column) } != false
+      }
+    }
+    if choices.host == .detected {
+      otherHosts = others(than: host) { column in
+        let isNamed =
+          !lower.isEmpty && ["host", "domain", "site"].contains(where: lower[column].contains)
+        return namedHosts.contains(column) && host == nil
+          || most(column) { ($0.isDomain || isNamed && $0.isName) && !$0.isClientOrPod }
+      }
+    }
+    if choices.status == .detected {
+      otherStatuses = others(than: status) { column in
+        // A size or a duration looks like a status only by chance, and is rarely 200.
+        let isNamed = !lower.isEmpty && ["status", "code"].contains(where: lower[column].contains)
+        let all = values(column)
+        return isNamed
+          ? all.contains(where: \.isStatus)
+          : all.allSatisfy(\.isStatus) && all.contains { $0.isOne(of: "200") }
+      }
+    }
     // Without a header, any column could be a TTL.
     ignored = (0..<count).filter {
       !used.contains($0) && (lower.isEmpty || Self.decisiveNames.contains(lower[$0]))
@@ -193,6 +235,19 @@ struct TraceColumns: Equatable, Sendable {
       + (names.isEmpty
         ? "A TTL, host, status or count there would change the hit ratio."
         : "The real hit ratio may depend on \(plural(ignored.count, "it", "them")).")
+  }
+
+  /// Says where the hosts or the statuses could be, other than in the columns that are used.
+  func doubts(_ noun: String) -> [String] {
+    [
+      ("host", host, otherHosts, FieldChoices.hostOption),
+      ("status", status, otherStatuses, FieldChoices.statusOption),
+    ].filter { !$0.2.isEmpty }.map { what, taken, others, option in
+      FieldChoices.doubt(
+        what, option, taken: taken.map { "\(noun) \(name($0))" },
+        others: "\(noun) \(others.prefix(6).map(name).listed(with: "or"))",
+        choice: names.isEmpty ? "NUMBER" : "NAME")
+    }
   }
 
   /// Says that the key's column was chosen among several. Nil if it was the only candidate.
