@@ -88,6 +88,7 @@ import Testing
   @Test func assumedRacks_areTriedTheOtherWay_andNamedOnesAreNotAssumed() throws {
     var cluster = try UserCluster(pasting: Self.topic("a", minInSync: 2, "1,2,3", "4,5,6"))
     try cluster.apply(voters: "3")
+    try cluster.apply(write: "all")
     var named = cluster
     try cluster.apply(racks: "3")
     let reversals = try Self.reversals(cluster, "outage rack1")

@@ -151,7 +151,10 @@ import Testing
   @Test(arguments: [
     (
       Paste.replicaSet(hourOld), "kill db2",
-      ["assuming db3 stays behind (once caught up: no errors)"]
+      [
+        "assuming db3 stays behind (once caught up: no errors)",
+        "assuming w:majority (with w:1: no errors)",
+      ]
     ),
     (
       quorum, "kill s1,kill s2",

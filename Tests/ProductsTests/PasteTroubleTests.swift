@@ -22,6 +22,7 @@ import Testing
       "Error: dial tcp 10.0.0.3:2379: connect: connection refused",
       "MongoServerError: node is recovering", "UNREACHABLE: [10.0.0.3]",
       "| https://10.0.0.3:2379 | false | 5s | context deadline exceeded |",
+      "# db3 is down", "db3 -> unreachable", "ERROR> no route to db3", "Error: peer disconnected",
     ])
   func lineThatTellsOfTrouble_isQuoted(_ name: String, _ line: String) throws {
     let text = try PastedClusterTests.text(name)

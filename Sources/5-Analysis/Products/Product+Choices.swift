@@ -1,4 +1,6 @@
 import ClusterSim
+import Formatting
+import ScenarioFiles
 
 // Says which of the simulator's settings and values a real product has.
 extension Product {
@@ -16,6 +18,35 @@ extension Product {
     self = found
   }
 
+  /// What the product's operator writes to give a setting this value, such as `min.insync.replicas 1`.
+  func term(for path: String, _ value: String) -> String? {
+    terms["\(path)=\(value)"] ?? terms[path].map { "\($0) \(value)" }
+  }
+
+  func term(ofWrite level: ConsistencyChoice) -> String { terms["write.\(level.id)"] ?? level.id }
+
+  /// The other usual mode of replication: a level that waits for replicas if `level` doesn't, or the
+  /// other way around.
+  func doubt(ofWrite level: ConsistencyChoice) -> Doubt? {
+    guard engine == .primaryReplica,
+      let other = writes.first(where: { $0.isAsynchronous != level.isAsynchronous })
+    else { return nil }
+    let lag =
+      other.isAsynchronous ? [(UserCluster.assumedLag.path, UserCluster.assumedLag.value)] : []
+    return Doubt(
+      assuming: term(ofWrite: level), otherwise: "with \(term(ofWrite: other))",
+      changes: other.settings.map { "\($0.path)=\($0.value)" } + lag.map { "\($0.0)=\($0.1)" })
+  }
+
+  /// The settings that turn a cluster of this product into one of `other`, on the same ring.
+  func changes(into other: Product) -> [String] {
+    let voters = other.voters.map { ["replication.voters=\($0.defaultCount)"] } ?? []
+    return (settings + other.settings).map(\.path).uniqued.compactMap { path -> String? in
+      let value = other.setting(path)?.value ?? SettingCatalog.find(path)!.text(in: Settings())
+      return value == setting(path)?.value || path.hasPrefix("ring.") ? nil : "\(path)=\(value)"
+    } + voters
+  }
+
   /// Whether the product's operator has a choice like this setting's.
   public func offersChoice(of path: String) -> Bool {
     // An entry without sources stands for a kind of database, not for a product.
@@ -23,7 +54,7 @@ extension Product {
     return switch path {
     case "membership.detector", "membership.fanout", "ring.scheme", "raft.reads": false
     case "ring.vnodes": setting(path) != nil
-    case "storage.versions": terms[path] != nil
+    case "storage.versions": term(for: path, "vector") != nil
     default: true
     }
   }

@@ -35,8 +35,8 @@ public struct Product: Equatable, Sendable {
   let settings: [Setting]
   /// The notes on those of `settings` that are not the product's defaults, or only stand in for them.
   let assumptions: [Assumption]
-  /// The product's names for the settings that a fix may change, by path, and for its write levels,
-  /// as `write.ID`.
+  /// The product's names for the settings that a fix may change, by `PATH` or `PATH=VALUE`, and for its
+  /// write levels, as `write.ID`.
   let terms: [String: String]
   /// The paths of further settings that the product lets its operator choose.
   let tunable: [String]

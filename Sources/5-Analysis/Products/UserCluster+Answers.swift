@@ -83,10 +83,10 @@ extension UserCluster {
     }
     _ = try Self.number("\(chosen.reduce(0) { $0 + $1.nodes })", of: "voters", in: 0...15)
     voters = chosen.filter { $0.nodes > 0 }
-    if product.decider == .members {
-      noteConflict(
-        "an arbiter count of", pasted: "\(layout.arbiters.count)", given: "\(voterCount)")
-    }
+    pasteNotes.removeAll { $0.doubt == PastedCluster.doubtOfSentinel }
+    noteConflict(
+      "\(product.decider == .members ? "an arbiter" : "a dedicated voter") count of",
+      pasted: pastedVoterCount?.description, given: "\(voterCount)")
   }
 
   /// Applies the user's answer about shards. The answer is either a shard count, or a list of each
@@ -278,7 +278,10 @@ extension UserCluster {
     let pasted = chosenWrite
     write = try choice(text, .write, among: product.writes)
     if let pasted, pasted != write { overrides.removeAll { $0.path == "replication.min_replicas" } }
-    pasteNotes.removeAll { $0.setting == "replication.min_in_sync" }
+    pasteNotes.removeAll {
+      $0.setting == "replication.min_in_sync"
+        || ($0.setting, $0.value) == ("replication.mode", "async")
+    }
     noteConflict("the write level", pasted: pasted?.id, given: write.id)
   }
 

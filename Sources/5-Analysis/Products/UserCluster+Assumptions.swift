@@ -20,10 +20,13 @@ extension UserCluster {
     let pasted = pasteNotes.filter { note in
       !lines.contains { $0.path == note.setting && $0.value != note.value }
     }
+    let defaults = defaultNotes.filter { note in
+      note.question == nil || !pasted.contains { $0.setting == note.assumption.setting }
+    }
     let all =
       identityNotes + (nodeCountRemark.map { [Note($0)] } ?? [])
       + pasted.map { Note(assumption: $0) }
-      + remarks.map(Note.init) + placementNotes + defaultNotes
+      + remarks.map(Note.init) + placementNotes + defaults
     return Array(all.prefix(Assumption.maxCount))
   }
 
@@ -33,13 +36,15 @@ extension UserCluster {
   /// Returns a note on the assumed value of a setting. Nil if `question` was answered, or if the
   /// file doesn't have that setting.
   private func assumed(
-    _ question: Question, _ path: String?, _ text: String, isRoutine: Bool = true
+    _ question: Question, _ path: String?, _ text: String, isRoutine: Bool = true,
+    doubt: Doubt? = nil
   ) -> Note? {
     guard !isAnswered(question), let line = path.flatMap(setting), !overrides.contains(line) else {
       return nil
     }
     return Note(
-      assumption: Assumption(Note.sentence(text), setting: line.path, value: line.value),
+      assumption: Assumption(
+        Note.sentence(text), setting: line.path, value: line.value, doubt: doubt),
       question: question, isRoutine: isRoutine)
   }
 
@@ -137,7 +142,8 @@ extension UserCluster {
       notes.append(
         assumed(
           question, choice.settings.first?.path,
-          "a \(access) is assumed to wait for \(choice.meaning(replicationFactor))"))
+          "a \(access) is assumed to wait for \(choice.meaning(replicationFactor))",
+          doubt: question == .write && isPasted ? product.doubt(ofWrite: choice) : nil))
     }
     if let timer = product.timeout {
       notes.append(
@@ -164,8 +170,8 @@ extension UserCluster {
   var voterAssumption: String? {
     guard let name = product.voters?.name else { return nil }
     let places = voters.map { "\($0.nodes) in \($0.name)" }.joined(separator: ", ")
-    if product.decider == .members, isPasted {
-      // The pasted output says how many arbiters there are, but not where.
+    if pastedVoterCount != nil {
+      // The pasted output says how many voters there are, but not where.
       return voterCount > 0 && locations.count > 1
         ? "the \(name)s are assumed to be \(places)" : nil
     }

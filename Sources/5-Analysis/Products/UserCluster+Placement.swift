@@ -34,7 +34,9 @@ extension UserCluster {
     var given = given
     // The user may count the arbiters too, since the pasted output lists them as members.
     let slots = given.indices.flatMap { repeatElement($0, count: given[$0].nodes) }
-    if !layout.arbiters.isEmpty, slots.count == nodeCount + layout.arbiters.count {
+    if product.decider == .members, !layout.arbiters.isEmpty,
+      slots.count == nodeCount + layout.arbiters.count
+    {
       var arbiters = given.map { Location($0.name, 0) }
       for location in layout.arbiters.map({ slots[$0.position] }) {
         given[location].nodes -= 1

@@ -44,7 +44,7 @@ public struct UserCluster: Equatable, Sendable {
         product.isFullyReplicated && oldValue.isFullyReplicated
         && layout.shards.first?.count == nodeCount
       layout.replaceShards(with: keepsOrder ? layout.shards : [])
-      layout.arbiters = []
+      (layout.arbiters, pastedVoterCount) = ([], nil)
       for index in layout.nodes.indices { layout.nodes[index].properties = MemberProperties() }
     }
   }
@@ -69,6 +69,8 @@ public struct UserCluster: Equatable, Sendable {
   var pasteOmission: Assumption?
   /// The number of nodes in the pasted output, or nil if nothing was pasted.
   var pastedNodeCount: Int?
+  /// The number of dedicated voters, if the pasted output shows it.
+  var pastedVoterCount: Int?
   /// Whether the user or the pasted output said which pasted node is in which data center.
   var hasKnownPlacement = false
 
@@ -153,7 +155,7 @@ public struct UserCluster: Equatable, Sendable {
   /// may have voters but no storage nodes.
   public var voters: [Location] {
     get {
-      chosenVoters ?? spreadVoters(max(layout.arbiters.count, product.voters?.defaultCount ?? 0))
+      chosenVoters ?? spreadVoters(pastedVoterCount ?? product.voters?.defaultCount ?? 0)
     }
     set { chosenVoters = newValue }
   }

@@ -80,7 +80,8 @@ private struct RunCommand {
       var review = RunReview(scenario, finished: run.simulation)
       while review.advance(events: 100_000) { try StopSignal.check() }
       run.review = review
-      run.caveats = Evidence.caveats(in: run.simulation, product: scenario.product)
+      run.caveats = Evidence.caveats(
+        in: run.simulation, product: scenario.product, assuming: scenario.currentAssumptions)
       try Descriptor.print(report(run))
     }
     // Warn about actions that are scheduled after the end of the run. Skip the warning if the text

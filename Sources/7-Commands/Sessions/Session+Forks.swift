@@ -34,7 +34,10 @@ extension Session {
   /// Says so if the last action is not known to go this way on the real product, once for each kind
   /// of event.
   private func noteGenericEvent() {
-    guard let new = Evidence.ofPastEvents(in: timeline.simulation, product: timeline.product).last,
+    guard
+      let new = Evidence.ofPastEvents(
+        in: timeline.simulation, product: timeline.product, assuming: timeline.assumptions
+      ).last,
       new.basis == .generic, !workspace.genericEvents.contains(new.event)
     else { return }
     workspace.genericEvents.append(new.event)

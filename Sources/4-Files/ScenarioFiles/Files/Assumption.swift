@@ -11,19 +11,23 @@ public struct Assumption: Equatable, Sendable {
   /// One sentence for the user.
   public let note: String
   public let doubt: Doubt?
+  /// Whether the scenario only stands in for the real cluster, so that no source covers its verdicts.
+  public let isGeneric: Bool
 
   /// The `setting` and `value` of the assumption that each location's nodes take turns among its
-  /// racks. It is the only one that is about the `cluster` section.
+  /// racks.
   public static let racks = (setting: "cluster.zones", value: "round-robin")
+  /// The `setting` of the assumption that the node named by `value` starts as the leader.
+  public static let leader = "cluster.leader"
   public static let maxCount = 64
   public static let maxNoteLength = 1000
 
-  public init(_ note: String, doubt: Doubt? = nil) {
-    (setting, value, self.note, self.doubt) = (nil, nil, note, doubt)
-  }
-
-  public init(_ note: String, setting: String, value: String, doubt: Doubt? = nil) {
+  public init(
+    _ note: String, setting: String? = nil, value: String? = nil, doubt: Doubt? = nil,
+    isGeneric: Bool = false
+  ) {
     (self.setting, self.value, self.note, self.doubt) = (setting, value, note, doubt)
+    self.isGeneric = isGeneric
   }
 
   func applies(to configuration: ClusterConfiguration) -> Bool {
@@ -32,13 +36,14 @@ public struct Assumption: Equatable, Sendable {
       let dealt = configuration.withZones { index, _, zones in index % zones }
       return !configuration.zones.isEmpty && dealt.nodes == configuration.nodes
     }
+    if setting == Self.leader { return configuration.firstGroup.first == value }
     var assumed = configuration.settings
     return (try? assumed.set(setting, to: value)) != nil && assumed == configuration.settings
   }
 
   /// The note, followed by the setting that the user would change.
   public var text: String {
-    guard let setting else { return note }
+    guard let setting, setting != Self.leader else { return note }
     return "\(note.dropLast(note.hasSuffix(".") ? 1 : 0)) (\(setting))."
   }
 
@@ -55,12 +60,13 @@ public struct Assumption: Equatable, Sendable {
       Field("note", .text, "a sentence that says what was assumed", isRequired: true),
       Field("setting", .text, "the path of the setting whose value was assumed"),
       Field("value", .text, "the assumed value; with another one, the note is no longer shown"),
+      Field("generic", .flag, "whether it simplifies the product, so that verdicts are generic"),
     ] + Doubt.fields)
 
   /// The assumption as an item of the YAML list `assumptions`.
   public var yaml: [String] {
     let note = "note: \(YAMLText.quoted(note))"
-    let rest = (doubt?.yaml ?? []).map { "  \($0)" }
+    let rest = ((isGeneric ? ["generic: true"] : []) + (doubt?.yaml ?? [])).map { "  \($0)" }
     guard let setting, let value else { return ["- \(note)"] + rest }
     return ["- setting: \(setting)", "  value: \(YAMLText.value(value))", "  \(note)"] + rest
   }
@@ -71,8 +77,12 @@ public struct Assumption: Equatable, Sendable {
       let fields = try reader.fields(item, fields)
       let note = try reader.line(reader.require(fields, "note"), "note", limit: maxNoteLength)
       let doubt = try Doubt.read(fields, reader)
+      let isGeneric =
+        try fields.node("generic").map { node throws(ScenarioError) in
+          try reader.flag(node, "generic")
+        } ?? false
       if fields.node("setting") == nil, fields.node("value") == nil {
-        return Assumption(note, doubt: doubt)
+        return Assumption(note, doubt: doubt, isGeneric: isGeneric)
       }
       let (path, value) = (
         try reader.require(fields, "setting"), try reader.require(fields, "value")
@@ -81,17 +91,23 @@ public struct Assumption: Equatable, Sendable {
       let text = try SettingFields.text(of: value, setting, reader)
       var settings = Settings()
       do throws(SettingError) {
-        if setting != racks.setting { try settings.set(setting, to: text) }
+        if setting != racks.setting, setting != leader { try settings.set(setting, to: text) }
       } catch {
         throw reader.fail(
           (SettingCatalog.find(setting) == nil ? path : value).position, error.message)
       }
-      return Assumption(note, setting: setting, value: text, doubt: doubt)
+      return Assumption(note, setting: setting, value: text, doubt: doubt, isGeneric: isGeneric)
     }
   }
 }
 
 extension ClusterConfiguration {
+  /// The replicas of a cluster that has one shard, with the one that starts as the leader first.
+  public var firstGroup: [String] {
+    let isRaft = settings.storage.engine == .raft
+    return shards.first ?? nodes.filter { $0.properties.votes || !isRaft }.map(\.name)
+  }
+
   /// Returns this cluster with each location's nodes distributed anew among its zones. `zone` gets a
   /// node's index in its location and the location's numbers of nodes and zones, and returns the
   /// index of a zone.

@@ -34,32 +34,44 @@ extension Evidence {
   /// The evidence for a failure and all that came before it, or nil if no product is named.
   ///
   /// - Parameter simulation: The cluster just before the failure.
-  public init?(for actions: [Action], in simulation: Simulation, product id: String?) {
+  public init?(
+    for actions: [Action], in simulation: Simulation, product id: String?,
+    assuming assumptions: [Assumption] = []
+  ) {
     guard let product = id.flatMap(Product.find) else { return nil }
     var reader = EventReader(simulation)
     let past = reader.events
     for action in actions { reader.read(action, at: simulation.now) }
     let events = reader.events == past ? past + [ClusterEvent(.other)] : reader.events
     // The failure's first event may have merged with one of the same moment.
-    self.init(events, from: min(past.count, events.count - 1), in: simulation.tested, of: product)
+    self.init(
+      events, from: min(past.count, events.count - 1), in: simulation.tested, of: product,
+      assuming: assumptions)
   }
 
   public init?(for actions: [Action], in simulation: Simulation, of scenario: Scenario) {
-    self.init(for: actions, in: simulation, product: scenario.product)
+    self.init(
+      for: actions, in: simulation, product: scenario.product, assuming: scenario.currentAssumptions
+    )
   }
 
   /// The evidence for each event of a run, with those before it. Empty if no product is named.
-  public static func ofPastEvents(in simulation: Simulation, product id: String?) -> [Evidence] {
+  public static func ofPastEvents(
+    in simulation: Simulation, product id: String?, assuming assumptions: [Assumption] = []
+  ) -> [Evidence] {
     guard let product = id.flatMap(Product.find) else { return [] }
     let events = EventReader(simulation).events
     return events.indices.map {
-      Evidence(Array(events[...$0]), from: $0, in: simulation.tested, of: product)
+      Evidence(
+        Array(events[...$0]), from: $0, in: simulation.tested, of: product, assuming: assumptions)
     }
   }
 
   /// One line for each part of a run that is generic, or in which the product differs.
-  public static func caveats(in simulation: Simulation, product id: String?) -> [String] {
-    let evidence = ofPastEvents(in: simulation, product: id)
+  public static func caveats(
+    in simulation: Simulation, product id: String?, assuming assumptions: [Assumption] = []
+  ) -> [String] {
+    let evidence = ofPastEvents(in: simulation, product: id, assuming: assumptions)
     var differences = evidence.flatMap(\.differences)
     if let product = id.flatMap(Product.find), product.setting("storage.hint_limit") != nil,
       simulation.hintsOverLimit > 0
@@ -75,7 +87,7 @@ extension Evidence {
   /// - Parameter recent: The index of the first event that the verdict is about.
   init(
     _ events: [ClusterEvent], from recent: Int, in cluster: ClusterConfiguration,
-    of product: Product
+    of product: Product, assuming assumptions: [Assumption] = []
   ) {
     event = events.count > 1 ? .series : events[0].kind
     guard !events.last!.isTotalLoss || product.sources.isEmpty else {
@@ -91,7 +103,8 @@ extension Evidence {
     let lacking = needs.compactMap(product.setting).first {
       SettingCatalog.find($0.path)?.text(in: settings) != $0.value
     }
-    let isModeled = lacking == nil && settings.storage.engine == product.engine
+    let isStandIn = assumptions.contains(where: \.isGeneric)
+    let isModeled = lacking == nil && !isStandIn && settings.storage.engine == product.engine
     let covering = entries.filter { isModeled && $0.covers(events) }
     let objections = covering.map { entry in
       if case .trial = entry.source {
@@ -114,7 +127,7 @@ extension Evidence {
     case .document(let address):
       (basis, sentence) = (.documented, "Documented, but not measured: \(event.noun) (\(address)).")
     case nil:
-      let owner = product.sources.isEmpty ? "products" : product.name
+      let owner = isStandIn ? "your cluster" : product.sources.isEmpty ? "products" : product.name
       (basis, sentence) = (.generic, "Generic model of \(event.noun): \(owner) may differ.")
     }
     label = basis == .generic && product.engine == .raft ? "generic Raft" : basis.rawValue

@@ -95,7 +95,8 @@ extension Product {
       levels(access).contains { $0.isUsed(access, in: settings) }
     }
     // A setting that some entry needs matters only for the events of that entry.
-    var choices = Self.openPaths + tunable + terms.keys + knowledge.flatMap(\.needs)
+    var choices = Self.openPaths + tunable + knowledge.flatMap(\.needs)
+    choices += terms.keys.map { String($0.prefix { $0 != "=" }) }
     choices += ownLevels.flatMap(levels).flatMap(\.settings).map(\.path)
     if isTimerSound { choices += timeout?.paths ?? [] }
     return differences(of: cluster, from: Self.newSettings[id]!).first {

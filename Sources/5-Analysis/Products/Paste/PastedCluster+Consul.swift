@@ -1,6 +1,7 @@
 import Formatting
 
-// Parses the output of `consul members` and `consul operator raft list-peers`.
+// Parses the output of `consul members` and `consul operator raft list-peers`, which Vault and Nomad
+// have too.
 extension PastedCluster {
   enum Consul {
     static let status = SignTable(
@@ -12,9 +13,12 @@ extension PastedCluster {
     static let state = SignTable("state", ["leader": .leader, "follower": .harmless])
     /// Autopilot's `max_trailing_logs`, beyond which it calls a server unhealthy.
     static let maxLag = 250
+    /// The products that list their Raft peers alike, each with the default port of its Raft.
+    static let relatives = [("Consul", ":8300"), ("Vault", ":8201"), ("Nomad", ":4647")]
   }
 
-  static func readConsul(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
+  static func readConsul(_ lines: PastedLines, kind: Product?) throws(PasteError) -> PastedCluster?
+  {
     typealias Server = (member: PastedMember, dataCenter: Substring)
     var (servers, peers) = ([Listings<Server>.Entry](), [Listings<PastedMember>.Entry]())
     var (agents, isRecognized) = (Set<String>(), false)
@@ -87,10 +91,33 @@ extension PastedCluster {
       cluster.omission = "`consul members` can forget a dead server that Raft still counts."
       cluster.omitsDeadMembers = true
     }
+    if gossip.rows.isEmpty { cluster.identifyProduct(listing: members, in: lines, kind: kind) }
     cluster.note(agents.count, "client agent", "not part of Raft and not simulated")
     cluster.note(
       gossip.rows.count { $0.dataCenter != dataCenter && $0.member.isMember }, "server",
       "in another Raft group and not simulated")
     return cluster
+  }
+
+  /// The echoed command tells best whose peers these are, then their port, and then their names.
+  private mutating func identifyProduct(
+    listing peers: [PastedMember], in lines: PastedLines, kind: Product?
+  ) {
+    let command = lines.lines.last { $0.contains("operator raft") }?.split(
+      separator: "operator raft"
+    )
+    .first?.words.last
+    let relative =
+      Consul.relatives.first { command?.hasSuffix($0.0.lowercased()) == true }
+      ?? Consul.relatives.first { peers[0].address.hasSuffix($0.1) }
+      ?? Consul.relatives.first { peers[0].name.contains($0.0.lowercased()) }
+    if let (name, _) = relative, name != Consul.relatives[0].0 {
+      assume(
+        "the pasted output seems to be from \(name), which is not modeled; Consul stands in for it, "
+          + "since both use the same Raft library, and a fix names Consul's settings",
+        isGeneric: true)
+    } else if relative == nil, kind?.id != product {
+      assume("Vault and Nomad print the same output, but Consul is assumed")
+    }
   }
 }

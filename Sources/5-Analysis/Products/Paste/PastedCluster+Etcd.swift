@@ -21,6 +21,9 @@ extension PastedCluster {
 
     var hasID: Bool { (8...16).contains(id.count) && id.allSatisfy(\.isHexDigit) }
 
+    /// A gRPC proxy answers `member list` with the proxies that it knows, and not with the members.
+    var isProxy: Bool { !isStatus && id == "0" && member.address.isEmpty }
+
     init?(_ cells: [String]) {
       guard cells.count >= 5 else { return nil }
       isStatus = Etcd.status[cells[1]] == .unknown && !cells[0].allSatisfy(\.isHexDigit)
@@ -67,22 +70,35 @@ extension PastedCluster {
     var rowLines = Set(tables.flatMap(\.rowLines))
     for (number, listing) in listings.enumerated() {
       let cells = etcdCells(lines.lines[number])
-      guard let row = EtcdRow(cells), row.hasID, row.member.address.contains(":"),
+      guard var row = EtcdRow(cells), row.isProxy || row.hasID && row.member.address.contains(":"),
         // A wrapped line of JSON can begin with a long number too.
         !row.member.address.contains("\"")
       else {
         if cells.count > 1, Etcd.status[cells[1]] != .unknown { unreadable += 1 }
         continue
       }
+      if lines.lines[number].words.contains("isLeader=true") { row.member.add(.leader) }
       rowLines.insert(number)
       entries.append((lines.lines.count + listing, row.id, row))
+    }
+    let proxies = entries.count(where: \.row.isProxy)
+    entries.removeAll(where: \.row.isProxy)
+    guard proxies == 0 || !entries.isEmpty else {
+      throw PasteError(
+        message: "this lists gRPC proxies, not members; run `etcdctl member list` against a member",
+        product: "etcd")
     }
     // etcdctl names unreachable members in error lines above the table, not in table rows.
     let failures = lines.lines.indices.compactMap { index in
       unreachableEndpoint(lines.lines[index]).map { (line: index, address: $0) }
     }
     guard !entries.isEmpty else {
-      if tables.isEmpty, !lines.lines.contains(where: { $0.contains("/health") }),
+      // Other products have a path `/health` too.
+      let asksHealth = lines.lines.contains { line in
+        line.contains("/health") && !line.contains("/healthy")
+          && ["member ", "379/", "etcd"].contains { line.contains($0) }
+      }
+      if tables.isEmpty, !asksHealth,
         !lines.lines.contains(where: { $0.contains("Failed to get the status") })
       {
         return nil
@@ -146,7 +162,7 @@ extension PastedCluster {
     let healthy = lines.lines.filter { $0.contains(" is healthy") }
     cluster.doubtThatMembersAreUp(
       rows.indices.filter { index in
-        !rows[index].isStatus
+        !rows[index].isStatus && !members[index].isLeader
           && !healthy.contains { line in rows[index].clientAddresses.contains { line.contains($0) }
           }
       }, listedBy: "etcdctl member list")
@@ -159,6 +175,7 @@ extension PastedCluster {
       whole.read(line[range.upperBound...].prefix(while: \.isLetter), Etcd.alarm)
     }
     cluster.account(for: [whole], names: ["the cluster"])
+    cluster.note(proxies, "row", "about a gRPC proxy; left out")
     cluster.note(unreadable, "row", "unreadable; left out")
     return cluster
   }

@@ -106,8 +106,15 @@ extension PastedCluster {
     }
   }
 
-  mutating func assume(_ note: String, _ doubt: Doubt) {
-    assumptions.append(Assumption(UserCluster.Note.sentence(note), doubt: doubt))
+  /// - Parameter setting: the path and the value as long as which the assumption holds.
+  mutating func assume(
+    _ note: String, _ doubt: Doubt? = nil, while setting: (String, String)? = nil,
+    isGeneric: Bool = false
+  ) {
+    assumptions.append(
+      Assumption(
+        UserCluster.Note.sentence(note), setting: setting?.0, value: setting?.1, doubt: doubt,
+        isGeneric: isGeneric))
   }
 
   /// Says that a command lists dead members like live ones, and tries each verdict with one dead.

@@ -135,7 +135,10 @@ extension PastedCluster {
     let topic = weakest.first { !$0.name.hasPrefix("_") } ?? weakest[0]
     var cluster = PastedCluster(product: "kafka")
     cluster.understoodLines = lines.indices { line in
-      ["Partition:", "PartitionCount:", "Offline:"].contains { line.contains($0) }
+      ["Partition:", "PartitionCount:", "Offline:", "Configs:"].contains { line.contains($0) }
+    }
+    if topic.minInSync != nil {
+      cluster.understoodLines.formUnion(lines.indices { $0.contains("min.insync.replicas=") })
     }
     if topics.count > 1 {
       let peers = weakest.map(\.name).filter { $0 != topic.name }.map(String.init)

@@ -65,6 +65,7 @@ extension PastedCluster {
     cluster.layout.arbiters = all.indices.filter { !all[$0].holdsData }.map {
       .init(position: $0, isDown: all[$0].isDown)
     }
+    cluster.voterCount = cluster.layout.arbiters.count
     if !isCertain, !chosen.isEmpty {
       func names(_ indices: some Sequence<Int>) -> [String] {
         indices.map { cluster.layout.nodes[all[..<$0].count(where: \.holdsData)].name }

@@ -11,7 +11,7 @@ extension PastedCluster {
     // The simulation makes a group's first node its leader, and the next its synchronous standby.
     func rank(_ index: Int) -> (Int, Int) {
       let member = members[index]
-      let rest = isRaft && member.has(.nonVoting) ? 3 : 2
+      let rest = isRaft && member.has(.nonVoting) ? 4 : !showsLeader && member.isDown ? 3 : 2
       return (member.isLeader ? 0 : member.has(.synchronous) ? 1 : rest, index)
     }
     var order = members.indices.sorted { rank($0) < rank($1) }
@@ -26,6 +26,11 @@ extension PastedCluster {
       reportOutage(
         "no member is the \(role), so writes are down; the simulation starts with one",
         until: "a \(role) is elected")
+    } else if leaders == 0, order.count > 1 {
+      let name = layout.nodes[order[0]].name
+      assume(
+        "the pasted output doesn't show the \(role), so it is assumed to be \(name); "
+          + "`\(Product.find(product)!.nodesFrom)` shows it", while: (Assumption.leader, name))
     } else if leaders > 1 {
       assume(
         "\(leaders) members claim to be the \(role); only the first is simulated as one",
@@ -50,6 +55,9 @@ extension PastedCluster {
     let names = candidates.first { Set($0).count == $0.count && $0.allSatisfy(Self.isNodeName) }!
     layout.nodes = zip(names, members).map {
       .init(name: $0, isDown: $1.isDown, properties: $1.properties)
+    }
+    machines = zip(own, hosts).map { name, host in
+      Set([name, short(name), host, short(host)].filter { !$0.isEmpty && !Self.isMasked($0) })
     }
     account(for: members, names: names)
     addAliases(

@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import ScenarioFiles
 
 // Parses the output of `nodetool status` (Cassandra and ScyllaDB), which has one table for each
 // data center.
@@ -141,7 +142,11 @@ extension PastedCluster {
     self.init(product: named ?? (isScylla ? "scylladb" : "cassandra"))
     // Only Cassandra, since version 3.10, prints the load in units such as GiB.
     if named == nil, !isScylla, !lines.contains(where: { $0.contains("iB ") }) {
-      notes.append("ScyllaDB prints the same output, but Cassandra is assumed")
+      assume(
+        "ScyllaDB prints the same output, but Cassandra is assumed",
+        Doubt(
+          assuming: "Cassandra", otherwise: "with ScyllaDB",
+          changes: Product.find(product)!.changes(into: Product.find("scylladb")!)))
     }
   }
 

@@ -72,7 +72,11 @@ extension PastedCluster {
     }
     cluster.setPatroniWrite(
       synchronous: rows.contains { Patroni.role[role($0)] == .synchronous }
-        ? max(1, rows.count { role($0) == "sync standby" }) : 0)
+        ? max(1, rows.count { role($0) == "sync standby" }) : 0,
+      quorum: rows.count { role($0) == "quorum standby" }, in: lines,
+      hasCandidate: zip(rows, members).contains {
+        $0["state"] == "streaming" && $1.properties.isOrdinary && !$1.isLeader
+      })
     let lastRow = lines.lines.lastIndex { $0.contains(rows.last!["member"]) && $0.contains("|") }
     if lines.lines[(lastRow ?? 0)...].contains(where: { $0.contains("Maintenance mode: on") }) {
       cluster.settings.append(
@@ -83,10 +87,8 @@ extension PastedCluster {
       all.count - own.count, "member", "in another cluster or Citus group and not simulated")
     cluster.note(table.unreadableRows, "row", "unreadable; left out")
     if rows.contains(where: { role($0) == "standby leader" }) {
-      cluster.notes.append("this is a standby cluster; simulated as if its leader accepted writes")
-    }
-    if rows.contains(where: { role($0) == "quorum standby" }) {
-      cluster.notes.append("quorum commit is simulated with one synchronous standby")
+      cluster.assume(
+        "this is a standby cluster; simulated as if its leader accepted writes", isGeneric: true)
     }
     return cluster
   }
@@ -136,21 +138,5 @@ extension PastedCluster {
     }
     if member.has(.barredByLag), !member.has(.synchronous) { member.add(.catchingUp) }
     return member
-  }
-
-  /// Sets Patroni's write level for this number of synchronous standbys.
-  mutating func setPatroniWrite(synchronous count: Int) {
-    setWrite(count > 0 ? "sync" : "async")
-    if count > 1 {
-      settings.append(
-        .init(
-          path: "replication.max_in_sync", value: "\(min(count + 1, UserCluster.maxReplicas))",
-          meaning: "Patroni's synchronous_node_count, plus the primary"))
-    }
-    guard count > 0 else { return }
-    assumptions.append(
-      Assumption(
-        "synchronous_mode_strict is assumed to be off.", setting: "replication.min_in_sync",
-        value: "1"))
   }
 }

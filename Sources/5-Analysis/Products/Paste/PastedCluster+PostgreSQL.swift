@@ -69,13 +69,24 @@ extension PastedCluster {
     primary.add(.leader)
     cluster.setGroup([primary] + members)
     cluster.note(unreadable, "row", "unreadable; left out")
+    if stated != nil {
+      cluster.understoodLines = lines.indices { $0.contains("synchronous_standby_names") }
+    }
     if product == "postgresql" {
-      if needed > 0 || count("async") > 0 { cluster.setPatroniWrite(synchronous: needed) }
+      cluster.setPatroniWrite(
+        synchronous: needed, quorum: count("quorum"), in: lines,
+        hasCandidate: zip(rows, members).contains {
+          $0["sync_state"] == "async" && $0["state"] == "streaming" && $1.properties.isOrdinary
+        })
       cluster.doubtThatStandbysArePhysical(rows)
     } else {
-      if kind == nil {
-        cluster.notes.append(
-          "no failover manager is assumed; with Patroni, the database is `patroni`")
+      if kind?.id != product {
+        cluster.assume(
+          "no failover manager is assumed; with Patroni, the database is `patroni`",
+          Doubt(
+            assuming: "no failover manager", otherwise: "with Patroni",
+            changes: Product.find(product)!.changes(into: Product.find("patroni")!),
+            verbs: ["kill|wipe|freeze|outage|partition"]))
       }
       if needed > 0 || count("async") > 0 { cluster.setWrite(needed > 0 ? "sync" : "async") }
       if needed > 1 {

@@ -65,8 +65,10 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "redis-cluster")
     cluster.note(listings.note)
     // The link's state is in every row, even in the second line of one that is wrapped.
-    let ends = lines.indices {
-      $0.contains("connected") && !$0.contains("connected_") && !$0.isPrompt
+    let ends = lines.indices { line in
+      zip(["0"] + line.words, line.words).contains {
+        Int($0) != nil && RedisCluster.link[$1.filter { $0 != "\"" }] != .unknown
+      }
     }
     cluster.understoodLines = ends.union(lines.indices(where: isRow))
     cluster.note(ends.count - all.count, "row", "unreadable; left out")

@@ -25,6 +25,9 @@ extension PastedCluster {
     static let (backlogBytes, bufferBytes) = (1 << 20, 64 << 20)
   }
 
+  static let doubtOfSentinel = Doubt(
+    assuming: "Sentinel", otherwise: "without it", changes: ["replication.failover=manual"])
+
   static func readRedisInfo(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     let words = lines.lines.flatMap(\.words)
     guard let start = words.lastIndex(of: "role:master") else {
@@ -89,7 +92,12 @@ extension PastedCluster {
       cluster.assume(
         "this server is part of a Redis Cluster, whose failovers differ; paste the output of "
           + "`redis-cli cluster nodes` instead",
-        Doubt(assuming: "Sentinel", otherwise: "the paste is from a Redis Cluster"))
+        Doubt(assuming: "Sentinel", otherwise: "the paste is from a Redis Cluster"),
+        isGeneric: true)
+    } else if !replicas.isEmpty, !words.contains(where: { $0.lowercased().contains("sentinel") }) {
+      cluster.assume(
+        "a failover manager is not shown, so Sentinel is assumed to replace a dead master",
+        doubtOfSentinel)
     }
     return cluster
   }

@@ -18,15 +18,18 @@ extension PastedCluster {
       not responding|not running|not ready|notready|not healthy|healthy false|unreachable|\
       unhealthy|unavailable|unsuccessful|disconnected|down|dead|offline|crashed|crashloopbackoff|\
       oomkilled|stopped|degraded|corrupt|corrupted|inconsistent|split brain|split-brain|\
-      under-replicated|misconf|sdown|odown|s_down|o_down|cluster_slots_fail|cluster_slots_pfail
+      under-replicated|misconf|sdown|odown|s_down|o_down|cluster_slots_fail|cluster_slots_pfail|\
+      failure|denied|no such host|connection reset|no space left|out of memory|killed|traceback
       """.split(separator: "|").map(\.words)
-    /// The legend of `nodetool`, and what `sudo psql` says about the current directory.
-    private static let harmless = ["Up/Down", "could not change directory"]
 
-    /// Returns nil if the line tells of none. A count such as `failed = 0` or `0 errors` doesn't.
+    /// Returns nil if the line tells of none. A count such as `failed = 0` or `0 errors` doesn't, and
+    /// neither do a table's header and what `sudo psql` says about the current directory.
     init?(_ line: Substring) {
-      guard !Self.harmless.contains(where: { line.contains($0) }) else { return nil }
-      let spelled = line.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "-" }
+      let isHeader = line.first == "|" && line.allSatisfy { $0.isUppercase || "| ".contains($0) }
+      guard !isHeader, !line.contains("could not change directory") else { return nil }
+      // The legend of `nodetool` lists every state, in words such as `State=Normal/Leaving/Stopped`.
+      let spelled = line.words.filter { !$0.contains("Up/Down") && !$0.contains("Normal/Leaving") }
+        .flatMap { $0.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "-" } }
       let words = spelled.map { $0.drop { $0 == "-" }.lowercased()[...] }
       func has(_ phrases: [[Substring]]) -> Bool {
         phrases.filter { words.contains($0[0]) }.contains { phrase in
@@ -54,9 +57,8 @@ extension PastedCluster {
   /// Quotes the first of those lines in notes, which also follow the verdicts.
   mutating func reportOtherTrouble(in pasted: PastedLines) {
     let (lines, outputs) = (pasted.lines, pasted.listingNumbers())
-    // A command that is given again replaces its earlier output. Any line that begins with `#` looks
-    // like a prompt, but a heading such as `# Replication` is no command.
-    let prompts = lines.indices.filter { lines[$0].isPrompt && lines[$0].first != "#" }
+    // A command that is given again replaces its earlier output.
+    let prompts = lines.indices.filter { lines[$0].isPrompt }
     let latest = Dictionary(prompts.map { (lines[$0], $0) }) { $1 }
     let replaced = Set(prompts.filter { latest[lines[$0]] != $0 }.map { outputs[$0] })
     let found = lines.indices.filter {

@@ -15,6 +15,10 @@ public struct PastedCluster: Equatable, Sendable {
   /// The write consistency level. Nil if the pasted output doesn't show it.
   var write: ConsistencyChoice?
   var timeout: SimDuration?
+  /// The number of dedicated voters. Nil if the pasted output doesn't show it.
+  var voterCount: Int?
+  /// For each node, the names and addresses of its machine.
+  var machines: [Set<String>] = []
   var settings: [Product.Setting] = []
   /// What the pasted output leaves open although it could reverse a verdict.
   var assumptions: [Assumption] = []
@@ -43,10 +47,11 @@ public struct PastedCluster: Equatable, Sendable {
     message: "the text exceeds 1 MiB; give only the status command's output, and for Kafka only "
       + "some topics (`kafka-topics --describe --topic NAME`)")
 
-  /// The commands whose output can be pasted, in the order in which they are tried.
+  /// The commands whose output can be pasted, in the order of preference. etcd and Consul come last,
+  /// because beside another database they usually only serve it.
   private enum Source: CaseIterable {
-    case nodetoolRing, nodetoolStatus, redisNodes, redisInfo, kafkaTopics, etcd, patroni, consul,
-      mongodb, postgresql
+    case nodetoolRing, nodetoolStatus, redisNodes, redisInfo, kafkaTopics, patroni, mongodb,
+      postgresql, etcd, consul
 
     var omission: String {
       switch self {
@@ -76,7 +81,7 @@ public struct PastedCluster: Equatable, Sendable {
     case .kafkaTopics: try readKafkaTopics(lines)
     case .etcd: try readEtcd(lines)
     case .patroni: try readPatroni(lines)
-    case .consul: try readConsul(lines)
+    case .consul: try readConsul(lines, kind: kind)
     case .mongodb: try readReplicaSetStatus(lines)
     case .postgresql: try readReplicationStatistics(lines, kind: kind)
     }
@@ -85,8 +90,8 @@ public struct PastedCluster: Equatable, Sendable {
   /// Parses pasted text. Returns nil if it is not recognized. Throws `PasteError` if it is recognized
   /// but lists no nodes, as a configuration file does.
   ///
-  /// - Parameter kind: the product that the user named. It decides between products that print the
-  ///   same output.
+  /// - Parameter kind: the product that the user named. It chooses among several outputs, and between
+  ///   products that print the same one.
   public static func read(_ text: String, kind: Product? = nil) throws(PasteError) -> PastedCluster?
   {
     guard text.utf8.count <= limit else { throw tooLong }
@@ -102,16 +107,29 @@ public struct PastedCluster: Equatable, Sendable {
         found.append(cluster)
       } catch { errors.append(error) }
     }
-    guard var first = found.first else {
+    guard !found.isEmpty else {
       if let error = OtherText.identify(lines) ?? errors.first { throw error }
       return nil
     }
-    first.reportOtherTrouble(in: lines)
-    first.note(lines.filter.map { "the output went through `\($0)`, so members may be missing" })
-    for other in found.dropFirst() {
-      first.notes.append("the pasted text also contains \(other.product) output, which is ignored")
+    var cluster = found.remove(at: found.firstIndex { $0.product == kind?.id } ?? 0)
+    let otherRows = Set(found.flatMap(\.understoodLines))
+    if cluster.product == "postgresql",
+      let index = found.firstIndex(where: { ["etcd", "consul"].contains($0.product) })
+    {
+      cluster.useAsLeaseStore(found.remove(at: index))
     }
-    return first
+    var unused = found.map { "output of \(Product.find($0.product)!.name)" }
+    unused += errors.filter { $0.product != cluster.product }.compactMap {
+      $0.product.flatMap(Product.find)
+    }
+    .map { "incomplete output of \($0.name)" }
+    if let title = OtherText.title(of: lines, without: otherRows.union(cluster.understoodLines)) {
+      cluster.notes.append("some pasted lines seem to be \(title), and are not used")
+    }
+    cluster.reportOtherTrouble(in: lines)
+    cluster.note(lines.filter.map { "the output went through `\($0)`, so members may be missing" })
+    cluster.notes += unused.uniqued.map { "the pasted text also contains \($0), which is not used" }
+    return cluster
   }
 
   /// Overwrites the product and the nodes in `cluster` with those from the pasted output.
@@ -121,6 +139,7 @@ public struct PastedCluster: Equatable, Sendable {
     pasted.product = Product.find(product)!
     pasted.locations = locations.isEmpty ? [.init("here", layout.nodes.count)] : locations
     (pasted.layout, pasted.pastedNodeCount) = (layout, layout.nodes.count)
+    pasted.pastedVoterCount = voterCount
     pasted.hasKnownPlacement = locations.count > 1
     (pasted.chosenReplicas, pasted.chosenWrite, pasted.chosenTimeout) = (replicas, write, timeout)
     pasted.overrides = settings.map {
@@ -155,145 +174,6 @@ public struct PasteError: Error, Equatable, Sendable {
 
   public init(message: String, product: String? = nil) {
     (self.message, self.product) = (message, product)
-  }
-}
-
-/// The lines of pasted text, with quoting, indentation, remarks and color codes removed.
-struct PastedLines {
-  var lines: [Substring] = []
-  /// The lines as they were pasted, for formats in which a line may begin with a quote of its own.
-  let withQuotes: [Substring]
-  /// The length of the longest line. If the terminal wrapped any lines, this equals the terminal's
-  /// width.
-  let width: Int
-  /// The program that an echoed command pipes its output through, if that can drop rows.
-  let filter: Substring?
-
-  init(_ text: String) {
-    var plain = ""
-    plain.reserveCapacity(text.utf8.count)
-    var scalars = text.unicodeScalars.makeIterator()
-    while let scalar = scalars.next() {
-      switch scalar {
-      case "\u{1b}":
-        // Skip a color sequence such as ESC [ 3 1 m.
-        guard scalars.next() == "[" else { continue }
-        while let next = scalars.next(), !("@"..."~").contains(next) {}
-      case "\u{feff}", "\u{200b}", "\0": break
-      // Terminals paste a line ending as a lone carriage return.
-      case "\r": plain.append("\n")
-      case "\t", "\u{a0}": plain.append(" ")
-      // Some versions and terminals draw tables with box-drawing characters.
-      case "│", "┃": plain.append("|")
-      case "─", "━", "┼", "┌", "┐", "└", "┘", "├", "┤", "┬", "┴": plain.append("-")
-      default: plain.unicodeScalars.append(scalar)
-      }
-    }
-    // Old versions of redis-cli print the reply as one quoted string.
-    if plain.contains("\\n") {
-      plain = plain.split(separator: "\\n", omittingEmptySubsequences: false).joined(
-        separator: "\n")
-    }
-    let unquoted = Self.unquoted(plain.split(separator: "\n"))
-    filter = unquoted.lazy.compactMap(Self.filter(in:)).first
-    withQuotes = unquoted.map(Self.withoutRemark)
-    lines = withQuotes.map { line in
-      var line = line
-      // Strip the opening quote of a quoted string.
-      while let first = line.first, first == ">" || first == "\"" { line.removeFirst() }
-      while line.last == " " { line.removeLast() }
-      return line
-    }.filter { !$0.isEmpty }
-    let indent = lines.reduce(Int.max) { min($0, $1.prefix { $0 == " " }.count) }
-    lines = lines.map { $0.dropFirst(indent) }
-    width = lines.reduce(0) { max($0, $1.count) }
-  }
-
-  /// Strips email quoting at any depth, and a comment marker that every line begins with.
-  private static func unquoted(_ lines: [Substring]) -> [Substring] {
-    let lines = lines.map { line in
-      let margin = line.prefix { $0 == " " || $0 == ">" }
-      return margin.lastIndex(of: ">").map { line[$0...].dropFirst() } ?? line
-    }
-    let filled = lines.map { $0.drop { $0 == " " } }.filter { !$0.isEmpty }
-    guard
-      let marker = ["#", "//"].first(where: { mark in filled.allSatisfy { $0.hasPrefix(mark) } })
-    else { return lines }
-    return filled.map { $0.dropFirst(marker.count) }
-  }
-
-  /// Cuts off what the user has typed after a row, such as `# just added` or `<- the leader`.
-  private static func withoutRemark(_ line: Substring) -> Substring {
-    let starts = [" # ", " // ", " <-", " <=", " <<", " ←"].compactMap {
-      line.firstRange(of: $0)?.lowerBound
-    }
-    let isRootPrompt = line.isPrompt && line.words[0].contains("@")
-    guard let start = starts.min(), !isRootPrompt, !line[start...].contains("|") else {
-      return line
-    }
-    return line[..<start]
-  }
-
-  private static func filter(in line: Substring) -> Substring? {
-    let stages = line.split(separator: "|").dropFirst().map(\.words)
-    // A row of a table has bars too.
-    guard line.drop(while: { $0 == " " }).first != "|", stages.count < 4 else { return nil }
-    return stages.compactMap(\.first).first { ["grep", "egrep", "head", "tail"].contains($0) }
-  }
-
-  /// The indices of the lines for which `isIncluded` is true.
-  func indices(where isIncluded: (Substring) -> Bool) -> Set<Int> {
-    Set(lines.indices.filter { isIncluded(lines[$0]) })
-  }
-
-  struct Record {
-    var text: String
-    var lines: ClosedRange<Int>
-    /// How many prompts come before the record.
-    let output: Int
-  }
-
-  /// Rejoins records that a terminal or a mail program has wrapped. Each record is a line for which
-  /// `begins` is true, plus the lines that follow it up to the next record or prompt.
-  ///
-  /// - Parameter isComplete: whether the given text is a whole record, so that a new one may begin.
-  func records(
-    _ begins: (Substring) -> Bool, isComplete: (String) -> Bool = { _ in true }
-  ) -> [Record] {
-    var records: [Record] = []
-    var (output, isFull) = (0, false)
-    for (index, line) in lines.enumerated() {
-      let open = records.last.flatMap { $0.output == output ? $0 : nil }
-      if begins(line.drop { $0 == " " }), open.map({ isComplete($0.text) }) ?? true {
-        records.append(
-          Record(text: String(line.drop { $0 == " " }), lines: index...index, output: output))
-      } else if line.isPrompt {
-        output += 1
-      } else if let open {
-        // If the terminal wrapped the line at its last column, rejoin the parts without a space,
-        // because the break may be in the middle of a word.
-        records[records.count - 1].text += (isFull ? "" : " ") + line
-        records[records.count - 1].lines = open.lines.lowerBound...index
-      }
-      isFull = line.count == width
-    }
-    return records
-  }
-}
-
-extension Substring {
-  var words: [Substring] { split(separator: " ") }
-
-  /// Whether the line starts with a shell's prompt, such as `me@db:~$`, `[root@db bin]#`, `me@mac ~ %`
-  /// or `(venv) [me@db ~]$`. A masked value such as `<ip>` is none.
-  var isPrompt: Bool {
-    let start = split(separator: " ", maxSplits: 4).prefix(4)
-    guard start.first != "|" || !dropFirst().contains("|") else { return false }
-    return start.enumerated().contains { place, word in
-      place < 2
-        ? "$#>❯➜".contains(word.last!) && word.first != "<" || word == "%"
-        : start.prefix(2).contains { $0.contains("@") } && "$#%".contains(word.last!)
-    }
   }
 }
 

@@ -15,6 +15,9 @@ struct PastedTable {
     }
   }
 
+  /// A header with one of these begins another table, even if no prompt comes before it.
+  private static let tellingTitles = ["member", "endpoint", "peer addrs", "sync_state"]
+
   private let all: [Row]
   var rows: [[String]] { all.map(\.cells) }
   var repetitions: [Int] { all.map(\.repetition) }
@@ -42,6 +45,8 @@ struct PastedTable {
       let lower = row.map { $0.lowercased() }
       if wanted.allSatisfy(lower.contains) {
         (titles, repetition, output) = (lower, repetition + 1, record.output)
+      } else if lower.contains(where: Self.tellingTitles.contains) {
+        output = -1
       } else if record.output == output, row.count == titles.count {
         all.append(Row(titles: titles, cells: row, repetition: repetition))
         rowLines.formUnion(record.lines.filter { lines.lines[$0].contains("|") })

@@ -5,19 +5,55 @@ import ScenarioFiles
 struct Alternative {
   let doubt: Doubt
   let configuration: ClusterConfiguration
+  var kind = Kind.described
+
+  enum Kind {
+    /// The file describes it.
+    case described
+    /// It is the usual other value of a setting. Such a value is meant to change pauses and lost writes,
+    /// so only an outage counts as a difference.
+    case usual
+    case otherLeader
+  }
 
   /// The most of a file's own doubts that are tried, since each costs as much as the scenario.
   private static let maxDoubts = 6
 
   /// The alternatives that the file describes, and the usual other values of its assumed settings.
-  static func all(of scenario: Scenario, _ configuration: ClusterConfiguration) -> [Alternative] {
+  ///
+  /// - Parameter failures: those whose outcome may depend on which node leads.
+  static func all(
+    of scenario: Scenario, _ configuration: ClusterConfiguration, failures: [Action] = []
+  ) -> [Alternative] {
     let assumptions = scenario.currentAssumptions
     let described = assumptions.compactMap(\.doubt).compactMap { doubt in
       doubt.alternative(to: configuration).map { Alternative(doubt: doubt, configuration: $0) }
     }
     let usual = usualChoices(assumptions.compactMap(\.setting), configuration)
-    return (described.prefix(maxDoubts) + usual).filter {
+    let assumesLeader = assumptions.contains { $0.setting == Assumption.leader }
+    let leaders = assumesLeader ? otherLeaders(configuration, failures) : []
+    return (described.prefix(maxDoubts) + usual + leaders).filter {
       $0.configuration.keepsTargets(of: configuration)
+    }
+  }
+
+  /// Another leader matters only if other failures hit it. So with the assumed leader a and the failure
+  /// `kill c`, c is tried as the leader, and b is not.
+  private static func otherLeaders(_ configuration: ClusterConfiguration, _ failures: [Action])
+    -> [Alternative]
+  {
+    let group = configuration.firstGroup
+    let dead = configuration.actions.filter { $0.at == .zero }.map(\.action)
+    let alive = group.filter { !dead.contains(.kill(host: $0)) }
+    return alive.uniqued { name in
+      let node = configuration.nodes.first { $0.name == name }!
+      return failures.map { $0.names(node) }
+    }.filter { $0 != group[0] }.prefix(maxDoubts).map { leader in
+      var changed = configuration
+      changed.shards = [[leader] + group.filter { $0 != leader }]
+      return Alternative(
+        doubt: Doubt(assuming: "\(group[0]) leads", otherwise: "if \(leader) does"),
+        configuration: changed, kind: .otherLeader)
     }
   }
 
@@ -33,7 +69,8 @@ struct Alternative {
       change(&changed)
       guard assumed.contains(path), changed != configuration else { return }
       all.append(
-        Alternative(doubt: Doubt(assuming: now, otherwise: instead), configuration: changed))
+        Alternative(
+          doubt: Doubt(assuming: now, otherwise: instead), configuration: changed, kind: .usual))
     }
     let (storage, replication) = (
       configuration.settings.storage, configuration.settings.replication
@@ -78,10 +115,9 @@ struct Alternative {
     return changes.isEmpty ? nil : try? Fork(simulation, applying: changes).simulation
   }
 
-  /// Whether the alternative changes a count of lost writes by an order of magnitude. The usual other
-  /// settings are meant to change it, so they don't count.
+  /// Whether the alternative changes a count of lost writes by an order of magnitude.
   func reverses(lostWrites: Int, to other: Int) -> Bool {
-    !doubt.changes.isEmpty && max(lostWrites, other) > 10 * max(0, min(lostWrites, other))
+    kind != .usual && max(lostWrites, other) > 10 * max(0, min(lostWrites, other))
   }
 }
 
@@ -97,7 +133,18 @@ extension ClusterConfiguration {
   }
 }
 
+extension Action {
+  /// Whether the action names the node, its zone or its data center.
+  func names(_ node: ClusterConfiguration.Node) -> Bool {
+    text.split(separator: " ").dropFirst().contains {
+      [node.name, node.location, node.zone].contains(String($0))
+    }
+  }
+}
+
 extension Doubt {
+  var hasActions: Bool { changes.contains { !$0.contains("=") } }
+
   /// Whether the actions have each of the doubt's verbs. `kill|wipe` stands for either.
   func concerns(_ actions: [Action]) -> Bool {
     let done = actions.map { $0.verb[...] }

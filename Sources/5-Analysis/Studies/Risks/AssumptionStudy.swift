@@ -6,8 +6,8 @@ import ScenarioFiles
 /// and links again on each `Alternative`, and attaches the doubts that can't be tried. Each call to
 /// `advance` does a small part of the work.
 public struct AssumptionStudy {
-  /// A failure from which the cluster recovers under an assumption but not under its alternative,
-  /// or the other way around.
+  /// A failure from which the cluster recovers, or which does no harm, under an assumption but not under
+  /// its alternative, or the other way around.
   public struct Reversal: Equatable, Sendable {
     /// The failure, as in `Risk.text`.
     public let failure: String
@@ -19,7 +19,7 @@ public struct AssumptionStudy {
   }
 
   /// The reversals that were measured come first.
-  public var reversals: [Reversal] { measured + untried }
+  public var reversals: [Reversal] { measured.uniqued { [$0.failure, $0.assuming] } + untried }
   private var measured: [Reversal] = []
   private var untried: [Reversal] = []
   private let risks: [Risk]
@@ -50,7 +50,9 @@ public struct AssumptionStudy {
           || ["kill", "outage", "partition", "wipe", "freeze"].contains(risk.action.verb))
     }
     let past = history?.pastActions.map(\.action) ?? configuration.actions.map(\.action)
-    let all = Alternative.all(of: scenario, configuration).filter { alternative in
+    let failures = self.risks.filter { risks.count == 1 || $0.hitsLocation }.flatMap(\.actions)
+    let all = Alternative.all(of: scenario, configuration, failures: failures).filter {
+      alternative in
       risks.contains { alternative.doubt.concerns(past + $0.actions) }
     }
     let aboutPast = all.filter { !$0.doubt.verbs.isEmpty && $0.doubt.concerns(past) }
@@ -82,7 +84,8 @@ public struct AssumptionStudy {
       let ready = simulation.take()!
       // Whatever the usual other settings do to a wipe or a pause, they also do to a crash.
       let tried = risks.filter { alternative.doubt.concerns(past + $0.actions) }.filter {
-        risks.count == 1 || !alternative.doubt.changes.isEmpty
+        if alternative.kind == .otherLeader { return risks.count == 1 || $0.hitsLocation }
+        return risks.count == 1 || !alternative.doubt.changes.isEmpty
           || !["wipe", "freeze"].contains($0.action.verb)
       }
       study = RiskStudy(ready, repeating: tried, for: span)
@@ -99,6 +102,11 @@ public struct AssumptionStudy {
         outcome = cost.effect
       } else if alternative.reverses(lostWrites: usual.loss.writes, to: cost.loss.writes) {
         outcome = "\(counted(max(0, cost.loss.writes), "write")) lost"
+      } else if alternative.kind != .usual, !alternative.doubt.hasActions,
+        cost.isHarmful != usual.isHarmful
+      {
+        // An action of the alternative doesn't count here: killing a dead node is harmless anyway.
+        outcome = cost.summary(isShort: true)
       } else {
         continue
       }
@@ -108,6 +116,16 @@ public struct AssumptionStudy {
           assuming: alternative.doubt.assuming))
     }
     pending.removeFirst()
+  }
+}
+
+extension Risk {
+  /// In a list of all failures, only these depend on who leads. The others are known by their target's role.
+  fileprivate var hitsLocation: Bool {
+    switch action {
+    case .outage, .partition(.dataCenter): true
+    default: false
+    }
   }
 }
 

@@ -23,8 +23,9 @@ public struct RunReview {
     guard !scenario.currentAssumptions.isEmpty else { return }
     outageStudy = OutageStudy(finished)
     guard !actions.isEmpty || Self.failingShare(finished) != nil else { return }
-    let alternatives = Alternative.all(of: scenario, scenario.withRecordingAsPlan.configuration)
-      .filter { $0.doubt.concerns(finished.pastActions.map(\.action)) }
+    let alternatives = Alternative.all(
+      of: scenario, scenario.withRecordingAsPlan.configuration, failures: actions
+    ).filter { $0.doubt.concerns(finished.pastActions.map(\.action)) }
     if finished.now - .zero <= Self.maxLength {
       pending = alternatives[...]
     } else {

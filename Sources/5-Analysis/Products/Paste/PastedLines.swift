@@ -1,0 +1,159 @@
+/// The lines of pasted text, with quoting, indentation, remarks and color codes removed.
+struct PastedLines {
+  var lines: [Substring] = []
+  /// The lines as they were pasted, for formats in which a line may begin with a quote of its own.
+  let withQuotes: [Substring]
+  /// The length of the longest line. If the terminal wrapped any lines, this equals the terminal's
+  /// width.
+  let width: Int
+  /// The program that an echoed command pipes its output through, if that can drop rows.
+  let filter: Substring?
+
+  init(_ text: String) {
+    var plain = ""
+    plain.reserveCapacity(text.utf8.count)
+    var scalars = text.unicodeScalars.makeIterator()
+    while let scalar = scalars.next() {
+      switch scalar {
+      case "\u{1b}":
+        // Skip a color sequence such as ESC [ 3 1 m.
+        guard scalars.next() == "[" else { continue }
+        while let next = scalars.next(), !("@"..."~").contains(next) {}
+      case "\u{feff}", "\u{200b}", "\0": break
+      // Terminals paste a line ending as a lone carriage return.
+      case "\r": plain.append("\n")
+      case "\t", "\u{a0}": plain.append(" ")
+      // Some versions and terminals draw tables with box-drawing characters.
+      case "│", "┃": plain.append("|")
+      case "─", "━", "┼", "┌", "┐", "└", "┘", "├", "┤", "┬", "┴": plain.append("-")
+      default: plain.unicodeScalars.append(scalar)
+      }
+    }
+    // Old versions of redis-cli print the reply as one quoted string.
+    if plain.contains("\\n") {
+      plain = plain.split(separator: "\\n", omittingEmptySubsequences: false).joined(
+        separator: "\n")
+    }
+    let unquoted = Self.unquoted(plain.split(separator: "\n"))
+    filter = unquoted.lazy.compactMap(Self.filter(in:)).first
+    withQuotes = unquoted.map(Self.withoutRemark)
+    lines = withQuotes.map { line in
+      var line = line
+      // Strip the opening quote of a quoted string.
+      while let first = line.first, first == ">" || first == "\"" { line.removeFirst() }
+      while line.last == " " { line.removeLast() }
+      return line
+    }.filter { !$0.isEmpty }
+    let indent = lines.reduce(Int.max) { min($0, $1.prefix { $0 == " " }.count) }
+    lines = lines.map { $0.dropFirst(indent) }
+    width = lines.reduce(0) { max($0, $1.count) }
+  }
+
+  /// Strips email quoting at any depth, and a comment marker that every line begins with.
+  private static func unquoted(_ lines: [Substring]) -> [Substring] {
+    let lines = lines.map { line in
+      let margin = line.prefix { $0 == " " || $0 == ">" }
+      return margin.lastIndex(of: ">").map { line[$0...].dropFirst() } ?? line
+    }
+    let filled = lines.map { $0.drop { $0 == " " } }.filter { !$0.isEmpty }
+    guard
+      let marker = ["#", "//"].first(where: { mark in filled.allSatisfy { $0.hasPrefix(mark) } })
+    else { return lines }
+    return filled.map { $0.dropFirst(marker.count) }
+  }
+
+  /// Cuts off what the user has typed after a row, such as `# just added` or `<- the leader`.
+  private static func withoutRemark(_ line: Substring) -> Substring {
+    let starts = [" # ", " // ", " <-", " <=", " <<", " ←"].compactMap {
+      line.firstRange(of: $0)?.lowerBound
+    }
+    let isRootPrompt = line.isPrompt && line.words[0].contains("@")
+    guard let start = starts.min(), !isRootPrompt, !line[start...].contains("|") else {
+      return line
+    }
+    return line[..<start]
+  }
+
+  private static func filter(in line: Substring) -> Substring? {
+    let stages = line.split(separator: "|").dropFirst().map(\.words)
+    // A row of a table has bars too.
+    guard line.drop(while: { $0 == " " }).first != "|", stages.count < 4 else { return nil }
+    return stages.compactMap(\.first).first { ["grep", "egrep", "head", "tail"].contains($0) }
+  }
+
+  /// The indices of the lines for which `isIncluded` is true.
+  func indices(where isIncluded: (Substring) -> Bool) -> Set<Int> {
+    Set(lines.indices.filter { isIncluded(lines[$0]) })
+  }
+
+  struct Record {
+    var text: String
+    var lines: ClosedRange<Int>
+    /// How many prompts come before the record.
+    let output: Int
+  }
+
+  /// Rejoins records that a terminal or a mail program has wrapped. Each record is a line for which
+  /// `begins` is true, plus the lines that follow it up to the next record or prompt.
+  ///
+  /// - Parameter isComplete: whether the given text is a whole record, so that a new one may begin.
+  func records(
+    _ begins: (Substring) -> Bool, isComplete: (String) -> Bool = { _ in true }
+  ) -> [Record] {
+    var records: [Record] = []
+    var (output, isFull) = (0, false)
+    for (index, line) in lines.enumerated() {
+      let open = records.last.flatMap { $0.output == output ? $0 : nil }
+      if begins(line.drop { $0 == " " }), open.map({ isComplete($0.text) }) ?? true {
+        records.append(
+          Record(text: String(line.drop { $0 == " " }), lines: index...index, output: output))
+      } else if line.isPrompt {
+        output += 1
+      } else if let open {
+        // If the terminal wrapped the line at its last column, rejoin the parts without a space,
+        // because the break may be in the middle of a word.
+        records[records.count - 1].text += (isFull ? "" : " ") + line
+        records[records.count - 1].lines = open.lines.lowerBound...index
+      }
+      isFull = line.count == width
+    }
+    return records
+  }
+}
+
+extension Substring {
+  var words: [Substring] { split(separator: " ") }
+
+  /// Whether the line starts with a shell's prompt, such as `me@db:~$`, `[root@db bin]#`, `me@mac ~ %`
+  /// or `(venv) [me@db ~]$`. A masked value such as `<ip>`, an arrow, a log level such as `ERROR>` and
+  /// a comment such as `# db2 is down` are none.
+  var isPrompt: Bool {
+    let start = split(separator: " ", maxSplits: 4).prefix(4)
+    guard start.first != "|" || !dropFirst().contains("|") else { return false }
+    if start.first?.allSatisfy({ $0 == "#" }) == true { return drop { $0 == "#" }.isCommand }
+    return start.enumerated().contains { place, word in
+      if start.prefix(2).contains(where: { $0.contains("@") }), "$#%".contains(word.last!) {
+        return true
+      }
+      guard place < 2, word.first != "<" else { return false }
+      guard word.last == ">" else {
+        return "$#❯➜".contains(word.last!) || word == "%" && Double(start[0]) == nil
+      }
+      // The clients' prompts are `db=>`, `10.0.0.1:6379>`, `rs0:PRIMARY>` and `PS C:\>`.
+      return word.contains { $0.isLowercase || $0 == ":" }
+        && PastedCluster.Trouble(start[...place].joined(separator: " ")[...]) == nil
+    }
+  }
+
+  /// Whether this begins with a program that shows a status, or has an option or a path.
+  private var isCommand: Bool {
+    let programs =
+      PastedCluster.commands.map { $0[...].words[0] } + [
+        "sudo", "docker", "kubectl", "vault", "nomad",
+      ]
+    guard let first = words.first else { return true }
+    return programs.contains { first.contains($0) } || "./".contains(first.first!)
+      || first.first!.isLowercase
+        && words.contains { $0.count > 1 && $0.first == "-" && $0 != "->" }
+  }
+}
