@@ -27,18 +27,28 @@ import Testing
     ("--kind etcd --nodes 2", "kill n1", "3 replicas instead of 2"),
     ("--kind postgresql-plain --nodes 2 --write sync", "kill n2", "3 nodes instead of 2"),
     ("--kind redis-cluster --nodes 3", "kill n1", "2 replicas instead of 1"),
-    ("--kind cockroachdb --nodes 5", "kill n1,kill n2", "5 replicas instead of 3 (num_replicas)"),
+    ("--kind cockroachdb --nodes 5", "kill n1,kill n2", "5 replicas instead of 3 (num_replicas 5)"),
     ("--kind cassandra --nodes 3 --write all", "kill n1", "Quorum reads and writes"),
     ("--kind cassandra --nodes a=1,b=1", "outage a", "Clients fail over"),
     ("--kind mongodb --nodes 3 --write 1", "partition peers n1", "(w:majority)"),
-    ("--kind redis --nodes 3", "kill n1", "Lower down-after-milliseconds to 10s"),
+    ("--kind redis --nodes 3", "kill n1", "Lower down-after-milliseconds to 10000"),
     ("--kind redis --nodes 3", "partition peers n1", "(min-replicas-to-write 1)"),
-    ("--kind postgresql --nodes 2 --write sync", "kill n1", "Lower ttl to 20s"),
+    (
+      "--kind postgresql --nodes 2 --write sync", "kill n1",
+      "Lower ttl to 20 and retry_timeout to 5"
+    ),
     ("--kind mongodb --nodes 2 --voters 1 --write majority", "kill n2", "A data node in place of"),
     ("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms", "kill n2", "Nothing that was tried"),
     ("--kind etcd --nodes a=2,b=1 --between 100ms", "kill n1", "Nothing that was tried"),
-    ("--kind etcd --nodes a=2,b=1 --between 40ms", "kill n1", "election-timeout to 400ms"),
+    (
+      "--kind etcd --nodes a=2,b=1 --between 40ms", "kill n1", "to 400 and heartbeat-interval to 40"
+    ),
     ("--kind cassandra --nodes a=2,b=1", "partition data-center b", "no write is lost, but"),
+    ("--kind consul --nodes 3 --no-vote n3", "kill n1", "Give n3 a vote"),
+    ("--kind etcd --nodes a=2,b=2", "outage b", "Take the vote from n4 (etcdctl member remove)"),
+    ("--kind patroni --nodes 2 --never-promote n2", "kill n1", "(remove the tag nofailover)"),
+    ("--kind mysql --nodes 2 --write semi-sync", "kill n2", "3 nodes instead of 2"),
+    ("--kind kafka --nodes 3 --shards 1", "kill n2", "Lower broker.session.timeout.ms to 3000"),
     ("--kind mysql --nodes 2", "kill n1", "only an operator"),
     ("--kind postgresql --nodes 2", "kill v1,kill v2,kill v3", "could not renew its lease"),
     ("--kind redis --nodes 3", "gray n1", "n1 still answers heartbeats"),
@@ -48,6 +58,34 @@ import Testing
   ) throws {
     let answer = try Self.answer(ProductFailure.scenario(options), failure)
     #expect(answer.contains(expected), "\(answer)")
+  }
+
+  /// The whole numbers that the printed fix for the leader's death gives to the product's settings.
+  private static func printedValues(_ options: String) throws -> [Substring: Int] {
+    let title = try answer(ProductFailure.scenario("--nodes 3 " + options), "kill n1")
+    return title.matches(of: #/(\S+) to (\S+)/#).reduce(into: [:]) {
+      let number: Int? = Int($1.2)
+      #expect(number != nil, "\(title)")
+      $0[$1.1] = number
+    }
+  }
+
+  /// Consul accepts 1 to 10, and each stands for a second of its election timeout.
+  @Test(arguments: [3, 5, 10])
+  func consulsFix_isAWholeMultiplier(_ present: Int) throws {
+    let values = try Self.printedValues("--kind consul --failover-timeout \(present)s")
+    let multiplier = try #require(values["raft_multiplier"])
+    #expect(values.count == 1 && (1..<present).contains(multiplier))
+  }
+
+  /// The defaults, the minimums and the rule are those of Patroni's dynamic configuration.
+  @Test(arguments: [30, 75, 120])
+  func patronisFix_keepsItsRuleForTheTimers(_ present: Int) throws {
+    let values = try Self.printedValues(
+      "--kind patroni --write sync --failover-timeout \(present)s")
+    let ttl = try #require(values["ttl"])
+    let (loop, retry) = (values["loop_wait"] ?? 10, values["retry_timeout"] ?? 10)
+    #expect((20..<present).contains(ttl) && retry >= 3 && loop + 2 * retry <= ttl, "\(values)")
   }
 
   @Test(arguments: [0, 2])

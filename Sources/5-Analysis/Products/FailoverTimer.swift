@@ -2,12 +2,19 @@ import ClusterSim
 import ScenarioFiles
 
 /// A product's own timer for declaring a primary dead, and the settings that follow from it.
-struct FailoverTimer: Equatable, Sendable {
+struct FailoverTimer: Sendable {
   /// What the product calls the timer.
   let name: String
   let defaultValue: SimDuration
   /// The smallest value that the product accepts, if it has one.
   let least: SimDuration?
+  /// The setting in which an operator gives the timer, as a whole number of `unit`. Nil if there is none.
+  private let setting: (name: String, unit: SimDuration)?
+  /// Another setting of the product that has to follow the timer, in the same unit. It is the timeout
+  /// at `path`, minus `offset`.
+  private let companion: (name: String, path: String, offset: SimDuration)?
+  /// The smallest value that a fix proposes, because a smaller one needs faster heartbeats too.
+  private let floor: SimDuration?
   /// How many round trips between data centers the product's guide wants the timer to last at least.
   private let roundTrips: Int
   /// The paths of the settings that change by the same amount as the timer.
@@ -22,19 +29,26 @@ struct FailoverTimer: Equatable, Sendable {
   init(_ node: YAMLNode, _ reader: FieldReader) throws(ScenarioError) {
     let fields = try reader.fields(
       node, "`timeout`",
-      known: ["name", "default", "least", "round_trips", "shifts", "half_shifts", "scales"])
-    func paths(_ name: String) throws(ScenarioError) -> [String] {
+      known: [
+        "name", "default", "least", "floor", "setting", "companion", "round_trips", "shifts",
+        "half_shifts", "scales",
+      ])
+    func words(_ name: String) throws(ScenarioError) -> [String] {
       guard let node = fields.node(name) else { return [] }
       return try reader.line(node, name, limit: 200)[...].words.map(String.init)
     }
     name = try reader.line(reader.require(fields, "name"), "name", limit: 64)
     defaultValue = try reader.span(reader.require(fields, "default"), "default", Self.range)
-    least = try fields.node("least").map { node throws(ScenarioError) in
-      try reader.span(node, "least", Self.range)
+    func duration(_ word: String?) -> SimDuration? {
+      word.flatMap { try? SimDuration.parse($0).get() }
     }
-    roundTrips = try paths("round_trips").first.flatMap { Int($0) } ?? 0
-    (shifted, scaled) = (try paths("shifts"), try paths("scales"))
-    halfShifted = try paths("half_shifts")
+    (least, floor) = (duration(try words("least").first), duration(try words("floor").first))
+    let (own, other) = (try words("setting"), try words("companion"))
+    setting = duration(own.last).map { (own[0], $0) }
+    companion = other.count < 2 ? nil : (other[0], other[1], duration(other.last) ?? .zero)
+    roundTrips = try words("round_trips").first.flatMap { Int($0) } ?? 0
+    (shifted, scaled) = (try words("shifts"), try words("scales"))
+    halfShifted = try words("half_shifts")
   }
 
   /// The path of the setting that decides when a failover starts.
@@ -46,6 +60,28 @@ struct FailoverTimer: Equatable, Sendable {
   /// The smallest value that the product's own rules allow in this cluster.
   func least(in cluster: ClusterConfiguration) -> SimDuration {
     max(least ?? Self.range.lowerBound, cluster.longestRoundTrip * roundTrips)
+  }
+
+  /// About a third of `present`, as a value that the product accepts in this cluster, with what its
+  /// operator sets for that, such as `ttl to 20 and retry_timeout to 5`. Nil if there is no such value.
+  func shortened(from present: SimDuration, of product: Product, in cluster: ClusterConfiguration)
+    -> (value: SimDuration, words: String)?
+  {
+    guard let (name, unit) = setting else { return nil }
+    let step = max(unit.milliseconds, present >= .seconds(6) ? 1000 : 100)
+    let third = (present.milliseconds / 3 / step).rounded() * step
+    let lowest = max(least(in: cluster), floor ?? unit).milliseconds
+    let count = Int((max(third, lowest) / unit.milliseconds).rounded(.up))
+    let value = unit * count
+    guard value < present else { return nil }
+    var words = "\(name) to \(count)"
+    if let (name, path, offset) = companion,
+      let text = settings(of: product, for: value).first(where: { $0.path == path })?.value,
+      let timeout = try? SimDuration.parse(text).get()
+    {
+      words += " and \(name) to \(Int((timeout - offset).milliseconds / unit.milliseconds))"
+    }
+    return (value, words)
   }
 
   /// Returns the settings of `product` that differ when its timer is `value`.

@@ -8,7 +8,9 @@
 #   voters     how many voters on hosts of their own are assumed, then what it calls one
 #   timeout    the timer that --failover-timeout sets: its name, default and least value, also in
 #              round_trips, the settings that change by the same amount (shifts) or by half of it
-#              (half_shifts), and those that change in proportion (scales)
+#              (half_shifts), and those that change in proportion (scales). A fix lowers it only if it has
+#              a `setting`: `NAME UNIT`, of which it proposes a whole number, and no less than `floor`.
+#              A `companion` follows in the same unit: `NAME PATH [OFFSET]` is that timeout minus OFFSET
 #   reads      its consistency levels, the default first: `id: meaning; path=value ...`, or only the
 #   writes       ids if they count replicas as in Cassandra
 #   sources    where its defaults and rules are documented, and which ones
@@ -33,7 +35,8 @@
 #              membership.detector makes `risks` say that detection is not modeled. With
 #              `assuming`, `otherwise`, `try` and `after`, it also follows the verdicts that it decides.
 #              The key `cluster` is about no setting
-#   terms      its names for the settings that a fix may change, and for its levels (write.ID)
+#   terms      its names for the settings that a fix may change, and for its levels (write.ID). A fix
+#              adds the value to the name of a PATH, and takes that of a PATH=VALUE as it is
 #   tunable    further settings that its operator can choose
 #
 # A timeout that starts at a periodic heartbeat is given as its mean: the documented timeout, moved
@@ -97,7 +100,7 @@ cassandra:
     client.idempotent: false, basic.request.default-idempotence
     client.remote_failover: false, dc-failover.max-nodes-per-remote-dc is 0
   terms:
-    storage.fsync: commitlog_sync batch
+    storage.fsync=true: commitlog_sync batch
     storage.n: replication_factor
 
 scylladb:
@@ -167,7 +170,7 @@ scylladb:
     client.idempotent: false, as in Cassandra's Java driver
     client.remote_failover: false, as in Cassandra's Java driver
   terms:
-    storage.fsync: commitlog_sync batch
+    storage.fsync=true: commitlog_sync batch
     storage.n: replication_factor
 
 riak:
@@ -206,8 +209,9 @@ riak:
   assumes:
     membership.detector: Riak's failure detection is not modeled; gossip stands in for it.
   terms:
-    storage.versions: allow_mult
-    storage.fsync: bitcask.sync.strategy
+    storage.versions=vector: allow_mult true
+    storage.quorum=strict: pr and pw quorum
+    storage.fsync=true: bitcask.sync.strategy o_sync
     storage.n: n_val
 
 postgresql:
@@ -216,7 +220,14 @@ postgresql:
   aliases: postgres pg patroni
   nodes: patronictl list
   voters: 3, etcd member
-  timeout: {name: ttl, default: 30s, least: 20s, shifts: replication.lease}
+  timeout:
+    name: ttl
+    default: 30s
+    least: 20s
+    setting: ttl 1s
+    # The wait for the next loop is 5s on average. This keeps loop_wait + 2 * retry_timeout <= ttl.
+    companion: retry_timeout replication.step_down 5s
+    shifts: replication.lease
   reads:
     primary: the primary; replication.reads=primary
     any: any replica, even a stale one; replication.reads=any
@@ -291,9 +302,11 @@ postgresql:
     write.async: synchronous_mode off
     write.sync: synchronous_mode
     write.strict: synchronous_mode_strict
-    replication.min_in_sync: synchronous_mode_strict off
-    replication.in_sync_timeout: loop_wait
-    replication.failover: patronictl resume
+    replication.min_in_sync=1: synchronous_mode_strict off
+    replication.in_sync_timeout=1.5s: loop_wait 3
+    replication.failover=hot: patronictl resume
+    members.acknowledges=true: remove the tag nosync
+    members.promotable=true: remove the tag nofailover
 
 mysql:
   name: MySQL
@@ -341,6 +354,8 @@ mongodb:
   timeout:
     name: electionTimeoutMillis
     default: 10s
+    setting: electionTimeoutMillis 1ms
+    floor: 3s
     scales: replication.lease replication.step_down
     half_shifts: replication.fetch_timeout
   reads:
@@ -401,6 +416,9 @@ mongodb:
   terms:
     write.majority: w:majority
     write.1: w:1
+    members.votes=true: votes 1 in rs.reconfig()
+    members.votes=false: votes 0 and priority 0 in rs.reconfig()
+    members.promotable=true: priority 1 in rs.reconfig()
 
 kafka:
   name: Kafka
@@ -408,7 +426,9 @@ kafka:
   nodes: kafka-topics --describe
   replicas: ReplicationFactor of the topic
   voters: 3, controller
-  timeout: {name: broker.session.timeout.ms, default: 9s, shifts: replication.lease}
+  timeout:
+    {name: broker.session.timeout.ms, default: 9s, setting: broker.session.timeout.ms 1ms, floor: 3s,
+     shifts: replication.lease}
   reads:
     leader: the leader; replication.reads=primary
   writes:
@@ -455,9 +475,9 @@ kafka:
     write.all: acks=all
     write.1: acks=1
     replication.min_in_sync: min.insync.replicas
-    replication.in_sync_timeout: replica.lag.time.max.ms
+    replication.in_sync_timeout=12.5s: replica.lag.time.max.ms 10000
     replication.unclean_election: unclean.leader.election.enable
-    storage.fsync: flush.messages=1
+    storage.fsync=true: flush.messages=1
 
 redis:
   name: Redis
@@ -465,7 +485,9 @@ redis:
   aliases: valkey sentinel redis-sentinel
   nodes: redis-cli info replication
   voters: 0, Sentinel
-  timeout: {name: down-after-milliseconds, default: 30s, shifts: replication.lease}
+  timeout:
+    {name: down-after-milliseconds, default: 30s, setting: down-after-milliseconds 1ms,
+     shifts: replication.lease}
   reads:
     primary: the master; replication.reads=primary
     any: any replica, even a stale one; replication.reads=any
@@ -532,7 +554,8 @@ redis:
       after: [kill, restart]
   terms:
     replication.min_replicas: min-replicas-to-write
-    storage.fsync: appendfsync always
+    storage.fsync=true: appendfsync always
+    members.promotable=true: replica-priority 100
 
 redis-cluster:
   name: Redis Cluster
@@ -541,7 +564,8 @@ redis-cluster:
   nodes: redis-cli cluster nodes
   replicas: a master and its replicas
   timeout:
-    {name: cluster-node-timeout, default: 15s, scales: replication.lease replication.step_down}
+    {name: cluster-node-timeout, default: 15s, setting: cluster-node-timeout 1ms,
+     scales: replication.lease replication.step_down}
   reads:
     primary: the master; replication.reads=primary
     any: any replica, even a stale one; replication.reads=any
@@ -594,8 +618,9 @@ redis-cluster:
       after: [kill, restart]
   terms:
     replication.min_replicas: min-replicas-to-write
-    storage.fsync: appendfsync always
-    replication.full_coverage: cluster-require-full-coverage no
+    storage.fsync=true: appendfsync always
+    replication.full_coverage=false: cluster-require-full-coverage no
+    members.promotable=true: cluster-replica-no-failover no
 
 postgresql-plain:
   name: Plain PostgreSQL
@@ -634,6 +659,7 @@ postgresql-plain:
     write.async: empty synchronous_standby_names
     write.sync: synchronous_standby_names ANY 1
     write.all: synchronous_standby_names
+    members.acknowledges=true: add to synchronous_standby_names
 
 etcd:
   name: etcd
@@ -642,6 +668,8 @@ etcd:
   timeout:
     name: election-timeout
     default: 1s
+    setting: election-timeout 1ms
+    companion: heartbeat-interval raft.heartbeat
     round_trips: 10
     scales: raft.heartbeat raft.election_min raft.election_max
   sources:
@@ -712,13 +740,16 @@ etcd:
       otherwise: with round-robin
       try: [client.routing=round-robin]
       after: [partition|lossy]
+  terms:
+    members.votes=true: etcdctl member promote
+    members.votes=false: etcdctl member remove
 
 consul:
   name: Consul
   kind: raft
   nodes: consul operator raft list-peers
   timeout:
-    {name: the base election timeout, default: 5s,
+    {name: the base election timeout, default: 5s, setting: raft_multiplier 1s,
      scales: raft.heartbeat raft.election_min raft.election_max}
   sources:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
@@ -755,6 +786,8 @@ consul:
       otherwise: with round-robin
       try: [client.routing=round-robin]
       after: [partition|lossy]
+  terms:
+    members.votes=false: consul leave
 
 cockroachdb:
   name: CockroachDB

@@ -6,19 +6,21 @@ extension Product {
   /// remedy for which it has no setting is left out.
   func remedies(for risk: Risk, _ cluster: ClusterConfiguration) -> [Remedy] {
     let settings = cluster.settings
-    let candidates = Remedy.candidates(for: risk, cluster, voter: voters?.name ?? "voter")
+    let candidates = Remedy.candidates(
+      for: risk, cluster, voter: voters?.name ?? "voter", terms: terms)
     let general = candidates.flatMap { remedy -> [Remedy] in
       guard remedy.layout == nil, let path = remedy.changes.first?.path else { return [remedy] }
       if remedy.changes.contains(where: { $0.path == timeout?.path }) {
         return shorterTimer(cluster).map { [$0] } ?? []
       }
       if path == "replication.mode" { return writeLevels(instead: remedy, settings) }
-      guard let term = terms[path] else {
+      let own = remedy.changes.compactMap { term(for: $0.path, $0.value) }
+      guard !own.isEmpty else {
         let isGeneral = ["replication.reads", "replication.voters"].contains(path)
         return path.hasPrefix("replication.") && !isGeneral ? [] : [remedy]
       }
       var named = remedy
-      named.title += " (\(term))"
+      named.title += " (\(own.joined(separator: ", ")))"
       return [named]
     }
     let losesWrites = risk.cost.map { !$0.isLasting && $0.loss.writes > 0 } == true
@@ -35,15 +37,11 @@ extension Product {
   }
 
   private func shorterTimer(_ cluster: ClusterConfiguration) -> Remedy? {
-    guard let timer = timeout, let present = ClusterTimer(cluster.settings)?.value else {
-      return nil
-    }
-    let step: Double = present >= .seconds(6) ? 1000 : 100
-    let third = SimDuration.milliseconds(Int64((present.milliseconds / 3 / step).rounded() * step))
-    let shorter = max(third, timer.least(in: cluster))
-    guard shorter < present else { return nil }
+    guard let timer = timeout, let present = ClusterTimer(cluster.settings)?.value,
+      let (shorter, words) = timer.shortened(from: present, of: self, in: cluster)
+    else { return nil }
     return Remedy(
-      "Lower \(timer.name) to \(shorter)",
+      "Lower \(words)",
       changes: timer.settings(of: self, for: shorter).map { ($0.path, $0.value) },
       price: "a stall of \(shorter) causes a failover")
   }
@@ -56,7 +54,7 @@ extension Product {
     return writes.filter { $0.isAsynchronous == stopsWaiting }.prefix(stopsWaiting ? 1 : 2).map {
       let what = stopsWaiting ? remedy.title : "Writes wait for \($0.meaning(settings.storage.n))"
       return Remedy(
-        "\(what) (\(terms["write.\($0.id)"] ?? $0.id))",
+        "\(what) (\(term(ofWrite: $0)))",
         changes: $0.settings + (stopsWaiting ? reset : []), price: remedy.price,
         givesUpGuarantee: remedy.givesUpGuarantee)
     }

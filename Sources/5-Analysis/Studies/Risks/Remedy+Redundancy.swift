@@ -26,7 +26,17 @@ extension Remedy {
         if (old.location, old.zone) != (node.location, node.zone) {
           edits.append("move \(node.name) to \(place)")
         }
-        if old.properties != node.properties { edits.append("remove \(node.name) from members") }
+        if old.properties != node.properties, !node.properties.isOrdinary {
+          edits.append("write `\(node.name): \(node.properties.yaml)` in the section `members`")
+        }
+      }
+      let freed = zip(cluster.nodes, nodes).filter {
+        !$0.properties.isOrdinary && $1.properties.isOrdinary
+      }.map(\.0.name)
+      if !freed.isEmpty {
+        edits.append(
+          "delete the \(plural(freed.count, "line")) for \(freed.listed) from the section `members`"
+        )
       }
       guard shards != cluster.shards else { return edits }
       let lists = shards.map { "[\($0.joined(separator: ", "))]" }.joined(separator: ", ")
@@ -35,7 +45,7 @@ extension Remedy {
   }
 
   /// Describes what `change` does to `cluster`. Returns nil if it does nothing.
-  private init?(
+  init?(
     _ title: String, price: String, _ cluster: ClusterConfiguration,
     change: (inout ClusterConfiguration) -> Void
   ) {
@@ -65,21 +75,10 @@ extension Remedy {
         let voters = [moreVoters(cluster, voter: voter)]
         if cluster.voters.contains(where: { $0.name == host }) { return voters }
         guard cluster.nodes.contains(where: { $0.name == host }) else { return [] }
-        return [ordinaryMembers(cluster), withoutArbiters(cluster, voter: voter)] + voters
+        return [withoutArbiters(cluster, voter: voter)] + voters
           + moreReplicas(cluster)
       default: return []
       }
-    }
-  }
-
-  private static func ordinaryMembers(_ cluster: ClusterConfiguration) -> Remedy? {
-    guard cluster.settings.storage.engine == .primaryReplica else { return nil }
-    let unusual = cluster.nodes.filter { !$0.properties.isOrdinary }
-    let change =
-      unusual.allSatisfy { $0.properties.lag > .zero }
-      ? "catch up" : "vote, acknowledge and take over"
-    return Remedy("Let \(unusual.map(\.name).listed(first: 3)) \(change)", price: "", cluster) {
-      for index in $0.nodes.indices { $0.nodes[index].properties = MemberProperties() }
     }
   }
 
@@ -236,7 +235,7 @@ extension ClusterConfiguration {
   }
 
   /// Gives every key at least `count` replicas, on new nodes if there are too few.
-  fileprivate mutating func setReplicas(_ count: Int) {
+  mutating func setReplicas(_ count: Int) {
     let overlapped = settings.storage.r + settings.storage.w > settings.storage.n
     let isRaft = settings.storage.engine == .raft
     let needsNewNodes = hasDisjointShards

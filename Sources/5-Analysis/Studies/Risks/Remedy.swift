@@ -79,15 +79,22 @@ public struct Remedy: Equatable, Sendable {
   /// The remedies that address the worst harm of a measured failure. Those that give up no guarantee
   /// come first.
   ///
-  /// - Parameter voter: What the product calls a host that only votes on failovers.
+  /// - Parameters:
+  ///   - voter: What the product calls a host that only votes on failovers.
+  ///   - terms: How its operator changes a member's property, by keys such as `members.votes=true`.
   public static func candidates(
-    for risk: Risk, _ cluster: ClusterConfiguration, voter: String = "voter"
+    for risk: Risk, _ cluster: ClusterConfiguration, voter: String = "voter",
+    terms: [String: String] = [:]
   ) -> [Remedy] {
     guard let cost = risk.cost else { return [] }
     let settings = cluster.settings
+    // Those that cost no machine come first.
+    let members =
+      memberChanges(against: risk.actions, cluster, terms: terms)
+      + redundancy(against: risk.actions, cluster, voter: voter)
     var all: [Remedy?] =
       cost.isLasting
-      ? againstOutages(cost, settings) + redundancy(against: risk.actions, cluster, voter: voter)
+      ? againstOutages(cost, settings) + members
       : cost.lossCauses.flatMap { against($0, settings) }
     if !settings.replication.rejoinsDiverged, cluster.actions.contains(where: \.action.endsFault) {
       all.insert(
@@ -97,6 +104,10 @@ public struct Remedy: Equatable, Sendable {
     }
     if cost.recoveryTime != .zero {
       all += [againstOverload(cost, cluster)] + againstPauses(settings)
+      // Any replica can acknowledge a semi-synchronous write, so one more spares it the wait for a dead one.
+      if settings.storage.engine == .primaryReplica, settings.replication.mode == .semiSync {
+        all += members
+      }
     }
     if !cost.isLasting, cost.loss.stale > 0,
       cost.diagnosis.staleReads.contains(where: { $0.kind == .replica })
@@ -235,6 +246,10 @@ public struct Remedy: Equatable, Sendable {
     func third(_ time: SimDuration) -> String {
       SimDuration.milliseconds(max(1, Int64(time.milliseconds / 3))).description
     }
+    // Half seconds are what the products' own settings can express.
+    let halves = Int64(replication.inSyncTimeout.milliseconds / 1500)
+    let sooner =
+      halves > 0 ? "\(SimDuration.milliseconds(500 * halves))" : third(replication.inSyncTimeout)
     let (title, price) = ("A third of the failover timeout", "false failovers")
     return [
       Remedy(
@@ -254,7 +269,7 @@ public struct Remedy: Equatable, Sendable {
       ).only(if: settings.storage.engine == .raft),
       Remedy(
         "Stop waiting for a silent replica sooner",
-        ["replication.in_sync_timeout": third(replication.inSyncTimeout)],
+        ["replication.in_sync_timeout": sooner],
         risking: "less durable writes"
       ).only(if: settings.storage.engine == .primaryReplica && replication.tracksInSyncSet),
     ]
