@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test func onlyKeysInsideTheViewSendRequests() throws {
-    var live = try LiveDashboard("default", ["workload.rate=0"])
+    var live = try LiveDashboard("default", ["workload.rate=0"], height: 30)
     live.play("+1 . Tab")
     #expect(live.simulation.actionLog.isEmpty)
     live.play("w +1 Left r +1")

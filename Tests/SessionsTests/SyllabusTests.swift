@@ -10,7 +10,7 @@ import Testing
   {
     let id = try #require(try Catalog.builtIn(name)?.story?.lesson)
     let title = try #require(try Catalog.builtIn(id)?.lesson?.title)
-    #expect(Catalog.lessonNames.contains(id) && Scenario.figure(ofLesson: id)?.name == name)
+    #expect(Catalog.lessonNames.contains(id) && Scenario.figure(ofLesson: id)?.story?.lesson == id)
     var live = try LiveDashboard("sandbox")
     live.command("open " + name)
     live.play("Space +10")
@@ -26,7 +26,7 @@ import Testing
     var live = try LiveDashboard("sandbox")
     live.command("lesson why-quorums-overlap")
     live.play("n Enter n Enter")
-    let offer = "see the figure: Any two majorities overlap"
+    let offer = "see the figure: Majorities overlap"
     #expect(live.text.contains(offer), "\(live.text)")
     live.play("f")
     #expect(live.session.workspace.name == "gifford-quorums" && live.state.top == nil)

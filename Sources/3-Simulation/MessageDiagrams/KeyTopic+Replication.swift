@@ -16,18 +16,26 @@ extension KeyTopic {
     var row: MessageRow
     switch message.kind {
     case .replicaRead:
-      // The reply says all that there is to say, so the request is drawn only if it is lost or
-      // slow while the coordinator waits for it.
-      let isAwaited =
+      // In a busy or focused diagram, the request is drawn only if it is lost or slow while the
+      // coordinator waits for it.
+      let coordination =
         simulation.world.coordinations.contains(message.coordination)
-        && !simulation.world.coordinations[message.coordination].replied
+        ? simulation.world.coordinations[message.coordination] : nil
+      let isAwaited = coordination?.replied == false
+      let own = simulation.world.hosts[Int(message.to)].store.get(key)
+      let mayShowReply =
+        isAwaited || number.flatMap { requests[$0]?.hasTimedOut } == true
+        || simulation.settings.storage.readRepair
+          && coordination.map { $0.entry.version != own.version } == true
       row = MessageRow(requesting: name)
       if !isAwaited { row.purpose = .idle }
       return MessageDraft(row) { row, simulation in
         let took = simulation.now - (row.sentAt ?? simulation.now)
         row.explanation =
           "\(sender)'s request has taken \(took.rounded) to be served by \(receiver)."
-        if took.nanoseconds < simulation.settings.storage.timeout.nanoseconds / 2 {
+        if mayShowReply, !self.hasTraffic, !self.query.isFocused, message.from != message.to {
+          row.purpose = .step
+        } else if took.nanoseconds < simulation.settings.storage.timeout.nanoseconds / 2 {
           row.purpose = .idle
         }
       }

@@ -23,7 +23,12 @@ extension KeyTopic {
     case .clientReply, .cacheReply, .pathReply, .webReply:
       draft = describeResponse(message, number, simulation)
     case .cacheMiss, .cacheSet, .cacheInvalidate:
-      draft = MessageDraft(describeCacheUpdate(message, simulation))
+      draft = MessageDraft(describeCacheUpdate(message, simulation)) { row, simulation in
+        guard message.kind == .cacheSet, let kept = self.cached(at: NodeID(message.to), simulation),
+          kept.entry.version > message.entry.version
+        else { return }
+        row.label += ", ignored"
+      }
     case .raftRequest, .logRead, .logWrite, .groupReply, .groupRefused:
       draft = describeForwarding(message, number, simulation)
     default: draft = describeReplication(message, number, simulation)
@@ -279,14 +284,15 @@ extension KeyTopic {
     guard !request.isStatic || trace.isStale else { return }
     guard trace.isRead else { return acknowledgedWrites.append(number) }
 
+    request.wentBack =
+      simulation.settings.storage.versions == .lastWriteWins
+      && request.earlierRead.map { version < $0.version && $0.value != trace.value } == true
     if trace.isStale {
       row.label += ", stale"
       row.tone = .stale
       row.explanation += missedWrite(of: &request, trace, version, simulation)
       row.explanation += staleReason(trace, simulation).map { " " + $0 } ?? ""
-    } else if let earlier = request.earlierRead, version < earlier.version,
-      simulation.settings.storage.versions == .lastWriteWins, earlier.value != trace.value
-    {
+    } else if request.wentBack, let earlier = request.earlierRead {
       row.label += ", after \(text(earlier.value, simulation)) was read"
       row.harm = .stale
       row.tone = .stale

@@ -13,6 +13,8 @@ final class KeyTopic: MessageTopic {
     let isByHand: Bool
     /// The read with the newest result among those that ended before this operation began.
     let earlierRead: ReadResult?
+    /// Whether this read returned an older value than `earlierRead` did.
+    var wentBack = false
     var isStatic = false
     /// Whether a coordinator has given up waiting for replicas.
     var hasTimedOut = false
@@ -366,6 +368,13 @@ final class KeyTopic: MessageTopic {
         "applied", purpose: .aside,
         because: "\(host) has applied the write from its log. "
           + (servesReads ? "Only now do its reads return it." : "Only the primary serves reads."))
+      let write = held(by: change.host, simulation).flatMap { writes[$0.value] }
+      if write.flatMap({ requests[$0]?.result?.failure }) != nil {
+        row.label = "applied, though it failed"
+        row.shortLabel = "applied"
+        row.explanation =
+          "The client got an error, but the write stayed in \(host)'s log, and \(host) has applied it."
+      }
     } else {
       row = MessageRow("", because: "\(host) now has \(change.text).")
     }

@@ -64,7 +64,7 @@ public struct MessageDiagram: Sendable {
     selection.rows.insert(contentsOf: Self.earlierFaults(recorder), at: 0)
     landmark = topic.landmark(in: rows)
     guard let topic = topic as? KeyTopic else { return }
-    if !topic.hasTraffic, simulation.settings.observe.verdict { judge(topic.key, simulation) }
+    if !topic.hasTraffic, simulation.settings.observe.verdict { judge(topic, simulation) }
     topic.addTimestamps(to: &selection.rows, in: simulation)
     for index in rows.indices {
       guard let number = selection.rows[index].operations.first else { continue }
@@ -75,11 +75,15 @@ public struct MessageDiagram: Sendable {
     }
   }
 
-  private mutating func judge(_ key: UInt32, _ simulation: Simulation) {
-    let checker = simulation.checker.concluded()
+  private mutating func judge(_ topic: KeyTopic, _ simulation: Simulation) {
+    let (key, checker) = (topic.key, simulation.checker.concluded())
     linearizable = checker.problem(ofKey: key)?.answer ?? .yes
-    for operation in checker.violations.first(where: { $0.key == key })?.tags ?? [] {
-      let own = rows.filter { $0.operations.first == TraceRing.number(operation) }
+    let proof = (checker.violations.first { $0.key == key }?.tags ?? []).map(TraceRing.number)
+    // The checker gives the shortest proof. A read of the newer value is what shows it to clients.
+    let witnesses = proof.compactMap { topic.requests[$0] }.filter(\.wentBack)
+      .compactMap(\.earlierRead?.operation)
+    for operation in proof + witnesses {
+      let own = rows.filter { $0.operations.first == operation }
       if let row = own.last(where: { $0.outcome != nil }) ?? own.first {
         provingRows.insert(row.id)
       }

@@ -40,6 +40,8 @@ public final class MessageRecorder {
   }
 
   private var losses: Set<Loss> = []
+  /// The messages of requests that were drawn as lost, and that TCP may still deliver.
+  private var lostHandles: Set<UInt64> = []
 
   /// Beyond this many open rows, the older half is settled.
   private static let maxRows = 16_000
@@ -93,6 +95,7 @@ public final class MessageRecorder {
     settled.trim()
     rows.removeFirst(count)
     inFlight = inFlight.filter { simulation.world.messages.contains($0.key) }
+    lostHandles.formIntersection(inFlight.keys)
     if losses.count > Self.maxRows { losses = [] }
   }
 
@@ -275,13 +278,15 @@ public final class MessageRecorder {
       while fingerprints.count <= host.index { fingerprints.append(nil) }
       let fingerprint = topic.fingerprint(of: host, in: simulation)
       guard fingerprint != fingerprints[host.index] else { continue }
-      let isFirst = fingerprints[host.index] == nil
       fingerprints[host.index] = fingerprint
       guard let label = topic.label(of: host, in: simulation), label.text != labels[host]?.text
       else { continue }
-      labels[host] = label
-      // A new host that has nothing yet is no news.
-      if !isFirst || label.tone != .plain { changes.append(label) }
+      // A host that is new to the subject, and has nothing yet, is no news.
+      if labels.updateValue(label, forKey: host) == nil, label.tone == .plain {
+        settled.initial[host] = label
+      } else {
+        changes.append(label)
+      }
     }
     return changes
   }
@@ -303,9 +308,11 @@ public final class MessageRecorder {
         row.explanation +=
           " The message took \((simulation.now - sentAt).rounded), because it was retransmitted."
       }
-      // The user who delivers a message sees it arrive, even if it changes nothing.
+      // A message that was drawn as held or lost is seen to arrive, even if it changes nothing.
+      // Otherwise its reply would come from nowhere.
       row.wasReleased = heldRows.wasReleased(handle)
-      if row.purpose == .idle, row.wasReleased { row.purpose = .step }
+      let wasLost = lostHandles.remove(handle) != nil
+      if row.purpose == .idle, row.wasReleased || wasLost { row.purpose = .step }
       if row.states.isEmpty, row.purpose == .idle || row.purpose == .unrelated {
         if row.purpose == .idle, from != to { unrecorded += 1 }
         return
@@ -325,6 +332,7 @@ public final class MessageRecorder {
         unrecorded += 1
         return
       }
+      if !row.operations.isEmpty { lostHandles.insert(handle) }
       row.tone = .plain
       row.explanation = explanation(of: fate, from: from, to: to)
     }

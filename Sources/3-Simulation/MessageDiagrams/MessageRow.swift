@@ -75,6 +75,7 @@ public struct MessageRow: Sendable {
   public internal(set) var faults = FaultSnapshot()
   var purpose = Purpose.step
   var isReadRepair = false
+  var isReadRequest = false
   /// Whether the message was held until the user delivered it.
   var wasReleased = false
 
@@ -110,7 +111,7 @@ public struct MessageRow: Sendable {
   /// A request to write a value to a key, or to read the key if `write` is nil.
   init(requesting key: String, write: (value: UInt64, text: String)? = nil) {
     self.init(write.map { "\(key) = \($0.text)" } ?? "\(key)?")
-    value = write?.value
+    (value, isReadRequest) = (write?.value, write == nil)
     shortLabel = write.map { "= \($0.text)" } ?? "read"
   }
 
@@ -150,7 +151,14 @@ public struct MessageRow: Sendable {
     sender != nil && sender == other.sender && sentAt != nil && sentAt == other.sentAt
       && label == other.label && count == other.count && fate == other.fate
       && operations == other.operations && fate != .held
-      && (operations.isEmpty || fate != .delivered)
+      && (operations.isEmpty || fate != .delivered || isReadRequest && !wasReleased)
+  }
+
+  /// The row as another run's diagram quotes it, without the states, which that run doesn't have.
+  public var quoted: MessageRow {
+    var row = self
+    (row.label, row.states) = ("was: " + label, [])
+    return row
   }
 
   func happening(at host: NodeID) -> MessageRow {

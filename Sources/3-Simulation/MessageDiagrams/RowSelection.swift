@@ -90,7 +90,11 @@ struct RowSelection: Sendable {
       rows[index].count += 1
       return
     }
-    guard row.purpose == .aside, let index = rows.lastIndex(where: { $0.fate != .held }),
+    guard row.purpose == .aside,
+      // A coordinator may have asked the other replicas before it has read its own.
+      let index = rows.lastIndex(where: {
+        $0.fate != .held && !($0.isReadRequest && $0.sender == row.receiver)
+      }),
       case let last = rows[index], last.sender != nil, last.fate == .delivered,
       last.receiver == row.receiver, last.operations == row.operations, last.outcome == nil,
       last.states.isEmpty

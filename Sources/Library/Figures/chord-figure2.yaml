@@ -18,7 +18,7 @@ actions:
   - {at: 3s, join: n7 at 7}
 story:
   lesson: who-has-the-key
-  title: A key belongs to its successor
+  title: A key and its successor
   settings: N={settings.storage.n}
   ask: Key 6 belongs to the first node at or after position 6, clockwise. A node is about to join at 7. Which keys will move?
   until: 4s

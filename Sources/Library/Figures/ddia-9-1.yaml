@@ -17,7 +17,7 @@ actions:
   - {at: 2s, read: score as alice via n2}
   - {at: 3s, read: score as bob via n3}
 story:
-  lesson: answer-anyway
+  lesson: neither-cp-nor-ap
   title: The final score
   alias: DDIA, second edition, figure 10-1
   settings: "{settings.replication.mode}, reads: {settings.replication.reads}"

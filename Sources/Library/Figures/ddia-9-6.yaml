@@ -16,7 +16,7 @@ actions:
   - {at: 3s, read: x as bob from n2 n3}
 story:
   lesson: quorum-is-not-enough
-  title: A quorum is not linearizable
+  title: Non-linearizable quorums
   alias: DDIA, second edition, figure 10-6
   settings: N={settings.storage.n} R={settings.storage.r} W={settings.storage.w}
   ask: The write of x = 1 has reached only n1, and alice has read through n1 and n2. bob is about to read from n2 and n3. What will he get?

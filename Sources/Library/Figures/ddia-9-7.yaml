@@ -17,7 +17,7 @@ actions:
   - {at: 5s, read: x as bob via west}
 story:
   lesson: prove-cap
-  title: Linearizable or available
+  title: Consistent or available
   alias: DDIA, second edition, figure 10-7
   settings: "{settings.storage.engine}"
   ask: The link between two data centers is down. alice has written to n1, on her side. bob, on the other side, will write and read. Can he?

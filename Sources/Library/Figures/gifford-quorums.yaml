@@ -12,15 +12,17 @@ cache: {enabled: false}
 workload: {rate: 0}
 actions:
   - {at: 1s, partition: peers Z}
-  # Without the hold, TCP would deliver the write to Z when the partition heals.
+  # Without the holds, TCP would deliver the write and the read when the partition heals.
   - {at: 2s, write: B via X holding Z}
-  - {at: 3s, read: B via Z}
+  - {at: 3s, read: B via Z holding X Y}
+  - {at: 3010ms, drop: 2}
+  - {at: 3010ms, drop: 3}
   - {at: 4s, heal: true}
   - {at: 4s, partition: peers Y}
   - {at: 6s, read: B via Z}
 story:
   lesson: why-quorums-overlap
-  title: Any two majorities overlap
+  title: Majorities overlap
   settings: N={settings.storage.n} R={settings.storage.r} W={settings.storage.w}
   ask: X and Y took a write that Z never got. Now Y is partitioned instead of Z, and a client is about to read through Z. Will it see the write?
   until: 7s

@@ -18,7 +18,7 @@ actions:
   - {at: 3s, join: E at 8}
 story:
   lesson: one-server-more
-  title: One range gets a new owner
+  title: A join moves one range
   settings: N={settings.storage.n}
   ask: Key 60 walks clockwise past the top, and is stored on the first nodes that it meets. E is about to join at 8. What will change?
   until: 4s

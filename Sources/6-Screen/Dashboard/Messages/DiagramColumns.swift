@@ -70,6 +70,11 @@ struct DiagramColumns {
       ?? columns.last.flatMap { $0.party == nil ? $0 : nil }
   }
 
+  /// What `host` is called in `row`, whether or not it has a column.
+  func name(of host: NodeID, in row: MessageRow) -> String {
+    names.name(names.party(host, in: row))
+  }
+
   /// Where a partition separates neighboring columns.
   func walls(_ faults: FaultSnapshot) -> [Int] {
     zip(columns, columns.dropFirst()).compactMap { left, right in

@@ -27,12 +27,29 @@ struct DiagramPainter {
     for x in columns.walls(faults) { canvas.put(x, y, "╱", Style(.failed)) }
   }
 
-  /// Draws the states that the hosts have above the first line.
-  func drawStates(_ states: [NodeID: HostLabel], _ y: Int, _ canvas: inout Canvas) {
-    for column in columns.columns {
+  /// Draws each host's state on its lifeline, and behind it what the host had in another run, as in
+  /// `1 was 2`.
+  func drawStates(
+    _ states: [NodeID: HostLabel], former: [NodeID: HostLabel] = [:], _ y: Int,
+    _ canvas: inout Canvas
+  ) {
+    // The columns are drawn from the right, so that each knows how much room its neighbor has left.
+    var limit = canvas.width
+    for column in columns.columns.reversed() {
       guard let state = column.party.flatMap({ states[$0.host] }) else { continue }
       let role = state.tone == .fresh ? .strong : state.tone.role(plain: .text)
-      drawChip(state, role, at: column.x, isAlone: false, y, &canvas)
+      let style = Style(role, .bold, on: .chip)
+      var phrase = Phrase(text(of: state, isAlone: false), style)
+      var x = extent(of: state, at: column.x, isAlone: false).lowerBound
+      if let other = former[state.host] {
+        let wordings = [state.text, state.short].map {
+          Phrase(" \($0) ", style) + .soft("was " + other.short)
+        }
+        phrase = .longest(wordings + [phrase], within: limit - column.x + columns.pitch / 2 + 1)
+        x = min(x, limit - phrase.columns)
+      }
+      canvas.phrase(x, y, phrase)
+      limit = x - 1
     }
   }
 
@@ -60,7 +77,7 @@ struct DiagramPainter {
       anchor = source.x
     case .local(let host):
       guard let column = columns.column(of: host, in: line.first) else { return }
-      if column.party == nil { label = "\(simulation.host(host).name): \(label)" }
+      if column.party == nil { label = "\(columns.name(of: host, in: line.first)): \(label)" }
       if line.first.fate == .held { label += ", held" }
       if chips.isEmpty {
         canvas.put(column.x, y, canvas.glyphs.alive, column.style.with(.bold))
@@ -86,7 +103,7 @@ struct DiagramPainter {
   private func qualified(_ label: String, _ line: DiagramLine) -> String {
     func names(_ hosts: [NodeID]) -> String {
       hosts.filter { columns.column(of: $0, in: line.first)?.party == nil }
-        .map { simulation.host($0).name }.joined(separator: " ")
+        .map { columns.name(of: $0, in: line.first) }.joined(separator: " ")
     }
     let sender = names(line.rows.prefix(1).compactMap(\.sender))
     let receivers = names(line.rows.compactMap(\.receiver))
@@ -218,16 +235,11 @@ struct DiagramPainter {
 
   private func drawChips(_ chips: [(state: HostLabel, x: Int)], _ y: Int, _ canvas: inout Canvas) {
     for (state, x) in chips {
-      drawChip(state, state.tone.role(plain: .text), at: x, isAlone: chips.count == 1, y, &canvas)
+      let isAlone = chips.count == 1
+      canvas.text(
+        extent(of: state, at: x, isAlone: isAlone).lowerBound, y, text(of: state, isAlone: isAlone),
+        Style(state.tone.role(plain: .text), .bold, on: .chip))
     }
-  }
-
-  private func drawChip(
-    _ state: HostLabel, _ role: Role, at x: Int, isAlone: Bool, _ y: Int, _ canvas: inout Canvas
-  ) {
-    canvas.text(
-      extent(of: state, at: x, isAlone: isAlone).lowerBound, y, text(of: state, isAlone: isAlone),
-      Style(role, .bold, on: .chip))
   }
 
   private func drawActions(_ line: DiagramLine, _ y: Int, _ canvas: inout Canvas) {

@@ -153,9 +153,9 @@ struct MessageView {
     let formerStates = changes?.formerStates ?? [:]
     // A lesson may turn to its replay at once, before the learner has seen how their own run ended.
     let formerHarm = view.replayIndex == nil ? nil : changes?.formerHarm
-    let hasFormerRow = formerHarm != nil || !formerStates.isEmpty
-    let room = canvas.height - (hasFormerRow ? 3 : 2)
-    let visible = visibleLines(content, rows: room)
+    let lastStates = lastStates(content.diagram, differ: !formerStates.isEmpty)
+    let room = canvas.height - (formerHarm != nil || lastStates != nil ? 3 : 2)
+    let visible = visibleLines(content, rows: room, changed: changes?.newRows ?? [])
     let names = PartyNames(content.diagram, simulation)
     let columns = DiagramColumns(
       parties(content, visible, names, canvas.width), names, scene.colors, width: canvas.width)
@@ -189,13 +189,11 @@ struct MessageView {
         canvas.textRight(DiagramColumns.margin - 1, y, time, isSelected ? .text : .soft)
       }
       previousTime = line.first.heldNumber == nil ? time : ""
-      if content.diagram.provingRows.contains(line.first.id) {
-        canvas.put(DiagramColumns.margin - 1, y, "!", Style(.stale, .bold))
-      }
       painter.draw(line, y, &canvas)
-      if let changes, line.rows.contains(where: { changes.newRows.contains($0.id) }) {
-        canvas.phrase(DiagramColumns.margin - 1, y, .changeMark)
-      }
+      let isNew = line.rows.contains { changes?.newRows.contains($0.id) == true }
+      let isProof = content.diagram.provingRows.contains(line.first.id)
+      let marks: Phrase = (isNew ? .changeMark : "") + (isProof ? .bold("!", .stale) : "")
+      canvas.phrase(DiagramColumns.margin - 1, y, marks)
       canvas.clickable(y: y, .row(index))
       if isSelected {
         canvas.pointer(0, y)
@@ -213,25 +211,37 @@ struct MessageView {
       })
     {
       painter.draw(DiagramLine(index: 0, rows: [formerHarm]), y, &canvas)
-    } else if !formerStates.isEmpty, visible.upperBound == content.lines.count {
-      painter.drawStates(formerStates, y, &canvas)
-    } else {
-      return
+      canvas.phrase(0, y, .soft("original") + .changeMark)
+    } else if let lastStates, visible.upperBound == content.lines.count {
+      painter.drawStates(lastStates, former: formerStates, y, &canvas)
+      let mark: Phrase = formerStates.isEmpty ? " " : .changeMark
+      canvas.phraseRight(DiagramColumns.margin, y, .soft("now") + mark)
     }
-    canvas.phrase(0, y, .soft("original") + .changeMark)
+  }
+
+  /// The hosts' states after the last row, if they need a row of their own: because they `differ` from
+  /// another run's, or because a figure's column would end on a state that no longer holds.
+  private func lastStates(_ diagram: MessageDiagram, differ: Bool) -> [NodeID: HostLabel]? {
+    guard differ || scene.state.home.story != nil && simulation.isQuiet else { return nil }
+    let states = diagram.states(before: diagram.rows.count)
+    var drawn = diagram.states(before: 0)
+    for state in diagram.rows.flatMap(\.states) { drawn[state.host] = state }
+    return differ || drawn != states ? states : nil
   }
 
   /// The lines on screen. They don't scroll: the diagram turns a page when the selection leaves it.
-  private func visibleLines(_ content: MessageContent, rows: Int) -> Range<Int> {
+  private func visibleLines(_ content: MessageContent, rows: Int, changed: Set<Int>) -> Range<Int> {
     let (rows, count) = (max(1, rows), content.lines.count)
     guard let selection = view.selection, let anchor = content.line(of: view.anchor) else {
       return 0..<0
     }
     var home = max(0, min(count, anchor + (view.query.isFocused ? 1 : 4)) - rows)
-    // A page reads better if it doesn't begin in the middle of a story.
+    // A page reads better if it doesn't begin in the middle of a story, unless that hides a change.
     if home > 0, home < anchor, !view.query.isFocused {
       let early = home..<min(anchor, home + rows / 2)
-      home = early.first { content.lines[$0].isBeginning } ?? home
+      home =
+        early.prefix { !changed.contains(content.lines[$0 - 1].first.id) || $0 == home }
+        .first { content.lines[$0].isBeginning } ?? home
     }
     let step = max(1, rows - 2)
     var first = home

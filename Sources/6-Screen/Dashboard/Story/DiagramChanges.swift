@@ -5,7 +5,8 @@ import MessageDiagrams
 struct DiagramChanges {
   /// The IDs of the rows that the original doesn't have.
   private(set) var newRows: Set<Int> = []
-  /// The states with which hosts ended the original, where they end the changed run otherwise.
+  /// The states with which hosts ended the original, where they ended the changed run otherwise and
+  /// have not changed since.
   let formerStates: [NodeID: HostLabel]
   /// The original's last row of harm to a client, unless the changed run has it too.
   let formerHarm: MessageRow?
@@ -21,12 +22,15 @@ struct DiagramChanges {
         newRows.insert(row.id)
       }
     }
-    formerHarm = unmatched.last {
-      $0.harm != nil || baseline.provingRows.contains($0.id) && $0.tone == .stale
-    }
-    let states = diagram.states(before: rows.count)
+    formerHarm =
+      unmatched.last {
+        $0.harm != nil || baseline.provingRows.contains($0.id) && $0.tone == .stale
+      }?.quoted
+    let (compared, latest) = (
+      diagram.states(before: rows.count), diagram.states(before: diagram.rows.count)
+    )
     formerStates = baseline.states(before: baseline.rows.count).filter { host, state in
-      states[host]?.short != state.short
+      compared[host]?.short != state.short && compared[host] == latest[host]
     }
   }
 }

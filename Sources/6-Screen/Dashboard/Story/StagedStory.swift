@@ -5,7 +5,7 @@ import ScenarioFiles
 /// The figure that the open cluster stages. While its variant runs, this also holds the figure's own
 /// run, so that the instruments can mark what has changed.
 public final class StagedStory: Equatable, Sendable {
-  /// What the instruments showed at the end of the figure's own run.
+  /// What the instruments show in the figure's own run, at the time when its variant ends.
   struct Baseline {
     /// Nil unless the figure is a message diagram without traffic. Under traffic, two runs differ in
     /// nearly every message.
@@ -41,7 +41,7 @@ public final class StagedStory: Equatable, Sendable {
     lessonTitle = story.lesson.flatMap { try? Catalog.builtIn($0)?.lesson?.title }
     let isVariant = story.variant?.run.isStart(of: simulation) == true
     var original = isVariant ? ReplayedRun(simulation, on: story.run.cluster) : nil
-    original?.run(until: story.run.end)
+    original?.run(until: (story.variant?.run ?? story.run).end)
     baseline = original.map { Baseline($0.simulation, subject: subject) }
   }
 
