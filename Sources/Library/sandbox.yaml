@@ -4,6 +4,7 @@ about: >
   network that delivers or drops their messages.
 opens: {screen: messages, sandbox: true}
 nodes: 3
-storage: {n: 3, r: 2, w: 2}
+# A copy to a new replica would bypass the user, who is the network.
+storage: {n: 3, r: 2, w: 2, fill_new_replicas: false}
 cache: {enabled: false}
-workload: {rate: 0}
+workload: {rate: 0, keys: 1}

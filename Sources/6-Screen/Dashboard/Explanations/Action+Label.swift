@@ -45,15 +45,18 @@ extension Action {
     case .hotKey: return .strong("hot key")
     case .coldCache: return .strong("empty the caches")
     case .join(let node, _, _, let position):
-      return .strong("add \(node)" + (position.map { " at \($0)" } ?? ""))
+      // Nobody reads a 64-bit token.
+      let shown = simulation.settings.ringScale.size == nil ? nil : position
+      return .strong("add \(node)" + (shown.map { " at \($0)" } ?? ""))
     case .decommission(let node): return .strong("remove \(node)")
     case .add(let kind, let count, let location):
       let machines = kind.phrase(count: count, simulation.settings)
       return .strong("add " + machines + (location.map { " in \($0)" } ?? ""))
     case .ramp(let rate, _): return .strong("traffic to \(NumberFormat.rate(rate))")
     case .resize(let host, let size): return .strong("resize \(host) to \(size.rawValue)")
-    case .set(let path, let value) where path == "storage.r" || path == "storage.w":
-      return .strong("\(path == "storage.r" ? "R" : "W")=\(value)")
+    case .set(let path, let value)
+    where QuorumField.allCases.contains { $0.path == path } && Int(value) != nil:
+      return .strong("\(path.suffix(1).uppercased())=\(value)")
     case .set("replication.fencing", let value):
       return .strong("fencing \(value == "true" ? "on" : "off")")
     case .set("storage.anti_entropy", let value):

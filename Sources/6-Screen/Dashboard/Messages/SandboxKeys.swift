@@ -38,6 +38,18 @@ struct SandboxKeys {
   }
 }
 
+extension Simulation {
+  /// Where a node can join the ring without taking a key from its replicas, so that no copy bypasses
+  /// the user. That is just before the key, where a walk clockwise ends, and after the nodes that
+  /// joined earlier. Nil unless the ring has room for that.
+  func positionOfSpare(for key: String) -> Int64? {
+    guard settings.storage.engine == .leaderless, settings.ring.scheme == .ring,
+      settings.ringScale.size == nil
+    else { return nil }
+    return Int64(bitPattern: token(ofKey: key) &- UInt64(Int(UInt16.max) - storageNodes.count))
+  }
+}
+
 extension AppState {
   /// Makes the user the network of the message view that a scenario has just opened.
   public mutating func beginSandbox(in simulation: Simulation) {

@@ -43,6 +43,9 @@ extension AppReducer {
       let hosts = nodes + simulation.otherServers.map { simulation.host($0).name }
       let names = ActionNames(nodes: nodes, hosts: hosts, locations: simulation.locationNames)
       words += ActionGrammar.completions(for: "\(record.verb) ", names: names).map(\.text)
+      if state.home.isSandbox, let position = simulation.positionOfSpare(for: state.followedKey) {
+        words += ["at", "\(position)"]
+      }
     case .partition: return state.overlays.append(Overlay(.partition))
     case .noTarget where record.verb == "move-shard":
       if let shard = shardToMove { words.append("\(shard.number)") }

@@ -1,0 +1,31 @@
+import ClusterSim
+import Testing
+
+/// The sandbox grows without moving a value behind the learner's back.
+@Suite struct SandboxGrowthTests {
+  private let grow = "A +0.1 A +0.1 Tab Tab + + +0.1"
+
+  private func holders(_ run: Simulation) throws -> [String] {
+    let key = try #require(run.world.keys.number(of: "x"))
+    return run.storageNodes.filter { run.world.hosts[$0.index].store.get(key).version > .initial }
+      .map { run.host($0).name }
+  }
+
+  @Test func write_justAfterGrowing_isHeldForEveryNewReplica() throws {
+    var live = try LiveDashboard("sandbox")
+    live.play(grow + " w +10")
+    #expect(live.simulation.heldMessageCount == 4 && live.simulation.movement == nil)
+    #expect(try holders(live.simulation) == ["n1"])
+  }
+
+  /// The write is waiting for its quorum, has its quorum, or has reached every replica.
+  @Test(arguments: ["w +1", "w +1 Enter +1", "w +1 e +1", "- Tab - Tab Tab w +1"])
+  func growing_copiesNoEarlierWrite(write: String) throws {
+    var live = try LiveDashboard("sandbox")
+    live.play(write)
+    let before = try holders(live.simulation)
+    live.play(grow + " +10")
+    #expect(live.simulation.settings.storage.n == 5 && live.simulation.keysMoved == 0)
+    #expect(try holders(live.simulation) == before)
+  }
+}
