@@ -26,7 +26,7 @@ lesson:
       expect: queries.availability(step) < 25% and availability(recent) > 40%
       hint: n4 is selected, and K kills it.
       conclude: >
-        Most single requests succeed, as the panel shows. But every page needs orders, and
+        Most subqueries succeed, as the panels show. But every page needs orders, and
         {queries.availability(step)} have loaded since the kill. A page that needs three databases fails when
         any of them does. Render what you have instead: graceful degradation.
       act: [{kill: n4}]

@@ -17,7 +17,7 @@ lesson:
   steps:
     - say: >
         One read in 100 takes 50ms. A page is a query that sends 100 reads at once, and needs all. Turn pages
-        on. The p99 and req/s on the screen count single reads.
+        on. The panels count the single reads, or subqueries.
       control: {share of pages: workload.query_share 0% 10%}
       predict:
         ask: What is the median latency of a page?

@@ -66,9 +66,9 @@ lesson:
       expect: queries.groups(step) > 3 and queries.availability(step) < 70% and availability(recent) < 90%
       hint: + adds range queries.
       conclude: >
-        The hash has scattered the neighbors, so each query sends a request to all four shards:
-        scatter-gather. That triples the load, and many requests fail. A query needs all four responses, so
-        only {queries.availability(step)} of queries succeed.
+        The hash has scattered the neighbors, so each query sends a subquery to all four shards: scatter-gather.
+        The panels count subqueries, which have tripled. A query fails if any of its four does, so only
+        {queries.availability(step)} of queries succeed.
       act: [{set: workload.query_share 70%}]
     - say: >
         Back to ranges: each shard holds 250 consecutive orders. Clients still read old and new orders alike,
@@ -87,7 +87,7 @@ lesson:
       expect: queries.groups(step) < 2 and queries.availability(step) > 99% and availability(recent) > 99%
       hint: + adds range queries.
       conclude: >
-        Neighbors share a shard, so few queries ask two. The load hardly rises, and
-        {queries.availability(step)} of queries succeed. Ranges suit range queries, but risk a hot spot. A
-        hash spreads the load, but scatters the queries.
+        Neighbors share a shard, so {queries.availability(step)} of queries succeed. Ranges risk a hot spot, and a
+        hash scatters queries. A compound key avoids both: hash the customer, and sort each customer's orders by
+        number.
       act: [{set: workload.query_share 70%}]

@@ -37,7 +37,7 @@ struct ClientNotes {
     let workload = scene.settings.workload
     guard workload.queryShare > 0 else { return nil }
     let keys = workload.queryAllGroups ? "from every shard" : counted(workload.fanOut, "key")
-    return "A query reads \(keys) at once, and each read counts as a request."
+    return "A query reads \(keys) at once, and each such subquery counts as a request."
   }
 
   private var timeout: String? {

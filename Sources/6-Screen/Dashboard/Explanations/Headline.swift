@@ -21,11 +21,11 @@ struct Headline {
   func phrase(width: Int = .max) -> Phrase {
     let results = results
     let largest = scene.isMeasuring ? [] : harms.max { $0.share < $1.share }.map { [$0] } ?? []
-    let brief = largest.map { Self.sentences([$0], ending: diagnosis.endOfWaits).last! }
+    let brief = largest.map { sentences([$0], ending: diagnosis.endOfWaits).last! }
     // Beside a lesson, there may be no room to tell reads from writes: `29% fail or wait.`
     let bare = largest.filter { $0.kind != .stale }.map {
       let all = Harm($0.kind, of: nil, in: diagnosis.outcomes)
-      return Self.sentence([all], isShort: true, isBare: true, ending: diagnosis.endOfWaits)
+      return sentence([all], isShort: true, isBare: true, ending: diagnosis.endOfWaits)
     }
     func stating(_ states: [String], _ results: [Phrase]) -> [Phrase] {
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } }
@@ -82,7 +82,7 @@ struct Headline {
     if let trend { return trend }
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty {
-      return Self.sentences(harms.filter(largest.contains), ending: diagnosis.endOfWaits)
+      return sentences(harms.filter(largest.contains), ending: diagnosis.endOfWaits)
     }
     if waiting > 0 {
       let noun = outcomes.stalled == 0 ? "earlier request" : "request"
@@ -91,7 +91,7 @@ struct Headline {
     if outcomes.total == 0 { return ["No requests have finished yet."] }
     if outcomes.failed > 0 {
       let harm = outcomes.harms(.failed)[0]
-      guard diagnosis.endOfFailures != nil else { return Self.sentences([harm]) }
+      guard diagnosis.endOfFailures != nil else { return sentences([harm]) }
       return [Phrase(harm.countedSubject + " failed", harm.kind.style) + "."]
     }
     if !scene.hidesCause, case .healing(let keys) = scene.situation.status, keys > 0 {
@@ -102,7 +102,8 @@ struct Headline {
       return delay ?? [Phrase("0 of \(counted(outcomes.total, "request")) failed.")]
     }
     let scope = scene.disruptedTier.map { "Outside the \($0), no" } ?? "No"
-    return delay ?? [Phrase(scope + " requests are failing.")]
+    let noun = scene.countsSubqueries ? "subqueries" : "requests"
+    return delay ?? [Phrase("\(scope) \(noun) are failing.")]
   }
 
   /// Puts the diagnosed requests in the past, if newer ones have already fared clearly otherwise.
@@ -112,7 +113,7 @@ struct Headline {
     if scene.lesson == nil, harms.map(\.kind) == [.failed, .stale], diagnosis.endOfFailures != nil {
       func wording(_ subject: String, isShort: Bool) -> Phrase {
         Phrase(subject + " failed", kind.style) + (isShort ? ", " : ", and ")
-          + Self.sentence([harms[1]], isShort: isShort, ending: nil)
+          + sentence([harms[1]], isShort: isShort, ending: nil)
       }
       let subject = harms[0].countedSubject
       let bare = harms[0].requests == nil ? NumberFormat.percent(harms[0].share) : subject
@@ -167,7 +168,7 @@ struct Headline {
     let slow = simulation.metrics.outcomes.outcomes(in: diagnosis.window).harms(.slow)
     let quoted = scene.lesson?.quotedValue(of: "p99", in: simulation)
     let isRefuted = quoted.map { $0 <= Outcomes.slowAfter.seconds * 1000 } ?? false
-    if slow[0].share >= Harm.Kind.slow.threshold, !isRefuted { return Self.sentences(slow) }
+    if slow[0].share >= Harm.Kind.slow.threshold, !isRefuted { return sentences(slow) }
     if let missed = scene.missedObjective {
       return [
         .strong("The run so far misses \(missed.text): \(missed.measured)."),
@@ -180,25 +181,26 @@ struct Headline {
 
   /// Words one or two shares, from long to short. Only two different harms need the shortest wording,
   /// `16% fail, 35% of reads stale`, to leave room for the faults.
-  private static func sentences(_ harms: [Harm], ending: OutcomeColumn? = nil) -> [Phrase] {
+  private func sentences(_ harms: [Harm], ending: OutcomeColumn? = nil) -> [Phrase] {
     [false, true].map { sentence(harms, isShort: $0, ending: ending) }
       + (harms.count > 1 ? [sentence(harms, isShort: true, isBare: true, ending: ending)] : [])
   }
 
-  private static func sentence(
+  private func sentence(
     _ harms: [Harm], isShort: Bool, isBare: Bool = false, ending: OutcomeColumn?
   ) -> Phrase {
     func clause(_ harm: Harm) -> Phrase {
-      let subject =
-        isBare && harm.requests == nil ? NumberFormat.percent(harm.share) : harm.countedSubject
+      let share = NumberFormat.percent(harm.share)
+      let whole = isBare ? share : scene.countsSubqueries ? share + " of subqueries" : nil
+      let subject = (harm.requests == nil ? whole : nil) ?? harm.countedSubject
       return switch (harm.kind, ending) {
       case (.waited, .failed):
-        .bold("\(subject) \(predicate(.failedOrWaited, isShort: isShort))", .failed)
+        .bold("\(subject) \(Self.predicate(.failedOrWaited, isShort: isShort))", .failed)
       case (.waited, .late) where harms.count == 1:
         .strong(
-          "\(subject) \(predicate(.waited, isShort: isShort))\(isShort ? " or" : ", and") succeed late"
+          "\(subject) \(Self.predicate(.waited, isShort: isShort))\(isShort ? " or" : ", and") succeed late"
         )
-      default: Phrase("\(subject) \(predicate(harm.kind, isShort: isShort))", harm.kind.style)
+      default: Phrase("\(subject) \(Self.predicate(harm.kind, isShort: isShort))", harm.kind.style)
       }
     }
     let last = harms.last!
@@ -218,6 +220,12 @@ struct Headline {
     case .slow: "take over \(Outcomes.slowAfter)"
     }
   }
+}
+
+extension Scene {
+  /// Whether a lesson is about queries that fan out. The panels count their parts, and must not seem to
+  /// contradict what the lesson says of whole queries.
+  var countsSubqueries: Bool { lesson != nil && settings.workload.queryShare > 0 }
 }
 
 extension Harm.Kind {

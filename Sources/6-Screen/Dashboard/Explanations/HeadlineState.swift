@@ -139,6 +139,9 @@ struct HeadlineState {
     if diagnosis.outcomes.total == 0 { return [simulation.isQuiet ? "No traffic" : "Starting"] }
     let loss = scene.settings.network.loss
     if loss > 0 { return [NumberFormat.percent(loss) + " packet loss"] }
+    if diagnosis.mainFailures.first?.kind == .distance, !diagnosis.harms.isEmpty {
+      return ["Slow link"]
+    }
     let isHealthy = diagnosis.harms.isEmpty && !diagnosis.hasBacklog && !isDelayed
     if !isHealthy, !scene.isMeasuring, scene.lesson == nil, !endedCauses.isEmpty {
       return naming(endedCauses)

@@ -183,7 +183,7 @@ enum ClusterPanel: Panel {
     var lines: [Phrase] = []
     let asked = (lesson.step ?? lesson.lesson.steps.last)?.metricNames ?? []
     if asked.contains("queries.availability"), let share = value("queries.availability", .step) {
-      lines.append(.strong(NumberFormat.percent(share)) + .soft(" of multi-key queries succeed"))
+      lines.append(.strong(NumberFormat.percent(1 - share)) + .soft(" of multi-key queries fail"))
     }
     if asked.contains("queries.groups"), let groups = value("queries.groups", .step) {
       lines.append(.soft("shards per query ") + .strong(NumberFormat.fixed(groups, 1)))
