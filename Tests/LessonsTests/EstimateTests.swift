@@ -135,9 +135,23 @@ import Testing
 
   @Test func grade_dependsOnTheFactor_inBothDirections() throws {
     let rate = try estimates()[0]
-    let grades = [24, 25, 50, 200, 400, 401].map { rate.score(.number($0)).grade }
-    #expect(grades == [.wrong, .close, .right, .right, .close, .wrong])
+    let grades = [49, 50, 200, 201].map { rate.score(.number($0)).grade }
+    #expect(grades == [.wrong, .right, .right, .wrong])
+    #expect(rate.score(.number(96)).verdict == nil)
     #expect(rate.score(.number(1000)).verdict?.contains("high by a factor of 10") == true)
+  }
+
+  @Test func prediction_ofHalfTheAnswer_isNotClose() throws {
+    var configuration = try Self.scenario().configuration
+    configuration.settings.workload.rate = 100
+    let healthy = try Lesson.begin(configuration)
+    let question = Lesson.Prediction(
+      ask: try #require(Self.scenario().lesson).steps[0].say,
+      kind: .number(try Metric.parse("availability"), tolerance: 0.3, maximum: 1))
+    let grades = [0.5, 0.68, 0.75].map {
+      question.score(.number($0), in: healthy, since: nil).grade
+    }
+    #expect(grades == [.wrong, .close, .right])
   }
 
   @Test func cluster_runsWithTheLearnersServers_atTheTrueLoad() throws {

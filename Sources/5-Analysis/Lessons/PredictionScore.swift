@@ -15,9 +15,13 @@ public enum PredictionAnswer: Equatable, Sendable {
 /// How good a prediction was. The raw values are stored in the learner's progress.
 public enum PredictionGrade: String, Sendable {
   case right = "true"
-  /// A number that missed by no more than twice the question's tolerance.
+  /// A number that missed by no more than twice the question's tolerance, and by no more than
+  /// `maxCloseFactor`.
   case close
   case wrong = "false"
+
+  /// However generous the tolerance, half of the answer is not close to it.
+  static let maxCloseFactor = 1.5
 
   public var word: String {
     switch self {
@@ -116,7 +120,8 @@ extension Lesson.Prediction {
         value: value,
         grade: value.map {
           let (error, margin) = (abs($0 - guess), Self.margin(tolerance, maximum))
-          return error <= margin ? .right : error <= 2 * margin ? .close : .wrong
+          let isNear = max($0, guess) <= PredictionGrade.maxCloseFactor * min($0, guess)
+          return error <= margin ? .right : error <= 2 * margin && isNear ? .close : .wrong
         })
     }
   }
@@ -140,18 +145,18 @@ extension Estimate {
         question: ask, answer: given, guessed: "-", measured: truth, value: nil, grade: nil)
     }
     let factor = max(guess, answer) / min(guess, answer)
+    let isNear = factor <= PredictionGrade.maxCloseFactor
     let grade: PredictionGrade =
-      factor <= tolerance ? .right : factor <= tolerance * tolerance ? .close : .wrong
+      factor <= tolerance ? .right : factor <= tolerance * tolerance && isNear ? .close : .wrong
     let times =
       factor < 10
-      ? NumberFormat.trimmed(factor, factor < 1.1 ? 2 : 1)
-      : NumberFormat.count(Int(min(1e15, factor).rounded()))
+      ? NumberFormat.trimmed(factor, 1) : NumberFormat.count(Int(min(1e15, factor).rounded()))
     let direction = guess > answer ? "high" : "low"
     return .init(
       question: ask, answer: given, guessed: words(guess), measured: truth, value: answer,
       grade: grade,
-      verdict: words(guess) == truth || times == "1"
-        ? "Right: \(truth)."
+      verdict: isNear
+        ? nil
         : "You said \(words(guess)). It is \(truth), so you were \(direction) by a factor of \(times)."
     )
   }
