@@ -136,7 +136,8 @@ struct LearnerRecordTests {
   }
 
   @Test func notes_keepTheAuthorsTextAsText() {
-    let lines = Program.run("lessons --notes '\(Program.cases)/markdown-notes'").output
+    let folder = "'\(Program.cases)/markdown-notes'"
+    let lines = Self.output("play \(folder) 'answer 231'; \"$CT\" lessons --notes \(folder)")
       .split(separator: "\n")
     for line: Substring in [
       #"- \> 99% needs two replicas"#, #"- Keys begin with \_\_meta\_\_"#,

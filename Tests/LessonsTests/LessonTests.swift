@@ -73,7 +73,7 @@ import Testing
           at: .zero + .seconds(3), conclusion: "2 of 3 run, R is 2, 1 fault.",
           score: .init(
             question: "How many nodes run then?", answer: .number(1), guessed: "1", measured: "2",
-            value: 2, grade: .wrong))
+            value: 2, grade: .wrong), answers: [])
       ])
     // The next step has its own cluster, in which nothing has happened yet.
     var fresh = try #require(try runner.next(in: simulation))

@@ -87,21 +87,24 @@ import Testing
     }
   }
 
-  @Test func notes_haveEveryTakeawayBeforeAnyPlay_andThenThePredictions() throws {
+  @Test func notes_haveNoTakeawayBeforeAnyPlay_andThenThePredictions() throws {
     func notes(_ path: String, _ progress: LessonProgress) throws -> String {
       try #require(PathNotes(path: path, in: Course(LessonStore.entries(progress)))).markdown
     }
-    let cards = try #require(Catalog.review.first { $0.path == "cap" }).lessons
+    let path = try #require(Catalog.review.first { $0.path == "cap" })
     let fresh = try notes("cap", .init())
-    #expect(cards.allSatisfy { fresh.contains($0.takeaway ?? "") } && !fresh.contains("| question"))
-    let incident = try #require(
-      LessonStore.entries(.init()).first { $0.hidesTerm && $0.card != nil })
-    #expect(try !notes("on-call", .init()).contains(try #require(incident.card?.takeaway)))
+    let points = path.lessons.compactMap(\.takeaway) + path.summary
+    #expect(!points.contains(where: fresh.contains) && !fresh.contains("| question"))
+    var finished = LessonProgress()
+    for id in path.lessonIDs {
+      _ = finished.record(PlayRecord(isFinished: true), of: .builtIn(id: id))
+    }
+    #expect(points.allSatisfy(try notes("cap", finished).contains))
 
     var live = try start("a-million-people")
     live.play("3 0 0 Enter")
     #expect(
-      try notes("interview", live.session.progress).contains("| 300 req/s | 926 req/s | close |"))
+      try notes("interview", live.session.progress).contains("| 300 req/s | 926 req/s | wrong |"))
   }
 
   private func entry(_ id: String, _ live: LiveDashboard) throws -> LessonEntry {
@@ -135,12 +138,5 @@ import Testing
     live.play("+20")
     #expect(live.session.activeLesson?.runner.results.first?.score?.guessed == "100%")
     #expect(try entry("nobody-noticed", live).predictions.map(\.predicted) == ["0%"])
-  }
-
-  @Test func notes_hideWhatAPuzzleTeaches_untilItIsSolved() throws {
-    var puzzle = try #require(LessonStore.entries(.init()).first { $0.isPuzzle && $0.card != nil })
-    #expect(puzzle.shownTakeaway == nil)
-    puzzle.stepsDone = puzzle.steps
-    #expect(puzzle.shownTakeaway != nil)
   }
 }

@@ -37,6 +37,24 @@ extension LessonRunner {
     stage = step?.growth == nil ? .acting : .watching
   }
 
+  /// Marks this attempt as the step's solution, and answers the step's question.
+  ///
+  /// - Parameter answers: The learner's `StepResult.answers` from an earlier session, if any. They
+  ///   were scored then, so they don't count as first answers again.
+  public mutating func beginSolution(answers: [String] = []) {
+    attempt.isSolution = true
+    if let step, step.isOnWhiteboard, !answers.isEmpty {
+      if record.firstAnswers[stepIndex] == nil { record.firstAnswers[stepIndex] = .skipped }
+      for text in answers {
+        let estimate = step.estimate.flatMap { Double(text) ?? $0.parse(text) }
+        if let answer = estimate.map(PredictionAnswer.number) ?? Int(text).map({ .choice($0) }) {
+          predict(answer)
+        }
+      }
+    }
+    predict(.skipped)
+  }
+
   private mutating func note(_ answer: PredictionAnswer) {
     attempt.answer = answer
     if record.firstAnswers[stepIndex] == nil { record.firstAnswers[stepIndex] = answer }
@@ -74,12 +92,14 @@ extension LessonRunner {
   private mutating func write(_ answer: PredictionAnswer, for step: Lesson.Step) {
     var asked = askedQuestions[stepIndex] ?? []
     switch (answer, step.estimate) {
-    case (.number(let value), let estimate?) where value > 0:
+    case (.number(let value), let estimate?) where value > 0 && value.isFinite:
+      attempt.answers = ["\(value)"]
       figures[estimate.label] = NumberFormat.trimmed(value, 0)
     case (.choice(let index), nil) where step.scope.indices.contains(index):
       guard !asked.contains(index) else { return }
       asked.append(index)
       askedQuestions[stepIndex] = asked
+      attempt.answers = asked.map(String.init)
       guard questionsLeft == 0 else { return }
     case (.skipped, _): break
     case (.number, _), (.choice, _): return

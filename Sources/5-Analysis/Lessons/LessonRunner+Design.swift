@@ -30,6 +30,7 @@ extension LessonRunner {
     }
     let simulation = try Simulation(cluster)
     for (part, value) in zip(design.parts, values) { figures[part.what] = value }
+    attempt.answers = values
     start = simulation
     since = simulation
     stage = .acting

@@ -28,11 +28,16 @@ public struct LessonRunner {
     public var report: StageReport?
     /// The learner's own result, if the step replays a published one.
     public var ownFigure: String?
+    /// What later steps build on: the learner's estimate, the indices of their questions for the
+    /// interviewer, or their design's values. Nil if the step's solution was played.
+    public fileprivate(set) var answers: [String]?
   }
 
   /// What belongs to one attempt at a step, and is dropped when the step begins again.
   struct Attempt {
     var answer: PredictionAnswer?
+    var answers: [String] = []
+    var isSolution = false
     var goals = GoalCheck()
     var design = DesignTest()
     var growth = GrowthRun()
@@ -169,6 +174,7 @@ public struct LessonRunner {
 
   mutating func conclude(_ result: StepResult) {
     results.append(result)
+    results[results.count - 1].answers = attempt.isSolution ? nil : attempt.answers
     stage = .concluding
   }
 

@@ -44,8 +44,13 @@ struct ActiveLesson {
   /// The changes that solved each step of a growth lesson, by step index. They take the place of
   /// the step's solution.
   var changes: [Int: StageSolution] = [:]
+  /// The learner's answers in the steps that are being resumed, by step index.
+  var earlierAnswers: [Int: [String]] = [:]
+  /// The steps whose solution the learner has asked for.
+  var skippedSteps: Set<Int> = []
   /// Whether the learner's own changes have been played as a solution.
   private(set) var hasPlayedOwnChanges = false
+  private var isPlayingOwnDesign = false
   private var solutionTimeout = LessonProof.stepTimeout
 
   /// The longest wait between two changes that is played again.
@@ -138,10 +143,11 @@ struct ActiveLesson {
   /// Starts playing the step's solution. Returns false if the step has none.
   mutating func startSolution(_ timeline: inout Timeline) -> Bool {
     guard let step = runner.step, step.hasSolution else { return false }
-    if let design = step.design { return startSolution(of: design, &timeline) }
+    let answers = earlierAnswers.removeValue(forKey: runner.stepIndex) ?? []
+    if let design = step.design { return startSolution(of: design, own: answers, &timeline) }
     let own = changes[runner.stepIndex]
     restartStep(&timeline)
-    runner.predict(.skipped)
+    runner.beginSolution(answers: answers)
     runner.help = own == nil ? .solution : own?.help
     solutionStart = runner.actingStart
     pendingActions = (own?.actions ?? step.act)[...]
@@ -150,9 +156,17 @@ struct ActiveLesson {
     return true
   }
 
-  private mutating func startSolution(of design: Design, _ timeline: inout Timeline) -> Bool {
-    guard let values = design.trials.first(where: \.wins)?.values else { return false }
+  private mutating func startSolution(of design: Design, own: [String], _ timeline: inout Timeline)
+    -> Bool
+  {
+    // The lesson may have been edited since the learner's design was stored.
+    isPlayingOwnDesign =
+      own.count == design.parts.count
+      && zip(design.parts, own).allSatisfy { $0.values.contains($1) }
+    guard let values = isPlayingOwnDesign ? own : design.trials.first(where: \.wins)?.values
+    else { return false }
     restartStep(&timeline)
+    runner.beginSolution()
     guard let built = try? runner.build(values) else { return false }
     timeline = Timeline(built)
     (solutionStart, pendingActions) = (built.now, [])
@@ -179,6 +193,8 @@ struct ActiveLesson {
       if runner.isRunning {
         timeline.advance(to: timeline.simulation.now + LessonProof.frame)
       }
+      // With another seed, the learner's design may lose. The lesson's own then takes its place.
+      if runner.hasFailed, isPlayingOwnDesign { _ = startSolution(&timeline) }
     }
     return true
   }
@@ -251,6 +267,7 @@ extension Session {
     case .skip where !activeLesson.runner.canSkip: break
     case .skip:
       if activeLesson.startSolution(&timeline) {
+        activeLesson.skippedSteps.insert(activeLesson.runner.stepIndex)
         // The solution may run past the present, which would hide that the run was rewound.
         workspace.scheduler.restart(MessageJob.self)
         workspace.awaitedJob = SolutionJob()
@@ -309,6 +326,7 @@ extension Session {
     // same cluster.
     guard resumes else { return workspace }
     workspace.lesson?.changes = progress.changes(in: key).filter { $0.key < done }
+    workspace.lesson?.earlierAnswers = progress.answers(in: key).filter { $0.key < done }
     if workspace.lesson?.startSolution(&workspace.timeline) == true {
       workspace.awaitedJob = SolutionJob(steps: done)
     }
@@ -334,6 +352,7 @@ extension Session {
           var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
         {
           steps = steps ?? activeLesson.runner.stepIndex + 1
+          fresh.skippedSteps = activeLesson.skippedSteps
           activeLesson = fresh
           continue
         }

@@ -13,12 +13,13 @@ public struct LessonEntry: Equatable, Sendable {
   public var minutes: Int
   public var steps: Int
   public var stepsDone: Int
+  /// How many of the steps that are done the learner has only skipped. Nil if the record doesn't say.
+  public var stepsSkipped: Int?
 
   /// The lesson's summary card, which is shown in the menu and at the end of the lesson.
   public var card: LessonCard?
   /// Whether the learner must diagnose the fault unaided.
   public var isDrill = false
-  var isPuzzle = false
   var isGrowth = false
   /// The lesson's file, if it lies in a folder from the command line, where its ID doesn't find it.
   public var coursePath: String?
@@ -46,9 +47,16 @@ public struct LessonEntry: Equatable, Sendable {
   /// unfinished diagnosis exercise.
   var hidesTerm: Bool { isDrill && !isDone }
   public var shownTerm: String { hidesTerm ? "On call" : term }
-  /// The lesson's main point, unless it would give away an unsolved incident or puzzle.
-  var shownTakeaway: String? {
-    (isDrill || isPuzzle) && !isDone ? nil : card?.takeaway ?? lastConclusion
+  /// The lesson's main point, once it gives nothing away.
+  var shownTakeaway: String? { isDone ? card?.takeaway ?? lastConclusion : nil }
+  /// How far the learner has come, such as `2 of 3 steps done, 1 skipped`. Nil before the first step.
+  public var progressText: String? {
+    let skipped = stepsSkipped ?? 0
+    guard isDone else {
+      let done = "\(stepsDone) of \(steps) steps done"
+      return stepsDone == 0 ? nil : skipped == 0 ? done : "\(done), \(skipped) skipped"
+    }
+    return skipped == 0 ? "done" : "done, \(skipped) of \(counted(steps, "step")) skipped"
   }
   /// The IDs of the built-in learning paths that the lesson is on.
   public var paths: [String] {
@@ -78,7 +86,6 @@ extension LessonEntry {
       minutes: lesson.minutes, steps: lesson.steps.count)
     self.card = card
     isDrill = lesson.steps.contains(where: \.isUnguided)
-    isPuzzle = lesson.steps.contains { $0.puzzle != nil }
     isGrowth = lesson.isGrowth
     if let ask = lesson.steps.first?.predict?.ask, ask.metrics.isEmpty {
       firstPrediction = ask.words
@@ -148,6 +155,9 @@ public struct PredictionRecord: Equatable, Sendable {
 extension [LessonEntry] {
   /// How many of the lessons are finished, as in "3 of 62 lessons".
   var progressText: String { "\(progress.done) of \(counted(progress.count, "lesson"))" }
+
+  /// Whether a summary of these lessons gives nothing away.
+  var areDone: Bool { progress.done == progress.count }
 
   var progress: (done: Int, count: Int) {
     let lessons = filter { !$0.isOnCallShift }

@@ -1,9 +1,10 @@
 import FileFormats
+import Formatting
 import Lessons
 import ScenarioFiles
 
-/// A learning path on one page: each lesson's takeaway, and the learner's predictions with what was
-/// measured.
+/// A learning path on one page: each finished lesson's takeaway, and the learner's predictions with
+/// what was measured.
 public struct PathNotes {
   private let path: ReviewTopic
   private let lessons: [LessonEntry]
@@ -21,7 +22,7 @@ public struct PathNotes {
       "Finished: \(lessons.progressText)."
         + (grades.isEmpty ? "" : " Predictions: \(grades.summary)."),
     ]
-    if !path.summary.isEmpty {
+    if !path.summary.isEmpty, lessons.areDone {
       blocks += [
         "## What to remember",
         path.summary.map { "- " + Markdown.paragraph($0) }.joined(separator: "\n"),
@@ -50,10 +51,10 @@ public struct PathNotes {
         (["| question | predicted | measured | grade |", "|---|---|---|---|"] + rows)
           .joined(separator: "\n"))
     }
-    if !lesson.isDone {
-      let state =
-        lesson.stepsDone == 0
-        ? "Not played yet" : "\(lesson.stepsDone) of \(lesson.steps) steps done"
+    let state = lesson.progressText?.capitalizedFirst ?? "Not played yet"
+    if lesson.isDone {
+      if lesson.stepsSkipped ?? 0 > 0 { blocks.append(state + ".") }
+    } else {
       let operand = Self.shellWord(lesson.coursePath ?? lesson.id)
       blocks.append("\(state): " + Markdown.code("clustertop lesson \(operand)"))
     }

@@ -44,7 +44,7 @@ struct ReadingPage: PageDialog {
     if !all.isEmpty { note = .soft("predictions: ") + .strong(all.map(\.grade).summary + " ") }
     add("")
     for entry in lessons where !entry.isOnCallShift {
-      add(entry.title + (entry.isDone ? "" : " (not finished)"), entry.isDone ? .strong : .soft)
+      add("\(entry.title) (\(entry.progressText ?? "not played"))", entry.isDone ? .strong : .soft)
       for record in entry.predictions {
         add(record.question, .soft)
         let grade = Phrase(String(record.grade.mark), Style(record.grade.role))
@@ -53,8 +53,10 @@ struct ReadingPage: PageDialog {
       if let takeaway = entry.shownTakeaway { add(takeaway, mark: .soft("→")) }
       add("")
     }
-    if !path.summary.isEmpty { add("What to remember", .strong) }
-    for text in path.summary { add("\n" + text) }
+    if !path.summary.isEmpty, lessons.areDone {
+      add("What to remember", .strong)
+      for text in path.summary { add("\n" + text) }
+    }
     if let id = path.path { add("\nAs Markdown: clustertop lessons --notes \(id)", .soft) }
   }
 

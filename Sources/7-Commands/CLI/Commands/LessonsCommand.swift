@@ -10,7 +10,7 @@ import Sessions
 
 extension Option {
   static let notes = Option(
-    "notes", "print a path's takeaways as Markdown, with your predictions and what was measured")
+    "notes", "print a path's finished lessons as Markdown: takeaways, predictions and results")
 }
 
 extension Command {
@@ -88,9 +88,7 @@ extension Command {
     let width = lessons.map(\.id.count).max() ?? 0
     var topic = ""
     return lessons.map { entry in
-      let done = entry.stepsDone
-      let state =
-        entry.isDone ? ", done" : done == 0 ? "" : ", \(done) of \(entry.steps) steps done"
+      let state = entry.progressText.map { ", " + $0 } ?? ""
       let id = entry.id.leftAligned(width)
       let heading = entry.topic == topic ? "" : "\(entry.topic)\n"
       topic = entry.topic
@@ -128,6 +126,7 @@ extension Command {
         ("review", .array(entry.review.map { .string($0) })),
         ("steps", .integer(entry.steps)),
         ("steps_done", .integer(entry.stepsDone)),
+        ("steps_skipped", entry.stepsSkipped.map(JSONValue.integer) ?? .null),
         ("term", .string(entry.shownTerm)),
         ("paths", .array(entry.paths.map { .string($0) })),
         ("source", .array(entry.sources.map { .string($0) })),

@@ -23,6 +23,9 @@ package struct LessonProgress {
   /// these two fields, the help that the learner had if any, and then one field for each change: its
   /// time in nanoseconds and the action.
   private var designs: [String: [Int: StageSolution]] = [:]
+  /// By lesson ID and step number. A line has these two fields, `played` or `skipped`, and one field
+  /// for each answer. Earlier releases stored none.
+  private var stepRecords: [String: [Int: StepRecord]] = [:]
 
   /// How often a lesson was begun, if it has several sets of numbers or has grown. Stored like `steps`.
   private var plays: [String: Int] = [:]
@@ -35,6 +38,7 @@ package struct LessonProgress {
   private enum File: String {
     case progress, finished, predictions, designs, plays
     case files = "lesson-files"
+    case stepRecords = "steps"
 
     var text: String { StateFolder.read(rawValue, limit: 16 << 20) ?? "" }
   }
@@ -86,6 +90,12 @@ package struct LessonProgress {
       progress.designs[String(fields[0]), default: [:]][step] = StageSolution(
         actions: changes, help: help)
     }
+    for line in lines(.stepRecords) {
+      let fields = line.split(separator: "\t").map(String.init)
+      guard fields.count >= 3, let step = Int(fields[1]) else { continue }
+      progress.stepRecords[fields[0], default: [:]][step] = StepRecord(
+        isSkipped: fields[2] == "skipped", answers: Array(fields[3...]))
+    }
     return progress
   }
 
@@ -108,6 +118,12 @@ package struct LessonProgress {
 
   /// The changes with which the learner solved the steps of a growth lesson, by step index.
   func changes(in id: String) -> [Int: StageSolution] { designs[id] ?? [:] }
+
+  /// The learner's answers, by step index. Where a step has no record, its graded prediction has to do.
+  func answers(in id: String) -> [Int: [String]] {
+    (stepRecords[id] ?? [:]).mapValues(\.answers)
+      .merging((predictions[id] ?? [:]).mapValues { [$0.predicted] }) { own, _ in own }
+  }
 
   /// Adds what this instance has recorded to the stored progress, which another instance may have
   /// changed in the meantime.
@@ -139,6 +155,14 @@ package struct LessonProgress {
         }
       })
     try write(
+      .stepRecords,
+      stepRecords.flatMap { id, records in
+        records.map { step, record in
+          ([id, "\(step)", record.isSkipped ? "skipped" : "played"] + record.answers)
+            .map(Sanitized.line).joined(separator: "\t")
+        }
+      })
+    try write(
       .predictions,
       predictions.flatMap { id, records in
         records.map { step, record in
@@ -162,6 +186,8 @@ package struct LessonProgress {
     let id = key(of: lesson)
     var entry = entry
     entry.stepsDone = stepsDone(of: id, outOf: entry.steps)
+    let records = (0..<entry.stepsDone).compactMap { stepRecords[id]?[$0] }
+    entry.stepsSkipped = records.count == entry.stepsDone ? records.count(where: \.isSkipped) : nil
     entry.predictions = predictions[id]?.sorted { $0.key < $1.key }.map(\.value) ?? []
     return entry
   }
@@ -229,6 +255,11 @@ package struct LessonProgress {
     // The steps of one design build on each other, so it replaces another only as a whole.
     if play.design.count >= max(1, changes(in: id).count) { designs[id] = play.design }
     for (step, record) in play.predictions { predictions[id, default: [:]][step] = record }
+    for (step, var record) in play.stepRecords {
+      // Who has once solved a step may look at its solution.
+      if stepRecords[id]?[step]?.isSkipped == false { record.isSkipped = false }
+      stepRecords[id, default: [:]][step] = record
+    }
     return isNew
   }
 

@@ -1,6 +1,13 @@
 import Dashboard
 import Lessons
 
+/// How the learner got through one step.
+struct StepRecord: Equatable {
+  var isSkipped = false
+  /// The step's `LessonRunner.StepResult.answers`.
+  var answers: [String] = []
+}
+
 /// What a learner has achieved in one play of a lesson, or in a part of one.
 struct PlayRecord: Equatable {
   var steps = 0
@@ -11,12 +18,15 @@ struct PlayRecord: Equatable {
   var predictions: [Int: PredictionRecord] = [:]
   /// The changes that solved the steps of a growth lesson, by step index.
   var design: [Int: StageSolution] = [:]
+  /// By step index. The steps that were only repeated to resume the lesson are left out.
+  var stepRecords: [Int: StepRecord] = [:]
 
   /// This record without the answers and the design that `earlier` already had. Storing those again
   /// would overwrite what another instance has stored since.
   func news(since earlier: PlayRecord) -> PlayRecord {
     var news = self
     news.predictions = predictions.filter { earlier.predictions[$0.key] == nil }
+    news.stepRecords = stepRecords.filter { earlier.stepRecords[$0.key] != $0.value }
     if design == earlier.design { news.design = [:] }
     return news
   }
@@ -28,6 +38,11 @@ extension PlayRecord {
     self.init(steps: runner.stepsDone, isFinished: runner.isComplete, design: lesson.changes)
     let hasGrown = LessonProgress.formerStepCounts[lesson.id] != nil
     if steps > 0, hasGrown || !runner.lesson.draws.isEmpty { plays = lesson.play + 1 }
+    for (step, result) in runner.results.enumerated()
+    where result.answers != nil || lesson.skippedSteps.contains(step) {
+      stepRecords[step] = StepRecord(
+        isSkipped: result.answers == nil, answers: result.answers ?? [])
+    }
     for (step, score) in runner.firstScores where step < steps {
       guard let grade = score.grade else { continue }
       predictions[step] = PredictionRecord(
