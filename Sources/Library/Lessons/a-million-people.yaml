@@ -47,7 +47,7 @@ lesson:
         Storage follows the average load, not the peak. Say the replicas aloud: they are the factor that is
         most often forgotten.
     - say: >
-        One server handles about 425 req/s when it is always busy. Keep each at most 75% busy, even after one has
+        One database server handles about 425 req/s when it is always busy. Keep each at most 75% busy, even after one has
         died. You will run on these servers, so a factor of two won't do here.
       estimate:
         name: servers
@@ -58,7 +58,7 @@ lesson:
       hint: Divide the peak load by what one server should carry. Then add the spare.
       conclude: Next, the cluster runs with your estimate, at the peak load.
     - say: >
-        Your servers get $peak_load req/s. Each costs $200 a month. After six seconds, one dies.
+        Your database servers get $peak_load req/s. Each costs $200 a month. After six seconds, one dies.
       design:
         at_once: true
         for: 20s
@@ -74,5 +74,4 @@ lesson:
         "at most $$budget a month, now ${price}": price <= $limit
       hint: Too few servers queue up once one is dead. Too many cost too much.
       conclude: >
-        Some requests failed until the crash was detected. Now 99% finish within {p99(recent)}: the p99. Nobody
-        runs at full utilization, because queues grow long before that. The spare is called N+1 redundancy.
+        With headroom and a spare (N+1 redundancy), 99% of requests finish within {p99(recent)} after the crash.

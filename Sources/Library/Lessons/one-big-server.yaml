@@ -15,7 +15,8 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A shop runs on one big web server, web1, with eight workers. Kill it.
+        A shop runs on one big web server, web1, whose eight workers share one queue. Note its p99 and its
+        price, and kill it.
       predict:
         ask: What share of requests succeeds then?
         number: {metric: availability(recent), tolerance: 5%}
@@ -30,8 +31,8 @@ lesson:
         standby can take over its address.
       act: [{kill: web1}]
     - say: >
-        Eight small servers have one worker and one queue each, and a high p99. The load balancer picks one at
-        random, even a busy one. Let it pick the one with the fewest open requests.
+        Scale out: eight small servers cost less, but each has its own queue, and the p99 is higher. The load
+        balancer picks one at random. Let it pick the one with the fewest open requests.
       setup: {path: {web: {servers: 8, workers: 1}}}
       control: {balancing policy: path.balancer.policy random least-connections}
       predict:
@@ -46,8 +47,8 @@ lesson:
       expect: p99(recent) < 100ms
       hint: + changes the policy.
       conclude: >
-        The p99 falls to {p99(recent)}, and the long queues are gone. Picking at random had let requests wait at
-        one server while another was idle.
+        The p99 falls to {p99(recent)}, near the big server's. There, no request waited while a worker was idle.
+        Small servers need a good load balancer to match that.
       act: [{set: path.balancer.policy least-connections}]
     - say: >
         Each server is about 70% busy, and the load balancer ejects a dead one within seconds. Kill web2.

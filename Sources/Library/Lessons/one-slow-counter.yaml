@@ -33,7 +33,7 @@ lesson:
         nearly saturate it, while the others are mostly idle. Round robin evens out requests, not utilization.
       act: [{slow: web2 x10}]
     - say: >
-        web2 stays slow, and most of that p99 is spent waiting in its queue. Let the load balancer pick the
+        web2 stays slow, and so busy that requests have to wait for it. Let the load balancer pick the
         server with the fewest open requests.
       control: {balancing policy: path.balancer.policy round-robin least-connections}
       predict:

@@ -3,10 +3,9 @@ about: A link fails in one direction. Is that half as bad?
 cluster:
   nodes: {east: 3, west: 2}
 storage: {engine: raft, n: 5, shards: 1}
-raft: {pre_vote: false}
+raft: {pre_vote: false, start_with_leader: true}
 cache: {enabled: false}
 workload: {rate: 300}
-actions: [{at: 1s, transfer: n1}]
 lesson:
   title: What if a link fails one way?
   source: ["DDIA 8: Network Faults in Practice"]
@@ -30,9 +29,8 @@ lesson:
       expect: elections(step) >= 2 and availability(east, step) < 95%
       hint: P, choose "one way", Enter.
       conclude: >
-        The west hears no leader, so it keeps calling elections. Each call carries a higher term, which deposes
-        the east's healthy leader. A clean partition would have spared the east. So would Raft's pre-vote
-        extension.
+        The west hears no leader, and keeps calling elections. Each higher term deposes the east's healthy
+        leader. With pre-vote, a node raises its term only if it could win. The topic Availability measures that.
       act: [{partition: one-way}]
       instead:
         a clean partition: [{partition: halves}]

@@ -11,7 +11,7 @@ actions:
 lesson:
   title: How does gossip find a crash?
   source: ["DDIA 8: Detecting Faults"]
-  topic: Availability
+  topic: Gossip
   review: [Availability]
   show: gossip
   steps:
@@ -40,7 +40,7 @@ lesson:
     - say: >
         Three nodes gossip once a second. A node is suspected when its counter hasn't risen for 5s.
         Kill n3.
-      setup: {nodes: 3, membership: {suspect_after: 5s, dead_after: 3s}}
+      setup: {nodes: 3, membership: {suspect_after: 5s, dead_after: 3s, confirmers: 0}}
       predict:
         ask: When is it first suspected?
         choices:
@@ -53,8 +53,8 @@ lesson:
       expect: time(step) >= 3s and time(step) < 7s
       hint: n3 is selected. K kills it.
       conclude: >
-        That was {time(step)} after the kill. The timeout runs from the last heartbeat that arrived, not from
-        the crash, and is checked once a second. Here, each node times the silence by itself.
+        The timeout runs from the last heartbeat that arrived, not from the crash, and is checked once a
+        second. Here, each node times the silence by itself.
       diagram: gossip
       act: [{kill: n3}]
     - say: >

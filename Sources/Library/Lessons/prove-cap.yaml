@@ -14,8 +14,8 @@ lesson:
   show: messages
   steps:
     - say: >
-        Three replicas hold cart = 1, and any one may answer alone (R=1 W=1). Partition east from west.
-        Then write on one side, and read on the other.
+        N=3 replicas hold cart = 1. A read waits for R of them, and a write for W. Here R=1 W=1.
+        Partition east from west. Then write on one side, and read on the other.
       goal:
         partitioned: reachable(n1, n2) and not reachable(n1, n3) and not reachable(n2, n3)
         a write is acknowledged: writes.p50(step) > 0ms

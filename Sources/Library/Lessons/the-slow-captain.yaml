@@ -3,6 +3,7 @@ about: Five Raft nodes are alive, and requests fail. Why?
 cluster:
   nodes: {dc1: 5}
 storage: {engine: raft, n: 5, shards: 1}
+raft: {start_with_leader: true}
 cache: {enabled: false}
 workload: {rate: 300, read_share: 50%, keys: 100}
 actions: [{at: 500ms, transfer: n4}, {at: 1s, slow: n4 x100}]

@@ -59,8 +59,8 @@ lesson:
       hint: P, then Enter.
       conclude: >
         n1 stopped when its lease expired: it is fenced. The {lost_writes(step)} writes that it acknowledged
-        until then are lost, and later ones fail. A lease can't protect you if n1 pauses, or if its clock is
-        slow.
+        until then are lost, and later ones fail. A paused n1 can outlive its lease, so also reject
+        old lease numbers: fencing tokens.
       act: [{partition: data-center east}]
       instead:
         too short for a failover: [{partition: data-center east}, {at: 1s, heal: }]

@@ -17,7 +17,7 @@ review:
     one-big-server:
       term: Single point of failure
       keywords: [SPOF, redundancy, scale up, scale out]
-      takeaway: If everything stops when one part does, you need a second one.
+      takeaway: Scale up for simplicity and speed. Scale out so that one crash doesn't stop everything.
       advice: For each box in your diagram, ask what happens when it dies.
       try: K restart web2. How soon does it get its share again?
       select: killed
