@@ -281,8 +281,8 @@ import TextSearch
     let cache = try #require(course.sections.first { $0.topic.name == "Cache" })
     #expect(try row("My own cluster", height: height).map(course.row) == .userCluster)
     let near = try #require(course.sections.first { $0.topic.name == "Availability" })
-    let found = try #require(try row("Cache  ", from: near.first, height: height))
-    #expect(course.sectionIndex(of: found) == course.sectionIndex(of: cache.first))
+    let found = try #require(try row("DNS  ", from: near.first, height: height))
+    #expect(course.sections[course.sectionIndex(of: found)].topic.name == "DNS")
     let stampede = try #require(cache.lessons.firstIndex { $0.id == "one-page-expires" })
     #expect(
       try row("hot key expires?  ", from: cache.first, height: height) == cache.first + stampede)

@@ -10,7 +10,7 @@ lesson:
   source:
     - "Dynamo: section 4.5, reads and writes (DeCandia et al., 2007)"
     - "DDIA 5: Leaderless Replication"
-  topic: Availability
+  topic: Quorums
   review: [Availability, Consistency]
   show: quorum
   steps:

@@ -9,7 +9,7 @@ workload: {rate: 0}
 lesson:
   title: Why not suspect sooner?
   source: ["DDIA 8: Detecting Faults"]
-  topic: Availability
+  topic: Gossip
   review: [Availability]
   show: gossip
   steps:

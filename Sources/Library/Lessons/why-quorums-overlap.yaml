@@ -8,7 +8,7 @@ workload: {rate: 0}
 lesson:
   title: Why R+W > N?
   source: ["DDIA 5: Quorums for Reading and Writing"]
-  topic: Consistency
+  topic: Quorums
   review: [Consistency, Replication]
   show: messages
   steps:

@@ -13,14 +13,8 @@ observe: {verdict: false}
 workload: {rate: 400, read_share: 50%, keys: 40}
 review:
   topic: Consistency
-  keywords: [Consistency, Consistency models, quorum consistency]
+  keywords: [Consistency, Consistency models]
   lessons:
-    why-quorums-overlap:
-      term: Quorum overlap
-      keywords: [R + W > N, stale read]
-      takeaway: With R+W > N, a read asks at least one replica that acknowledged the write.
-      advice: Where a read must not miss an acknowledged write, use strict majorities and fsync.
-      try: r read again. Which replica is in both quorums?
     half-a-second:
       term: Last write wins
       keywords: [LWW, clock skew, timestamp, NTP, conflict]
@@ -28,42 +22,6 @@ review:
       advice: Don't let clocks order writes that you can't afford to lose.
       try: P partition the network. What is lost when it heals?
   statements:
-    - note: R=1 W=N makes reads fast and writes slow.
-      id: r-1-w
-      formerly: ["R = 1, W = N: reading is fast.", "W = 1, R = N: writing is fast."]
-      why: A read takes the first response. A write waits for all three replicas.
-      setup: {cluster: {nodes: {here: 1, there: 1, far: 1}}, network: {between: 20ms}}
-      measure: {median read: reads.p50}
-      compare:
-        R=3 W=1: {storage.r: 3, storage.w: 1}
-        R=1 W=3: {storage.r: 1, storage.w: 3}
-      larger: R=3 W=1
-      tradeoff: {median write: writes.p50}
-      varies: [storage.r, storage.w]
-    - note: "R+W > N: a read sees the last acknowledged write."
-      id: r-w-n
-      formerly: ["R + W > N: a read sees the last write."]
-      why: >
-        Two of three replicas have the write, and two are asked, so one of them has it. That needs a
-        strict quorum and clocks that agree. And it is not yet linearizable: during a write, reads may
-        disagree.
-      setup: {cluster: {nodes: {here: 2, there: 1}}, network: {between: 20ms}}
-      measure: {stale reads: stale_reads}
-      compare:
-        R=1 W=1: {storage.r: 1, storage.w: 1}
-        R=2 W=2: {storage.r: 2, storage.w: 2}
-      larger: R=1 W=1
-      varies: [storage.r, storage.w]
-      tradeoff: {p99 latency: p99}
-    - con: The larger the quorum, the fewer failures you survive.
-      id: larger-quorum-fewer
-      formerly: ["The more copies must answer, the fewer failures you survive."]
-      why: One node is dead. With W=3, keys that have a replica there can't be written.
-      measure: {availability: availability}
-      compare:
-        W=2: {do: [{kill: n2}]}
-        W=3: {storage.w: 3, do: [{kill: n2}]}
-      larger: W=2
     - pro: If reads go through consensus too, none is stale.
       id: consensus-no-read
       formerly:
@@ -113,35 +71,13 @@ review:
         any replica: {replication.reads: any}
         primary only: {replication.reads: primary}
       larger: any replica
-    - note: The coordinator asks the replicas and counts their responses.
-      id: coordinator-asks
-      formerly: ["The coordinator asks the copies, and counts their answers."]
-      why: >
-        In a leaderless database, any node can coordinate any request, so none is a single point of
-        failure.
   terms:
     Consistency:
       means: >
         What a read of replicated data may return, from linearizable (the C in CAP) to eventual; the C in
         ACID is about constraints instead.
       synonyms: [consistency model]
-      see: why-quorums-overlap
-    Quorum:
-      means: >
-        How many of a key's N replicas a read (R) or a write (W) waits for; if R+W > N and no other node
-        stands in, every read overlaps every acknowledged write.
-      synonyms: [read quorum, write quorum, quorum read, quorum write]
-      related: ["N, R, W", strict quorum]
-      see: nobody-noticed
-    Quorum overlap:
-      means: >
-        If R+W > N, any R of a key's N replicas include one of the W that acknowledged a write.
-      synonyms: [R + W > N]
-      see: why-quorums-overlap
-    Consistency level:
-      means: A request's choice of how many replicas must respond, such as ONE, QUORUM or LOCAL_QUORUM.
-      related: [LOCAL_QUORUM, EACH_QUORUM, tunable consistency]
-      see: which-is-it
+      see: half-a-second
     Stale read:
       means: >
         A read that returns a value which an acknowledged write had already replaced when the read
@@ -188,37 +124,6 @@ review:
       related: [logical clock]
       simulated: false
       see: two-tills
-    Coordinator:
-      means: >
-        In a leaderless database, the node that takes a client's request, forwards it to the key's
-        replicas and counts their responses.
-      see: nobody-noticed
-    Leaderless replication:
-      means: >
-        Any replica accepts writes, and each request chooses how many replicas must respond, as in Dynamo,
-        Cassandra and Riak.
-      synonyms: [leaderless]
-      related: [Dynamo, Cassandra, Riak]
-      see: nobody-noticed
-    Strict quorum:
-      means: A quorum in which only a key's own replicas count, unlike in a sloppy one.
-      see: any-three
-    LOCAL_QUORUM:
-      means: >
-        Cassandra's consistency level that waits for a majority of the replicas in the coordinator's data
-        center.
-      see: which-is-it
-    EACH_QUORUM:
-      means: Cassandra's consistency level that waits for a majority of the replicas in every data center.
-      see: new --kind cassandra
-    LOCAL_ONE:
-      means: >
-        Cassandra's consistency level that waits for one replica in the coordinator's data center; the
-        Java driver's default.
-      see: new --kind cassandra
-    Tunable consistency:
-      means: Letting each request choose how many replicas must respond.
-      see: pacelc
     Staleness:
       means: How long ago the value that a read returned was overwritten.
       see: my-comment-is-gone
@@ -350,13 +255,6 @@ review:
       synonyms: [time-of-day clock]
       see: half-a-second
   questions:
-    - ask: N=3 R=2 W=2. Which failures do you survive?
-      answer: >
-        One replica of each key may be down, and reads and writes both continue, fresh while clocks agree.
-        With two down, that key is unavailable, although its data is still on the third. In a larger
-        cluster, any two dead nodes take out only the keys that they share. The replicas should be in
-        different failure domains.
-      lesson: nobody-noticed
     - ask: Where in your design may a read be stale?
       answer: >
         Wherever there is a second copy that a write doesn't wait for: caches, the CDN, read replicas,

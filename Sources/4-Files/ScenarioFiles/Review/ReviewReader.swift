@@ -221,7 +221,12 @@ struct ReviewReader {
     let sentence = try reader.line(sentenceNode, kind.rawValue, limit: 70)
     var id = sentence
     if let node = fields.node("id") {
-      id = "\(name)/\(try reader.name(node, "a statement's ID"))"
+      // A statement that has moved keeps its whole ID, as in `availability/short-timeout-suspects`.
+      id = try reader.scalar(node, "a statement's ID")
+      let parts = id.split(separator: "/", omittingEmptySubsequences: false)
+      if parts.count != 2 || !parts.allSatisfy({ Name.isName(String($0)) }) {
+        id = "\(name)/\(try reader.name(node, "a statement's ID"))"
+      }
       guard !earlier.contains(where: { $0.id == id }) else {
         throw reader.fail(node.position, "another statement has this `id`; each needs its own")
       }

@@ -144,9 +144,10 @@ enum OpenMenu {
       guard let source = scenario.source else { continue }
       let isFigure = if case .figure = source { true } else { false }
       add(
-        isFigure ? "Textbook figures" : "Published results", scenario.name, source.text,
+        isFigure ? "Textbook figures" : "Published results",
+        scenario.story?.title ?? scenario.name, source.text,
         .open(scenario.name), about: scenario.about, isHiddenUntilSearch: !isFigure,
-        alias: scenario.story?.alias)
+        id: scenario.name, alias: scenario.story?.alias)
     }
     for (design, entry) in clusters where !featured.contains(where: { $0.file == entry.name }) {
       add(design, entry.name, "", .open(entry.name), about: entry.about, isHiddenUntilSearch: true)

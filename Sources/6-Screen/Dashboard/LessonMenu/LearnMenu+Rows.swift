@@ -69,7 +69,7 @@ extension LearnMenu {
     case .noEntry: return wrapped(row.title, .text)
     case .figure(let name):
       let source = Scenario.figure(name)?.source?.text ?? ""
-      return [Line(text: .strong(name), row: index, note: .soft(source))]
+      return [Line(text: .strong(row.title), row: index, note: .soft(source))]
     case .topic(let topic):
       let (done, count) = Course.lessons(of: topic, among: course.lessons).progress
       return [
@@ -122,7 +122,7 @@ extension Course.Row {
     case .question(let question): question.text
     case .term(let term): term.name
     case .userCluster: "Describe your cluster (five questions)"
-    case .figure(let name): name
+    case .figure(let name): Scenario.figure(name)?.story?.title ?? name
     case .topic(let topic): topic.name
     case .noEntry(let query): "No entry for '\(query)'."
     }

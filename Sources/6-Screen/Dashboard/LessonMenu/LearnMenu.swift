@@ -216,7 +216,7 @@ struct LearnMenu: PageDialog {
       part.shade(part.bounds, .bar)
     }
     Page.drawField(overlay.filter, "Type any term", &page, y: height)
-    let examples = ["linearizable", "p99", "split brain", "idempotent", "quorum"]
+    let examples = ["DDIA 5", "quorum", "linearizable", "p99", "split brain"]
     var x = isLarge ? 59 : 40
     for word in examples where x + word.columns < page.width {
       x += page.text(x, height, word, .soft) + 3

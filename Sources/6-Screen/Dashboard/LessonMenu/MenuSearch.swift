@@ -51,8 +51,7 @@ private struct ShownText: Sendable {
     switch row {
     case .lesson(let entry): rest = entry.about
     case .figure(let name):
-      let figure = Scenario.figure(name)
-      titles += [figure?.source?.text, figure?.story?.title].compactMap(\.self)
+      titles += [name, Scenario.figure(name)?.source?.text].compactMap(\.self)
     case .results(let path): titles = ["\(path.name) \(row.title)"]
     case .userCluster: titles.append("My own cluster")
     case .statement, .question: (titles, rest) = ([], row.title)
@@ -119,6 +118,7 @@ extension Course.Row {
     case .lesson(let entry): "lesson " + entry.id
     case .results(let path): "results " + path.name
     case .topic: "topic " + title
+    case .figure(let name): "figure " + name
     default: title
     }
   }

@@ -37,14 +37,15 @@ struct RowPreview {
     case .results(let path)?:
       (
         path.name, "Cheat sheet", "",
-        ["Every takeaway on one page, with your predictions and what was measured."], "read it"
+        ["The takeaway of each lesson that you have finished, with your predictions."], "read it"
       )
     case .question(let question)?:
       (
         "Interview question", "", "", [question.text, "Answer it aloud first."],
         "show a model answer"
       )
-    case .figure(let name)?: ("Figure", name, "", [Scenario.figure(name)?.about ?? ""], "run it")
+    case .figure(let name)?:
+      ("Figure", chosen?.title ?? name, name, [Scenario.figure(name)?.about ?? ""], "run it")
     case .topic(let topic)?: ("Topic", topic.name, "", [topic.about], "open it")
     case .term?, .noEntry?, nil: ("", "", "", [], "")
     }
