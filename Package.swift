@@ -311,7 +311,7 @@ let package = Package(
         "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
         "Lessons", "MessageDiagrams", "Platform", "Products", "Reports", "ScenarioFiles",
         "Sessions", "Studies", "TestSupport",
-      ], swiftSettings: tests),
+      ], exclude: ["hard-screens.txt"], swiftSettings: tests),
     .testTarget(
       name: "ScreenCaseTests",
       dependencies: [

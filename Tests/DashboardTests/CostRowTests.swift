@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -27,6 +28,42 @@ import Testing
     row.costs.map(\.text).joined(separator: "  ")
   }
 
+  /// Each printed share of failures is that of the run's own requests between the row's action and the next.
+  @Test(arguments: UInt64(1)...Depth.seeds(quick: 5, thorough: 24))
+  func randomKeys_giveRowsThatTheRunBearsOut(_ seed: UInt64) throws {
+    var random = RandomStream(seed: seed, purpose: 1)
+    let engine = Settings.Engine.allCases[Int(seed) % Settings.Engine.allCases.count]
+    var bench = try Self.bench(
+      seed.isMultiple(of: 3) ? "kill-one" : "default", ["storage.engine=\(engine.rawValue)"])
+    let presses: [[Key]] = [
+      ["K"], [.down, "K"], ["P", .enter], ["a"], ["B"], ["Y"], ["L"], ["U"],
+    ]
+    var second = 1
+    for step in 1...4 {
+      bench.run(until: Double(second))
+      for key in step == 1 ? ["Y"] : presses[random.below(presses.count)] { bench.press(key) }
+      second += 3 + random.below(3)
+    }
+    bench.run(until: Double(second + 3))
+    var checked = 0
+    for row in Self.rows(bench) {
+      guard let length = Self.text(row).firstMatch(of: /in its first ([\d.]+)s/) else { continue }
+      let end = row.at + .seconds(Double(length.1)! + 0.05)
+      let next = bench.simulation.pastActions.first { $0.at > row.at }?.at ?? bench.simulation.now
+      let outcomes = bench.simulation.metrics.outcomes.outcomes(
+        in: OutcomeRecord.slices(from: row.at, to: end))
+      #expect(
+        end - next <= .milliseconds(100)
+          || Self.rows(bench).contains { $0.at == next && $0.costs.isEmpty })
+      for pair in Self.text(row).matches(of: /(?:(reads|writes) )?failed [\d.]+% → ([\d.]+%)/) {
+        let requests = pair.1.map { outcomes[$0 == "reads" ? .read : .write] } ?? outcomes
+        #expect(pair.2 == NumberFormat.percent(requests.share(\.failed)), "\(Self.text(row))")
+        checked += 1
+      }
+    }
+    #expect(checked > 0)
+  }
+
   @Test func row_freezesAtTheNextAction() throws {
     var bench = try Self.bench()
     bench.run(until: 2)
@@ -36,7 +73,7 @@ import Testing
     bench.run(until: 12)
     let served = bench.simulation.metrics.outcomes.outcomes(in: 16..<52)
     let failed = NumberFormat.percent(served.share(\.failed))
-    #expect(Self.rows(bench)[1].costs.first?.text == "first 4.5s: failed 0% → \(failed)")
+    #expect(Self.rows(bench)[1].costs.first?.text == "in its first 4.5s: failed 0% → \(failed)")
   }
 
   /// `a` trades failed requests for stale reads. Its row must report both effects or neither.

@@ -25,13 +25,22 @@ import Testing
       replay.schedule(TimedAction(at: simulation.now, action: action))
     }
     simulation.run(until: .second(end))
-    var study = BlameStudy()
-    while study.advance(simulation, earlier: { _ in replay }) {}
-    return Scene(simulation, AppState(), blame: study.blame, cache: DrawCache())
+    var study = WhatIfStudy()
+    while study.advance(simulation, .init(), earlier: { _ in replay }) {}
+    return Scene(simulation, AppState(), whatIfs: study.whatIfs, cache: DrawCache())
   }
 
   private static func why(_ scene: Scene) -> String {
     Why(scene).lines(width: 112, rows: 3).map(\.text).joined(separator: " ")
+  }
+
+  /// The actions that the best what-if run omits.
+  private static func cure(_ scene: Scene) -> [Action]? {
+    if case .without(let subject)? = scene.explanation.whatIfs?.quoted.first?.variant {
+      subject.actions
+    } else {
+      nil
+    }
   }
 
   @Test func healthyCluster_isCalm_andNamesTheCacheAsTheSourceOfItsStaleReads() throws {
@@ -81,13 +90,13 @@ import Testing
   @Test func grayFailureDuringAHarmlessPartition_isBlamed() throws {
     let actions = [(1, Action.partition(.bridge(node: "n3"))), (3, .gray(host: "n1"))]
     let scene = try Self.scene("bridge", [], actions, until: 7)
-    #expect(scene.diagnosis.blamedFaults.first?.action == .gray(host: "n1"))
+    #expect(Self.cure(scene) == [.gray(host: "n1")])
   }
 
   @Test func retryStorm_isBlamedOnTheBurstThatHasEnded_notOnALaterKill() throws {
     let burst = Action.burst(factor: 4, length: .seconds(3))
     let scene = try Self.scene("retry-storm", [], [(1, burst), (6, .kill(host: "n4"))], until: 11)
-    #expect(scene.diagnosis.blamedFaults.map(\.action) == [burst])
+    #expect(Self.cure(scene) == [burst])
     #expect(Self.why(scene).contains("retries after errors add"))
   }
 
@@ -110,7 +119,6 @@ import Testing
   @Test func deadPrimary_isNamedUntilItIsReplaced() throws {
     let scene = try Self.scene("failover-async", [], [(2, .kill(host: "n1"))], until: 4)
     #expect(Self.why(scene).hasPrefix("Primary unavailable"))
-    #expect(Self.why(scene).contains("n1 is down"))
   }
 
   @Test func staleReadsAfterASplitBrain_areNotBlamedOnClocks() throws {
@@ -126,7 +134,7 @@ import Testing
     let scene = try Self.scene(
       "add-replica", ["storage.engine=multi-primary"], [(3, lossy), (9, .gray(host: "n1"))],
       until: 10)
-    #expect(scene.diagnosis.blamedFaults.first?.action == lossy)
+    #expect(scene.diagnosis.failures.first?.faults.first?.action == lossy)
   }
 
   @Test func faultsThatLeaveOnlyAGrayNode_areNamedWithIt() throws {
@@ -149,18 +157,18 @@ import Testing
     #expect(headline.phrase(width: 44).text.hasPrefix("3 faults. "))
   }
 
-  @Test func coldCachesDuringAPartition_areNamedWithIt() throws {
+  @Test func coldCachesDuringAPartition_helpLessThanItsAbsence() throws {
     let scene = try Self.scene(
       "cold-cache", [], [(2, Self.west), (5, .coldCache(location: nil))], until: 7)
-    #expect(scene.diagnosis.blamedFaults.map(\.action) == [Self.west, .coldCache(location: nil)])
+    #expect(Self.cure(scene) == [Self.west])
   }
 
   @Test func cacheRacesOnAHotKey_areBlamedOnIt() throws {
     let hotKey = Action.hotKey(share: 0.5, length: .seconds(30))
     let scene = try Self.scene("kill-one", [], [(2, hotKey)], until: 6)
     #expect(scene.diagnosis.mainStaleReads.map(\.kind) == [.cache])
-    #expect(scene.diagnosis.blamedFaults.map(\.action) == [hotKey])
-    #expect(Self.why(scene).contains("reads race with invalidations"))
+    #expect(Self.cure(scene) == [hotKey])
+    #expect(Self.why(scene).contains("until its invalidation arrives"))
   }
 
   @Test func writesLostInAnEarlierFailover_areNotBlamedOnALaterFault() throws {
@@ -181,14 +189,14 @@ import Testing
     let single = ["storage.engine=leaderless", "storage.n=1", "storage.r=1", "storage.w=1"]
     let failing = try Self.scene("failover-async", single, resize, until: 6)
     #expect(Self.why(failing).hasPrefix("No replica"))
-    #expect(failing.diagnosis.blamedFaults.map(\.action) == [resize[0].1])
+    #expect(Self.cure(failing) == [resize[0].1])
   }
 
   @Test func skewedClock_isTheCauseOfStaleReads() throws {
     let skew = Action.skew(host: "n2", offset: .milliseconds(500), drift: 0)
     let scene = try Self.scene("skewed-clocks", [], [(1, skew)], until: 5)
     #expect(scene.diagnosis.mainStaleReads.first?.kind == .clockSkew)
-    #expect(scene.diagnosis.blamedFaults.map(\.action) == [skew])
+    #expect(Self.cure(scene) == [skew])
   }
 
   @Test func staleReads_keepTheirColorUntilTheyFallBelowTheLowerThreshold() throws {

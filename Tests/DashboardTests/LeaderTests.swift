@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Studies
 import Testing
 
 @testable import Dashboard

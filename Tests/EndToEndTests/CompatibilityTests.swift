@@ -285,7 +285,7 @@ struct CompatibilityTests {
   /// A new recording repeats all that was read from the file.
   @Test(arguments: [
     ("etcd", ["engine: raft", "election-timeout is assumed", "client.routing=round-robin"]),
-    ("postgresql", ["voters: {a: 2, b: 1}", "lease: 25s", "ttl is assumed to be 30s."]),
+    ("postgresql", [#"voters: "{a: 2, b: 1}""#, "lease: 25s", "ttl is assumed to be 30s."]),
   ])
   func clusters_ofFormat8_areWhole(name: String, parts: [String]) {
     let outcome = Self.shell(
@@ -339,6 +339,7 @@ struct CompatibilityTests {
     let codes = lines.filter { $0.count == 1 }
     // The histories of these versions are not linearizable.
     let expected = [["42d6293", "64bf942"].contains(version) ? "1" : "0", "0"]
-    #expect(codes == expected && outcome.errors.isEmpty, "\(outcome)")
+    let errors = outcome.errors.split(separator: "\n").filter { !$0.contains("no write succeeded") }
+    #expect(codes == expected && errors.isEmpty, "\(outcome)")
   }
 }

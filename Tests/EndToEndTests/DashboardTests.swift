@@ -196,7 +196,7 @@ struct DashboardTests {
     screen.start("lesson --seed 1")
     screen.wait("Up next")
     screen.key("Enter")
-    screen.wait("Partition east from west")
+    screen.wait("Prove CAP by hand  1 of 3")
   }
 
   @Test func prompt_misspelledAction_suggestsACorrection() {

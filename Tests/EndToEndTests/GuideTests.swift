@@ -1,21 +1,21 @@
 import TestSupport
 import Testing
 
-/// The guide shows what the program really prints and draws. To write its outputs and pictures
+/// The guide and the page on causes show what the program really prints and draws. To write their outputs and pictures
 /// again, run `.ci/record`.
 struct GuideTests {
-  private static var file: RecordedFile { RecordedFile("Sources/Manual/guide.md") }
-  private static let guide = file.text
   private static let prelude = "clustertop() { \"$CT\" \"$@\"; }\n"
 
   /// Runs the commands of all `console` blocks in one folder, in which the YAML examples are saved.
-  @Test func outputs_areThoseOfTheCommands() {
+  @Test(arguments: ["guide", "causes"]) func outputs_areThoseOfTheCommands(name: String) {
+    let file = RecordedFile("Sources/Manual/\(name).md")
+    let page = file.text
     let blocks = /```console\n((?s:.*?))```/
     var script = Self.prelude
-    for file in Self.guide.matches(of: /```yaml\n(name: ([a-z-]+)\n(?s:.*?))```/) {
-      script += "cat > \(file.2).yaml <<'END'\n\(file.1)END\n"
+    for example in page.matches(of: /```yaml\n(name: ([a-z-]+)\n(?s:.*?))```/) {
+      script += "cat > \(example.2).yaml <<'END'\n\(example.1)END\n"
     }
-    for block in Self.guide.matches(of: blocks) {
+    for block in page.matches(of: blocks) {
       for line in block.1.split(separator: "\n") where line.hasPrefix("$ ") {
         script += "cat <<'END'\n\(line)\nEND\n{ \(line.dropFirst(2)); } 2>&1\n"
       }
@@ -23,17 +23,18 @@ struct GuideTests {
     }
     var outputs = Program.shell(script).output.split(separator: "\u{C}")[...]
     #expect(
-      outputs.count >= 4
+      outputs.count >= 3
         && !outputs.contains { $0.contains("\nclustertop: ") && !$0.contains("note:") })
-    let current = Self.guide.replacing(blocks) { _ in "```console\n\(outputs.popFirst() ?? "")```" }
-    let changed = Set(current.split(separator: "\n")).subtracting(Self.guide.split(separator: "\n"))
-    let isCurrent = Self.file.holds(current)
+    let current = page.replacing(blocks) { _ in "```console\n\(outputs.popFirst() ?? "")```" }
+    let changed = Set(current.split(separator: "\n")).subtracting(page.split(separator: "\n"))
+    let isCurrent = file.holds(current)
     #expect(isCurrent, "the program now prints \(changed)")
   }
 
   /// A picture's title is the command that draws it.
   @Test func pictures_showTheProgramAsItIs() {
-    let pictures = Self.guide.matches(of: /\]\((pictures\/[a-z-]+\.svg) '(.*)'\)/)
+    let pictures = RecordedFile("Sources/Manual/guide.md").text.matches(
+      of: /\]\((pictures\/[a-z-]+\.svg) '(.*)'\)/)
     for picture in pictures {
       let outcome = Program.shell(Self.prelude + picture.2)
       let isCurrent =

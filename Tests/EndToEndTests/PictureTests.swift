@@ -93,7 +93,7 @@ import Testing
   /// The cases are played inside their test, so one with each kind of scenario is run by a shell too.
   @Test(arguments: ["$ clustertop picture default", "$ clustertop new", "<<END"])
   func screenCase_showsTheSameRowsInAShell(kind: String) throws {
-    let cases = RecordedFile("Tests/ScreenCaseTests/Cases/first-thing-to-say.txt").text
+    let cases = RecordedFile("Tests/ScreenCaseTests/Cases/why.txt").text
     let shot = try #require(cases.split(separator: "\n$ ").first { ("$ " + $0).contains(kind) })
     let lines = shot.split(separator: "\n")
     let command = lines.prefix { !$0.hasPrefix("[") }.joined(separator: "\n")

@@ -57,7 +57,7 @@ import Testing
   /// The run without the removal loses as many writes, once its gray node is healed.
   @Test func conflictsThatARemovalDecides_areNotItsCost() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=3,b=3", "workload.rate=600")
-    screen.expect("+2 Down Y +7", says: ["+ lost"])
+    screen.expect("+2 Down Y +7", says: [" lost so far"])
     let before = screen.simulation.loss.writes
     screen.expect("D +6", says: ["D remove n2"], not: ["writes lost"])
     #expect(screen.simulation.loss.writes >= before + 10)
@@ -68,18 +68,8 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "wars")
     let before = screen.text(after: "+5 B +3")
     let losses = try #require(
-      before.firstMatch(of: /writes lost [\d,]+ → [\d,]+ in 3.0s/), "\(before)")
+      before.firstMatch(of: /writes lost [\d,]+ → [\d,]+ in 3s/), "\(before)")
     screen.expect("H +5", says: [String(losses.0)])
-  }
-
-  /// The scenario kills n1 at 00:15, which is refused in the run and must happen in the baseline.
-  @Test func plannedKillOfADeadNode_stillHappensWithoutTheUsersKill() throws {
-    var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    var without = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    let other = without.text(after: "+9 L +15")
-    let fresh = try #require(other.firstMatch(of: /reads +(\d+% fresh)/), "\(other)").1
-    let text = screen.text(after: "+9 L +4 K +11")
-    #expect(text.firstMatch(of: /With the kill at 00:15 .*? (\d+% fresh)/)?.1 == fresh, "\(text)")
   }
 
   @Test func lossesAfterANewSetting_areNotTheEarlierFaults() throws {
@@ -97,5 +87,53 @@ import Testing
       .1
     let inRow = try #require(text.firstMatch(of: /writes lost \d+ → (\d+)/), "\(text)").1
     #expect(Int(inRow)! >= Int(atHeal)!)
+  }
+
+  @Test func headlineAndCost_beginWithTheSameRequests() throws {
+    var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
+    let text = screen.text(after: "+4 Y +2")
+    let cost = try #require(text.firstMatch(of: /first 1s: failed 0% → (\d+%)/), "\(text)").1
+    #expect(text.contains("\(cost) of requests"), "\(text)")
+  }
+
+  @Test func p99ThatRisesByHalf_isACost() throws {
+    var screen = try ScriptedScreen(builtIn: "slow-node")
+    let text = screen.text(after: "+7 H +6 K +9")
+    let pair = try #require(text.firstMatch(of: /first 6s: p99 \d+ms → (\d+)ms/), "\(text)")
+    let counted = try #require(try screen.history.latency(0.99, in: 15..<21, pendingSince: 21))
+    #expect(abs(Double(pair.1)! - 1000 * counted) <= 1.5)
+  }
+
+  @Test func countOfLostWritesThatWillRise_isALowerBound() throws {
+    var screen = try ScriptedScreen(product: "scylladb", nodes: "3", "workload.rate=600")
+    let counts = try ["+11 P Enter +9 Y +9 Down K +7", "+8"].map { keys in
+      let text = screen.text(after: keys)
+      return try #require(text.firstMatch(of: /(at least )?(\d+) lost in the crash/), "\(text)")
+    }
+    #expect(counts[0].1 != nil && Int(counts[0].2)! < Int(counts[1].2)!)
+  }
+
+  @Test func burstWithoutSteadyTraffic_isRefused() throws {
+    var screen = try ScriptedScreen(small: "jepsen-cassandra")
+    screen.expect("+2 B", says: ["no steady traffic"])
+    #expect(screen.simulation.actionLog.isEmpty)
+  }
+
+  @Test func repeatedFault_goesOnBeingMeasured() throws {
+    var screen = try ScriptedScreen(small: "cache-loss")
+    let text = screen.text(after: "+3 L +3 L +6")
+    let pair = try #require(text.firstMatch(of: /first 8s: writes failed 0% → (\d+)%/), "\(text)")
+    let run = screen.simulation
+    let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)
+    #expect(abs(Double(pair.1)! - history.percent("failed", of: "writes", in: 3..<11)) <= 0.5)
+  }
+
+  @Test func itemsThatAHealthyClusterLost_areNoCostOfAFault() throws {
+    var screen = try ScriptedScreen(small: "jepsen-riak-healthy")
+    _ = screen.text(after: "+6")
+    let early = screen.simulation.items.lost
+    screen.expect(
+      "Down Down K +2 P Enter +4 Down Y +5",
+      says: ["at least \(early) items lost, \(early) before any fault", "% stale"])
   }
 }

@@ -9,7 +9,7 @@ import Testing
   /// East has three of five replicas, but n1's acknowledgment doesn't count while it leaves.
   @Test func writesDuringARemoval_needTheReplicasThatStay() throws {
     var screen = try ScriptedScreen(builtIn: "bridge")
-    screen.expect("+3 P Enter +3 D +4", says: ["keys are moving", "3/5 ✗ no writes"])
+    screen.expect("+3 P Enter +3 D +4", says: ["moving keys also need", "3/5 ✗ no writes"])
     #expect(screen.simulation.availableKeys(location: 0) == (reads: 1, writes: 0))
     #expect(Diagnosis(screen.simulation).byLocation[0][.write].succeeded == 0)
   }
@@ -48,5 +48,24 @@ import Testing
     let text = screen.text(after: "+9 D +3 K +4")
     let led = text.matches(of: /★ (\d)(?: shard|, ☆)/).map { Int($0.1)! }
     #expect(led.reduce(0, +) == screen.simulation.shardCounts.values.reduce(0, +), "\(text)")
+  }
+
+  /// The leader's snapshot has replaced the entries at which the logs part.
+  @Test func deposedRaftLeader_lacksEveryWriteSinceThePartition() throws {
+    var screen = try ScriptedScreen(builtIn: "etcd-stale")
+    _ = screen.text(after: "+10 C +9 A +8")
+    let since = Diagnosis.slice(at: .second(11))..<Diagnosis.slice(at: .second(26))
+    let writes = screen.simulation.metrics.outcomes.outcomes(in: since)[.write]
+    let lag = try #require(screen.simulation.raftGroups[0].servers[0].lag)
+    #expect(lag >= writes.total - writes.unserved && lag < writes.total)
+  }
+
+  /// Each group has one leader from the start until the planned partition, and many afterward.
+  @Test func leadersChart_keepsALongLeadership_throughManyElections() throws {
+    var screen = try ScriptedScreen(builtIn: "raft-one-way")
+    let rows = screen.text(after: "+25").split(separator: "\n").filter {
+      $0.contains("│ group ") && $0.contains("··")
+    }
+    #expect(!rows.isEmpty && rows.allSatisfy { $0.contains("·━━") }, "\(rows)")
   }
 }

@@ -21,9 +21,9 @@ import Testing
     for _ in 0..<2 {
       var healed = start
       let available = healed.text(after: "\(wait(0, 2)) a \(wait(4, 8))")
-      #expect(available.contains(/Now .*% stale.* AP/), "\(available)")
+      #expect(available.contains(/now .*% stale.* AP/), "\(available)")
       let text = healed.text(after: "U +3")
-      #expect(text.contains(/\d+\+? lost at the heal/), "\(text)")
+      #expect(text.contains(/\d+ lost at the heal/), "\(text)")
       for _ in 0..<5 {
         var screen = healed
         var text = screen.text(after: "\(wait(0, 4)) K \(wait(5, 7))")
@@ -34,7 +34,7 @@ import Testing
         let headline = Self.headline(text)
         #expect(headline.contains("n1 is down. No ") && !headline.contains("lost"), "\(text)")
         #expect(text.contains("Why  Every key still has"), "\(text)")
-        #expect(text.contains(/\d+\+? lost at the heal/), "\(text)")
+        #expect(text.contains(/\d+ lost at the heal/), "\(text)")
         screen.expect(". +0", says: ["gossip about n1", "suspect"], not: ["is lost"])
       }
     }
@@ -44,7 +44,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
     let text = screen.text(after: "+1 P Enter +6 ':kill n2' Enter ':kill n7' Enter +6")
     let shares = try #require(
-      text.firstMatch(of: /kill n7 +first 5.0s: failed (\d+)% → (\d+)%/), "\(text)")
+      text.firstMatch(of: /kill n7 +in its first 5s: failed (\d+)% → (\d+)%/), "\(text)")
     #expect(Int(shares.2)! > Int(shares.1)! && (40...65).contains(Int(shares.1)!), "\(text)")
   }
 

@@ -70,7 +70,7 @@ import Testing
     func number(_ digits: Substring) -> Int { Int(digits.filter(\.isNumber))! }
     let rows = text.matches(of: /│ *▶? +([\d,]+)  [A-Z]/).map { number($0.1) }
     let failed = try #require(text.firstMatch(of: /([\d,]+) requests failed/)).1
-    #expect(rows.reduce(0, +) == number(failed) && text.contains("Other causes"), "\(text)")
+    #expect(rows.reduce(0, +) == number(failed) && rows.count > 2, "\(text)")
   }
 
   @Test func fixThatIsStillSought_isNotSaidToBeMissing() throws {
@@ -86,5 +86,27 @@ import Testing
     let headline = try #require(text.firstMatch(of: /(\d+%) of requests are failing/), "\(text)")
     let cause = try #require(text.firstMatch(of: /Service overloaded +(\d+%)/), "\(text)")
     #expect(cause.1 == headline.1)
+  }
+
+  /// The cache's one key expires every few seconds, so half a second can have no hit at all.
+  @Test func hitRatio_isOfTheRequestsThatTheHeadlineDescribes() throws {
+    var screen = try ScriptedScreen(small: Catalog.find("stampede", folder: nil))
+    let text = screen.text(after: "+11 Down Y +9 P Enter +5")
+    let ratio = try #require(text.firstMatch(of: /replicas │ east (\d+)%/), "\(text)")
+    #expect(text.contains("97% fresh") && Int(ratio.1)! > 80, "\(text)")
+  }
+
+  @Test func burstsRate_leavesTheTopRowAtOnce() throws {
+    var screen = try ScriptedScreen(builtIn: "wars")
+    let text = screen.text(after: "+2 L +4 B +7 H +4")
+    let rate = try #require(text.firstMatch(of: /([\d,]+) req\/s/)).1.filter(\.isNumber)
+    #expect(abs(Double(rate)! / screen.simulation.settings.workload.rate - 1) < 0.15)
+  }
+
+  @Test func fewWrites_areCounted() throws {
+    var screen = try ScriptedScreen(builtIn: "scatter-gather")
+    let text = screen.text(after: "+7 B +4 Down L +7")
+    let writes = Diagnosis(screen.simulation).outcomes[.write]
+    #expect(text.contains("\(writes.succeeded)/\(writes.total) ok"))
   }
 }

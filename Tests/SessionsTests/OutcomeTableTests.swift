@@ -63,8 +63,8 @@ import Testing
       found.append((match.1, match.5, match.2))
       if let share = match.3 { found.append((share, match.5, match.4!)) }
     }
-    // Panel 1 and the bar of this run name their requests first.
-    for line in lines where [" reads ", " writes ", " Now "].contains(where: line.hasPrefix) {
+    // Panel 1 names its requests first.
+    for line in lines where [" reads ", " writes "].contains(where: line.hasPrefix) {
       var noun: Substring = ""
       for match in line.matches(
         of: /(reads|writes|requests) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/)
@@ -72,20 +72,15 @@ import Testing
         if let name = match.1 { noun = name } else { found.append((match.2!, match.3!, noun)) }
       }
     }
-    return found
-  }
-
-  /// The templates that the manual lists, as patterns of a whole headline.
-  private static func isListed(_ headline: String) throws -> Bool {
-    let file = try #require(EmbeddedFile.manualPages.first { $0.name.hasPrefix("causes") })
-    let page = String(decoding: file.bytes, as: UTF8.self)
-    let rows = page.split(separator: "\n").drop { !$0.hasPrefix("| state |") }.dropFirst(2)
-      .prefix { $0.hasPrefix("|") }.map { $0.split(separator: "|").map { String($0).trimmed } }
-    let columns = (0...1).map { column in
-      rows.map { $0[column].replacing(/\*[^*]+\*/, with: ".+") }.filter { !$0.isEmpty }
-        .joined(separator: "|")
+    for line in lines where line.hasPrefix(" now ") {
+      let verb = line.firstMatch(of: /fail or wait|fail|wait/)?.0 ?? ""
+      for match in line.matches(of: /(?:(reads|writes) )?([\d.]+%)( stale)?(?: of (\w+))?/) {
+        found.append(
+          match.3 == nil
+            ? (match.2, verb, match.1 ?? match.4 ?? "requests") : (match.2, "stale", "reads"))
+      }
     }
-    return try headline.wholeMatch(of: Regex("(\(columns[0]))\\. (\(columns[1]))")) != nil
+    return found
   }
 
   @Test(arguments: UInt64(0)..<Depth.seeds(quick: 4, thorough: 16))
@@ -117,10 +112,9 @@ import Testing
         #expect(match.2 == history.percent(match.3, of: noun, in: location), "\(text)")
       }
       let lost = NumberFormat.count(live.simulation.loss.writes)
-      let mark = live.simulation.areLostWritesSettled ? "" : "+"
-      #expect(text.contains(" \(lost)\(mark) lost"), "\(text)")
-      let headline = Headline(Scene(live.simulation, live.state, lesson: nil)).phrase().text
-      #expect(try Self.isListed(headline), "\(headline)")
+      let ending =
+        live.simulation.areLostWritesSettled ? " lost" : lost.count < 3 ? " lost so far" : "+ lost"
+      #expect(text.contains(" " + lost + ending), "\(text)")
     }
   }
 

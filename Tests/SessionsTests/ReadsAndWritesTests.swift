@@ -60,7 +60,7 @@ import Testing
       let worse = served[0] < served[1] ? "reads" : "writes"
       #expect(
         text.firstMatch(of: /% of (reads|writes|requests)/).map { "\($0.1)" } == worse, "\(text)")
-      #expect(text.contains(/Now .* reads .* writes/), "\(text)")
+      #expect(text.contains(/now .*(reads|writes)/), "\(text)")
     }
   }
 

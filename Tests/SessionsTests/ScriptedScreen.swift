@@ -11,6 +11,13 @@ struct ScriptedScreen {
 
   var simulation: Simulation { dashboard.simulation }
 
+  /// The requests of a new run with the same actions.
+  var history: ExportedHistory {
+    get throws {
+      try ExportedHistory(simulation.configuration, simulation.actionLog, until: simulation.now)
+    }
+  }
+
   private init(_ scenario: Scenario, _ changes: [String]) throws {
     dashboard = try HeadlessDashboard(
       scenario.applying(overrides: changes), size: Size(width: 120, height: 40))
@@ -25,9 +32,10 @@ struct ScriptedScreen {
     dashboard = try HeadlessDashboard(scenario, size: Size(width: 80, height: 24))
   }
 
-  init(lesson id: String, isSmall: Bool = false) throws {
-    self =
-      try isSmall ? Self(small: Catalog.find("default", folder: nil)) : Self(builtIn: "default")
+  init(small name: String) throws { try self.init(small: Catalog.find(name, folder: nil)) }
+
+  init(lesson id: String) throws {
+    try self.init(builtIn: "default")
     dashboard.startLesson(id)
   }
 
@@ -70,12 +78,11 @@ struct ScriptedScreen {
     return lines.joined(separator: " ").split(separator: " ").joined(separator: " ")
   }
 
-  /// The rows of the table of what-if runs in `w` after these keys, by the runs' names.
-  mutating func whatIfs(after keys: String) -> [String: (percents: [Double], cause: String)] {
-    let row = /│ {4}((?:the real run|with|if )\S*(?: \S+)*)((?: +[\d.]+%)+) *([^│]*)│/
-    let rows = text(after: keys + " w").matches(of: row).map { match in
-      let percents = match.2.split(separator: " ").map { Double($0.dropLast())! }
-      return (String(match.1), (percents, match.3.split(separator: " ").joined(separator: " ")))
+  /// The percentages in the table of runs in `w` after these keys, by the runs' names.
+  mutating func whatIfs(after keys: String) -> [String: [Double]] {
+    let row = /│ {4}((?:the real run|without |only )\S*(?: \S+)*)((?: +[\d.]+%)+)/
+    let rows = text(after: keys + " w +0").matches(of: row).map { match in
+      (String(match.1), match.2.split(separator: " ").map { Double($0.dropLast())! })
     }
     return Dictionary(uniqueKeysWithValues: rows)
   }

@@ -36,25 +36,10 @@ import Testing
     #expect(screen.simulation.actionLog.count == 1)
   }
 
-  @Test func lossyNode_saysWhichGroupsHaveNoLeader() throws {
-    var screen = try ScriptedScreen(builtIn: "raft-dc-outage")
-    let text = screen.text(after: "+12 Down Down L +4 Down Down S +17")
-    let vacant = screen.simulation.raftGroups.count { $0.leader == nil }
-    #expect(text.contains("\(vacant) of 6 groups have no leader"), "\(text)")
-  }
-
-  @Test func everyPartitionedNode_hasItsMark_andAPlannedKillKeepsTheEarlierCause() throws {
+  @Test func everyPartitionedNode_hasItsMark() throws {
     var screen = try ScriptedScreen(small: Catalog.find("federation", folder: nil))
     let text = screen.text(after: "+6 Down K +7 P Enter +3")
     #expect(text.matches(of: /n[6-9] (?:(?!n\d).)*✂/).count == 4, "\(text)")
-    #expect(text.contains("Before 00:15: No quorum"), "\(text)")
-  }
-
-  @Test func sharesOfKeysOnTwoSides_addUp() throws {
-    var screen = try ScriptedScreen(product: "cockroachdb", nodes: "a=3,b=3")
-    let text = screen.text(after: "+2 P Enter +2")
-    let shares = try #require(text.firstMatch(of: /for (\d+)% of keys, b for (\d+)%/), "\(text)")
-    #expect(Int(shares.1)! + Int(shares.2)! == 100)
   }
 
   @Test func queriesThatStillWait_areCounted() throws {

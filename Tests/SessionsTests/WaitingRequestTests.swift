@@ -4,7 +4,7 @@ import Testing
 /// Real drivers wait far longer than a second, so an outage first shows as requests that hang.
 @Suite struct WaitingRequestTests {
   private static let reassurances = [
-    "No requests are failing", "no measurable cost", "delayed but succeed", "Every key", "Healthy",
+    "No requests are failing", "delayed but succeed", "Every key", "Healthy",
     "No requests have finished",
   ]
 
@@ -20,7 +20,7 @@ import Testing
       "", says: ["n1 is down.", "\(stalled) waiting", "Leader unavailable", ">1s", "╱╱╱"],
       not: Self.reassurances)
     screen.expect("w", says: ["\(stalled) requests are waiting", "Leader unavailable"])
-    screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting", "no measurable cost"])
+    screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting"])
   }
 
   /// Four in ten of the reads that begin after the kill hang, so no moment may show a smaller share.

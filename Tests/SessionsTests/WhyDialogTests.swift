@@ -3,13 +3,12 @@ import ScenarioFiles
 import Studies
 import Testing
 
-/// `w` gives each cause its own requests, period and faults.
+/// `w` counts each request under the cause that it recorded.
 @Suite struct WhyDialogTests {
-  @Test func overloadBeforeAPartition_keepsItsOwnFault() throws {
+  @Test func requestsStrandedByAPartition_haveTheirOwnRow() throws {
     var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=3,b=3")
-    screen.expect("+11 S +6 B +2 P Enter +8 w", says: ["burst x5"])
     // The partition strands the requests that were queued at n1, and only those of b.
-    let text = screen.text(after: "+0")
+    let text = screen.text(after: "+11 S +6 B +2 P Enter +8 w")
     let row = try #require(
       text.firstMatch(of: /([\d,]+) +Server unreachable +0 +([\d,]+)/), "\(text)")
     #expect(row.1 == row.2 && text.contains("\(row.1) requests are waiting"), "\(text)")
@@ -27,13 +26,6 @@ import Testing
     #expect(Int(shown.filter(\.isNumber)) == causes.map(\.count).reduce(0, +), "\(text)")
   }
 
-  @Test func overloadThatAFaultHides_isMentioned() throws {
-    var screen = try ScriptedScreen(builtIn: "bigger-server")
-    let table = screen.whatIfs(after: "+4 L +5")
-    #expect(table["without lossy n1"]?.cause.hasPrefix("Service overloaded") == true, "\(table)")
-    screen.expect("", says: ["stuck requests fill the queues"])
-  }
-
   /// The scenario kills two nodes at 15s, which hold requests that wait for the other side.
   @Test func requestsThatWereStuckAlready_areNotBlamedOnAKill() throws {
     var screen = try ScriptedScreen(builtIn: "federation")
@@ -48,5 +40,26 @@ import Testing
     let counts = text.matches(of: /(\d+) (?:late \(over|also late)/).map { Int($0.1)! }
     // The exported history has 105 operations that succeeded after more than 1s.
     #expect(counts.count == 2 && counts.reduce(0, +) == 105, "\(text)")
+  }
+
+  @Test func readsThatWaitAtTheCDN_haveTheCauseBehindIt() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+15 ':kill service1' Enter +4", says: ["service1"])
+    let causes = Diagnosis(screen.simulation).failures.map(\.kind)
+    #expect(causes == [.unresponsive])
+  }
+
+  @Test func staleReadsAfterASplitBrain_areOfLostWrites() throws {
+    var screen = try ScriptedScreen(builtIn: "split-brain")
+    _ = screen.text(after: "+8 Down K +23")
+    #expect(Diagnosis(screen.simulation).staleReads.map(\.kind) == [.lostWrite])
+  }
+
+  @Test func pastCause_isDatedByItsLastRequest() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.text(after: "+4 K +12 w")
+    let date = try #require(text.firstMatch(of: /No response[^\n]*last 00:(\d\d)/), "\(text)")
+    let last = try screen.history.requests("requests", in: 0..<16).last(where: \.hasFailed)
+    #expect(Int(date.1) == last.map { Int($0.began) })
   }
 }

@@ -1,7 +1,6 @@
 import CellUI
 import ClusterSim
 import Plots
-import Studies
 
 /// A cache of values that are slow to compute and seldom change. The drawing loop keeps the cache
 /// between frames. Every value can be recomputed, so the cache can be dropped at any time.
@@ -10,8 +9,6 @@ public final class DrawCache {
   /// The app state when the previous frame was drawn.
   private var state: AppState?
   private var status = SessionStatus()
-  /// Which faults were to blame when the previous frame was drawn.
-  private(set) var blame = Blame()
   /// For each location and key number, whether that location's clients get fresh data, stale data
   /// or no response.
   private(set) var access: [[KeyAccess]] = []
@@ -47,7 +44,7 @@ public final class DrawCache {
   /// Updates the cached values for the next frame. Computing `access` visits every key, so it is
   /// recomputed only when one of its inputs has changed.
   func update(
-    _ simulation: Simulation, _ state: AppState, _ status: SessionStatus, _ blame: Blame,
+    _ simulation: Simulation, _ state: AppState, _ status: SessionStatus,
     inLesson: Bool
   ) {
     // Silences grow between two metrics samples, and the zoom draws them as they do.
@@ -57,13 +54,13 @@ public final class DrawCache {
     var shown = state
     shown.speed = 1
     if state.dimsPanels { shown.overlays = [] }
-    let isTouched = inLesson || shown != self.state || status != self.status || blame != self.blame
+    let isTouched = inLesson || shown != self.state || status != self.status
     // Dimmed panels are drawn for every other sample.
     let current = 0..<(state.dimsPanels ? 2 : 1)
     if isTouched || showsSilences || !current.contains(simulation.metrics.samples - drawnSamples) {
       metricsChanged(simulation)
     }
-    (self.state, self.status, self.blame) = (shown, status, blame)
+    (self.state, self.status) = (shown, status)
     if simulation.metrics.samples != samples {
       samples = simulation.metrics.samples
       if drawnSamples != samples { record = NodeRecord(simulation.storageViews) }

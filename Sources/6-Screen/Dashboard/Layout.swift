@@ -34,15 +34,10 @@ struct Layout: Equatable {
     var hasClients = true
     /// Whether the learner is choosing a number of servers. If so, only that design is shown.
     var isDesigning = false
-    /// Whether the run has had several faults. Their rows and causes then get one row of the
-    /// instruments.
-    var hasSeveralFaults = false
     var headerRows = 0
   }
 
   private typealias Tiles = [(panel: PanelID, frame: Rect)]
-
-  private static let minInstrumentRows = 12
 
   let status: Rect
   /// The header of a figure, below the status line.
@@ -65,7 +60,6 @@ struct Layout: Equatable {
         hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
         showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
         isDesigning: DesignPicture.hidesCluster(lesson),
-        hasSeveralFaults: lesson == nil && simulation.faults.count > 1,
         headerRows: StoryHeader.rows(state, size)))
   }
 
@@ -105,8 +99,7 @@ struct Layout: Equatable {
     } else if content.showsSystem {
       tiles = [.path, .lesson, .clients].contains(focus) ? Self.system(area) : [(focus, area)]
     } else if focus == .path, area.height >= 14 {
-      let extra = content.hasSeveralFaults && area.height >= 22 ? 1 : 0
-      tiles = Self.system(area, costRows: (area.height >= 34 ? 6 : 3) + extra)
+      tiles = Self.system(area, costRows: area.height >= 34 ? 6 : 3)
     } else if hasRoom {
       tiles = withLesson ? Self.besideLesson(area, focus, content) : Self.dashboard(area, content)
       tiles.removeAll { $0.frame.isEmpty }
@@ -153,9 +146,6 @@ struct Layout: Equatable {
     let spare = max(0, area.height - top - bottom - max(21, area.width / 8))
     top += spare / 3
     bottom += spare - spare / 3
-    if content.hasSeveralFaults, spare == 0, area.height - top - bottom > minInstrumentRows {
-      bottom += 1
-    }
     let (clients, rest) = area.splitTop(content.hasClients ? top : 0)
     let (middle, below) = rest.splitBottom(bottom)
     let (instruments, side) = middle.splitRight(

@@ -29,7 +29,19 @@ public enum PlainText {
           + "\(NumberFormat.wholePercent(scene.usable[index])) percent of keys available.")
     }
     lines.append(sentence(QuorumPanel.summary(scene).text).capitalizedFirst)
-    return lines
+    return lines + Why(scene).lines().map { "Why: " + $0.text } + whatIfs(scene)
+  }
+
+  /// One sentence for each what-if run that panel 6 would show.
+  private static func whatIfs(_ scene: Scene) -> [String] {
+    guard !scene.isInLesson, let whatIfs = scene.explanation.comparison else { return [] }
+    let text = RunText(whatIfs, scene)
+    return ([whatIfs.oppositeTradeoff].compactMap { $0 } + whatIfs.quoted).map { run in
+      let isOpposite = run.variant == .oppositeTradeoff
+      let name =
+        isOpposite ? "with " + RunText.oppositeSettings(scene.settings) : text.name(of: run).text
+      return "\(name.capitalizedFirst): \(text.figures(of: run).text)."
+    }
   }
 
   /// Describes each storage node in one sentence.

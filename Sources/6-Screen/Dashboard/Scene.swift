@@ -66,8 +66,9 @@ public final class Scene {
   /// The outcomes of client requests in the last two seconds, and the causes of failures and stale
   /// reads. Beside a lesson's text, the outcomes are those that it quotes.
   public private(set) lazy var diagnosis: Diagnosis = Diagnosis(
-    simulation, blame: cache?.blame ?? .init(),
-    table: lesson?.quotedRequests(in: simulation))
+    simulation, table: lesson?.quotedRequests(in: simulation))
+  public private(set) lazy var explanation = Explanation(simulation, diagnosis, whatIfs: whatIfs)
+  private let whatIfs: WhatIfs?
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
@@ -109,14 +110,15 @@ public final class Scene {
   public init(
     _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
     lesson: LessonRunner? = nil, counterfactuals: Counterfactuals = Counterfactuals(),
-    blame: Blame = .init(), objectives: [Condition] = [], cache: DrawCache? = nil
+    whatIfs: WhatIfs? = nil, objectives: [Condition] = [], cache: DrawCache? = nil
   ) {
-    cache?.update(simulation, state, status, blame, inLesson: lesson != nil)
+    cache?.update(simulation, state, status, inLesson: lesson != nil)
     self.simulation = simulation
     self.state = state.fitting(simulation)
     self.status = status
     self.lesson = lesson
     self.counterfactuals = counterfactuals
+    self.whatIfs = whatIfs
     self.objectives = objectives
     self.cache = cache
     pictures = cache?.pictures ?? PictureCache()
@@ -179,10 +181,6 @@ public final class Scene {
   /// Whether time is stopped, either by pausing or because a lesson is waiting for the learner.
   var isStill: Bool { state.isPaused || lesson?.isPaused == true }
   var selectedName: String { selectedHost?.name ?? "a machine" }
-
-  /// The bars that compare current client outcomes with those under alternative settings. Nil
-  /// during a lesson, or if no fault is active.
-  var choice: ChoiceBars? { isInLesson ? nil : ChoiceBars(self) }
 
   /// Whether a lesson is in progress. If so, the screen must not suggest other actions or reveal
   /// answers.

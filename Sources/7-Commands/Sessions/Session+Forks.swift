@@ -81,7 +81,7 @@ extension Session {
       .done, "Switched runs. v switches back, V compares them.")
   }
 
-  /// Compares the real run with the fork that the dashboard's second bar shows, from the latest fault
+  /// Compares the real run with one fork, from the latest fault
   /// onward. After a partition, that fork makes the opposite CAP trade-off if any settings can.
   /// Otherwise it runs without the fault. Call this only after the background forks have caught up
   /// with the real run.

@@ -12,8 +12,8 @@ struct Timeline {
   /// Forks of the run that omit the user's actions. Comparing the run with them shows what each
   /// action cost.
   private(set) var counterfactuals = Counterfactuals()
-  /// Replays the recent past without some of the faults, to find the ones to blame.
-  private(set) var blameStudy = BlameStudy()
+  /// Replays the recent past without some of the actions.
+  private(set) var whatIfStudy = WhatIfStudy()
 
   /// The scenario's objectives, such as a latency target. The list of suggested improvements (the
   /// `I` key) uses them to decide how much load the system can handle.
@@ -305,14 +305,13 @@ struct Timeline {
   /// actions. Returns false if there is no work to do.
   mutating func advanceCounterfactuals() -> Bool { counterfactuals.advance(simulation) }
 
-  /// Does a little more work on the question of which faults are to blame. Returns false if the
-  /// answer is up to date.
-  mutating func advanceBlameStudy() -> Bool {
+  /// Does a little more work on the what-if runs. Returns false if they are up to date.
+  mutating func advanceWhatIfs(isWatched: Bool) -> Bool {
     // Move the study out of `self`, which the closure reads.
-    var study = BlameStudy()
-    swap(&study, &blameStudy)
-    defer { blameStudy = study }
-    return study.advance(simulation) { fork(before: $0) }
+    var study = WhatIfStudy()
+    swap(&study, &whatIfStudy)
+    defer { whatIfStudy = study }
+    return study.advance(simulation, counterfactuals, isWatched: isWatched) { fork(before: $0) }
   }
 
   /// Returns a fork that starts at the last checkpoint before `moment` and replays the run up to
@@ -337,7 +336,7 @@ struct Timeline {
     simulation = checkpoint.simulation
     position = checkpoint.position
     counterfactuals.rewind(to: checkpoint.counterfactuals)
-    blameStudy = BlameStudy()
+    whatIfStudy = WhatIfStudy()
   }
 
   private mutating func updateCheckpoints() {
@@ -398,7 +397,7 @@ extension Timeline {
   mutating func saveFork(_ original: Timeline) {
     branch = Branch()
     var original = original
-    (original.savedForks, original.blameStudy) = ([], BlameStudy())
+    (original.savedForks, original.whatIfStudy) = ([], WhatIfStudy())
     let branchPoint = BranchPoint(simulation)
     savedForks = [SavedFork(timeline: original, branchPoint: branchPoint)]
   }

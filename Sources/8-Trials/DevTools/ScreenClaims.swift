@@ -13,6 +13,7 @@ struct ScreenClaims {
   private let numbers: [String]
   private let simulation: Simulation
   private let diagnosis: Diagnosis
+  private let costs: [ActionCost]
   private let window: Range<Int>
   private let outcomes: Outcomes
 
@@ -20,7 +21,8 @@ struct ScreenClaims {
   /// reads.
   private static let threshold = 0.05
 
-  init(_ lines: [String], _ simulation: Simulation, _ diagnosis: Diagnosis) {
+  init(_ lines: [String], _ simulation: Simulation, _ diagnosis: Diagnosis, _ costs: [ActionCost]) {
+    self.costs = costs
     self.simulation = simulation
     self.diagnosis = diagnosis
     window = Diagnosis.window(simulation)
@@ -36,7 +38,7 @@ struct ScreenClaims {
 
   var violations: [String] {
     let invariants = [
-      namesTheLargestCause, claimsNoFalseSuccess, blamesTheRightFault, labelsOnlyATradeoff,
+      namesTheLargestCause, claimsNoFalseSuccess, costsNoMoreThanWasLost, labelsOnlyATradeoff,
       countsAsTheReportDoes, describesThisCluster,
       suggestsOnlyWhatHappened, reportsLostThroughput, showsTheTable,
     ]
@@ -53,7 +55,7 @@ struct ScreenClaims {
   private var isFailing: Bool { !isOutdated && outcomes.share(\.unserved) >= Self.threshold }
   private var isStale: Bool { !isOutdated && outcomes.staleShare ?? 0 >= Self.threshold }
   private var bars: [String] {
-    explanation.filter { $0.hasPrefix(" Now ") || $0.hasPrefix(" With") }
+    explanation.filter { [" now ", " a with ", " without "].contains(where: $0.hasPrefix) }
   }
   private var why: String {
     explanation.drop { !$0.hasPrefix(" Why ") }.prefix {
@@ -64,25 +66,29 @@ struct ScreenClaims {
 
   // MARK: Causes
 
+  /// Why begins with the cause that most requests of the largest harm have recorded.
   private var namesTheLargestCause: String? {
-    let causes = simulation.metrics.outcomes.causes(in: window)
-    for (isLost, findings) in [(isFailing, diagnosis.failures), (isStale, diagnosis.staleReads)]
-    where isLost {
-      func count(_ finding: Diagnosis.Finding) -> Int {
-        let tier = finding.hosts.first.map(simulation.tierName)
-        return causes.filter {
-          $0.cause.kind == finding.kind
-            && (finding.kind != .overloaded || $0.cause.host.map(simulation.tierName) == tier)
-        }.reduce(0) { $0 + $1.count }
-      }
-      guard let largest = findings.max(by: { count($0) < count($1) }) else {
-        return "no cause was counted"
-      }
-      if !why.contains(largest.title(simulation)) {
-        return "Why doesn't name \(largest.kind.rawValue)"
-      }
+    guard isFailing || isStale, let harm = diagnosis.reportedHarms.max(by: { $0.share < $1.share })
+    else { return nil }
+    let record = simulation.metrics.outcomes
+    let causes = (record.causes(in: window) + record.lateCauses(in: window)).filter {
+      harm.requests == nil || $0.cause.traits.contains(.write) == (harm.requests == .write)
     }
-    return nil
+    func count(_ finding: Diagnosis.Finding) -> Int {
+      let tier = finding.hosts.first.map(simulation.tierName)
+      return causes.filter {
+        $0.cause.kind == finding.kind
+          && (finding.kind != .overloaded || $0.cause.host.map(simulation.tierName) == tier)
+      }.reduce(0) { $0 + $1.count }
+    }
+    let findings = harm.kind == .stale ? diagnosis.staleReads : diagnosis.failuresAndDelays
+    guard let largest = findings.max(by: { count($0) < count($1) }) else {
+      return "no cause was counted"
+    }
+    let names = [
+      largest.title(simulation), "\(largest.kind.source) in front", largest.kind.summary,
+    ]
+    return names.contains(where: why.contains) ? nil : "Why doesn't name \(largest.kind.rawValue)"
   }
 
   private var claimsNoFalseSuccess: String? {
@@ -93,35 +99,14 @@ struct ScreenClaims {
     return isFailing ? claims.first { (headline + why).contains($0) }.map { "says '\($0)'" } : nil
   }
 
-  /// The faults that the diagnosis blames. The list is empty unless failures or stale reads are
-  /// frequent enough to need an explanation.
-  var namedFaults: [FaultTimeline] { isFailing || isStale ? diagnosis.blamedFaults : [] }
-
-  /// Checks that the diagnosis blames the right faults, by rerunning the simulation. The check
-  /// passes if the blamed faults alone cause at least half of the harm, or if removing them
-  /// prevents at least half of it. Harm is the share of requests that failed, stalled or were stale.
-  private var blamesTheRightFault: String? {
-    let named = namedFaults
-    guard !named.isEmpty else { return nil }
-    // Measure harm as a share of requests, not as a count. If another fault is causing failures, a
-    // traffic burst raises their count just by adding requests, and would wrongly be blamed.
-    func loss(_ outcomes: Outcomes) -> Double {
-      let lost =
-        (diagnosis.isDisrupted ? outcomes.unserved : 0) + (diagnosis.isStale ? outcomes.stale : 0)
-      return Double(lost) / Double(max(1, outcomes.total))
+  private var costsNoMoreThanWasLost: String? {
+    let (all, lost) = (simulation.metrics.outcomes.total, simulation.loss.writes)
+    return costs.first {
+      $0.actual.failed > all.failed || $0.actual.stale > all.stale || $0.actual.late > all.late
+        || $0.lostWrites?.actual ?? 0 > lost
+    }.map {
+      "\($0.actions[0].text) cost \($0.actual), but the run had \(all) and lost \(lost) writes"
     }
-    let blamed = simulation.pastActions.filter { past in named.contains { begins($0, past) } }
-    let others = simulation.faultsAndRestarts.filter { fault in
-      !blamed.contains { begins(fault, $0) }
-    }
-    guard !others.isEmpty else { return nil }
-    let alone = loss(rerun(without: others).outcomes(in: window))
-    if alone * 2 >= loss(outcomes) { return nil }
-    let without = loss(rerun(without: named).outcomes(in: window))
-    guard without * 2 > loss(outcomes) else { return nil }
-    let shares = [loss(outcomes), alone, without].map { NumberFormat.percent($0) }
-    return
-      "\(shares[0]) lost, \(shares[1]) with only \(named.map(\.action.text)), \(shares[2]) without"
   }
 
   /// If faults have cost a tenth of the successes in the diagnosed seconds, the headline must say
@@ -220,21 +205,15 @@ struct ScreenClaims {
       let (isCP, isAP) = (words.contains("CP"), words.contains("AP"))
       if isCP || isAP, !isPartitioned { return "CP or AP without a partition" }
       if percent("stale") > 2, bar.contains("prefers errors") { return "CP beside stale reads" }
-      if isCP, bar.hasPrefix(" Now "), percent("stale") > 2,
+      if isCP, bar.hasPrefix(" now "), percent("stale") > 2,
         diagnosis.staleReads.allSatisfy(\.kind.isStaleInDatabase)
       {
         return "CP beside the database's stale reads"
       }
-      if isCP, percent("fresh") == 100, !words.contains("writes") || percent("ok") == 100 {
-        return "CP without a failure"
-      }
-      if isAP, percent("failed") + percent("waiting") > 15 { return "AP beside failed requests" }
+      if isCP, bar.contains(" 0% fail") { return "CP without a failure" }
+      if isAP, percent("fail") + percent("wait") > 15 { return "AP beside failed requests" }
     }
-    let settings = bars.map {
-      $0.split(separator: " ").filter { $0.contains("=") || $0 == "on" || $0 == "off" }
-    }
-    return settings.count == 2 && !settings[0].isEmpty && settings[0] == settings[1]
-      ? "two bars with the same settings" : nil
+    return Set(bars).count < bars.count ? "two bars are the same" : nil
   }
 
   private var countsAsTheReportDoes: String? {
@@ -290,8 +269,7 @@ struct ScreenClaims {
     let suggestions = [
       ("a failed request", outcomes.failed > 0), ("a waiting request", outcomes.stalled > 0),
       ("a stale read", outcomes.stale > 0),
-      ("partition again", wasPartitioned), ("switch to CP", wasPartitioned),
-      ("switch to AP", wasPartitioned),
+      ("partition again", wasPartitioned), ("CAP trade-off", wasPartitioned),
     ]
     return suggestions.first { text, holds in !holds && explanation.contains { $0.contains(text) } }
       .map { "suggests '\($0.0)'" }

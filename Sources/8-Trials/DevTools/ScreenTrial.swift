@@ -22,9 +22,6 @@ struct ScreenTrial {
   private(set) var story: [String]
   private(set) var violations: [String] = []
   private(set) var screens = 0
-  /// The number of screens whose diagnosis blamed a fault. Each such claim is checked by rerunning
-  /// the scenario.
-  private(set) var blames = 0
   private var dashboard: HeadlessDashboard
   private var random: RandomStream
   private var commandStream: RandomStream
@@ -145,9 +142,9 @@ struct ScreenTrial {
         String.UnicodeScalarView(
           (0..<grid.width).map { grid[$0, y] }.filter { !$0.isFiller }.map(\.scalar)))
     }
-    let claims = ScreenClaims(lines, dashboard.simulation, dashboard.diagnosis)
+    let claims = ScreenClaims(
+      lines, dashboard.simulation, dashboard.explanation.diagnosis, dashboard.costs)
     screens += 1
-    if !claims.namedFaults.isEmpty { blames += 1 }
     violations = claims.violations
     if !violations.isEmpty { story += [claims.headline] + claims.explanation }
   }
@@ -163,6 +160,6 @@ extension Trial {
     trial.play()
     return Outcome(
       violations: trial.violations, story: trial.story, stateHash: trial.stateHash,
-      counts: [("screens", trial.screens), ("blames", trial.blames)])
+      counts: [("screens", trial.screens)])
   }
 }

@@ -8,9 +8,6 @@ extension Cause.Kind {
     [.noQuorum, .noReplica, .noLeader, .syncReplica, .tooFewInSync, .falseSuspicion].contains(self)
   }
 
-  /// Whether too few of a key's replicas responded, which can take several faults together.
-  public var isLackOfReplicas: Bool { self == .noQuorum || self == .noReplica }
-
   /// The name of the component that served a stale read with this cause, such as "CDN" or
   /// "replicas".
   public var source: String {
@@ -41,7 +38,7 @@ extension Cause.Kind {
       "round trips to another data center outlasted a timeout, or tied up all workers"
     case .rateLimited: "the client sent more requests than the proxy allows"
     case .serviceError: "a service that the web server called failed or timed out"
-    case .timeout: "the timeout expired, and no fault or full queue was found on the request's path"
+    case .timeout: "no response came in time, and the request recorded no other cause"
     case .cache: "the cached value was older than the latest write"
     case .cdn: "an edge server served a stale value"
     case .proxy: "the proxy's cache served a stale value"
@@ -64,13 +61,11 @@ extension Diagnosis.Finding {
     if isMostly(.leadership) {
       return "a majority was too far away to answer within the election timeout or the lease"
     }
-    if isLate, kind.isLackOfReplicas { return "too few of the key's replicas responded in time" }
     if isAfterRestart {
       return "a node was back, but the failure detector still had it marked down"
     }
     if isHotKey { return "requests for one key overloaded the servers that hold it" }
-    return kind == .timeout && isMostly(.stalled)
-      ? "no fault or full queue was found on the request's path" : kind.summary
+    return kind.summary
   }
 
   /// Whether a fifth of these requests or more didn't need the faulty host, but met queues that were

@@ -63,9 +63,8 @@ extension Diagnosis {
     }
     guard let trace = kept.last(where: isDiagnosed) ?? kept.first else { return nil }
     let met = finding?.kind == trace.cause ? finding?.faults ?? [] : []
-    let blamed = met.isEmpty && !trace.isStale ? blamedFaults : met
     let active = trace.isStale ? [] : faults.filter(\.isActive).suffix(3)
-    return Example(subject: .request(trace), faults: blamed.isEmpty ? Array(active) : blamed)
+    return Example(subject: .request(trace), faults: met.isEmpty ? Array(active) : met)
   }
 
   /// The latest write that was lost to the most frequent cause.

@@ -41,21 +41,18 @@ extension Diagnosis {
       + (isStale ? outcomes.harms(.stale) : [])
   }
 
-  /// If the diagnosed requests are still waiting, what older ones have just ended in: `failed` if many
-  /// have, and `late` if about as many have succeeded and hardly any has failed.
-  public var endOfWaits: OutcomeColumn? {
-    guard Set(harms.map(\.kind)).subtracting([.stale]) == [.waited],
-      2 * outcomes.stalled > outcomes.waited
-    else { return nil }
-    let finished = record.finished(in: window.lowerBound..<record.current + 1)
-    if 5 * finished.failed > outcomes.waited { return .failed }
-    // A request that lacks a quorum or a response may never end like the older ones.
-    let areDelayed = failures.allSatisfy {
-      [.slow, .distance, .overloaded, .timeout].contains($0.kind)
-    }
-    return areDelayed && 2 * finished.late > outcomes.waited
-      && 100 * finished.failed < finished.late
-      ? .late : nil
+  /// The shares that the headline has: `harms`, or else that of a few failures. Whether a request that
+  /// will time out counts as failed or as waiting depends only on its age, so the two are one share.
+  public var reportedHarms: [Harm] {
+    let all = harms
+    guard !all.isEmpty else { return outcomes.failed > 0 ? [outcomes.harms(.failed)[0]] : [] }
+    let kinds = Set(all.map(\.kind))
+    let (failed, waited) = (outcomes.failed, outcomes.waited)
+    // A share that is too small to report alone can still be much of the sum.
+    let areAlike = !kinds.isSubset(of: [.stale]) && 4 * min(failed, waited) > max(failed, waited)
+    guard kinds.isSuperset(of: [.failed, .waited]) || areAlike else { return all }
+    return outcomes.harms(.failedOrWaited).filter { $0.count > 0 }
+      + all.filter { $0.kind == .stale }
   }
 
   /// The number of requests that are stalled now, including those from before the period.
@@ -71,18 +68,6 @@ extension Diagnosis {
   /// The one kind of request that is disrupted while the other still works, or nil.
   public var onlyAffected: RequestKind? {
     worseKind.flatMap { outcomes[$0.other].share(\.unserved) < Self.failingThreshold ? $0 : nil }
-  }
-
-  /// The slices of a fork that stand for `window`. They end earlier if the fork is behind the run.
-  /// Nil if they would end before the action that tells the two runs apart.
-  public func window(in fork: OutcomeRecord, after action: Instant) -> Range<Int>? {
-    let lag = max(0, window.upperBound - fork.settled)
-    // A short window begins at a change, such as the end of a burst, which the fork's must not span.
-    let isShort = window.count < Self.slice(at: .second(2))
-    let first = OutcomeRecord.slices(from: action, to: end).lowerBound
-    let since = max(first, isShort ? window.lowerBound : 0)
-    guard window.upperBound - lag > since else { return nil }
-    return max(window.lowerBound - lag, min(since, window.lowerBound))..<(window.upperBound - lag)
   }
 
   /// The share of a location's requests that the replicas of a key served in time. Nil if there were none, or

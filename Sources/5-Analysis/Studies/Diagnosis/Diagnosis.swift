@@ -11,7 +11,15 @@ public struct Diagnosis: Sendable {
   /// A group of failed or stalled requests, or a group of stale reads, with the same kind of cause.
   /// Each overloaded tier gets its own finding.
   public struct Finding: Sendable {
-    public let kind: Cause.Kind
+    /// What the findings of one cause have in common, in any period or run.
+    public struct Key: Hashable, Sendable {
+      fileprivate let kind: Cause.Kind
+      /// The name of the overloaded tier, if that is the cause.
+      fileprivate let tier: String?
+    }
+
+    public let key: Key
+    public var kind: Cause.Kind { key.kind }
     public let count: Int
     /// The fraction of all failed and stalled requests, or of all stale reads, that this cause accounts for.
     public let share: Double
@@ -19,26 +27,21 @@ public struct Diagnosis: Sendable {
     public let hosts: [NodeID]
     /// The main faults that caused these requests to fail or return stale data, most harmful first.
     /// The list is empty if those faults together account for less than half of the requests.
-    public internal(set) var faults: [FaultTimeline]
+    public let faults: [FaultTimeline]
     fileprivate let counts: [CauseCount]
-    /// The name of the overloaded tier, if that is the cause.
-    fileprivate let tier: String?
-    /// Whether experiments have shown that the overload is as bad without its hot key.
-    public internal(set) var isHotKeyCleared = false
-    /// Whether these requests succeeded in the end, after they had stalled.
-    public fileprivate(set) var isLate = false
 
     /// How many of these requests have the trait.
     public func count(with trait: Cause.Traits) -> Int {
       counts.filter { $0.cause.traits.contains(trait) }.total
     }
 
-    fileprivate func count(of kind: RequestKind) -> Int {
-      kind == .write ? count(with: .write) : count - count(with: .write)
+    /// How many of these requests are of a kind, or of any if that is nil.
+    func count(of kind: RequestKind?) -> Int {
+      kind == .write ? count(with: .write) : kind == .read ? count - count(with: .write) : count
     }
 
     /// Whether the cause can occur in a cluster without faults.
-    public var needsNoFault: Bool { [.replica, .cache, .overloaded].contains(kind) }
+    private var needsNoFault: Bool { [.replica, .cache, .overloaded].contains(kind) }
 
     /// Whether 2% of these requests or more ran into other faults than `faults`. If the cause needs no
     /// fault, having none counts as another.
@@ -48,19 +51,6 @@ public struct Diagnosis: Sendable {
       return others.total * 50 >= count
     }
 
-    public var countWithoutFault: Int { counts.filter { $0.cause.fault == nil }.total }
-
-    public func count(dueTo fault: FaultTimeline) -> Int {
-      counts.filter { $0.cause.fault == fault.number }.total
-    }
-
-    /// Whether the finding of another period would count these requests.
-    public func hasSameCause(as other: Finding) -> Bool {
-      (kind, tier, isLate) == (other.kind, other.tier, other.isLate)
-    }
-
-    public var measure: Blame.Measure { .cause(kind, tier: tier) }
-
     public func isMostly(_ trait: Cause.Traits) -> Bool { count(with: trait) * 2 > count }
 
     /// Whether requests for one key are what overloads the hosts, rather than their having been made
@@ -69,13 +59,7 @@ public struct Diagnosis: Sendable {
       let isOtherFault = faults.first.map {
         $0.isDownsize || $0.action.isBurst || $0.action.degradation == .slow
       }
-      return isMostly(.hotKey) && !isHotKeyCleared && isOtherFault != true
-    }
-
-    /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
-    /// host or a partition, but not into extra traffic, or into the reason for an overload or a lag.
-    func infers(_ fault: FaultTimeline) -> Bool {
-      needsNoFault || fault.action.record?.group == .load
+      return isMostly(.hotKey) && isOtherFault != true
     }
   }
 
@@ -93,26 +77,20 @@ public struct Diagnosis: Sendable {
   public private(set) var byLocation: [Outcomes]
   public private(set) var outcomes: Outcomes
   /// The causes of failed or stalled requests and of stale reads, most frequent first.
-  public internal(set) var failures: [Finding]
-  public internal(set) var staleReads: [Finding]
-  /// The causes of the requests that succeeded late, most frequent first.
-  public internal(set) var lateRequests: [Finding]
+  public private(set) var failures: [Finding]
+  public let staleReads: [Finding]
+  /// Like `failures`, with the requests that succeeded late.
+  public private(set) var failuresAndDelays: [Finding]
   public private(set) var isStale: Bool
   let counts: [CauseCount]
   let faults: [FaultTimeline]
   let record: OutcomeRecord
-  /// What experiments have shown about the faults.
-  public internal(set) var blame = Blame()
 
   /// Diagnoses the requests of the last two seconds whose outcomes are known.
   ///
-  /// - Parameter blame: The result of a `BlameStudy`. Without one, faults are blamed based only on
-  ///   the requests' recorded causes.
   /// - Parameter table: Each location's outcomes, if they are to be those of other requests.
-  public init(_ simulation: Simulation, blame: Blame = .init(), table: [Outcomes]? = nil) {
+  public init(_ simulation: Simulation, table: [Outcomes]? = nil) {
     self.init(simulation, slices: Self.window(simulation))
-    // The forks fall behind a run that leaves them no CPU time.
-    if end - Self.start(of: blame.window.upperBound) <= .seconds(10) { apply(blame) }
     if let table { (byLocation, outcomes) = (table, table.reduce(Outcomes(), +)) }
     // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
     // thresholds, the previous verdict stands. Find that verdict by going back in time until the
@@ -158,10 +136,10 @@ public struct Diagnosis: Sendable {
     (self.record, self.window) = (record, window)
     (byLocation, outcomes) = (table, table.reduce(Outcomes(), +))
     (self.counts, self.faults) = (counts, faults)
-    failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, tier)
+    let unserved = counts.filter { !$0.cause.kind.isStale }
+    failures = Self.findings(unserved, faults, tier)
+    failuresAndDelays = Self.findings(unserved + record.lateCauses(in: window), faults, tier)
     staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, tier)
-    lateRequests = Self.findings(record.lateCauses(in: window), faults, tier)
-    for index in lateRequests.indices { lateRequests[index].isLate = true }
     isStale = outcomes.staleShare ?? 0 >= Self.staleThreshold
   }
 
@@ -173,37 +151,16 @@ public struct Diagnosis: Sendable {
     count(of: finding, in: location, slices: window)
   }
 
-  /// How many of a finding's diagnosed requests were sent in these slices.
-  public func count(of finding: Finding, sent slices: Range<Int>) -> Int {
-    count(of: finding, in: nil, slices: slices.clamped(to: window))
-  }
-
   private func count(of finding: Finding, in location: Int?, slices: Range<Int>) -> Int {
     let causes = Set(finding.counts.map(\.cause))
     let counts =
-      finding.isLate
-      ? record.lateCauses(in: slices, of: location) : record.causes(in: slices, of: location)
+      record.causes(in: slices, of: location) + record.lateCauses(in: slices, of: location)
     return counts.filter { causes.contains($0.cause) }.total
-  }
-
-  /// Whether a third of a finding's requests or more were sent during a fault, and their rate doubled
-  /// with it. The rates are those since the previous fault began, and until the next one did.
-  public func hasRisen(_ finding: Finding, during fault: FaultTimeline) -> Bool {
-    func count(_ slices: Range<Int>) -> Int { self.count(of: finding, sent: slices) }
-    let starts = faults.map { Self.slice(at: $0.at) }
-    let first = Self.slice(at: fault.at)
-    let end = max(first, fault.endedAt.map(Self.slice) ?? record.current) + 1
-    let next = starts.filter { $0 > first }.min() ?? end
-    let before = ((starts.filter { $0 < first }.max() ?? 0)..<first).clamped(to: window)
-    let after = (first..<min(next, end)).clamped(to: window)
-    return 3 * count(first..<end) >= finding.count
-      && 10 * count(after) >= finding.count
-      && count(after) * before.count >= 2 * count(before) * after.count
   }
 
   /// When the last of the diagnosed requests with one of a finding's causes was sent.
   public func lastOccurrence(of finding: Finding) -> Instant? {
-    window.last { count(of: finding, sent: $0..<$0 + 1) > 0 }.map(Self.start)
+    window.last { count(of: finding, in: nil, slices: $0..<$0 + 1) > 0 }.map(Self.start)
   }
 
   /// A finding's count as a share of the diagnosed requests, or of the reads if it is of stale ones.
@@ -211,14 +168,16 @@ public struct Diagnosis: Sendable {
     let all = record.outcomes(in: window).of(finding.kind.isStale ? .read : nil)
     guard all.total > 0 else { return nil }
     let own = Double(count(of: finding))
-    let harmed: (Outcomes) -> Int = { finding.kind.isStale ? $0.stale : $0.failed + $0.stalled }
-    guard !finding.isLate, harmed(all) > 0, outcomes.total > 0 else {
-      return own / Double(all.total)
-    }
+    let harmed = (finding.kind.isStale ? Harm.Kind.stale : .failedOrWaited).count
     // Beside a lesson, the table's share can be that of a longer time.
-    let whole =
-      finding.kind.isStale ? staleShare : Double(harmed(outcomes)) / Double(outcomes.total)
-    return whole * own / Double(harmed(all))
+    let whole = outcomes.of(finding.kind.isStale ? .read : nil).share(harmed)
+    return whole * own / Double(max(1, all[keyPath: harmed]))
+  }
+
+  /// The `share(of:)` of every cause.
+  var shares: [Finding.Key: Double] {
+    Dictionary(
+      uniqueKeysWithValues: (failuresAndDelays + staleReads).map { ($0.key, share(of: $0) ?? 0) })
   }
 
   /// The same diagnosis with one finding for all of these kinds of cause, which gets the first kind.
@@ -228,13 +187,13 @@ public struct Diagnosis: Sendable {
       guard !alike.isEmpty else { return findings }
       let counts = alike.flatMap(\.counts)
       let sum = Finding(
-        kind: kinds[0], count: counts.total, share: alike.reduce(0) { $0 + $1.share }, hosts: [],
-        faults: [], counts: counts, tier: nil, isLate: alike[0].isLate)
+        key: .init(kind: kinds[0], tier: nil), count: counts.total,
+        share: alike.reduce(0) { $0 + $1.share }, hosts: [], faults: [], counts: counts)
       return ([sum] + findings.filter { !kinds.contains($0.kind) }).sorted { $0.count > $1.count }
     }
     var result = self
     result.failures = merged(failures)
-    result.lateRequests = merged(lateRequests)
+    result.failuresAndDelays = merged(failuresAndDelays)
     return result
   }
 
@@ -258,21 +217,11 @@ public struct Diagnosis: Sendable {
   }
 
   /// How many requests failed, still wait or were late for a finding's cause.
-  func harmed(by finding: Finding) -> Int {
-    (failures + lateRequests).filter { $0.measure == finding.measure }.reduce(0) { $0 + $1.count }
+  private func harmed(by finding: Finding) -> Int {
+    failuresAndDelays.first { $0.key == finding.key }?.count ?? 0
   }
 
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
-  /// The largest cause of late requests, if they are frequent, no main failure has that cause, and
-  /// no larger cause of failures goes unnamed.
-  public var mainLateRequests: [Finding] {
-    guard outcomes.share(in: .late) ?? 0 >= Self.failingThreshold else { return [] }
-    let named = mainFailures
-    let unnamed = failures.first { !named.contains(where: $0.hasSameCause) }?.count ?? 0
-    return lateRequests.prefix(1).filter { late in
-      late.count > unnamed && !named.contains { $0.kind == late.kind }
-    }
-  }
 
   // MARK: Counting
 
@@ -283,12 +232,8 @@ public struct Diagnosis: Sendable {
   private static func findings(
     _ counts: [CauseCount], _ faults: [FaultTimeline], _ tier: (NodeID) -> String
   ) -> [Finding] {
-    struct Group: Hashable {
-      let kind: Cause.Kind
-      let tier: String?
-    }
-    func group(_ cause: Cause) -> Group {
-      Group(kind: cause.kind, tier: cause.kind == .overloaded ? cause.host.map(tier) : nil)
+    func group(_ cause: Cause) -> Finding.Key {
+      .init(kind: cause.kind, tier: cause.kind == .overloaded ? cause.host.map(tier) : nil)
     }
     let members = Dictionary(grouping: counts) { group($0.cause) }
     return counts.ranked(by: group).map { group, count in
@@ -298,16 +243,16 @@ public struct Diagnosis: Sendable {
         group.kind == .noLeader && own.filter { $0.cause.host != nil }.total * 2 < count
       let hosts = isHostless ? [] : own.ranked(by: \.host)
       return Finding(
-        kind: group.kind, count: count, share: Double(count) / Double(counts.total),
+        key: group, count: count, share: Double(count) / Double(counts.total),
         hosts: hosts.filter { $0.count * 5 >= hosts[0].count }.map(\.key),
-        faults: mainFaults(own, faults), counts: own, tier: group.tier)
+        faults: mainFaults(own, faults), counts: own)
     }
   }
 
-  /// Returns the faults that are mainly to blame for the requests in `counts`. A fault qualifies if
+  /// Returns the faults that most of the requests in `counts` ran into. A fault qualifies if
   /// it affected at least a fifth as many requests as the most frequent cause did. Returns an empty
   /// list if the qualifying faults together affected less than half of the requests.
-  static func mainFaults(_ counts: [CauseCount], _ faults: [FaultTimeline])
+  private static func mainFaults(_ counts: [CauseCount], _ faults: [FaultTimeline])
     -> [FaultTimeline]
   {
     let ranked = counts.ranked(by: \.fault)

@@ -5,7 +5,7 @@ extension LostWrite.Cause {
   /// What happened to the writes with this cause. It holds on every cluster.
   public var summary: String {
     switch self {
-    case .clocks: "Clock skew: last-write-wins kept an earlier write."
+    case .clocks: "Those writes were overwritten by earlier ones that had later timestamps."
     case .wiped: "A disk that held those writes was wiped, and no replica in use has them."
     case .unsynced: "Those writes were acknowledged before they were synced to disk."
     case .hints: "Those writes existed only as hints, which were dropped."

@@ -65,6 +65,12 @@ public struct Harm: Equatable, Sendable {
     (count, total) = (harm.count, harm.total)
   }
 
+  /// Such as `93%`, or `2/3` if there are too few requests for a share.
+  public var figure: String {
+    total < Self.fewestForShare && (1..<max(1, total)).contains(count)
+      ? "\(count)/\(total)" : NumberFormat.percent(share)
+  }
+
   /// Such as `93% of writes`.
   public var subject: String {
     "\(NumberFormat.percent(share)) of \(requests?.plural ?? "requests")"

@@ -16,25 +16,16 @@ enum OutcomeBar {
         || $0[.write].total >= Harm.fewestForShare
           && $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
     }
-    return differ || differInWritesOnly(all) ? RequestKind.allCases : [.read]
+    return differ ? RequestKind.allCases : [.read]
   }
 
-  /// Whether two runs would look alike by their reads, although clearly more writes fail in one.
-  private static func differInWritesOnly(_ all: [Outcomes]) -> Bool {
-    guard all.count == 2, all[0][.write].total >= Harm.fewestForShare else { return false }
-    func gap(_ kind: RequestKind) -> Double {
-      abs(all[0][kind].share(\.unserved) - all[1][kind].share(\.unserved))
-    }
-    return gap(.read) < Diagnosis.failingThreshold && gap(.write) > 0.05
-  }
-
-  /// Draws a named bar for each kind of request, side by side. A kind of nil stands for all requests.
+  /// Draws a named bar for each kind of request, side by side.
   static func draw(
-    _ outcomes: Outcomes, of kinds: [RequestKind?], _ canvas: inout Canvas, _ x: Int, _ y: Int,
+    _ outcomes: Outcomes, of kinds: [RequestKind], _ canvas: inout Canvas, _ x: Int, _ y: Int,
     width: Int
   ) {
     let gap = 2
-    let names = kinds.map { ($0?.plural ?? "requests") + " " }
+    let names = kinds.map { $0.plural + " " }
     let each = (width + gap - names.reduce(0) { $0 + $1.columns + gap }) / kinds.count
     var x = x
     for (kind, name) in zip(kinds, names) {
@@ -46,32 +37,11 @@ enum OutcomeBar {
 
   /// Draws the bar of one kind of request, without its name.
   static func draw(
-    _ all: Outcomes, of kind: RequestKind?, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
+    _ all: Outcomes, of kind: RequestKind, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
   ) {
-    let outcomes = all.of(kind)
+    let outcomes = all[kind]
     guard outcomes.total > 0, width > 0 else { return }
-    var (sum, from) = (0, x)
-    var segments: [Segment] = []
-    // Late and waiting requests are one share, as in the headline.
-    let waited =
-      outcomes.count(.late) == 0 ? "waiting" : outcomes.count(.waiting) == 0 ? "late" : "waited"
-    for column in [OutcomeColumn.fresh, .stale, .failed, .waiting] {
-      let count =
-        switch (column, kind) {
-        case (.waiting, _): outcomes.waited
-        // Stale reads are a share of the reads only.
-        case (.fresh, nil): outcomes.count(.fresh) + outcomes.stale
-        case (.stale, nil): 0
-        default: outcomes.count(column)
-        }
-      sum += count
-      let end = x + Int((Double(sum) / Double(outcomes.total) * Double(width)).rounded())
-      let segment = Segment(
-        column: column, word: column == .waiting ? waited : column.word(for: kind),
-        cells: from..<end, share: Double(count) / Double(outcomes.total))
-      segments.append(segment)
-      from = end
-    }
+    let segments = segments(of: outcomes, kind: kind, x, width: width)
     // A share of 2% that had no label would read as none beside the other bar's 4%.
     let detailed = segments.filter { $0.share >= 0.01 }
     let named =
@@ -97,6 +67,38 @@ enum OutcomeBar {
     for (segment, label) in zip(named, labels) {
       // Without bold, a terminal without color would draw the bar's pattern in the spaces.
       canvas.text(segment.cells.lowerBound, y, label, segment.style.with(.bold))
+    }
+  }
+
+  /// Draws a bar of all requests, without words. It is lower than its row, so that two bars don't touch.
+  static func fill(_ outcomes: Outcomes, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int) {
+    let block: Unicode.Scalar = canvas.glyphs.isASCII ? "#" : "▆"
+    for segment in segments(of: outcomes, kind: .read, x, width: width) {
+      let (scalar, style) =
+        segment.column == .waiting
+        ? (StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
+        : (block, Style(segment.column.area.role, shade: 10))
+      for column in segment.cells { canvas.put(column, y, scalar, style) }
+    }
+  }
+
+  /// - Parameter kind: What the words are about.
+  private static func segments(of outcomes: Outcomes, kind: RequestKind, _ x: Int, width: Int)
+    -> [Segment]
+  {
+    var (sum, from) = (0, x)
+    // Late and waiting requests are one share, as in the headline.
+    let waited =
+      outcomes.count(.late) == 0 ? "waiting" : outcomes.count(.waiting) == 0 ? "late" : "waited"
+    let total = Double(max(1, outcomes.total))
+    return [OutcomeColumn.fresh, .stale, .failed, .waiting].map { column in
+      let count = column == .waiting ? outcomes.waited : outcomes.count(column)
+      sum += count
+      let end = x + Int((Double(sum) / total * Double(width)).rounded())
+      defer { from = end }
+      return Segment(
+        column: column, word: column == .waiting ? waited : column.word(for: kind),
+        cells: from..<end, share: Double(count) / total)
     }
   }
 

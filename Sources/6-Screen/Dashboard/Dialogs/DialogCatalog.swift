@@ -6,7 +6,7 @@ extension Overlay.Kind {
   static let settings = Self("settings") { overlay, scene, _ in overlay.settings(scene) }
   static let definitions = Self("definitions") { overlay, _, _ in overlay.definitions() }
   static let predictions = Self("predictions") { overlay, scene, _ in overlay.predictions(scene) }
-  static let why = Self("why") { overlay, scene, _ in WhyDialog(overlay, scene) }
+  public static let why = Self("why") { overlay, scene, _ in WhyDialog(overlay, scene) }
   static let consistency = Self("guarantees") { overlay, scene, _ in
     ConsistencyMenu.dialog(overlay, scene)
   }

@@ -31,8 +31,10 @@ struct ForksDialog: Dialog {
     if scene.status.hasOtherFork {
       return [leave("v", "switch to the other run", to: .switchFork), .close()]
     }
-    guard let key = scene.choice?.key else { return [.close()] }
-    return [leave("\(key)", "use the other run's settings", to: .toggleQuorum), .close()]
+    guard !scene.isInLesson, scene.simulation.activeFaultTimelines.last?.action.isPartition == true,
+      !scene.settings.oppositeCAPSettings.isEmpty
+    else { return [.close()] }
+    return [leave("a", "use the other run's settings", to: .toggleQuorum), .close()]
   }
   func height(width: Int) -> Int { 2 + changeRows(width: width) + 9 + rows.count + 2 }
 

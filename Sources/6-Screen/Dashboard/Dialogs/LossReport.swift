@@ -54,7 +54,8 @@ struct LossReport {
 
   private func items(width: Int) -> [Phrase] {
     guard let text = simulation.lostItemText.first else { return [] }
-    let total = "\(simulation.lostItemCount("appended item")) lost since the start."
+    let total =
+      simulation.lostItemCount("appended item").capitalizedFirst + " lost since the start."
     let note = Phrase.soft(" Items are counted apart from writes.")
     return [.longest([.bold(total, .failed) + note, .bold(total, .failed)], within: width)]
       + Phrase.wrapped(text, .soft, width: width)

@@ -100,27 +100,18 @@ extension Action {
   /// A short name that can follow "with" or "without".
   func noun(_ simulation: Simulation) -> String {
     switch self {
-    case .partition:
-      simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
-        ? "the last partition" : "partition"
+    case .partition: "the partition"
+    case .hotKey: "the hot key"
     case .fault(let verb, let host, _): "\(verb) \(host)"
-    case .outage: verb
+    case .outage: "the outage"
     case .promote(let node, _), .transfer(let node, _): "the promotion of \(node)"
     case .coldCache: "cold caches"
     case .moveShard: "the shard move"
     case .splitShard: "the shard split"
     case .join(let node, _, _, _): "adding \(node)"
-    case .decommission(let node): "removing \(node)"
+    case .decommission(let node), .remove(let node): "removing \(node)"
+    case .add(let kind, let count, _): "adding " + kind.phrase(count: count, simulation.settings)
     default: label(simulation)
-    }
-  }
-
-  /// Like `noun`, with an article where a sentence needs one.
-  func definiteNoun(_ simulation: Simulation) -> String {
-    switch self {
-    case .partition: "the partition"
-    case .hotKey, .outage: "the " + noun(simulation)
-    default: noun(simulation)
     }
   }
 

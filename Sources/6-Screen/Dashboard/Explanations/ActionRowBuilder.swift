@@ -58,12 +58,6 @@ struct ActionRowBuilder {
     }
   }
 
-  /// Whether the row sets a value that still holds.
-  private var isPresentSetting: Bool {
-    guard case .set(let path, let value) = action else { return false }
-    return lastValue(of: path, before: simulation.pastActions.count) == value
-  }
-
   /// The value that the run's actions before the index `end` last gave a setting, if any did.
   private func lastValue(of path: String, before end: Int) -> String? {
     for pastAction in simulation.pastActions[..<end].reversed() {
@@ -75,8 +69,6 @@ struct ActionRowBuilder {
   // MARK: Repairs
 
   private mutating func describeRepair() {
-    row.relevance = .explainsPast
-    row.isRepair = true
     let healed = simulation.faults.first { action == .heal(fault: $0.number) }?.host
     if let host = action.restartedHost ?? healed,
       let lasting = scene.disruptions.first(where: { $0.host == host && $0.at < first.at })?.action
@@ -103,18 +95,7 @@ struct ActionRowBuilder {
     let cost = scene.counterfactuals.costs.last {
       $0.at == first.at && $0.actions.contains(first.action)
     }
-    let isActive = scene.disruptions.contains { fault in
-      let isKilled = scene.disruptions.contains {
-        $0.action.isCrash && $0.host == fault.host && $0.at > fault.at
-      }
-      let began = [fault, simulation.fault(repeatedBy: fault)].map { $0?.at }
-      return (began.contains(first.at) || fault.action.isSameLoad(as: action)) && !isKilled
-    }
-    if isActive || action.changesMembers { row.relevance = .inEffect }
-    if let cost {
-      describe(cost)
-      rank(by: cost)
-    }
+    if let cost { describe(cost) }
     if first.action.changesMachines, isLatest { row.effect = progress }
     if first.action.movesKeys { describeMovement() }
     describeHandover()
@@ -122,10 +103,6 @@ struct ActionRowBuilder {
       let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     else { return }
     row.effect = FaultEffect.phrase(of: fault, scene)
-    if !row.costs.isEmpty, let share = scene.staleShare(after: fault) {
-      row.costs.append(Phrase("then ") + .bold(NumberFormat.percent(share) + " stale", .stale))
-    }
-    let continuation = simulation.continuation(of: fault)
     let own = simulation.faults.filter { fault in
       simulation.pastActions[pastActions].contains {
         $0.at == fault.at && $0.action == fault.action
@@ -133,112 +110,22 @@ struct ActionRowBuilder {
     }
     row.hasEnded =
       !own.map(simulation.continuation).contains(where: \.isActive) && !fault.action.isColdCache
-    // Once a lone fault has ended, there is no other that could be mistaken for the cause.
-    if !scene.disruptions.isEmpty || simulation.faults.count > 1,
-      scene.diagnosis.blamedFaults.contains(where: {
-        [fault.number, continuation.number].contains($0.number)
-          || $0.at == fault.at && $0.action.isSameFault(as: fault.action)
-      })
-    {
-      row.relevance = .blamed
-    }
     // Several faults that share a row may differ in what came before, and in when they end.
     if pastActions.count == 1 { describeCircumstances(of: fault) }
   }
 
   private mutating func describe(_ cost: ActionCost) {
-    row.isNoisy = scene.isNoisy(cost)
-    row.costs =
-      CostWording.parts(cost, in: simulation, isNoisy: row.isNoisy, relief: relief(cost))
-      + cost.sideEffects.map { Phrase("sets " + $0) }
+    let wording = CostWording(cost, simulation)
+    row.costs = wording.parts + cost.sideEffects.map { Phrase("sets " + $0) }
+    row.hasPair = cost.isCompared && !wording.parts.isEmpty
+    row.isFree = row.costs.isEmpty && wording.isSettled
+    if row.costs.isEmpty, !wording.isSettled, !simulation.isQuiet {
+      row.remark = .soft("measuring")
+    }
     // Reading from replicas can matter more than the replica that was added, so it is never cut off.
     if cost.spreadsReads {
       row.label += .strong(", read from any")
       row.short += ", reads=any"
-    }
-    if let other = underlyingAction(cost)?.shortLabel {
-      row.costs.append(.soft("on top of " + (other == action.shortLabel ? "the other" : other)))
-    }
-    // The baseline still has the node, and with it the node's planned faults.
-    if let skipped = simulation.plannedAction(preventedBy: action, at: cost.at),
-      cost.period.contains(Diagnosis.slice(at: skipped.at))
-    {
-      row.costs.append(.soft("avoids planned " + skipped.action.shortLabel))
-    }
-    let age = scene.now - cost.at
-    if row.costs.isEmpty, (.seconds(1)...SimDuration.seconds(3)).contains(age), !simulation.isQuiet
-    {
-      row.remark = .soft("measuring")
-    }
-  }
-
-  /// Explains a fault with which fewer requests suffer. The label of a single kill does that itself.
-  private func relief(_ cost: ActionCost) -> String? {
-    let harmed = Harm.Kind.failedOrWaited.count
-    guard cost.actual.share(harmed) < 0.9 * cost.baseline.share(harmed),
-      cost.actual.differs(from: cost.baseline, in: harmed),
-      !action.stopsHost || pastActions.count > 1, !row.isNoisy
-    else { return nil }
-    return simulation.faults(begunBy: cost).compactMap { FaultEffect.relief(by: $0, simulation) }
-      .first
-  }
-
-  /// Another action that both runs have, and without which the cost would be misread.
-  private func underlyingAction(_ cost: ActionCost) -> Action? {
-    let (without, with) = (cost.baseline.share(\.unserved), cost.actual.share(\.unserved))
-    // Each of two simultaneous actions is in the other's baseline.
-    if without >= Diagnosis.failingThreshold,
-      let other = scene.counterfactuals.costs.first(where: {
-        $0.at == cost.at && $0.actions != cost.actions && simulation.ownHarm(of: $0) > 0
-      })
-    {
-      return ActionRows.combined(other.actions)
-    }
-    // A burst leaves the shares as they are, but multiplies the writes that another fault loses.
-    if cost.lostWrites != nil,
-      let burst = simulation.faults.last(where: {
-        $0.action.isBurst && $0.at < cost.at && $0.endedAt ?? scene.now > cost.at
-      })
-    {
-      return burst.action
-    }
-    // An action that is harmless alone can send far more requests into an earlier fault.
-    guard with > 2 * without + Diagnosis.failingThreshold else { return nil }
-    return simulation.faults.last { fault in
-      fault.at < cost.at && fault.endedAt ?? scene.now > cost.at
-        && simulation.share(ofHarmIn: cost.period) {
-          $0.fault == fault.number || fault.action.isBurst && $0.kind == .overloaded
-        } > 0.9
-    }?.action
-  }
-
-  private mutating func rank(by cost: ActionCost) {
-    func raises(_ count: KeyPath<Outcomes, Int>, by least: Double) -> Bool {
-      cost.actual.share(count) > cost.baseline.share(count) + least
-        && cost.actual.differs(from: cost.baseline, in: count)
-    }
-    let harmed = Harm.Kind.failedOrWaited.count
-    row.addedHarm = cost.actual.share(harmed) - cost.baseline.share(harmed)
-    row.addedHarm += max(0, cost.actual.share(\.stale) - cost.baseline.share(\.stale))
-    let margin = min(Diagnosis.failingThreshold, cost.baseline.share(harmed))
-    let harms = raises(harmed, by: margin) || raises(\.stale, by: Diagnosis.staleThreshold)
-    if harms {
-      let incident = simulation.metrics.phases.last(where: \.beginsIncident)?.from ?? .zero
-      let isRecent = !action.isSetting && !scene.disruptions.isEmpty && first.at >= incident
-      row.relevance =
-        row.relevance == .inEffect || isPresentSetting && scene.diagnosis.affectsClients
-        ? .costly : isRecent ? .harmedEarlier : .explainsPast
-    }
-    let blame = scene.diagnosis.blame
-    if action.changesMembers, let run = blame.omissions.first(where: { $0.actions == [action] }),
-      scene.diagnosis.measures.contains(where: { blame.isNeeded(run, for: $0) })
-    {
-      row.relevance = .blamed
-    }
-    if cost.doomedWrites != nil { row.relevance = max(row.relevance, .explainsPast) }
-    if cost.lostWrites != nil || cost.lostItems != nil {
-      row.relevance = .costly
-      row.addedHarm = max(row.addedHarm, 0.5)
     }
   }
 
@@ -295,74 +182,21 @@ struct ActionRowBuilder {
       notes.append("was \(earlier)")
       row.short += " (\(earlier))"
     }
-    // A host can lose more or fewer of its messages than before.
-    if case .fault("lossy", _, let amounts) = fault.action, let share = amounts.first?.number,
-      simulation.faults.contains(where: {
-        $0.action.degradation == .lossy && $0.host == fault.host && $0.action != fault.action
-      })
-    {
-      row.short += " (\(NumberFormat.percent(share)))"
-    }
-    // The restart between two kills may have no room.
-    if fault.action.isCrash,
-      simulation.faults.contains(where: { $0.action == fault.action && $0.at < fault.at })
-    {
-      row.label += .strong(" again")
-      row.short += " again"
-    }
-    let isAdded = simulation.faults.contains {
-      $0.action.isPartition && $0.number < fault.number
-        && $0.endedAt.map { $0 > fault.at } ?? true
-    }
-    if fault.action.isPartition, isAdded, simulation.fault(repeatedBy: fault) == nil {
-      row.short = fault.action == .partition(.oneWay) ? "one-way partition" : "another partition"
-      row.label = .strong("another ") + row.label
-    }
-    if fault.action.isPartition, fault.host != nil,
-      simulation.metrics.outcomes.totalCauses.contains(where: {
-        $0.cause.kind == .noServer && $0.cause.fault == fault.number
-      })
-    {
-      notes.append("clients too")
-    }
     if let planned = simulation.plannedTime(of: fault) {
       row.short += " early"
       notes.append("planned for \(NumberFormat.clock(wholeSeconds: planned)) anyway")
     }
     if let original = simulation.fault(repeatedBy: fault) {
-      // Only a load lasts longer for being repeated.
-      if fault.action.record?.group != .load {
-        row.costs = []
-        row.relevance = .past
-      }
-      row.effect = .soft(
+      (row.effect, row.isFree) = (nil, row.costs.isEmpty)
+      row.remark = .soft(
         "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
     } else if let earlier = simulation.load(replacedBy: fault) {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }
-    if let earlier = simulation.load(replacedBy: fault) {
-      let suffix =
-        switch (earlier.action, action) {
-        case (.hotKey(let old, _), .hotKey(let new, _)) where old != new:
-          " \(NumberFormat.percent(new)) (was \(NumberFormat.percent(old)))"
-        case (.burst(let old, _), .burst(let new, _)) where old != new:
-          " (was x\(NumberFormat.compact(old)))"
-        default: " again"
-        }
-      row.label += .strong(suffix)
-      row.short = action.isBurst && suffix != " again" ? row.label.text : row.short + suffix
-    }
-    if simulation.faults.contains(where: { simulation.load(replacedBy: $0)?.number == fault.number }
-    ) {
-      notes.append("replaced")
-    }
-    if fault.endedAt == fault.at { row.remark = nil }
-    guard fault.endedAt != fault.at, !simulation.continuation(of: fault).isActive else {
-      return
-    }
-    row.remark = simulation.effectiveEnd(of: fault).map {
-      .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")
-    }
+    guard let end = fault.endedAt, !simulation.continuation(of: fault).isActive else { return }
+    row.remark =
+      end == fault.at
+      ? nil : .soft("lasted \(NumberFormat.duration(seconds: (end - fault.at).seconds))")
   }
 
   /// Describes a change that is still in progress, such as a machine that is starting. If no change

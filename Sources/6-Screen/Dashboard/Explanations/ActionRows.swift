@@ -7,22 +7,6 @@ import Studies
 /// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its
 /// cost to clients.
 struct ActionRows {
-  /// How much a row helps to understand the present screen. A short panel keeps the highest ones.
-  enum Relevance: Comparable {
-    /// The action is over or undone, and has cost nothing.
-    case past
-    /// It is over but has harmed clients, or it has ended a fault.
-    case explainsPast
-    /// Its fault is active on a host that hasn't been killed since, or it has changed the members.
-    case inEffect
-    /// Its fault is over, but has harmed clients during the present incident.
-    case harmedEarlier
-    /// It harms clients now, or has lost acknowledged writes.
-    case costly
-    /// Its fault is a main cause of the present harm.
-    case blamed
-  }
-
   struct Row {
     var at: Instant
     /// The keyboard key that triggered the action, or the symbol `plannedMark` if the scenario
@@ -38,14 +22,13 @@ struct ActionRows {
     var remark: Phrase?
     /// Whether the fault is over. The label says so if the remark on how long it lasted has no room.
     var hasEnded = false
-    var relevance = Relevance.past
-    /// By how much the action raised the share of requests that fail, wait or are stale. At least 0.5 if it
-    /// lost writes.
-    var addedHarm = 0.0
-    /// Whether the actions ended faults.
-    var isRepair = false
-    /// Whether the cost may be chance.
-    var isNoisy = false
+    /// Whether `costs` has figures without and with the action.
+    var hasPair = false
+    /// Whether the action was measured, and nothing changed for clients.
+    var isFree = false
+
+    /// Whether the row has more to say than that the action cost nothing.
+    var saysSomething: Bool { !isFree || effect != nil }
 
     /// The styled label for the keyboard key that triggered the action. For a planned action, the
     /// label is the symbol `plannedMark` in a softer style.
@@ -86,7 +69,7 @@ struct ActionRows {
 
   private static func sharesRow(_ one: PastAction, _ two: PastAction) -> Bool {
     one.at == two.at && one.isPlanned == two.isPlanned && one.action.shortcut == two.action.shortcut
-      && (one.action.isSetting || one.action.endsFault && one.action.shortcut != "K"
+      && (one.action.isSetting || one.action.endsFault && one.action.restartedHost == nil
         || one.isPlanned
           && (one.action.isSameFault(as: two.action)
             || [one, two].allSatisfy { $0.action.restartedHost != nil }))
@@ -147,14 +130,6 @@ extension Action {
     case (.burst(let one, _), .burst(let two, _)), (.hotKey(let one, _), .hotKey(let two, _)):
       one == two
     default: false
-    }
-  }
-
-  /// How long a burst or a hot key lasts unless another replaces it. Zero for other actions.
-  var loadLength: SimDuration {
-    switch self {
-    case .burst(_, let length), .hotKey(_, let length): length
-    default: .zero
     }
   }
 

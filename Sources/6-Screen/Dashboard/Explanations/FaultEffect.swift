@@ -53,22 +53,6 @@ enum FaultEffect {
     return fault.firstSuspicion == nil && !isKnown ? "not detected yet" : nil
   }
 
-  /// How a fault has lowered the share of failures, for a caller who has measured that it did.
-  static func relief(by fault: FaultTimeline, _ simulation: Simulation) -> String? {
-    // Its row says which one it replaces.
-    if simulation.load(replacedBy: fault) != nil { return nil }
-    if fault.action.isHotKey { return "that key fares better" }
-    if let earlier = simulation.fault(replacedBy: fault) { return "\(fault.host!) was \(earlier)" }
-    guard fault.action.isPartition, fault.isActive else { return nil }
-    let isolated = simulation.activeFaultTimelines.first { other in
-      guard other.at < fault.at, other.action.degradation != nil,
-        let host = other.host.flatMap(simulation.hostID)
-      else { return false }
-      return simulation.clientHosts.allSatisfy { !simulation.reachable($0, host) }
-    }
-    return isolated.map { "isolates " + $0.action.noun(simulation) }
-  }
-
   /// How far the hit ratio fell after the caches were emptied.
   private static func hitRatioDrop(_ fault: FaultTimeline, _ simulation: Simulation) -> Phrase? {
     guard case .coldCache = fault.action else { return nil }

@@ -42,13 +42,13 @@ enum FaultText {
     }
   }
 
-  /// A clause such as "n1 and n2 are down", or "n1 was down" if the fault has ended.
+  /// A clause about active faults, such as "n1 and n2 are down".
   static func state(of faults: [FaultTimeline], _ simulation: Simulation, capitalized: Bool = false)
     -> String
   {
     canName(faults, simulation)
       ? join(clauses(faults, simulation), capitalized: capitalized)
-      : "\(faults.count) faults" + (faults.allSatisfy(\.isActive) ? " are active" : "")
+      : "\(faults.count) faults are active"
   }
 
   /// Whether one sentence has room for all of these faults.
@@ -73,7 +73,7 @@ enum FaultText {
   private static func clauses(_ faults: [FaultTimeline], _ simulation: Simulation)
     -> [Clause]
   {
-    var (clauses, past) = ([Clause](), [Clause]())
+    var clauses: [Clause] = []
     var (down, gray, locations, slow) = ([String](), [String](), [String](), [Action]())
     var (frozen, lossy) = ([String](), [Action]())
     let active = faults.filter(\.isActive)
@@ -83,14 +83,9 @@ enum FaultText {
       let location = simulation.locationNames[simulation.host(id).location]
       return active.contains { $0.action == .outage(location: location) }
     }
-    for fault in faults.sorted(by: { $0.number < $1.number }) {
+    for fault in active.sorted(by: { $0.number < $1.number }) {
       let action = fault.action
       switch action {
-      case _ where !fault.isActive:
-        let isRepeated = faults.contains {
-          $0.isActive && $0.action.verb == action.verb && $0.host == fault.host
-        }
-        if !isRepeated { past.append(pastState(fault, simulation)) }
       case _ where fault.host.map(isInOutage) == true: break
       case .kill(let host), .wipe(let host): down.append(host)
       case .freeze(let host): frozen.append(host)
@@ -138,7 +133,7 @@ enum FaultText {
       clauses.append(
         Clause(hosts: inOrder(down), locations: locations.uniqued, "is down", "are down"))
     }
-    return (clauses + past).uniqued
+    return clauses.uniqued
   }
 
   /// A data center as the subject of a sentence, where a name such as "a" would read like a word.
@@ -174,34 +169,9 @@ enum FaultText {
     default: return Clause(action.text, "is in effect")
     }
   }
-
-  /// Describes an ended fault in the past tense, such as "the network was partitioned".
-  private static func pastState(_ fault: FaultTimeline, _ simulation: Simulation) -> Clause {
-    switch fault.action {
-    case .resize(let host, let size) where fault.isDownsize:
-      Clause(host: host, "was resized to \(size.rawValue)")
-    case .partition: Clause("the network", "was partitioned")
-    case .resize(let host, _): Clause(host: host, "was restarting")
-    case .coldCache: Clause("the caches", "were cold")
-    case .burst: Clause("there", "was a traffic burst")
-    case .hotKey: Clause("one key", "was hot")
-    case .outage(let location): Clause(simulation.shorteningLocations(location), "was down")
-    case .fault("slow", let host, _): Clause(host: host, "was slow")
-    case .fault("gray", let host, _): Clause(host: host, "had a gray failure")
-    case .fault("lossy", let host, _): Clause(host: host, "was dropping messages")
-    case .fault(_, let host, _): Clause(host: host, "was faulty")
-    case .freeze(let host): Clause(host: host, "was frozen")
-    default: Clause(host: fault.host ?? "a server", "was down")
-    }
-  }
 }
 
 extension FaultTimeline {
   /// The name of the one host that the fault or restart affects, if there is one.
   var host: String? { if case .resize(let host, _) = action { host } else { action.host } }
-
-  /// Such as ` until 00:20`. Empty while the fault is active.
-  func ending(in simulation: Simulation) -> String {
-    simulation.effectiveEnd(of: self).map { " until " + NumberFormat.clock(wholeSeconds: $0) } ?? ""
-  }
 }

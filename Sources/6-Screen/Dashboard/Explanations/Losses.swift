@@ -38,7 +38,7 @@ enum Losses {
       }
     // After a count of items, a bare number would seem to be a part of it.
     let noun = others.isEmpty ? "" : plural(lost.count, " write", " writes")
-    let bound = simulation.lossBound
+    let bound = simulation.mayHaveLostMoreWrites ? "at least " : ""
     return (0..<others.count + writes.count).reversed().map { last in
       var shown = writes.prefix(max(0, last + 1 - others.count))
       // The losses at a heal are conflicts too.
@@ -55,11 +55,11 @@ enum Losses {
       let counts = shown.enumerated().map { index, part in
         let when = part.cause.map { reason($0, simulation) } ?? "at the heal"
         let verb = !isWhole ? "" : index == 0 ? noun + " lost" : " more"
-        let count = NumberFormat.count(part.count) + (isWhole && index == 0 ? bound : "")
+        let count = (isWhole && index == 0 ? bound : "") + NumberFormat.count(part.count)
         return "\(count)\(verb) \(when)\(part.cause == .conflict ? inclusion : "")"
       }
       let total =
-        "\(NumberFormat.count(lost.count))\(bound)\(noun) lost (\(counts.joined(separator: ", ")))"
+        "\(bound)\(NumberFormat.count(lost.count))\(noun) lost (\(counts.joined(separator: ", ")))"
       let parts = others.prefix(last + 1) + (isWhole ? counts : [total])
       return Phrase(parts.joined(separator: ", "), Style(.failed))
     }
@@ -156,11 +156,10 @@ extension Scene {
 extension Simulation {
   fileprivate var mayHaveLostMoreItems: Bool { !items.isExact || !areLostItemsSettled }
 
-  /// Such as `5 items`, or `5+ items` if that could be too low.
-  func lostItemCount(_ noun: String) -> String {
-    mayHaveLostMoreItems ? "\(NumberFormat.count(items.lost))+ \(noun)s" : counted(items.lost, noun)
-  }
+  var mayHaveLostMoreWrites: Bool { !lostWrites.isExact || !areLostWritesSettled }
 
-  /// Follows a count of lost writes: `+` if it could be too low.
-  var lossBound: String { lostWrites.isExact && areLostWritesSettled ? "" : "+" }
+  /// Such as `5 items`, or `at least 5 items` if that could be too low.
+  func lostItemCount(_ noun: String) -> String {
+    (mayHaveLostMoreItems ? "at least " : "") + counted(items.lost, noun)
+  }
 }

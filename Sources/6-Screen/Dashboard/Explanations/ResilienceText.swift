@@ -22,10 +22,6 @@ struct ResilienceText {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
     guard let latest = faults.last else { return remoteClients ?? [] }
-    if let slowness = WhatIfRuns(scene)?.slowness {
-      let reasons = slowness.fault.map(wordings(for:)) ?? []
-      return reasons.map { $0 + " " + slowness.sentence } + [slowness.sentence]
-    }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     let lossy = faults.last { $0.action.degradation == .lossy && isSlow }
     // And any other fault explains more than a load that no server notices.
@@ -33,7 +29,7 @@ struct ResilienceText {
     return wordings(for: lossy ?? other ?? latest)
   }
 
-  var remoteClients: [String]? {
+  private var remoteClients: [String]? {
     scene.usable.indices.first {
       scene.usesRemoteNodes(in: $0) && simulation.metrics.outcomes.totals[$0].total > 0
     }.map {
@@ -122,7 +118,7 @@ struct ResilienceText {
     }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
-      needed < scene.replicationFactor, !isSlow, scene.blockingFaults.isEmpty
+      needed < scene.replicationFactor, !isSlow, scene.disruptions.count == 1
     else {
       let slow = "\(host.name) is slow and \(NumberFormat.percent(host.utilization)) busy"
       let hasSpare =
@@ -166,14 +162,7 @@ struct ResilienceText {
 
   private func redundancy(_ fault: FaultTimeline) -> [String] {
     let storage = scene.settings.storage
-    guard scene.usable.allSatisfy({ $0 == 1 }) else {
-      let worst = scene.usable.min()!
-      let names = simulation.shortLocationNames
-      let affected = names.indices.filter { scene.usable[$0] == worst }.map { names[$0] }
-      let place =
-        affected.count < names.count ? " in " + FaultText.list(affected, of: "data center") : ""
-      return ["\(NumberFormat.percent(1 - worst)) of keys can't be both read and written\(place)."]
-    }
+    guard scene.usable.allSatisfy({ $0 == 1 }) else { return [] }
     let replicas = scene.replicationFactor
     switch storage.engine {
     case .raft:
@@ -205,13 +194,13 @@ struct ResilienceText {
       if let remoteClients { return remoteClients }
       let enough =
         "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")
-      let hasNoSpare = storage.usesNumericQuorum && max(storage.r, storage.w) == replicas - 1
-      if isSlow, hasNoSpare, scene.isBlocking(fault) {
-        return [
-          "Every key has a quorum, but some must wait for their slowest replica.", enough + ".",
-        ]
+      guard storage.usesNumericQuorum, let r = scene.promises.r, let w = scene.promises.w else {
+        return [enough + "."]
       }
-      return ["\(enough): \(CauseText.quorumRule(scene)).", enough + "."]
+      let all = counted(replicas, "replica")
+      let rule =
+        r == w ? "a request needs \(r) of \(all)" : "reads need \(r) of \(all), writes \(w)"
+      return ["\(enough): \(rule).", enough + "."]
     }
   }
 }

@@ -13,8 +13,7 @@ extension Simulation {
     let earliest = fault.action.isPartition ? change?.at ?? .zero : .zero
     return faults.last {
       $0.number < fault.number && $0.at >= earliest && $0.endedAt ?? now >= fault.at
-        && ($0.action == fault.action || $0.action.isSameLoad(as: fault.action)
-          || $0.action.isPartition && $0.action.label(self) == fault.action.label(self))
+        && ($0.action.isSameLoad(as: fault.action) || haveSameEffect($0.action, fault.action))
     }
   }
 
@@ -26,21 +25,6 @@ extension Simulation {
       $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
     }
     return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
-  }
-
-  /// When a fault and its repeats stopped having an effect. A degradation outlasts a kill, but shows again only if the
-  /// host restarts first.
-  func effectiveEnd(of fault: FaultTimeline) -> Instant? {
-    guard let end = fault.endedAt, fault.action.degradation != nil else { return fault.endedAt }
-    if let again = faults.first(where: {
-      $0.number > fault.number && $0.action == fault.action && $0.at == end
-    }) {
-      return effectiveEnd(of: again)
-    }
-    return faults.first {
-      $0.action.isCrash && $0.host == fault.host && (fault.at...end).contains($0.at)
-        && $0.endedAt ?? now >= end
-    }?.at ?? end
   }
 
   /// When the scenario would have caused this crash anyway, if that time has come while it lasted. The
@@ -70,16 +54,5 @@ extension Simulation {
       ($0.at == fault.endedAt || !fault.isActive && fault.action.degradation != nil)
         && $0.action.verb == fault.action.verb && $0.host == fault.host
     } ?? fault
-  }
-
-  /// The planned action that the run has skipped, because this action had taken its host away.
-  func plannedAction(preventedBy action: Action, at time: Instant) -> TimedAction? {
-    let host = action.removedNode ?? (action.isCrash ? action.host : nil)
-    return configuration.actions.first { planned in
-      host != nil && planned.action.host == host && planned.action != action
-        && (planned.action.stopsHost || planned.action.degradation != nil) && time <= planned.at
-        && planned.at <= now
-        && refusedActions.contains { $0.action == planned.action.text }
-    }
   }
 }

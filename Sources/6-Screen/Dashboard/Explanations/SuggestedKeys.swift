@@ -4,21 +4,13 @@ import ClusterSim
 /// Chooses the keyboard shortcuts to suggest to the user. A shortcut is suggested only when
 /// pressing it would have a visible result.
 enum SuggestedKeys {
-  static func keys(_ scene: Scene, choice: ChoiceBars? = nil) -> [(key: Character, does: String)] {
+  static func keys(_ scene: Scene) -> [(key: Character, does: String)] {
     // Suggest no keys during a lesson, because a lesson gives its own instructions.
     guard scene.lesson == nil else { return [] }
     var keys: [(key: Character, does: String)] = []
-    if let choice, let key = choice.key, !choice.isAlternativeSame {
-      let target =
-        switch choice.alternative?.tradeoff {
-        case choice.now.tradeoff: choice.alternativeLabel
-        case .cp?: "CP"
-        case .ap?: "AP"
-        case .neither?, nil: choice.alternativeLabel
-        }
-      keys.append((key, "switch to " + target))
+    if scene.explanation.comparison != nil, scene.counterfactuals.latestFaultBaseline != nil {
+      keys.append(("V", "watch runs side by side"))
     }
-    if choice?.hasFork == true { keys.append(("V", "watch runs side by side")) }
     if scene.diagnosis.affectsClients {
       let outcomes = scene.diagnosis.outcomes
       let request = outcomes.stalled > outcomes.failed ? "a waiting request" : "a failed request"

@@ -4,10 +4,11 @@ import Formatting
 extension ActionRows.Row {
   /// Draws one entry of the action list on a single line. If the details don't all fit, the
   /// rightmost ones are dropped.
-  func draw(_ canvas: inout Canvas, _ y: Int) {
+  func draw(_ canvas: inout Canvas, _ y: Int, showsTime: Bool) {
     canvas.clickable(y: y, .time(at))
     let details = costs + [effect, remark].compactMap { $0 }
-    let start = .soft(NumberFormat.clock(wholeSeconds: at) + "  ") + mark + " "
+    let time = showsTime ? NumberFormat.clock(wholeSeconds: at) + "  " : ""
+    let start = .soft(time) + mark + " "
     // The label gives way to the first detail, and to a second share if that then fits.
     let room = canvas.width - start.columns - 4
     let showsEnd = remark != nil && max(label.columns, 24) + details.joined("   ").columns <= room
@@ -21,7 +22,7 @@ extension ActionRows.Row {
     // Start the details in the same column in every row, if there is room.
     let wanted = max(needed, Array(costs.prefix(3)).joined("   ").columns)
     let aligned = min(
-      canvas.width >= 100 ? 34 : 21,
+      (canvas.width >= 100 ? 27 : 15) + time.columns,
       canvas.width - 2 - (end + 4 + wanted <= canvas.width ? wanted : needed))
     var x = max(end + 2, aligned)
     for (index, detail) in details.enumerated() {

@@ -77,19 +77,6 @@ enum ClientsPanel: Panel {
     stale >= Diagnosis.staleThreshold ? Style(.stale, .bold) : nil
   }
 
-  /// When the requests behind the numbers began. A harm can have changed since, within a second.
-  static func period(_ scene: Scene) -> String? {
-    if let change = scene.unmeasuredChange {
-      return "before " + NumberFormat.clock(wholeSeconds: change)
-    }
-    // A lesson's figures are those of the step's own period.
-    let diagnosis = scene.diagnosis
-    let isHarmed =
-      diagnosis.affectsClients || diagnosis.isWorsening || diagnosis.outcomes.failed > 0
-      || diagnosis.isSlow && !scene.simulation.faults.isEmpty
-    return isHarmed && scene.lesson == nil ? "sent " + diagnosis.period : nil
-  }
-
   /// The columns that `drawNumbers` needs.
   static let numbersWidth = 30
 
@@ -117,8 +104,13 @@ enum ClientsPanel: Panel {
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
     // A zero would contradict the lost items or transfers that panel 6 reports.
     if lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty {
-      put(
-        count + simulation.lossBound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
+      let style = lost > 0 ? Style(.failed, .bold) : nil
+      let word = "lost so far"
+      if simulation.mayHaveLostMoreWrites, lost < 100 {
+        put(count, word, style, end: numbersWidth - 1 - word.columns, y: 1)
+      } else {
+        put(count + (simulation.mayHaveLostMoreWrites ? "+" : ""), "lost", style, end: 24, y: 1)
+      }
     }
     for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
       let quoted = scene.lesson?.quotedValue(of: name, in: simulation)
@@ -128,8 +120,9 @@ enum ClientsPanel: Panel {
       let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
       put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }
-    if let remark = period(scene), canvas.height >= 4 || diagnosis.stalledCount == 0 {
+    if let change = scene.unmeasuredChange, canvas.height >= 4 || diagnosis.stalledCount == 0 {
       // Without a fourth row, the remark takes the place of the waiting requests.
+      let remark = "before " + NumberFormat.clock(wholeSeconds: change)
       canvas.textRight(numbersWidth, canvas.height < 4 ? 2 : 3, remark, .soft)
     }
     guard diagnosis.stalledCount > 0 else { return }
@@ -241,15 +234,5 @@ enum ClientsPanel: Panel {
       canvas.text(x, y, words, .soft)
     }
     if end > 12, canvas.width >= 60 { canvas.text(0, y, from, .soft) }
-  }
-}
-
-extension Diagnosis {
-  /// When the diagnosed requests began, such as `00:13-00:15` or `00:35.1-36.0`.
-  var period: String {
-    if [start, end].allSatisfy({ $0 == .second($0.second) }) {
-      return [start, end].map { NumberFormat.clock(wholeSeconds: $0) }.joined(separator: "-")
-    }
-    return "\(NumberFormat.clock(start))-\(NumberFormat.clock(end).split(separator: ":").last!)"
   }
 }

@@ -13,7 +13,8 @@ enum RecoveryView {
     _ scene: Scene, _ rows: [ActionRows.Row], above limit: Int, _ canvas: inout Canvas
   ) -> [ActionRows.Row] {
     guard let heal = rows.first else { return [] }
-    heal.draw(&canvas, 1)
+    let showsTime = canvas.width >= 100
+    heal.draw(&canvas, 1, showsTime: showsTime)
     // Reserve the panel's last row for key hints. Also leave a row below the chart to show how the
     // fault affected clients.
     let last = canvas.height - 1
@@ -28,11 +29,8 @@ enum RecoveryView {
     canvas.phrase(x + width + 2, 1 + height, words, end: canvas.width)
     let hasKeys = scene.lesson == nil && last >= 5
     let room = max(0, min(limit, hasKeys ? last : last + 1) - 2 - height)
-    // What happened together with the heal may be what has helped.
-    let ranks = rows.map { ($0.at == heal.at ? 1 : 0, $0.addedHarm) }
-    let kept = rows.indices.dropFirst().sorted { ranks[$0] > ranks[$1] }
-      .prefix(room).sorted().map { rows[$0] }
-    for (y, row) in zip((2 + height)..., kept) { row.draw(&canvas, y) }
+    let kept = rows.dropFirst().prefix(room)
+    for (y, row) in zip((2 + height)..., kept) { row.draw(&canvas, y, showsTime: showsTime) }
     if hasKeys { drawKeys(scene, &canvas, last) }
     return [heal] + kept
   }

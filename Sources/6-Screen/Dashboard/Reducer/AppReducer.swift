@@ -64,7 +64,7 @@ public struct AppReducer {
     knownScene
       ?? Scene(
         simulation, state, status: context.status, lesson: context.lesson,
-        counterfactuals: context.counterfactuals)
+        counterfactuals: context.counterfactuals, whatIfs: context.whatIfs)
   }
 
   var layout: Layout { Layout(context.size, state, simulation, context.lesson) }

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Lessons
+import Studies
 
 /// The reducer's inputs other than the app state and the simulation.
 public struct ReducerContext {
@@ -11,6 +12,7 @@ public struct ReducerContext {
   public var regions: [Region] = []
   /// The forks that tell the latest action's harm from older harm.
   public var counterfactuals = Counterfactuals()
+  public var whatIfs: WhatIfs?
   public var status = SessionStatus()
   private let list: () -> [LessonEntry]
   /// All lessons, in order.

@@ -1,4 +1,5 @@
 import ClusterSim
+import Studies
 
 // There is one selected host. Pointers, hints and keys all get it from `target(in:)`.
 extension AppState {

@@ -220,6 +220,7 @@ package final class DashboardSession: Session {
     context.regions = regions
     context.status = status
     context.counterfactuals = timeline.counterfactuals
+    context.whatIfs = timeline.whatIfStudy.whatIfs
     return AppReducer.reduce(&workspace.state, key, workspace.timeline.simulation, context)
   }
 
@@ -270,7 +271,7 @@ package final class DashboardSession: Session {
     do {
       let scene = Scene(
         timeline.simulation, state, status: status, lesson: activeLesson?.runner,
-        counterfactuals: timeline.counterfactuals, blame: timeline.blameStudy.blame,
+        counterfactuals: timeline.counterfactuals, whatIfs: timeline.whatIfStudy.whatIfs,
         objectives: timeline.objectives, cache: workspace.drawCache)
       Screen.draw(scene, lessons: menu.entries(progress), &canvas)
     }

@@ -147,11 +147,12 @@ package struct HeadlessDashboard {
   package var truncatedTexts: [String] { regions.truncatedTexts }
 
   package var simulation: Simulation { shared.timeline.simulation }
-  /// The diagnosis that the screen shows.
-  package var diagnosis: Diagnosis {
-    Diagnosis(simulation, blame: shared.timeline.blameStudy.blame)
+  /// The explanation that the screen words.
+  package var explanation: Explanation {
+    Explanation(simulation, Diagnosis(simulation), whatIfs: shared.timeline.whatIfStudy.whatIfs)
   }
 
+  package var costs: [ActionCost] { shared.timeline.counterfactuals.costs }
   package var state: AppState { shared.state }
   package var lesson: LessonRunner? { shared.activeLesson?.runner }
   package var now: Instant { shared.timeline.simulation.now }

@@ -7,6 +7,7 @@ import Lessons
 import MessageDiagrams
 import Platform
 import ScenarioFiles
+import Studies
 
 /// A line-based version of the dashboard that answers each typed command in sentences. It is meant
 /// for pipes and for screen readers. (A screen reader would reread the full-screen dashboard from
@@ -150,12 +151,21 @@ package final class PlainSession: Session {
 
 // These methods run the simulation and print what happens.
 extension PlainSession {
-  private func statusLines() -> [String] { PlainText.status(scene()) }
+  private func statusLines() -> [String] {
+    // Nothing measures in the background here.
+    if activeLesson == nil, !Diagnosis(timeline.simulation).harms.isEmpty {
+      while StopSignal.pending == nil,
+        timeline.advanceCounterfactuals() || timeline.advanceWhatIfs(isWatched: true)
+      {}
+    }
+    return PlainText.status(scene())
+  }
 
   private func scene() -> Scene {
     Scene(
       timeline.simulation, state, status: status, lesson: activeLesson?.runner,
-      blame: timeline.blameStudy.blame, objectives: timeline.objectives, cache: workspace.drawCache)
+      whatIfs: timeline.whatIfStudy.whatIfs, objectives: timeline.objectives,
+      cache: workspace.drawCache)
   }
 
   private func messages(_ words: String) -> [String] {

@@ -21,8 +21,8 @@ struct EngineJob: BackgroundJob {
   }
 }
 
-/// Keeps the measurements behind the panels up to date: what each action cost, which faults are to
-/// blame, the open dial and the spread of gossip. They live in the workspace, so they survive a
+/// Keeps the measurements behind the panels up to date: what each action cost, the what-if
+/// runs, the open dial and the spread of gossip. They live in the workspace, so they survive a
 /// visit to another cluster.
 struct RunAnalysisJob: BackgroundJob {
   static func owner(in state: AppState) -> PageID? { .dashboard }
@@ -30,17 +30,21 @@ struct RunAnalysisJob: BackgroundJob {
   init(_ session: Session) {}
 
   func advance(_ session: Session) -> JobProgress {
-    Self.advance(&session.workspace.timeline, session.workspace.drawCache, session.workspace.state)
+    let hasWhatIfs = session.activeLesson?.runner.stage ?? .done == .done
+    return Self.advance(
+      &session.workspace.timeline, session.workspace.drawCache, session.workspace.state,
+      hasWhatIfs: hasWhatIfs)
       ? .worked : .idle
   }
 
   private static func advance(
-    _ timeline: inout Timeline, _ cache: DrawCache, _ state: AppState
+    _ timeline: inout Timeline, _ cache: DrawCache, _ state: AppState, hasWhatIfs: Bool
   ) -> Bool {
     // An open dial comes first, because its zoom hides the panels that show the rest.
     if cache.advanceDial(timeline.simulation, state, product: timeline.product) { return true }
     let hasWorked =
-      timeline.advanceCounterfactuals() || timeline.advanceBlameStudy()
+      timeline.advanceCounterfactuals()
+      || hasWhatIfs && timeline.advanceWhatIfs(isWatched: state.top?.kind == .why)
       || cache.gossipSpread.advance(timeline.simulation) { timeline.fork(before: $0) }
     if hasWorked { cache.forksAdvanced() }
     return hasWorked

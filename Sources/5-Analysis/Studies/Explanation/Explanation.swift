@@ -1,0 +1,67 @@
+import ClusterSim
+
+/// What clients get now, and why. The headline, panel 6, `w` and `--plain` only put it into words.
+///
+/// It makes two kinds of statement. A `Mechanism` says what happens to requests, and names no fault.
+/// A what-if run says what clients would get without an action. Neither is a verdict.
+public struct Explanation {
+  /// The requests that one cause has harmed in the period.
+  public struct Reason {
+    public let finding: Diagnosis.Finding
+    /// Their share of all requests, or of the reads if they were stale.
+    public let share: Double
+    public let mechanism: Mechanism
+  }
+
+  /// The period, and the outcomes of its requests.
+  public let diagnosis: Diagnosis
+  /// Whether the cluster is as it was in the period. If not, its state explains nothing, and every
+  /// mechanism is the general one of its cause.
+  public let isCurrent: Bool
+  /// Every cause of the period's failures, waits and stale reads.
+  public let reasons: [Reason]
+  /// The latest what-if runs, unless the cluster has changed since. They may be of an earlier period.
+  public let whatIfs: WhatIfs?
+  private let simulation: Simulation
+
+  public init(_ simulation: Simulation, _ diagnosis: Diagnosis, whatIfs: WhatIfs? = nil) {
+    self.simulation = simulation
+    self.diagnosis = diagnosis
+    let change = simulation.lastChange
+    let isCurrent = change.map { $0 < diagnosis.end } ?? true
+    self.isCurrent = isCurrent
+    self.whatIfs = whatIfs.flatMap { $0.lastChange == change ? $0 : nil }
+    reasons = (diagnosis.failuresAndDelays + diagnosis.staleReads).map { finding in
+      Reason(
+        finding: finding, share: diagnosis.share(of: finding) ?? 0,
+        mechanism: isCurrent
+          ? MechanismReader(finding, diagnosis, simulation).mechanism : .general(finding.kind))
+    }
+  }
+
+  /// The largest cause of each harm in the headline, from the largest harm to the smallest. Reads and
+  /// writes are two harms if they fare differently.
+  public var mainReasons: [Reason] {
+    diagnosis.reportedHarms.sorted { $0.share > $1.share }.compactMap { harm in
+      reasons.filter { $0.finding.kind.isStale == (harm.kind == .stale) }
+        .max { $0.finding.count(of: harm.requests) < $1.finding.count(of: harm.requests) }
+    }.uniqued(by: \.mechanism)
+  }
+
+  /// The runs to compare while clients are harmed. Until a what-if run is measured, there is only the
+  /// real one.
+  public var comparison: WhatIfs? {
+    guard isCurrent, !diagnosis.harms.isEmpty else { return nil }
+    return whatIfs.flatMap { $0.harms.isEmpty ? nil : $0 } ?? WhatIfs(simulation, diagnosis)
+  }
+}
+
+extension Simulation {
+  /// When the latest action happened, or a fault ended by itself. Requests by hand change nothing, and
+  /// caches refill gradually.
+  var lastChange: Instant? {
+    let action = pastActions.last { !$0.action.isOperation }?.at
+    let ends = faults.filter { !$0.action.isColdCache }.compactMap(\.endedAt)
+    return (ends + [action].compactMap { $0 }).max()
+  }
+}

@@ -1,0 +1,117 @@
+import ClusterSim
+
+/// What the requests of one period got in the real run, and in runs that differ from it by some actions.
+public struct WhatIfs {
+  /// Actions that a run omits together, because one would stand in for the other.
+  public struct Subject: Hashable, Sendable {
+    public let actions: [Action]
+    /// The time of the first.
+    public let at: Instant
+  }
+
+  public enum Variant: Hashable, Sendable {
+    case real
+    /// The run has had `Settings.oppositeCAPSettings` since the latest action.
+    case oppositeTradeoff
+    case without(Subject)
+    /// The run lacks the other two of three subjects.
+    case only(Subject)
+    case noFault
+  }
+
+  public struct Run {
+    public let variant: Variant
+    public let outcomes: Outcomes
+    /// How many more acknowledged writes it has destroyed than the real run. Only the opposite trade-off
+    /// keeps pace with the real run, so this is 0 for the others.
+    public internal(set) var extraLosses = 0
+    /// The CP or AP that its requests suggest. `WhatIfs.tradeoff(of:)` says whether that holds.
+    var apparentTradeoff: Diagnosis.Tradeoff?
+    /// The cause of its stale reads outside the database, if it has any.
+    public internal(set) var staleSource: Cause.Kind?
+    /// Each cause's share of the requests of `WhatIfs.record`, or of their reads if it is of stale ones.
+    public internal(set) var pastShares: [Diagnosis.Finding.Key: Double] = [:]
+  }
+
+  /// The time slices in which the requests began.
+  public let period: Range<Int>
+  /// The longer period of `Run.pastShares`, which ends with `period`.
+  public let record: Range<Int>
+  /// The harms that the headline had for `period`.
+  public let harms: [Harm]
+  /// Whether two runs can differ widely by chance.
+  public let isNoisy: Bool
+  /// The real run, the opposite trade-off, the runs without a subject in the order of their actions,
+  /// those with only one, and the run without any fault.
+  public internal(set) var runs: [Run]
+  let lastChange: Instant?
+  let doubts: TradeoffDoubts
+
+  public var real: Run { runs[0] }
+  public var oppositeTradeoff: Run? { runs.first { $0.variant == .oppositeTradeoff } }
+
+  /// Has only the real run.
+  init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
+    period = diagnosis.window
+    record = max(0, simulation.metrics.outcomes.expiring)..<diagnosis.window.upperBound
+    harms = diagnosis.harms.isEmpty ? [] : diagnosis.reportedHarms
+    isNoisy = simulation.isNoisy(in: diagnosis.window)
+    runs = [Run(.real, diagnosis)]
+    lastChange = simulation.lastChange
+    doubts = TradeoffDoubts(simulation, diagnosis)
+  }
+
+  /// The runs that deserve a place beside the real one, of which the first deserves it most.
+  public var quoted: [Run] {
+    harms.max { $0.share < $1.share }.map { Self.quoted(runs, for: $0) } ?? []
+  }
+
+  /// A run helps if it halves the harm, and by more than chance. These are quoted, the best first, and
+  /// so is the run without any fault if it keeps most of the harm. If none helps, the best one and that
+  /// run are.
+  static func quoted(_ runs: [Run], for harm: Harm) -> [Run] {
+    let count = (harm.kind == .stale ? Harm.Kind.stale : .failedOrWaited).count
+    func share(_ run: Run) -> Double { run.outcomes.of(harm.requests).share(count) }
+    func helps(_ run: Run) -> Bool {
+      2 * share(run) <= share(runs[0])
+        && run.outcomes.of(harm.requests).differs(
+          from: runs[0].outcomes.of(harm.requests), in: count)
+    }
+    let omissions = runs.filter { if case .without = $0.variant { true } else { false } }
+      .sorted { share($0) < share($1) }
+    let faultless = runs.filter { $0.variant == .noFault }
+    let helpful = omissions.filter(helps)
+    return helpful.isEmpty
+      ? omissions.prefix(1) + faultless : helpful + faultless.filter { !helps($0) }
+  }
+}
+
+extension WhatIfs.Run {
+  init(_ variant: WhatIfs.Variant, _ diagnosis: Diagnosis) {
+    self.init(variant: variant, outcomes: diagnosis.outcomes)
+    apparentTradeoff = diagnosis.tradeoff
+    staleSource = diagnosis.staleReads.first { !$0.kind.isStaleInDatabase }?.kind
+  }
+
+  /// Whether clients fare otherwise than in another run, and not by chance.
+  public func differs(from other: Self) -> Bool {
+    extraLosses != other.extraLosses
+      || [Harm.Kind.failedOrWaited, .stale].contains {
+        outcomes.differs(from: other.outcomes, in: $0.count)
+      }
+  }
+}
+
+extension Simulation {
+  /// Whether two runs can differ widely by chance in these slices. The stalls of packet loss and the
+  /// queues of an overload come and go for seconds at a time.
+  public func isNoisy(in slices: Range<Int>) -> Bool {
+    let (start, end) = (
+      Diagnosis.start(of: slices.lowerBound), Diagnosis.start(of: slices.upperBound)
+    )
+    let isLossy = faults.contains {
+      $0.action.degradation == .lossy && $0.at < end && $0.endedAt ?? end > start
+    }
+    return isLossy || metrics.outcomes.causes(in: slices).contains { $0.cause.kind == .overloaded }
+  }
+}

@@ -1,0 +1,115 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+/// The table in `WhyDialog` of the causes of a longer period's failures, waits and stale reads. Its counts
+/// add up to that period's totals, and its shares to the headline's.
+struct CauseTable {
+  let diagnosis: Diagnosis
+  /// The present causes come first, whatever each has cost.
+  let rows: [Diagnosis.Finding]
+  /// The causes that share the row "Other causes".
+  private let rest: [Diagnosis.Finding]
+  private let present: Diagnosis
+  private let scene: Scene
+  private var simulation: Simulation { scene.simulation }
+
+  private static let maxRows = 5
+  /// The causes that would give away the fault that a lesson asks for. They then share one row.
+  private static let revealingKinds: [Cause.Kind] = [
+    .unresponsive, .unreachable, .packetLoss, .slow, .timeout,
+  ]
+
+  init(_ slices: Range<Int>, _ scene: Scene) {
+    self.scene = scene
+    let hidden = scene.hidesCause ? Self.revealingKinds : []
+    diagnosis = Diagnosis(scene.simulation, slices: slices).merging(hidden)
+    let present = scene.diagnosis
+    self.present = present
+    let ranked = (diagnosis.failuresAndDelays + diagnosis.staleReads)
+      .map { (finding: $0, now: present.count(of: $0)) }
+      .sorted { ($0.now, $0.finding.count) > ($1.now, $1.finding.count) }.map(\.finding)
+    rows = Array(ranked.prefix(Self.maxRows))
+    rest = Array(ranked.dropFirst(Self.maxRows))
+  }
+
+  func isPast(_ finding: Diagnosis.Finding) -> Bool { present.count(of: finding) == 0 }
+
+  /// How many data centers have a column. That of a single one would repeat the totals.
+  private var locations: Range<Int> {
+    0..<(simulation.locationNames.count == 1 ? 0 : min(3, simulation.locationNames.count))
+  }
+
+  private func line(_ count: Phrase, _ title: Phrase, _ counts: [Phrase], _ share: Phrase) -> Phrase
+  {
+    func gap(_ cell: Phrase, _ width: Int) -> Phrase {
+      Phrase(String(repeating: " ", count: max(1, width - cell.columns)))
+    }
+    return gap(count, 8) + count + "  " + title + gap(title, 26)
+      + counts.map { gap($0, 8) + $0 }.joined("") + gap(share, 7) + share
+  }
+
+  var heading: Phrase {
+    let names = locations.map {
+      Phrase(String(simulation.shortLocationNames[$0].prefix(7)), Style(.location($0), .bold))
+    }
+    return line(.soft("harmed"), .soft("cause"), names, .soft(scene.isMeasuring ? "then" : "now"))
+  }
+
+  func line(of finding: Diagnosis.Finding) -> Phrase {
+    let role: Role = finding.kind.isStale ? .stale : finding.isMostly(.stalled) ? .text : .failed
+    let last = diagnosis.lastOccurrence(of: finding).map { NumberFormat.clock(wholeSeconds: $0) }
+    let note =
+      isPast(finding) ? last.map { "  last " + $0 } : finding.kind.isStale ? " of reads" : nil
+    return line(
+      .bold(NumberFormat.count(finding.count), role), .strong(title(of: finding)),
+      counts([finding]),
+      Phrase(NumberFormat.percent(present.share(of: finding)))) + .soft(note ?? "")
+  }
+
+  /// The row "Other causes", if there are any.
+  var others: [Phrase] {
+    guard !rest.isEmpty else { return [] }
+    let count = NumberFormat.count(rest.reduce(0) { $0 + $1.count })
+    let share = rest.filter { !$0.kind.isStale }.compactMap(present.share).reduce(0, +)
+    return [
+      line(.soft(count), .soft("Other causes"), counts(rest), .soft(NumberFormat.percent(share)))
+    ]
+  }
+
+  private func counts(_ findings: [Diagnosis.Finding]) -> [Phrase] {
+    locations.map { location in
+      Phrase(NumberFormat.count(findings.reduce(0) { $0 + diagnosis.count(of: $1, in: location) }))
+    }
+  }
+
+  private func title(of finding: Diagnosis.Finding) -> String {
+    if let symptom = symptom(finding) { return symptom.title }
+    // A title depends on what most requests have in common, and must be that of the row "Why".
+    let title = (reason(for: finding)?.finding ?? finding).title(simulation)
+    return finding.kind.isStale ? "Stale: " + title : title
+  }
+
+  /// The mechanism of a present cause, or else what its kind means.
+  func meaning(of finding: Diagnosis.Finding) -> String {
+    if let symptom = symptom(finding) { return symptom.meaning }
+    let mechanism = reason(for: finding).map { MechanismText(scene).clauses($0.mechanism)[0] }
+    return (scene.hidesCause ? nil : mechanism) ?? finding.summary(scene.settings)
+  }
+
+  private func reason(for finding: Diagnosis.Finding) -> Explanation.Reason? {
+    scene.explanation.reasons.first { $0.finding.key == finding.key }
+  }
+
+  /// Describes only the symptom of a cause that would give away the fault that a lesson asks for.
+  private func symptom(_ finding: Diagnosis.Finding) -> (title: String, meaning: String)? {
+    guard scene.hidesCause else { return nil }
+    if finding.kind == .clockSkew { return ("Stale reads", "the database returned a stale value") }
+    guard Self.revealingKinds.contains(finding.kind) else { return nil }
+    let task = "; the exercise leaves it to you to find out why"
+    return diagnosis.outcomes.failed == 0 || finding.isMostly(.stalled)
+      ? ("No response", "the requests waited over \(Outcomes.stallAfter)" + task)
+      : ("Timeouts", "the requests timed out" + task)
+  }
+}

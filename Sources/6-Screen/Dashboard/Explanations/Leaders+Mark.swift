@@ -1,0 +1,24 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+extension Leaders {
+  /// The node's leadership label: `★ leader`, `☆ leader?` or, with several groups, `★ 3 shards`, and
+  /// `★ 2, ☆ 1` if it also claims one. Nil if the node leads no group.
+  func mark(_ node: NodeID) -> Phrase? {
+    guard let lead = leads[node] else { return nil }
+    let isSingleGroup = groups == 1
+    // A group whose shards have all moved away leads no key.
+    guard isSingleGroup || lead.shards + lead.claims > 0 else { return nil }
+    if lead.groups > 0 {
+      let text = isSingleGroup ? "★ \(word)" : "★ \(counted(lead.shards, "shard"))"
+      let both = "★ \(lead.shards), ☆ \(lead.claims)"
+      return Phrase(
+        lead.claims > 0 && !isSingleGroup ? both : text, Style(.strong, .bold, on: .chip))
+    }
+    return .strong(
+      isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ deposed"
+    )
+  }
+}

@@ -1,0 +1,198 @@
+import ClusterSim
+import Formatting
+import Products
+import Studies
+
+/// Puts a `Mechanism` into words. It reads settings only to quote them.
+struct MechanismText {
+  let settings: Settings
+  let locationNames: [String]
+  let name: (NodeID) -> String
+
+  private var leader: String { settings.leaderWord }
+
+  /// The clauses that can follow the cause's title, from long to short.
+  func clauses(_ mechanism: Mechanism) -> [String] {
+    switch mechanism {
+    case .tooFewReplicas(let requests, let reached?, let needed, _):
+      let subject = requests?.plural ?? "requests"
+      return [
+        "\(subject) reach \(reached) of the \(counted(needed, "replica")) that they need",
+        "\(subject) reach \(reached) of \(needed) needed replicas",
+      ]
+    case .tooFewReplicas(let requests, nil, let needed, let replicas):
+      let noun = requests.map { $0 == .read ? "read" : "write" } ?? "request"
+      let need = "a \(noun) needs \(needed) of \(counted(replicas, "replica"))"
+      return [need + ", and reaches fewer", need]
+    case .impossibleQuorum(let needed, let replicas):
+      return ["a quorum needs \(counted(needed, "replica")), and a key has only \(replicas)"]
+    case .tooFewVotes(let votes): return needs("a " + leader, votes)
+    case .noReplica(let isLocal, let locations):
+      let replica = isLocal ? "local replica" : "replica"
+      return [
+        "\(clients(in: locations)) reach no working \(replica) of the key",
+        "requests reach no working \(replica)",
+      ]
+    case .movingKeys(let hosts):
+      return ["writes to moving keys also need \(names(hosts))", "moving keys need more replicas"]
+    case .waitsForReplicas(let hosts): return ["writes wait for a response from \(names(hosts))"]
+    case .noLeader(let succession): return clauses(succession)
+    case .leaderOutOfReach(let hosts, let locations):
+      // Each side of a partition misses the other side's leaders, so a list would have them all.
+      let object = hosts.count == 1 ? "the \(leader) \(names(hosts))" : "the \(leader) of some keys"
+      return [
+        "\(clients(in: locations)) can't reach \(object)", "some clients can't reach \(object)",
+      ]
+    case .tookOver(let host, let time):
+      return ["\(name(host)) took over only at \(NumberFormat.clock(time))"]
+    case .replaysLog(let hosts):
+      return [
+        "\(names(hosts)) took over, and had to replay the log first", "it first replays the log",
+      ]
+    case .lostCoverage: return ["all shards stop while one has no \(leader)"]
+    case .silent(let hosts, let sendsHeartbeats):
+      let (subject, s) = (names(hosts), hosts.count == 1 ? "s" : "")
+      let pronoun = hosts.count == 1 ? "it" : "they"
+      let heartbeats = "\(subject) send\(s) heartbeats but no responses"
+      return sendsHeartbeats
+        ? [
+          "\(heartbeats), so \(pronoun) keep\(s) getting requests",
+          "\(subject) send\(s) heartbeats, so \(pronoun) keep\(s) getting requests", heartbeats,
+        ] : ["\(subject) accept\(s) requests but never respond\(s)"]
+    case .stopped(let hosts):
+      let sent = "requests still went to \(names(hosts))"
+      return [sent + ", which can't respond", sent]
+    case .markedDown(let hosts):
+      return ["the failure detector had marked \(names(hosts)) as down", "a node was marked down"]
+    case .noServer(let kind, let locations):
+      return kind == .web
+        ? ["no web server\(place(locations)) passes its health checks", "health checks fail"]
+        : [
+          "\(clients(in: locations)) have no server left to send to", "clients have no server left",
+        ]
+    case .retransmissions: return ["requests wait for TCP to resend lost messages"]
+    case .slowResponses(let hosts): return ["requests wait too long for \(names(hosts))"]
+    case .distantMajority:
+      return ["a majority is too far away to keep a \(leader)", "a majority is too far away"]
+    case .openBreaker: return ["after many errors, calls to a service are paused"]
+    case .fullQueues(let kind):
+      let owners: [HostKind?: String] = [
+        .web: "web tier's ", .cache: "cache's ", .storage: "database's ",
+      ]
+      return ["stuck requests fill the \(owners[kind] ?? "")queues"]
+    case .hotKey(let key, let hosts):
+      return [
+        "the requests for \(key) overload \(names(hosts))", "\(key) overloads \(names(hosts))",
+      ]
+    case .retries(let rate): return ["retries after errors add \(NumberFormat.count(rate)) req/s"]
+    case .heldBackWork: return ["held-back work arrived all at once at the heal"]
+    case .waitingWorkers(let hosts):
+      return [
+        "the workers of \(names(hosts)) all wait for other tiers", "workers wait for other tiers",
+      ]
+    case .overloaded(let hosts): return ["\(names(hosts)) can't keep up"]
+    case .staleCache(let reason): return clauses(reason)
+    case .edgeCopies:
+      let ttl = SettingCatalog.find("path.cdn.ttl")!.text(in: settings)
+      return ["edge servers keep a value for \(ttl), even if it is overwritten"]
+    case .disjointQuorums(let r, let w):
+      return ["with R=\(r) W=\(w), a read can miss the latest write"]
+    case .staleReplica(let hazard): return [Self.staleReplica[hazard] ?? hazard.reason]
+    case .deposedLeader:
+      return [
+        "a deposed \(leader) answered reads, without the new one's writes",
+        "a deposed \(leader) answered reads",
+      ]
+    case .catchingUp: return ["replicas still lack the writes that they missed"]
+    case .missingWrite: return ["the serving replicas lack an acknowledged write"]
+    case .general(.noLeader): return ["requests reached no working \(leader)"]
+    case .general(let kind): return [kind.summary] + (Self.briefSummaries[kind].map { [$0] } ?? [])
+    }
+  }
+
+  private func clauses(_ succession: Succession) -> [String] {
+    switch succession {
+    case .unstable: return ["elections keep replacing the \(leader)"]
+    case .electing: return ["no new leader has been elected"]
+    case .fenced(let primary): return ["\(name(primary)) hears from no majority, and is fenced"]
+    case .starting(let primary, let silent):
+      let promoted = "the promoted \(name(primary))"
+      return
+        (silent.isEmpty ? [] : ["\(promoted) is not ready, with no response from \(names(silent))"])
+        + [promoted + " is not ready"]
+    case .unreplicated: return ["there is no replica to take over"]
+    case .tooFewVotes(let votes): return needs("a failover", votes)
+    case .blocked(let obstacle):
+      return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? [])
+        + [obstacle.text, "no replica can take over"]
+    case .awaitingOperator: return ["failover is manual"]
+    case .awaitingPromotion:
+      let wait = "no replica has been promoted yet"
+      return (ClusterTimer(settings).map { ["\(wait); \($0.name) is \($0.value)"] } ?? []) + [wait]
+    }
+  }
+
+  private func clauses(_ reason: Mechanism.StaleCache) -> [String] {
+    let expiry = "until the \(settings.cache.ttl) TTL expires"
+    switch reason {
+    case .unflushedWrites: return ["a write-back cache buffers writes until it flushes them"]
+    case .blockedInvalidations:
+      let blocked = "invalidations can't cross the partition"
+      return ["\(blocked), so stale values remain \(expiry)", blocked]
+    case .noInvalidation:
+      return ["nothing invalidates a cached value \(expiry)", "nothing invalidates cached values"]
+    case .localInvalidation: return ["a write invalidates only its own data center's cache"]
+    case .race:
+      return [
+        "a value stays until its invalidation arrives, and a read can put it back",
+        "reads race with invalidations",
+      ]
+    }
+  }
+
+  /// For the summaries that have no room beside their title on a narrow screen.
+  private static let briefSummaries: [Cause.Kind: String] = [
+    .unreachable: "requests were sent across the partition",
+    .distance: "round trips between data centers take too long",
+    .serviceError: "a call to a service failed or timed out", .timeout: "no response came in time",
+    .queue: "acknowledged writes still wait in the queue",
+    .replica: "the replicas that responded lacked a write",
+    .clockSkew: "last-write-wins kept an earlier write",
+  ]
+
+  private static let staleReplica: [Hazard: String] = [
+    .disjointQuorums: "reads and writes can use different replicas",
+    .partialQuorum: "a request settles for the replicas that it reaches",
+    .sloppyQuorum: "sloppy read and write quorums might not overlap",
+    .multiPrimary: "each primary acknowledges a write before the others have it",
+    .replicaReads: "replicas serve reads before they have applied a write",
+    .highWatermark: "a write is readable only once the in-sync replicas have it",
+  ]
+
+  private func needs(_ subject: String, _ votes: Mechanism.Votes) -> [String] {
+    let counts = "\(subject) needs \(votes.needed) of \(counted(votes.count, "vote"))"
+    guard (1...FaultText.maxNames).contains(votes.voters.count) else {
+      return [counts + ", and gets fewer", counts]
+    }
+    let part = votes.needed < votes.count ? "\(votes.needed) of " : ""
+    return ["\(subject) needs \(part)the votes of \(names(votes.voters))", counts]
+  }
+
+  private func names(_ hosts: [NodeID]) -> String { FaultText.list(hosts.map(name), of: "server") }
+
+  private func clients(in locations: [Int]) -> String { "clients" + place(locations) }
+
+  /// Such as ` in east`. Empty for all or none of the locations.
+  private func place(_ locations: [Int]) -> String {
+    guard !locations.isEmpty, locations.count < locationNames.count else { return "" }
+    return " in " + FaultText.list(locations.map { locationNames[$0] }, of: "data center")
+  }
+}
+
+extension MechanismText {
+  init(_ scene: Scene) {
+    self.init(
+      settings: scene.settings, locationNames: scene.simulation.shortLocationNames, name: scene.name
+    )
+  }
+}

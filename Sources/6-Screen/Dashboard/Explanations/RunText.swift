@@ -1,0 +1,145 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+/// Words the runs of `WhatIfs`: their names, their harms, and their labels CP and AP.
+struct RunText {
+  let whatIfs: WhatIfs
+  private let scene: Scene
+
+  init(_ whatIfs: WhatIfs, _ scene: Scene) {
+    self.whatIfs = whatIfs
+    self.scene = scene
+  }
+
+  /// Whether the runs are of other requests than the headline's.
+  var isDated: Bool { !whatIfs.period.overlaps(scene.diagnosis.window) }
+
+  func name(of run: WhatIfs.Run) -> Phrase {
+    switch run.variant {
+    case .real: isDated ? "the real run" : "now"
+    case .oppositeTradeoff: .key("a") + Phrase(" with " + Self.oppositeSettings(scene.settings))
+    case .without(let subject): Phrase("without " + name(of: subject))
+    case .only(let subject): Phrase("only " + name(of: subject))
+    case .noFault: "without any fault"
+    }
+  }
+
+  /// What `a` would set, such as `R=1 W=1`.
+  static func oppositeSettings(_ settings: Settings) -> String {
+    var changed = settings
+    for case .set(let path, let value) in settings.oppositeCAPSettings {
+      try? changed.set(path, to: value)
+    }
+    return changed.storage.usesNumericQuorum
+      ? "R=\(changed.storage.r) W=\(changed.storage.w)"
+      : "fencing \(changed.replication.fencing ? "on" : "off")"
+  }
+
+  /// Two actions of one kind, such as two partitions, are told apart by their times.
+  private func name(of subject: WhatIfs.Subject) -> String {
+    let first = subject.actions[0]
+    let hasTwin = whatIfs.runs.contains { run in
+      guard case .without(let other) = run.variant else { return false }
+      return other != subject && other.actions[0].verb == first.verb
+        && other.actions[0].host == first.host && other.actions[0].removedNode == first.removedNode
+    }
+    let actions = subject.actions.uniqued
+    let ofEachHost = actions.uniqued(by: \.host)
+    let named = ofEachHost.count > 1 ? [ActionRows.combined(ofEachHost)] : actions
+    let nouns = named.map { $0.noun(scene.simulation) }.uniqued
+    var noun = first.isSetting ? nouns.joined(separator: " ") : nouns.listed
+    if first.isBurst, nouns.count > 1 { noun = counted(nouns.count, "burst") }
+    return noun + (hasTwin ? " (\(NumberFormat.clock(wholeSeconds: subject.at)))" : "")
+  }
+
+  /// The requests whose failures and waits get a figure each: all, or writes and reads as in the headline.
+  var requests: [RequestKind?] {
+    guard let worse = whatIfs.harms.first(where: { $0.kind != .stale })?.requests else {
+      return [nil]
+    }
+    return [worse, worse.other]
+  }
+
+  /// All harms of a run, such as `5% fail, 32% stale` or `writes 74%, reads 24% fail`.
+  func figures(of run: WhatIfs.Run) -> Phrase {
+    let outcomes = run.outcomes
+    let kind = Harm.Kind.describing(outcomes)
+    let unserved = requests.map { Harm(.failedOrWaited, of: $0, in: outcomes) }.filter {
+      $0.count > 0
+    }
+    let shares = unserved.map { harm in
+      guard let requests = harm.requests else { return harm.figure }
+      return unserved.count > 1 ? "\(requests.plural) \(harm.figure)" : harm.countedSubject
+    }
+    let stale = Harm(.stale, of: .read, in: outcomes)
+    let comparesStale = whatIfs.harms.contains { $0.kind == .stale }
+    var parts: [Phrase] = []
+    if !shares.isEmpty {
+      parts.append(Phrase(shares.joined(separator: ", ") + " " + kind.verb, kind.style))
+    }
+    if stale.share >= Diagnosis.freshThreshold || comparesStale && stale.count > 0 {
+      parts.append(Phrase(stale.figure + " stale", Harm.Kind.stale.style))
+    }
+    if run.extraLosses > 0 {
+      parts.append(.bold("loses " + counted(run.extraLosses, "more write"), .failed))
+    }
+    guard parts.isEmpty else { return parts.joined(", ") }
+    return .soft(whatIfs.harms.allSatisfy { $0.kind == .stale } ? "0% stale" : "0% fail")
+  }
+
+  /// Says whether the database gave up consistency or availability. Stale reads from a cache don't count.
+  func label(of run: WhatIfs.Run, isWide: Bool) -> Phrase {
+    switch whatIfs.tradeoff(of: run) {
+    case nil: return ""
+    case .cp?:
+      if let source = run.staleSource?.source {
+        if isWide { return .strong("CP") + .soft(", but the \(source) serves stale reads") }
+        return .soft(run.outcomes.staleShare ?? 0 >= Diagnosis.freshThreshold ? "DB is " : "")
+          + .strong("CP")
+      }
+      let isWaiting = run.outcomes.stalled > run.outcomes.failed
+      let meaning =
+        isWaiting ? ": consistent, but not available" : ": DB prefers errors to stale data"
+      return .strong("CP") + .soft(isWide ? meaning : "")
+    case .ap?: return .strong("AP") + .soft(isWide ? ": DB prefers stale data to errors" : "")
+    case .neither?: return .strong("Neither") + .soft(isWide ? " consistent nor available" : "")
+    }
+  }
+
+  /// When the requests of some slices began, such as `00:13-00:15` or `00:35.1-36.0`.
+  static func period(_ slices: Range<Int>) -> String {
+    let ends = [slices.lowerBound, slices.upperBound].map(Diagnosis.start)
+    if ends.allSatisfy({ $0 == .second($0.second) }) {
+      return ends.map { NumberFormat.clock(wholeSeconds: $0) }.joined(separator: "-")
+    }
+    return
+      "\(NumberFormat.clock(ends[0]))-\(NumberFormat.clock(ends[1]).split(separator: ":").last!)"
+  }
+}
+
+extension Harm.Kind {
+  /// Whether the harmed ones among these requests failed, waited, or both.
+  static func describing(_ outcomes: Outcomes) -> Self {
+    outcomes.waited == 0 ? .failed : outcomes.failed == 0 ? .waited : .failedOrWaited
+  }
+
+  var verb: String {
+    switch self {
+    case .failed: "fail"
+    case .waited: "wait"
+    case .failedOrWaited: "fail or wait"
+    case .stale: "stale"
+    case .slow: "take over \(Outcomes.slowAfter)"
+    }
+  }
+
+  var style: Style {
+    switch self {
+    case .failed, .failedOrWaited: Style(.failed, .bold)
+    case .stale: Style(.stale, .bold)
+    case .waited, .slow: .strong
+    }
+  }
+}

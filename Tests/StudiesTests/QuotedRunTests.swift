@@ -1,0 +1,49 @@
+import Testing
+
+@testable import ClusterSim
+@testable import Studies
+
+/// Which what-if runs stand beside the real one, on tables that are written by hand.
+@Suite struct QuotedRunTests {
+  /// Returns the quoted runs as the names of their omitted kills, or `all` for the run without any fault.
+  ///
+  /// - Parameter failed: How many of the requests fail in the real run, and in the others.
+  private func quoted(real: Int, _ failed: KeyValuePairs<String, Int>, of total: Int = 1000)
+    -> [String]
+  {
+    func run(_ variant: WhatIfs.Variant, _ failed: Int) -> WhatIfs.Run {
+      var outcomes = Outcomes()
+      (outcomes.failed, outcomes.fresh) = (failed, total - failed)
+      return WhatIfs.Run(variant: variant, outcomes: outcomes)
+    }
+    let others = failed.map { name, count in
+      run(
+        name == "all" ? .noFault : .without(.init(actions: [.kill(host: name)], at: .zero)), count)
+    }
+    let runs = [run(.real, real)] + others
+    return WhatIfs.quoted(runs, for: Harm(.failed, of: nil, in: runs[0].outcomes)).map {
+      if case .without(let subject) = $0.variant { subject.actions[0].host! } else { "all" }
+    }
+  }
+
+  @Test func jointFaults_areBothQuoted_theBetterFirst() {
+    #expect(quoted(real: 1000, ["n1": 200, "n2": 990, "n3": 0, "all": 0]) == ["n3", "n1"])
+  }
+
+  @Test func faultsThatEachSuffice_giveTheBestRun_andTheOneWithoutAny() {
+    #expect(quoted(real: 1000, ["n1": 1000, "n2": 900, "all": 0]) == ["n2", "all"])
+  }
+
+  @Test func harmWithoutAnyFault_isQuoted_evenBesideARunThatHelps() {
+    #expect(quoted(real: 500, ["n1": 495, "n2": 510, "all": 490]) == ["n1", "all"])
+    #expect(quoted(real: 500, ["n1": 100, "n2": 510, "all": 490]) == ["n1", "all"])
+  }
+
+  @Test func half_helps_andALittleMoreDoesNot() {
+    #expect(quoted(real: 500, ["n1": 250, "n2": 251, "all": 0]) == ["n1"])
+  }
+
+  @Test func tooFewRequests_showNoRunThatHelps() {
+    #expect(quoted(real: 3, ["n1": 0, "n2": 1, "all": 0], of: 10) == ["n1", "all"])
+  }
+}
