@@ -37,14 +37,15 @@ struct ManualReferenceTests {
   @Test func generatedTables_matchTheCatalogs() throws {
     var generated: Set<String> = []
     for page in Topic.all {
-      let current = try page.markdown.replacing(
+      let file = RecordedFile("Sources/Manual/\(page.name).md")
+      let current = try file.text.replacing(
         /<!-- generated: ([a-z-]+) -->\n(?s:.*?)<!-- end -->/
       ) { match in
         generated.insert(String(match.1))
         let text = try #require(Self.tables[String(match.1)])
         return "<!-- generated: \(match.1) -->\n\(text)\n<!-- end -->"
       }
-      let isCurrent = RecordedFile("Sources/Manual/\(page.name).md").holds(current)
+      let isCurrent = file.holds(current)
       #expect(isCurrent, "Sources/Manual/\(page.name).md is out of date")
     }
     #expect(generated == Set(Self.tables.keys))
