@@ -60,8 +60,11 @@ struct ExplanationCheck {
       let shown = [
         run.outcomes.share(Harm.Kind.failedOrWaited.count), run.outcomes.staleShare ?? 0,
       ]
+      // In a split brain, a read of a write that will be discarded is stale too. Its version doesn't show that.
+      let excess = 100 * shown[1] - stale
       #expect(
-        abs(100 * shown[0] - unserved) < 0.5 && abs(100 * shown[1] - stale) < 0.5,
+        abs(100 * shown[0] - unserved) < 0.5 && excess > -0.5
+          && (excess < 0.5 || run.extraLosses > 0),
         "\(run.variant): \(shown), not \(unserved)% and \(stale)%. \(note)")
     }
   }
@@ -92,7 +95,11 @@ struct ExplanationCheck {
       case .noLeader(.electing), .noLeader(.awaitingOperator), .noLeader(.awaitingPromotion),
         .noLeader(.tooFewVotes), .noLeader(.unreplicated):
         let latest = Dictionary(simulation.leaderships.map { ($0.group, $0) }) { $1 }
-        #expect(latest.isEmpty || latest.values.contains { $0.until != nil }, note)
+        // A frozen leader keeps its role until it is replaced.
+        let working = latest.values.filter {
+          $0.until == nil && simulation.host($0.host).state == .up
+        }
+        #expect(latest.isEmpty || working.count < latest.count, note)
       case .noLeader(.fenced(let host)):
         #expect(simulation.leaderships.contains { $0.host == host && $0.fencedAt != nil }, note)
       case .leaderOutOfReach(let leaders, let locations):
@@ -136,7 +143,9 @@ struct ExplanationCheck {
     guard screen.line(18).contains("─ 6 ") else { return }
     let rows = panel.filter { !$0.isEmpty }
     #expect(Set(rows).count == rows.count, note)
-    guard explanation.isCurrent, !diagnosis.harms.isEmpty else { return }
+    // A cluster without faults and with little harm has the list of faults to try instead.
+    let isCalm = simulation.faults.isEmpty && !diagnosis.affectsClients
+    guard explanation.isCurrent, !diagnosis.harms.isEmpty, !isCalm else { return }
     let clauses = explanation.mainReasons.prefix(1).flatMap {
       MechanismText(Scene(simulation, AppState())).clauses($0.mechanism) + ["in front of it"]
     }
