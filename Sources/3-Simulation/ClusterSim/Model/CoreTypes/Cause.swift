@@ -4,8 +4,8 @@
 /// A `FailureReason` is the error that the client sees, whereas a `Cause` is what really happened,
 /// which the cluster's hosts may not know. Causes never affect the simulation.
 ///
-/// A cause names only the fault that a request ran into. If Why blames the wrong one, look at
-/// `BlameStudy` before you add a rule to `Simulation/Causes`.
+/// A cause names only the fault that a request ran into. What clients would get without that
+/// fault is for `WhatIfStudy` to measure, not for a rule in `Simulation/Causes`.
 public struct Cause: Hashable, Sendable, BitwiseCopyable {
   /// The kinds of cause. Their raw values are used as keys in reports.
   public enum Kind: String, CaseIterable, Sendable, BitwiseCopyable {
