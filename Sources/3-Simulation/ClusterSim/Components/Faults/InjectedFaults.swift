@@ -97,8 +97,17 @@ extension InjectedFaults {
   private func isProbedAsHealthy(_ subject: NodeID, by observer: NodeID, _ world: inout World)
     -> Bool
   {
-    world.isProbed && world.hosts[subject.index].state == .up && !hasFault(on: world.name(subject))
+    world.isProbed && !hasStopped(subject, for: observer, &world)
+      && !hasFault(on: world.name(subject))
       && !activeFaults.contains { $0.hides(subject, from: observer) }
+  }
+
+  /// Whether the process that `observer` knows as `subject` is not running. After a crash and a
+  /// restart, that stays true until the observer hears of the new incarnation.
+  private func hasStopped(_ subject: NodeID, for observer: NodeID, _ world: inout World) -> Bool {
+    let known = world.members[observer.index]?.table.incarnation(of: subject) ?? .max
+    return world.hosts[subject.index].state != .up
+      || known < world.hosts[subject.index].restartIncarnation
   }
 
   private mutating func sawReturn(of subject: NodeID, by observer: NodeID, _ world: inout World) {
@@ -138,7 +147,7 @@ extension InjectedFaults {
         activeFaults[index].timeline.firstSuspicion = world.now
       }
     }
-    if expected || world.hosts[subject.index].state != .up { return }
+    if expected || hasStopped(subject, for: observer, &world) { return }
     falseSuspicions += 1
     for index in activeFaults.indices { activeFaults[index].timeline.falseSuspicions += 1 }
   }

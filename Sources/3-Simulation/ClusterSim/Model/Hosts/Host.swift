@@ -55,6 +55,8 @@ package struct Host {
   /// The highest incarnation number that the host has used in the membership protocol. After a
   /// restart, the host uses a higher number.
   var incarnation: UInt32 = 1
+  /// The incarnation number with which the host last restarted, or 0 if it never has.
+  var restartIncarnation: UInt32 = 0
   /// The timestamp of the last version that this host issued as a coordinator. A coordinator never
   /// issues the same timestamp twice.
   var lastVersionTime: Int64 = 0

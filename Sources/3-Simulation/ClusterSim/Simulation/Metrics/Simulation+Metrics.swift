@@ -51,7 +51,7 @@ extension Simulation {
 
   private static let traffic: [MetricDefinition<Simulation>] = [
     .count(
-      "false_suspicions", "times a host was suspected although it was running and reachable",
+      "false_suspicions", "times a host was suspected although it was reachable and hadn't crashed",
       \.falseSuspicions),
     .count("retransmissions", "TCP segments retransmitted", \.retransmissions),
     .count("duplicates", "duplicate datagrams delivered", \.duplicates),
