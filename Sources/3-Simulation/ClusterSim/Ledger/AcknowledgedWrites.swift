@@ -235,7 +235,7 @@ package struct AcknowledgedWrites {
   /// Visits a key's recorded acknowledged writes in descending version order, until `body` returns
   /// false.
   @inline(__always)
-  private func visit(_ key: UInt32, _ body: (Advance) -> Bool) {
+  func visit(_ key: UInt32, _ body: (Advance) -> Bool) {
     let index = Int(key)
     guard index < counts.count else { return }
     for age in 0..<min(counts[index], UInt32(Self.kept)) {

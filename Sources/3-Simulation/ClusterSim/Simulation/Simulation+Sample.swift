@@ -5,6 +5,7 @@ extension Simulation.State {
   /// and settles lost writes, so these happen on that grid.
   mutating func takeSample() {
     world.metrics.sample(at: world.now)
+    world.requestSample.beginPeriod(at: world.now)
     explainStalls()
     world.messages.trim()
     world.operations.trim()

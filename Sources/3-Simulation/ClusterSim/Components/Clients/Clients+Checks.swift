@@ -8,6 +8,9 @@ extension Clients {
   mutating func observeInvocation(_ operation: inout Operation, _ world: inout World) {
     record(operation, .invoke, &world)
     operation.trace = world.traces.begin(operation)
+    operation.isSampled =
+      !operation.holds
+      && world.requestSample.offer(operation.trace, key: operation.key, at: world.now)
     guard world.settings.observe.verdict, !operation.isStatic else { return }
     operation.checkerID = checker.invoke(
       process: Int64(operation.process), key: operation.key,
@@ -38,6 +41,9 @@ extension Clients {
     world.traces.end(
       operation.trace, outcome.1, Versioned(version: found.version, value: value), failure,
       at: world.now.nanoseconds)
+    if operation.isSampled {
+      world.requestSample.end(operation.trace, as: kind == .ok ? .fresh : .failed, at: world.now)
+    }
     if !userOperations.isEmpty {
       noteUserResult(
         operation, values: hasSiblings ? world.vector.table.valueCount(found.set) : 1, &world)
@@ -47,6 +53,18 @@ extension Clients {
       operation.checkerID, key: operation.key, outcome.0, value: value,
       version: kind == .ok ? historyVersion(found, of: operation, &world) : nil,
       sessions: checkSessions(operation, kind, clock, &world), at: world.now.nanoseconds)
+  }
+
+  /// Records that a read which has just ended missed `versions` acknowledged writes, the first of
+  /// them from the time `since`.
+  func observeStaleness(
+    _ read: Operation, source: Metrics.StaleSource, since: Int64, versions: Int,
+    _ world: inout World
+  ) {
+    let age = read.invoked - since
+    world.traces.stale(read.trace, by: age, versions: versions)
+    world.metrics.wasStale(read, source: source, by: age, versions: versions, at: world.now)
+    if read.isSampled { world.requestSample.end(read.trace, as: .stale, at: world.now) }
   }
 
   @inline(never)

@@ -318,9 +318,7 @@ extension Clients {
     guard let (since, count) = world.queuedWrites.missed(by: read, found: found) else {
       return false
     }
-    world.traces.stale(read.trace, by: read.invoked - since, versions: count)
-    world.metrics.wasStale(
-      read, source: .queue, by: read.invoked - since, versions: count, at: world.now)
+    observeStaleness(read, source: .queue, since: since, versions: count, &world)
     world.report(.missedQueuedWrite(since: since), of: read)
     return true
   }
@@ -337,11 +335,9 @@ extension Clients {
     _ operation: Operation, _ message: Message, since: Int64, behind: Int,
     isOvertaken: Bool = false, _ world: inout World
   ) {
-    world.traces.stale(operation.trace, by: operation.invoked - since, versions: behind)
     let isFromCache = isCausedByCache(operation, message, &world)
-    world.metrics.wasStale(
-      operation, source: isFromCache ? .cache : .database, by: operation.invoked - since,
-      versions: behind, at: world.now)
+    observeStaleness(
+      operation, source: isFromCache ? .cache : .database, since: since, versions: behind, &world)
     let read = StaleRead(
       returned: message.entry, writer: NodeID(operation.frontier.node), since: since,
       isFromCache: isFromCache, isOvertaken: isOvertaken)

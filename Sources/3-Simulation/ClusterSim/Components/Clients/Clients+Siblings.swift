@@ -11,9 +11,9 @@ extension Clients {
       missing.removeAll { world.vector.table.holds(found, value: $0.write.value) }
     }
     if let since = missing.compactMap(\.acknowledged).min() {
-      world.metrics.wasStale(
-        operation, source: message.isCacheHit ? .cache : .database, by: operation.invoked - since,
-        versions: missing.count, at: world.now)
+      observeStaleness(
+        operation, source: message.isCacheHit ? .cache : .database, since: since,
+        versions: missing.count, &world)
       let read = StaleRead(
         returned: message.entry, writer: NodeID(missing[0].write.version.node), since: since,
         isFromCache: message.isCacheHit)

@@ -99,6 +99,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   /// Why the operation failed, is stalled or was stale.
   public internal(set) var cause: Cause.Kind?
   public internal(set) var isRead: Bool
+  /// Whether the operation reads a static file instead of its key's value.
+  var isStatic = false
   /// The cache server that the client or a web server sent the request to.
   public internal(set) var cache: NodeID?
   /// Whether the cache had the object; nil if there was no lookup.
@@ -165,6 +167,7 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
     failure = nil
     cause = nil
     isRead = operation.kind == .read
+    isStatic = operation.isStatic
     cache = nil
     cacheHit = nil
   }

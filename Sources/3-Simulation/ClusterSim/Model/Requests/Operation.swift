@@ -62,6 +62,8 @@ package struct Operation: BitwiseCopyable {
   var isBackingOff = false
   /// Whether the operation has been counted as stalled.
   var isStalled = false
+  /// Whether the operation is in the `RequestSample`.
+  var isSampled = false
   /// Why the operation stalled. The cause is found at the first metrics sample after that.
   var stallCause: Cause?
 

@@ -26,6 +26,8 @@ extension Simulation {
 
   public var traces: TraceRing { _read { yield world.traces } }
 
+  public var requestSample: RequestSample { world.requestSample }
+
   public var log: EventLog { _read { yield world.log } }
 
   public var retransmissions: Int { world.retransmissions }

@@ -1,0 +1,117 @@
+/// A request to a leaderless database, with what each replica of its key did.
+public struct KeyRequest: Sendable {
+  public enum Reply: Equatable, Sendable {
+    /// The reply came in time to count toward the quorum.
+    case counted
+    /// The reply came after the coordinator had responded, or from a replica that doesn't count.
+    case late
+    /// The replica refused, or was still silent at the coordinator's timeout.
+    case silent
+    case awaited
+    case notAsked
+    /// Under a sloppy quorum, this node replied in the replica's place.
+    case standIn(NodeID)
+  }
+
+  public let trace: OperationTrace
+  /// In the order of the replicas that were asked about.
+  public let replies: [Reply]
+}
+
+// Describes one key of a leaderless database: its latest requests, and what its replicas lack.
+extension Simulation {
+  /// How far back a request still counts as recent.
+  public static let recentRequestSpan = SimDuration.seconds(5)
+
+  /// For each location, a recent read and a recent write of `key` that were meant for the database.
+  ///
+  /// Each is the last that began before `cutoff`, whatever became of it, because the last to end
+  /// would favor quick ones. If the traces have none that early, it is the first after `cutoff`.
+  public func latestRequests(ofKey key: String, on replicas: [NodeID], before cutoff: Instant)
+    -> [KeyRequest]
+  {
+    guard let number = world.keys.number(of: key) else { return [] }
+    var found = [OperationTrace?](repeating: nil, count: 2 * world.clients.count)
+    let (now, cutoff) = (world.now.nanoseconds, cutoff.nanoseconds)
+    world.traces.visit(since: cutoff - Self.recentRequestSpan.nanoseconds) { trace in
+      guard trace.key == number, !trace.isStatic else { return }
+      let slot = 2 * Int(trace.location) + (trace.isRead ? 0 : 1)
+      guard found[slot]?.invoked ?? now >= cutoff else { return }
+      // A cache or a queue has answered a request that succeeded without asking a replica, and may
+      // yet answer one that has only just begun.
+      let isOverdue = trace.outcome == .pending && trace.invoked < cutoff
+      guard trace.targetCount > 0 || trace.failure != nil || isOverdue,
+        trace.targets.allSatisfy({ !$0.counts || replicas.contains($0.intendedReplica) })
+      else { return }
+      found[slot] = trace
+    }
+    return found.compactMap { $0 }.map { trace in
+      KeyRequest(trace: trace, replies: replicas.map { reply(of: $0, to: trace) })
+    }
+  }
+
+  private func reply(of replica: NodeID, to trace: OperationTrace) -> KeyRequest.Reply {
+    guard let target = trace.targets.first(where: { $0.intendedReplica == replica }) else {
+      return .notAsked
+    }
+    switch target.reply {
+    case .refused: return .silent
+    case .none:
+      let deadline = trace.coordinatedAt + world.settings.storage.timeout.nanoseconds
+      return world.now.nanoseconds < deadline ? .awaited : .silent
+    case .acknowledged, .found:
+      guard target.node == replica else { return .standIn(target.node) }
+      let isInTime = trace.repliedAt == 0 || target.repliedAt <= trace.repliedAt
+      return target.counts && isInTime ? .counted : .late
+    }
+  }
+
+  /// How many acknowledged writes of `key` a replica lacks: those that are newer than its version,
+  /// and those that were made beyond a partition that still keeps them from it.
+  ///
+  /// Say that east writes 1 and 3 during a partition, and west writes 2 and 4. East's replica then
+  /// lacks 2 and 4, and west's lacks 1 and 3, although it has the newest. After the heal, a replica
+  /// that has 4 lacks nothing. With version vectors, only versions that no later write has replaced
+  /// are on record, so only those count.
+  public func writesBehind(ofKey key: String, on replica: NodeID) -> Int {
+    guard let number = world.keys.number(of: key) else { return 0 }
+    let stored = world.hosts[replica.index].store.get(number)
+    guard world.settings.storage.versions == .lastWriteWins else {
+      return world.vector.table.missing(
+        in: stored.version == .none ? 0 : stored.set, of: world.vector.acknowledged(number)
+      ).count
+    }
+    let partitions = injected.activeFaults.filter(\.timeline.action.isPartition)
+    let start = partitions.first?.timeline.at.nanoseconds ?? .max
+    var separations: [UInt16: Int64] = [:]
+    var count = 0
+    world.ledger.acknowledged.visit(number) { write in
+      if write.version > stored.version {
+        count += 1
+        return true
+      }
+      guard write.at > start else { return false }
+      let origin = write.version.node
+      let since = separations[origin] ?? separation(of: replica, from: NodeID(origin), partitions)
+      separations[origin] = since
+      // A write that began before the partition was already on its way to every replica.
+      if min(write.at, write.version.time) > since, write.version != stored.version { count += 1 }
+      return true
+    }
+    return count
+  }
+
+  /// Since when, in nanoseconds, nothing that `origin` wrote can reach `replica`, not even through
+  /// another node. It is `.max` if it can.
+  private func separation(of replica: NodeID, from origin: NodeID, _ partitions: [ActiveFault])
+    -> Int64
+  {
+    func blockedSince(_ sender: NodeID, _ receiver: NodeID) -> Int64 {
+      let partition = partitions.first { $0.hides(sender, from: receiver) }
+      return sender == receiver ? .max : partition?.timeline.at.nanoseconds ?? .max
+    }
+    return world.storageNodes.reduce(blockedSince(origin, replica)) { since, relay in
+      max(since, min(blockedSince(origin, relay), blockedSince(relay, replica)))
+    }
+  }
+}
