@@ -15,7 +15,13 @@ struct RingDials {
 
   static func all(_ simulation: Simulation) -> [Dial] {
     let settings = simulation.settings
-    guard settings.storage.engine == .leaderless, !simulation.hasGivenRing else { return [] }
+    // The dials vary random tokens, and would leave those that were placed by hand as they are.
+    let isPlacedByHand =
+      simulation.hasGivenRing
+      || simulation.actionLog.contains {
+        if case .join(_, _, _, _?) = $0.action { true } else { false }
+      }
+    guard settings.storage.engine == .leaderless, !isPlacedByHand else { return [] }
     let promises = simulation.promises
     let dials = RingDials(
       simulation: simulation,
