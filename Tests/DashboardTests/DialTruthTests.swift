@@ -360,6 +360,20 @@ import Testing
     #expect(caption([51, 49, 50]) == nil)
     #expect(caption([90, 10, 50]) == nil)
   }
+
+  @Test func caption_dropsAClaimThatOneStepContradicts() {
+    let rows = ["load", "age"].map { Dial.Row($0, .count) { _ in .unknown } }
+    let trade = Trade(
+      subject: "More", gains: [.init(rows[0], "helps")], costs: [.init(rows[1], "hurts")])
+    let dial = Dial(
+      title: "", trade: trade, values: ["1", "2", "3"].map { Dial.Value(label: $0, actions: []) },
+      experiments: [Experiment(rows: rows)])
+    func caption(middle load: Int) -> String? {
+      dial.captions([[50, 10], [load, 30], [10, 50]].map { $0.map { .count($0) } }).first
+    }
+    #expect(caption(middle: 30) == "More helps, but hurts.")
+    #expect(caption(middle: 90) == "More hurts.")
+  }
 }
 
 extension Simulation {

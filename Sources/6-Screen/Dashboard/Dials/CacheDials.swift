@@ -116,7 +116,7 @@ struct CacheDials {
       costs: [
         .init(loss, "loses writes in a crash"), .init(.staleReads, "serves more stale reads"),
         .init(writes, "writes more slowly"),
-      ])
+      ], compared: (values[0].label, values[values.count - 1].label))
     return dial("Mode", trade, values, rows: [writes], then: crash)
       .pointless(if: !hasWrites, "The modes differ in their writes, and this workload has none.")
   }

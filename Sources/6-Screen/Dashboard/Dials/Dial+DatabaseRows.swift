@@ -40,14 +40,16 @@ extension Dial.Row {
     }
   }
 
+  private static let earlierWrites =
+    "New writes would be seen, but reads miss those made under earlier settings."
+
   static var databaseStaleReads: Dial.Row {
     Dial.Row("stale reads", .share) { run in
       var figure = Figure.stale(run.databaseOutcomes.staleShare)
       if run.missesLostWrites {
         figure.remark = "These reads miss acknowledged writes that were lost."
       } else if run.missesEarlierWrites {
-        figure.remark =
-          "New writes would be seen, but reads miss those made under earlier settings."
+        figure.remark = earlierWrites
       }
       return figure
     }
@@ -77,9 +79,14 @@ extension Dial.Row {
       figure.caption = figure.text
       // Writes that were lost earlier are missed with every value, so they say nothing about this one.
       if let share = run.databaseOutcomes.staleShare, share > 0, !run.missesLostWrites {
-        figure.caption =
-          NumberFormat.percent(share) + (missesPastWrites ? " still stale" : " stale")
+        figure.caption = NumberFormat.percent(share) + " stale"
         figure.role = .stale
+        figure.rank = 2
+        if run.missesEarlierWrites {
+          figure.footnote = earlierWrites
+        } else if run.settings.storage.engine == .leaderless, run.end.promises.quorumsOverlap {
+          figure.footnote = promise.hazards.first?.reason
+        }
       }
       return figure
     }

@@ -32,7 +32,8 @@ struct DialGrid {
     return min(max(fitting, Self.cellHeights.lowerBound), Self.cellHeights.upperBound)
   }
 
-  func draw(_ canvas: inout Canvas) {
+  /// Returns the indices of the values that are on the screen.
+  func draw(_ canvas: inout Canvas) -> [Int] {
     let cursor = view.open.cursor.quotientAndRemainder(dividingBy: grid.columns.count)
     let left = max(12, (grid.rows.map(\.columns).max() ?? 0) + 1)
     let bottom = canvas.height - lines.count
@@ -74,6 +75,7 @@ struct DialGrid {
           view.style(figure, of: cursor.quotient * grid.columns.count + column))
       }
     }
+    return shownRows.flatMap { row in shownColumns.map { row * grid.columns.count + $0 } }
   }
 
   private func figures(at place: Dial.Row.Place, of value: Int) -> [Figure] {
@@ -108,7 +110,8 @@ struct DialGrid {
       canvas.text(1, 1, figures.isEmpty ? view.placeholder : "-", .soft)
     }
     for (y, figure) in zip(top..<max(top, canvas.height), captioned) {
-      canvas.text(1, y, figure.caption!, view.style(figure, of: value), width: width + 1)
+      let caption = figure.caption! + (figure.footnote == nil ? "" : "*")
+      canvas.text(1, y, caption, view.style(figure, of: value), width: width + 1)
     }
   }
 

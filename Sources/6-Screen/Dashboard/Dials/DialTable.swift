@@ -10,7 +10,8 @@ struct DialTable {
 
   init(_ view: DialView) { (self.view, dial, rows) = (view, view.open.dial, view.open.dial.rows) }
 
-  func draw(_ canvas: inout Canvas) {
+  /// Returns the indices of the values that are on the screen.
+  func draw(_ canvas: inout Canvas) -> [Int] {
     let figureWidth = view.figures.joined().reduce(6) { max($0, $1.text.columns) }
     let textWidth = dial.values.reduce(figureWidth) { max($0, 1 + $1.label.columns) }
     let left = min((rows.map(\.name.columns).max() ?? 0) + 1, max(0, canvas.width - textWidth - 2))
@@ -29,6 +30,7 @@ struct DialTable {
       canvas.inside(frame) { drawColumn(value, barWidth: barWidth, &$0) }
       view.finish(value, in: frame, &canvas)
     }
+    return Array(shown)
   }
 
   private func drawColumn(_ value: Int, barWidth: Int, _ canvas: inout Canvas) {

@@ -38,14 +38,11 @@ struct DialView {
 
   func draw(_ canvas: inout Canvas) {
     drawTabs(&canvas)
-    canvas.inside(canvas.bounds.inset(left: 1, top: 1 + margin, right: 1, bottom: 1 + 2 * margin)) {
-      if let grid = open.dial.grid {
-        DialGrid(self, grid).draw(&$0)
-      } else {
-        DialTable(self).draw(&$0)
-      }
+    let area = canvas.bounds.inset(left: 1, top: 1 + margin, right: 1, bottom: 1 + 2 * margin)
+    let shown = canvas.inside(area) { part in
+      open.dial.grid.map { DialGrid(self, $0).draw(&part) } ?? DialTable(self).draw(&part)
     }
-    canvas.phrase(1, canvas.height - 1 - margin, .longest(help, within: canvas.width - 2))
+    canvas.phrase(1, canvas.height - 1 - margin, .longest(help(shown), within: canvas.width - 2))
   }
 
   private func drawTabs(_ canvas: inout Canvas) {
@@ -80,14 +77,20 @@ struct DialView {
   }
 
   /// The line below the figures, in wordings from the most to the least useful.
-  private var help: [Phrase] {
+  ///
+  /// - Parameter shown: The indices of the values that are on the screen.
+  private func help(_ shown: [Int]) -> [Phrase] {
     let dial = open.dial
-    let remark = dial.noEffect ?? figures[open.cursor].compactMap(\.remark).last
+    let starred = dial.grid == nil ? [] : open.previewed == nil ? shown : [open.cursor]
+    let footnote = starred.flatMap { figures[$0] }.compactMap(\.footnote).first.map { "* " + $0 }
+    let remark = dial.noEffect ?? footnote ?? figures[open.cursor].compactMap(\.remark).last
     let notes = remark.map { [Phrase($0)] } ?? []
     guard let value = open.previewed else {
+      guard shown.contains(dial.compared.from), shown.contains(dial.compared.to) else {
+        return notes
+      }
       let isMeasured = !scene.hidesFigures && DialStudy.canMeasure(dial, scene.simulation)
-      let captions =
-        isMeasured ? dial.captions(figures) : [dial.trade.sentence]
+      let captions = isMeasured ? dial.captions(figures) : [dial.trade.sentence]
       return notes + captions.map(Phrase.soft)
     }
     let verb = open.opensNewCluster ? " opens a new cluster with " : " chooses "

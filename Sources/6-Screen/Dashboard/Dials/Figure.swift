@@ -18,6 +18,8 @@ struct Figure: Equatable {
   var caption: String?
   /// A line that explains the figure, which is shown while the cursor is on its value.
   var remark: String?
+  /// Why the caption is not what its cell's titles suggest. A grid marks the caption with a star.
+  var footnote: String?
   /// The outcomes that a grid draws as the cell's bar.
   var outcomes: Outcomes?
 

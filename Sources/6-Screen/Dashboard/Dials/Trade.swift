@@ -12,7 +12,8 @@ struct Trade {
   let subject: String
   let gains: [Claim]
   let costs: [Claim]
-  /// The labels of the compared values. By default they are the dial's first and last.
+  /// The labels of the compared values. Without them, the dial's values are steps from less to more,
+  /// and the trade is about every step.
   var compared: (from: String, to: String)?
 
   /// The usual trade, whatever the figures are.
@@ -27,6 +28,24 @@ struct Trade {
 }
 
 extension Dial {
+  /// The indices of the two values that the caption compares.
+  var compared: (from: Int, to: Int) {
+    let labels = values.map(\.label)
+    return (
+      labels.firstIndex { $0 == trade.compared?.from } ?? 0,
+      labels.firstIndex { $0 == trade.compared?.to } ?? values.count - 1
+    )
+  }
+
+  /// Every pair of values of which the second has more of the trade's subject.
+  private var steps: [(from: Int, to: Int)] {
+    guard trade.compared == nil else { return [compared] }
+    let columns = grid?.columns.count ?? 1
+    return values.indices.flatMap { to in
+      (0..<to).filter { $0 % columns <= to % columns }.map { ($0, to) }
+    }
+  }
+
   /// What the figures say about the trade, in wordings from long to short. Empty until all are known,
   /// and if they show no trade.
   func captions(_ figures: [[Figure]]) -> [String] {
@@ -43,19 +62,21 @@ extension Dial {
       }
     }
     guard !hasWinner else { return [] }
-    let labels = values.map(\.label)
-    let from = labels.firstIndex { $0 == trade.compared?.from } ?? 0
-    let to = labels.firstIndex { $0 == trade.compared?.to } ?? values.count - 1
-    func shown(_ claims: [Trade.Claim], worse: Int, better: Int) -> [Trade.Claim] {
+    /// The claims that the compared values bear out, and that no step contradicts.
+    func shown(_ claims: [Trade.Claim], areGains: Bool) -> [Trade.Claim] {
       claims.reduce(into: []) { shown, claim in
-        guard let row = rows.firstIndex(where: { $0.name == claim.row }),
-          isWorse(worse, than: better, in: row), !shown.contains(where: { $0.words == claim.words })
+        guard let row = rows.firstIndex(where: { $0.name == claim.row }) else { return }
+        func holds(_ from: Int, _ to: Int) -> Bool {
+          areGains ? isWorse(from, than: to, in: row) : isWorse(to, than: from, in: row)
+        }
+        guard holds(compared.from, compared.to), !steps.contains(where: { holds($0.to, $0.from) }),
+          !shown.contains(where: { $0.words == claim.words })
         else { return }
         shown.append(claim)
       }
     }
-    let gains = shown(trade.gains, worse: from, better: to)
-    let costs = shown(trade.costs, worse: to, better: from)
+    let gains = shown(trade.gains, areGains: true)
+    let costs = shown(trade.costs, areGains: false)
     guard !gains.isEmpty || !costs.isEmpty else { return [] }
     return [(2, 2), (1, 2), (1, 1), (costs.isEmpty ? 1 : 0, 1)].map {
       trade.sentence(gains.prefix($0), costs.prefix($1))
