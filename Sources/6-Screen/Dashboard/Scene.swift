@@ -153,6 +153,11 @@ public final class Scene {
   /// it has no information about that node. With gossip, this is the observing node's belief.
   func belief(_ index: Int) -> Belief? { beliefs[index] }
 
+  /// Whether a node is down although the failure detector takes it for alive, and may be shown so.
+  func looksAlive(_ index: Int) -> Bool {
+    nodes[index].state != .up && belief(index) == .alive && !hidesCause
+  }
+
   func silence(_ index: Int) -> Silence? { silences[nodes[index].id.index] }
 
   var now: Instant { simulation.now }

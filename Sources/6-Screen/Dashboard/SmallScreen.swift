@@ -44,7 +44,9 @@ enum SmallScreen {
     let y = 1 + chartRows
     var note = scene.detection.notes(scene.settings).last ?? ""
     if scene.settings.actsOnGossip, let observer = scene.observer {
-      note = .soft("seen by ") + scene.label(scene.nodes[observer])
+      note =
+        NodesPanel.deadObserver(scene, within: canvas.width - 15)
+        ?? .soft("seen by ") + scene.label(scene.nodes[observer])
     }
     canvas.inside(Rect(x: 0, y: y, width: canvas.width, height: nodeRows + 1)) { part in
       part.hline(0, 0, part.width)

@@ -120,7 +120,8 @@ struct SilenceTable {
     case .suspect?: return .bold("? suspected", .stale)
     case .dead?: return .bold("✗ dead", .failed)
     case .alive? where index == scene.probed:
-      return .strong(scene.silence(index)?.duration == .zero ? "● ping, ack" : "● ping…")
+      let symbol = scene.looksAlive(index) ? "◐" : "●"
+      return .strong(symbol + (scene.silence(index)?.duration == .zero ? " ping, ack" : " ping…"))
     default: return NodeMark.phrase(scene, index)
     }
   }

@@ -44,7 +44,7 @@ struct GossipSummary {
       let x = canvas.phrase(frame.x + 1, frame.y, name, end: frame.maxX - 2)
       let isPlain =
         scene.belief(index) == .alive && scene.leaders.leads[node.id] == nil
-        && (node.state != .up || Situation.hostFault(node) == nil)
+        && !scene.looksAlive(index) && (node.state != .up || Situation.hostFault(node) == nil)
       if !isPlain { canvas.phrase(x, frame.y, NodeMark.symbol(scene, index)) }
     }
   }
@@ -53,8 +53,13 @@ struct GossipSummary {
   private func counts(_ group: [Int], _ location: Int, _ scene: Scene) -> Phrase {
     func count(_ belief: Belief) -> Int { group.count { scene.belief($0) == belief } }
     let name = scene.short(scene.simulation.shortLocationNames[location], 12)
+    let unnoticed = group.count(where: scene.looksAlive)
     var line =
-      Phrase.bold(name, .location(location)) + "  \(NumberFormat.count(count(.alive))) alive"
+      Phrase.bold(name, .location(location))
+      + "  \(NumberFormat.count(count(.alive) - unnoticed)) alive"
+    if unnoticed > 0 {
+      line += ", " + .strong("◐ " + counted(unnoticed, "looks alive", "look alive"))
+    }
     let unreachable = group.count {
       scene.belief($0) == .dead && scene.nodes[$0].state == .up
         && NodeMark.isUnreachable(scene, $0)

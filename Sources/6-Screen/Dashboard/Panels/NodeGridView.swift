@@ -174,10 +174,10 @@ enum NodeGridView {
     }
     let record = scene.gossipSpread
     if let half = record.time(of: 0.5, of: scene.up) {
-      events.append((half, "suspected by 50% of nodes", "50% of nodes will suspect it"))
+      events.append((half, "suspected by 50% of nodes", "50% will suspect it"))
     }
     if let all = record.time(of: 1, of: scene.up) {
-      events.append((all, "suspected by all nodes", "all nodes will suspect it"))
+      events.append((all, "suspected by all nodes", "all will suspect it"))
     }
     if let agreement = fault.agreement { events.append((agreement, "declared dead by all", "")) }
     var takeaway: [Phrase] = [.strong("Each node gossips to a few peers.")]

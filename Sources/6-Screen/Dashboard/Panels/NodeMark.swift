@@ -28,7 +28,7 @@ enum NodeMark {
         return degraded
       }
       if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
-      let isUnnoticed = node.state != .up && !scene.hidesCause
+      let isUnnoticed = scene.looksAlive(index)
       let isDraining = scene.simulation.movement == nil
       let word =
         switch node.ringRole {

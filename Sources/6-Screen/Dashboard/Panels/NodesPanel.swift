@@ -109,6 +109,8 @@ enum NodesPanel: Panel {
 
   /// - Parameter legend: Wordings of the bars' legend, if the note has to hold it.
   private static func note(_ scene: Scene, _ width: Int, legend: [Phrase] = []) -> Phrase {
+    let room = width - scene.detection.title.columns - 9
+    if let warning = deadObserver(scene, within: room) { return warning }
     var (notes, extras) = (scene.detection.notes(scene.settings), [Phrase]())
     if scene.settings.actsOnGossip, let observer = scene.observer {
       notes = [.soft("seen by ") + scene.label(scene.nodes[observer])]
@@ -124,7 +126,20 @@ enum NodesPanel: Panel {
     }
     let stale = Phrase.strong("☆") + .soft(" stale \(scene.leaders.word)")
     let wordings = scene.leaders.isSplit ? with([stale]) : with(legend) + legend + with(extras)
-    return .longest(wordings + notes, within: width - scene.detection.title.columns - 9)
+    return .longest(wordings + notes, within: room)
+  }
+
+  /// Says that the observer which the user chose is down, and how to get another.
+  static func deadObserver(_ scene: Scene, within width: Int) -> Phrase? {
+    guard scene.settings.actsOnGossip, !scene.hidesCause, let observer = scene.observer,
+      case let node = scene.nodes[observer], node.id == scene.state.observer, node.state != .up
+    else { return nil }
+    let wordings = [
+      ("observer \(node.name) is down, and hears nothing", "choose another"),
+      ("observer \(node.name) is down", "another"), ("\(node.name) is down", "observer"),
+    ]
+    return .longest(
+      wordings.map { .bold($0, .failed) + "   " + .key("o") + .soft(" " + $1) }, within: width)
   }
 
   /// The latest events. If two nodes both claim to be the leader, their election terms come first.
