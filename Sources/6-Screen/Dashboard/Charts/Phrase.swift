@@ -113,7 +113,7 @@ extension Canvas {
     let style = Style(.strong, focused ? [.bold, .underline] : .bold)
     x = phrase(x, 0, Phrase(" ") + Phrase(title, style) + Phrase(" "))
     let start = width - note.columns - 3
-    guard !note.isEmpty, start > x else { return }
+    guard !note.isEmpty, start >= x else { return }
     phrase(start, 0, Phrase(" ") + note + Phrase(" "))
   }
 }

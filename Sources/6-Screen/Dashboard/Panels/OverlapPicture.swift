@@ -4,7 +4,7 @@ import Formatting
 
 /// Shows a write quorum and a read quorum of the followed key that overlap as little as the present
 /// faults allow, and which of its replicas each location reaches. It follows the value that the dial
-/// previews.
+/// previews. Above them stands the `LiveQuorum`, if there is one.
 struct OverlapPicture: ReplicationPicture {
   private let scene: Scene
   private let storage: Settings.Storage
@@ -23,26 +23,16 @@ struct OverlapPicture: ReplicationPicture {
     func shared(with other: Quorum) -> [Int] { answering.filter(other.answering.contains) }
   }
 
-  let rows = 5
+  /// The rows of the worst case, with its heading.
+  private static let worstCaseRows = 3
 
-  private static let replicaWidth = 9
-  private static let wordsWidth = 36
-
-  /// The most columns that the picture uses: its labels, its replicas and the words after them.
-  static func columns(_ scene: Scene) -> Int {
-    labelWidth(scene) + replicaWidth * scene.replicas.count + wordsWidth
-  }
-
-  private static func labelWidth(_ scene: Scene) -> Int {
-    max(16, 9 + min(12, scene.simulation.shortLocationNames.map(\.columns).max() ?? 0))
-  }
+  var rows: Int { LiveQuorum(scene, height: .max).map { $0.height + Self.worstCaseRows } ?? 5 }
 
   init(_ scene: Scene) {
     let settings = scene.dial?.dial.grid == nil ? scene.settings : scene.previewedSettings
     (self.scene, storage) = (scene, settings.storage)
     promises = scene.simulation.promises(with: settings)
-    replicas = scene.replicas.map(scene.simulation.host).enumerated()
-      .sorted { ($0.element.location, $0.offset) < ($1.element.location, $1.offset) }.map(\.element)
+    replicas = scene.replicasByLocation
     let reads = quorums(storage.readLevel, storage.r, from: replicas.indices.reversed())
     let pairs = quorums(storage.writeLevel, storage.w, from: Array(replicas.indices))
       .flatMap { write in reads.map { (write, $0) } }
@@ -111,31 +101,40 @@ struct OverlapPicture: ReplicationPicture {
       && (storage != scene.settings.storage || hazards.contains(.changedSetting))
   }
 
+  private func columns(within width: Int) -> ReplicaColumns {
+    let name = min(12, scene.simulation.shortLocationNames.map(\.columns).max() ?? 0)
+    let left = min(max(16, 9 + name), width / 3)
+    return ReplicaColumns(
+      replicas: replicas, left: left,
+      width: max(2, min(width >= 100 ? 9 : 7, (width - left) / max(1, replicas.count))))
+  }
+
   func draw(_ canvas: inout Canvas, step: Int) -> Int {
-    let left = min(Self.labelWidth(scene), canvas.width / 3)
-    let width = max(
-      2,
-      min(
-        canvas.width >= 100 ? Self.replicaWidth : 7, (canvas.width - left) / max(1, replicas.count))
-    )
-    let wordsStart = left + width * replicas.count + 1
+    let columns = columns(within: canvas.width)
+    let (left, width) = (columns.left, columns.width)
     var y = 0
     func line(_ label: Phrase, _ words: [Phrase], _ cell: (Int) -> Phrase) {
       guard y < canvas.height else { return }
-      canvas.phrase(0, y, label, end: left - 1)
-      for index in replicas.indices {
-        let (phrase, x) = (cell(index), left + index * width)
-        canvas.phrase(x + max(0, (width - 1 - phrase.columns + 1) / 2), y, phrase, end: x + width)
-      }
-      canvas.phrase(wordsStart, y, .longest(words, within: canvas.width - wordsStart))
+      columns.drawRow(y, label, words, &canvas, cell: cell)
       y += 1
     }
     let both = scene.hidesFigures ? [] : write.shared(with: read)
-    line(.strong("◆ " + scene.state.followedKey), scene.hidesFigures ? [] : overlap(both.count)) {
-      (replicas[$0].state == .up ? "" : .bold("✗", .failed))
-        + scene.coloredName(replicas[$0].id, width: width - 1)
+    let live = LiveQuorum(scene, height: canvas.height - Self.worstCaseRows)
+    if let live {
+      live.draw(columns, notes: LiveQuorum.legend, step: step, &canvas)
+      y = live.height * step
+      if step == 1, y + Self.worstCaseRows < canvas.height { y += 1 }
+      canvas.hline(0, y, canvas.width)
+      canvas.phrase(0, y, .strong("Worst case "))
+      let words = overlap(both.count, worstCase: "").map { " " + $0 + " " }
+      canvas.phrase(
+        columns.wordsStart - 1, y, .longest(words, within: canvas.width - columns.wordsStart))
+      y += 1
+    } else {
+      let words = scene.hidesFigures ? [] : overlap(both.count, worstCase: "worst case: ")
+      line(.strong("◆ " + scene.state.followedKey), words) { columns.name($0, scene) }
+      y += step - 1
     }
-    y += step - 1
     let top = y
     let newest = "takes the newest of \(read.count) answers"
     for (label, quorum, words) in [
@@ -154,24 +153,26 @@ struct OverlapPicture: ReplicationPicture {
       }
     }
     y += step - 1
-    for (location, name) in locations(all: step > 1) {
+    let locations = locations(all: step > 1)
+    for (location, name) in y + locations.count <= canvas.height || live == nil ? locations : [] {
       let who = Phrase.bold(scene.short(name, left - 9), .location(location))
       let labels = name == "here" ? ["clients reach"] : [who + " reaches", who]
       line(labels.first { $0.columns < left } ?? who, verdict(location)) {
         answers($0, to: location) ? .soft("✓") : .bold("✗", .failed)
       }
     }
-    if step > 1 { line("stored version", []) { version(of: replicas[$0]) } }
+    if step > 1, live == nil { line("stored version", []) { version(of: replicas[$0]) } }
     return y
   }
 
-  private func overlap(_ count: Int) -> [Phrase] {
+  /// - Parameter worstCase: The label of an overlap that no fault has increased.
+  private func overlap(_ count: Int, worstCase: String) -> [Phrase] {
     guard write.missing.isEmpty, read.missing.isEmpty else { return [] }
     let found: Phrase = count == 0 ? .bold("none", .stale) : .strong(NumberFormat.count(count))
     let isBySizes = count > 0 && count == write.count + read.count - replicas.count
     let sum = Phrase.soft(isBySizes ? "R+W-N = " : "")
     // Fewer reachable replicas leave the quorums less room to differ.
-    let label = isBySizes || count == 0 ? "worst case: " : "with this fault: "
+    let label = isBySizes || count == 0 ? worstCase : "with this fault: "
     return [.soft(label) + sum + found, found].map { $0 + .soft(" in common") }
   }
 

@@ -3,8 +3,9 @@ import ClusterSim
 import Formatting
 import Studies
 
-/// Shows the adjustable quorum settings N, R and W and what they guarantee. It also shows whether
-/// each location can reach a quorum for the database key that the user is tracking.
+/// Shows the followed key's latest requests as a `LiveQuorum`. Where that can't be, and while it has
+/// the focus, it shows the controls for N, R and W, what they guarantee, and whether each location
+/// can reach a quorum.
 enum QuorumPanel: Panel {
   static let id = PanelID.quorum
 
@@ -47,8 +48,25 @@ enum QuorumPanel: Panel {
     if scene.isInSpotlight(id), scene.state.isZoomed || canvas.width >= 60 {
       return QuorumZoom.draw(scene, &canvas)
     }
-    drawTitle("Quorum", note: note(scene, width: canvas.width - 15), scene, &canvas)
-    canvas.inside(body(canvas.bounds.size)) { drawBody(scene, &$0) }
+    let (area, room) = (body(canvas.bounds.size), canvas.width - 14)
+    let sizes = Phrase.strong(PromiseText.sizes(scene.promises, scene.settings))
+    guard scene.state.focus != id, sizes.columns <= room,
+      let live = LiveQuorum(scene, height: area.height),
+      let columns = live.columns(within: area.width - 1)
+    else {
+      drawTitle("Quorum", note: note(scene, width: room - 1), scene, &canvas)
+      return canvas.inside(area) { drawBody(scene, &$0) }
+    }
+    let hint = note(scene, width: room - sizes.columns - 4)
+    drawTitle("Quorum", note: hint.isEmpty ? sizes : sizes + "   " + hint, scene, &canvas)
+    canvas.inside(area) { part in
+      let width = part.width - 1
+      part.inside(part.bounds.inset(left: 1)) { live.draw(columns, &$0) }
+      let legend = Phrase.longest(LiveQuorum.legend, within: width)
+      draw(
+        [[guarantee(scene, width: width)], [legend], overlap(scene), tolerance(scene)],
+        from: live.height, &part)
+    }
   }
 
   /// Returns a hint that names the keyboard shortcuts for changing N, R and W.
@@ -72,26 +90,23 @@ enum QuorumPanel: Panel {
 
   private static func drawBody(_ scene: Scene, _ canvas: inout Canvas) {
     let width = canvas.width - 1
-    var y = 0
-    var sections: [[Phrase]]
+    var sections = [reachability(scene, width: width), overlap(scene), tolerance(scene)]
+    let end: Int
     if let engine = scene.settings.storage.engine.record {
-      sections = [
-        rule(engine, scene, width: width, rows: canvas.height), votes(scene, width: width),
-      ]
+      end = canvas.lines(1, 0, rule(engine, scene, width: width, rows: canvas.height))
+      sections.insert(votes(scene, width: width), at: 0)
     } else {
       QuorumControls(scene, width: canvas.width).draw(&canvas)
-      y = QuorumField.allCases.count
-      sections = [[guarantee(scene, width: width)]]
+      end = canvas.lines(1, QuorumField.allCases.count, [guarantee(scene, width: width)])
     }
-    sections += [reachability(scene, width: width), overlap(scene), tolerance(scene)]
-    // The first section is always drawn. Each later section is drawn only if it fits completely.
-    for (index, lines) in sections.enumerated() where !lines.isEmpty {
-      guard index == 0 || y + lines.count <= canvas.height else { continue }
-      if index > 0, y + lines.count < canvas.height { y += 1 }
-      for line in lines {
-        canvas.phrase(1, y, line)
-        y += 1
-      }
+    draw(sections, from: end, &canvas)
+  }
+
+  /// Draws those of the sections that fit completely, with a blank row above each if there is room.
+  private static func draw(_ sections: [[Phrase]], from top: Int, _ canvas: inout Canvas) {
+    var y = top
+    for lines in sections where !lines.isEmpty && y + lines.count <= canvas.height {
+      y = canvas.lines(1, y + (y + lines.count < canvas.height ? 1 : 0), lines)
     }
   }
 

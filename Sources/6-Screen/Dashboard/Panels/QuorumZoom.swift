@@ -24,12 +24,6 @@ enum QuorumZoom {
       let used = part.inside(area) { picture.draw(&$0, step: step) }
       if scene.settings.storage.engine != .leaderless {
         part.inside(area.inset(top: used + 1)) { drawSurroundings(scene, &$0) }
-      } else if area.height - used >= 6 {
-        part.inside(area.inset(top: used + 1, bottom: 1)) { ClientsPanel.drawInZoom(scene, &$0) }
-      } else if case let side = area.inset(left: OverlapPicture.columns(scene), bottom: 1),
-        hasMargin, side.width >= 30
-      {
-        part.inside(side) { ClientsPanel.drawInZoom(scene, &$0) }
       }
     }
   }

@@ -1,0 +1,170 @@
+import CellUI
+import ClusterSim
+import Formatting
+
+/// Shows the followed key of a leaderless database as it is now: how many acknowledged writes each
+/// replica lacks, and how each replied to the latest requests.
+struct LiveQuorum {
+  /// A row keeps its place, and shows the latest request of one location and of these kinds.
+  private struct Row {
+    let location: Int
+    /// Nil stands for both kinds.
+    let kind: RequestKind?
+  }
+
+  private let scene: Scene
+  private let replicas: [HostView]
+  private let rows: [Row]
+
+  private static let idle = Phrase.soft("no recent request")
+  private static let headerRows = 2
+  /// The columns that the shortest wording of any result takes.
+  private static let resultWidth = 7
+
+  static let legend: [Phrase] = [
+    "■ counted  □ late  ✗ silent  · not asked", "■ counted □ late ✗ silent · not asked",
+    "■ counted  □ late  ✗ silent", "■ counted □ late",
+  ].map(Phrase.soft)
+
+  /// Returns nil if the database has leaders, in a lesson, or if the rows don't fit in `height`.
+  init?(_ scene: Scene, height: Int) {
+    let locations = scene.simulation.locationNames.indices
+    let rowsEach = (height - Self.headerRows) / max(1, locations.count)
+    guard scene.settings.storage.engine == .leaderless, scene.lesson == nil, rowsEach > 0,
+      !scene.replicas.isEmpty
+    else { return nil }
+    let kinds: [RequestKind?] = rowsEach > 1 ? [.write, .read] : [nil]
+    (self.scene, replicas) = (scene, scene.replicasByLocation)
+    rows = locations.flatMap { location in kinds.map { Row(location: location, kind: $0) } }
+  }
+
+  var height: Int { Self.headerRows + rows.count }
+
+  /// The most generous columns that fit in `width`, or nil if none do.
+  func columns(within width: Int) -> ReplicaColumns? {
+    let name = replicas.reduce(2) { max($0, min(scene.nameWidth, $1.name.columns)) }
+    let labels = [false, true].map { isBrief in
+      rows.reduce("behind".columns) { max($0, label($1, .write, isBrief: isBrief).columns) }
+    }
+    let idle = rows.reduce(0) { max($0, label($1, $1.kind, isBrief: true).columns) } + 1
+    let key = scene.state.followedKey.columns
+    let layouts = [
+      (max(labels[0], key + 2) + 1, name + 3), (max(labels[0], key) + 1, name + 1),
+      (max(labels[1], key) + 1, name + 1), (labels[1] + 1, name + 1),
+    ]
+    return layouts.map { ReplicaColumns(replicas: replicas, left: $0, width: $1) }.first {
+      max($0.wordsStart + Self.resultWidth, idle + Self.idle.columns) <= width
+    }
+  }
+
+  /// Draws a row every `step` rows.
+  ///
+  /// - Parameter notes: What stands beside the replicas' names, in wordings from long to short.
+  func draw(_ columns: ReplicaColumns, notes: [Phrase] = [], step: Int = 1, _ canvas: inout Canvas)
+  {
+    let key = scene.state.followedKey
+    let tail = "…" + key.suffix(max(0, columns.left - 2))
+    let title = Phrase.longest(
+      [scene.followedLabel, key, tail].map(Phrase.strong), within: columns.left - 1)
+    columns.drawRow(0, title, notes, &canvas) { columns.name($0, scene) }
+    drawBehind(columns, y: step, &canvas)
+    let requests = scene.simulation.latestRequests(
+      ofKey: key, on: replicas.map(\.id), before: cutoff)
+    for (index, row) in rows.enumerated() {
+      let request = latest(of: row, among: requests)
+      let isBrief = label(row, .write, isBrief: false).columns >= columns.left
+      let name = label(row, request?.trace.kind ?? row.kind, isBrief: isBrief)
+      draw(request, name, columns, y: (Self.headerRows + index) * step, &canvas)
+    }
+  }
+
+  private var second: Int { scene.wholeSeconds(since: .zero) }
+
+  /// The rows show requests from before this time. It advances once a second, and lags enough for
+  /// the replies to have come.
+  private var cutoff: Instant {
+    .zero + .seconds(Double(second)) - min(scene.settings.storage.timeout, .seconds(1))
+  }
+
+  /// A row for both kinds lets them take turns, or it would nearly always show the read that follows
+  /// a write.
+  private func latest(of row: Row, among requests: [KeyRequest]) -> KeyRequest? {
+    let own = requests.filter {
+      Int($0.trace.location) == row.location && row.kind ?? $0.trace.kind == $0.trace.kind
+    }.sorted { $0.trace.number < $1.trace.number }
+    let due = own.filter { $0.trace.invoked < cutoff.nanoseconds }
+    let turn: RequestKind = (second + row.location).isMultiple(of: 2) ? .write : .read
+    let lastSecond = (cutoff - .seconds(1)).nanoseconds
+    return due.last { $0.trace.kind == turn && $0.trace.invoked >= lastSecond } ?? due.last
+      ?? own.first
+  }
+
+  /// A label such as `east write` or `east w`. The only location of a cluster is not named.
+  private func label(_ row: Row, _ kind: RequestKind?, isBrief: Bool) -> Phrase {
+    let names = scene.simulation.shortLocationNames
+    let word = kind.map { $0 == .read ? "read" : "write" }
+    guard names.count > 1 else { return Phrase(word ?? "") }
+    let name = Phrase.bold(names[row.location], .location(row.location))
+    return word.map { name + " \(isBrief ? String($0.prefix(1)) : $0)" } ?? name
+  }
+
+  private func drawBehind(_ columns: ReplicaColumns, y: Int, _ canvas: inout Canvas) {
+    let words = ["acknowledged writes that each lacks", "acked writes"].map(Phrase.soft)
+    columns.drawRow(y, .soft("behind"), words, &canvas) { _ in "" }
+    var end = 0
+    for (column, replica) in replicas.enumerated() {
+      let count = scene.simulation.writesBehind(ofKey: scene.state.followedKey, on: replica.id)
+      let number = count == 0 ? Phrase.soft("0") : .bold(NumberFormat.compact(count), .stale)
+      // A long number pushes the next one aside.
+      end = canvas.phrase(max(end + 1, columns.start(of: number, in: column)), y, number)
+    }
+  }
+
+  private func draw(
+    _ request: KeyRequest?, _ label: Phrase, _ columns: ReplicaColumns, y: Int,
+    _ canvas: inout Canvas
+  ) {
+    guard let request, request.trace.targetCount > 0 else {
+      let text = request.map { Self.result($0.trace)[0] } ?? Self.idle
+      canvas.phrase(0, y, label)
+      canvas.phrase(min(columns.start(of: "■", in: 0), canvas.width - text.columns), y, text)
+      return
+    }
+    columns.drawRow(y, label, Self.result(request.trace), &canvas) { column in
+      switch request.replies[column] {
+      case .counted: .strong("■")
+      case .late: .soft("□")
+      case .silent: .bold("✗", .failed)
+      case .awaited: .soft("…")
+      case .notAsked: .soft("·")
+      case .standIn(let node): scene.coloredName(node, width: columns.width - 1)
+      }
+    }
+  }
+
+  /// What the client got, in wordings from long to short.
+  private static func result(_ trace: OperationTrace) -> [Phrase] {
+    switch trace.outcome {
+    case .pending: return [.soft("waiting")]
+    case .ok where trace.isStale:
+      let missed = counted(Int(trace.versionsBehind), "write")
+      return [.bold("stale", .stale) + .soft(": missed \(missed)"), .bold("stale", .stale)]
+    case .ok: return [Phrase(trace.isRead ? "fresh" : "ok", Style(.fresh))]
+    case .fail, .info:
+      let reason =
+        switch trace.failure {
+        case .notEnoughReplicas?: trace.needed == 1 ? "no replica" : "no quorum"
+        case .timeout?, .noAnswer?: "timeout"
+        case .overloaded?: "overloaded"
+        case .noCoordinator?: "no coordinator"
+        case .noWebServer?: "no web server"
+        case nil: "failed"
+        }
+      return [reason, "failed"].map { .bold($0, .failed) }
+    }
+  }
+}
+
+extension OperationTrace {
+  fileprivate var kind: RequestKind { isRead ? .read : .write }
+}
