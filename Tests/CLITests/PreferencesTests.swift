@@ -19,6 +19,7 @@ import Testing
     #expect(preferences.mouse == true)
     let other = try Self.read("seed: 7\nmouse: false\nspeed: 2.5")
     #expect(try Self.read("mouse: NO").mouse == false)
+    #expect(try Self.read("motion: false").motion == false)
     #expect(other.seed == 7 && other.mouse == false && other.speed == 2.5 && other.theme == nil)
   }
 

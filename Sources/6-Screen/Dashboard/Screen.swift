@@ -77,6 +77,7 @@ public enum Screen {
         }
       canvas.clickable(tile.frame, .panel(tile.panel))
       scene.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { panel.draw(scene, &$0) }
+      if panel.id == .ring { RingPanel.drawRequests(scene, &canvas) }
     }
   }
 

@@ -13,6 +13,8 @@ struct RingCaption {
   let sentences: [Phrase]
   /// The progress of the data transfer in a rebalance, or nil if no data is being transferred.
   let progress: Double?
+  /// Whether the middle of the ring is left to the requests. A lesson's text may quote the caption.
+  private(set) var yieldsToDots = false
 
   /// Without `sentences`, the lines are read as one: `n9 joins: 2 of 5 steps.`
   private init(_ lines: [Phrase], _ sentences: [Phrase]? = nil, progress: Double? = nil) {
@@ -36,6 +38,7 @@ struct RingCaption {
 
   init(_ scene: Scene, _ marks: RingMarks) {
     let rebalance = RingModel.rebalance(scene.simulation)
+    let hasDots = scene.showsRequestDots && scene.lesson == nil
     if marks.model.isOneShard {
       let replicas = counted(marks.model.current.ranges[0].replicas.count, "replica")
       self.init(
@@ -52,6 +55,7 @@ struct RingCaption {
         [.strong("Preview with \(what):")] + selection.sentences)
     } else if Self.showsSides(scene) {
       self = Self.sides(scene)
+      yieldsToDots = hasDots
     } else if let rebalance, rebalance.endedAt == nil || marks.down.isEmpty {
       self = Self.rebalance(rebalance, scene, marks)
     } else if let move = marks.shardMove {
@@ -88,6 +92,7 @@ struct RingCaption {
       self = Self.down(scene, marks)
     } else {
       self = Self.selection(scene, marks)
+      yieldsToDots = hasDots && scene.state.focus != .ring
     }
   }
 

@@ -106,6 +106,7 @@ struct RingFigure {
       mark(key, "○", circle.walkRadius)
     }
     for (cell, text) in keyMarks { canvas.text(cell.x, cell.y, text, .strong) }
+    canvas.mark(canvas.bounds, as: circle.requestDots)
   }
 
   /// The followed key's diamond, and the numbers of its replicas.

@@ -51,6 +51,15 @@ enum RingPanel: Panel {
     }
   }
 
+  /// Draws the requests over the ring that has just been drawn or copied.
+  static func drawRequests(_ scene: Scene, _ screen: inout Canvas) {
+    guard scene.showsRequestDots,
+      let region = screen.regions.last(where: { $0.meaning is RequestDots }),
+      let dots = region.meaning as? RequestDots
+    else { return }
+    screen.inside(region.frame) { dots.draw(scene.simulation, &$0) }
+  }
+
   private static func drawSmall(
     _ scene: Scene, _ marks: RingMarks, _ caption: RingCaption, _ canvas: inout Canvas
   ) {
@@ -141,6 +150,7 @@ enum RingPanel: Panel {
   private static func drawMiddle(
     _ caption: RingCaption, _ key: [Phrase], in figure: RingFigure, _ canvas: inout Canvas
   ) {
+    guard !caption.yieldsToDots else { return }
     let width = figure.freeColumns
     // The caption is drawn inside the circle. Limit its height, because the circle is too narrow
     // for text near the top and bottom.

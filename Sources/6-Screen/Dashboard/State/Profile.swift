@@ -2,6 +2,8 @@
 /// same when the user opens another cluster, starts a lesson or goes back.
 public struct Profile: Equatable, Sendable {
   public var isMouseOn = true
+  /// Whether requests move across the ring.
+  public var showsMotion = true
   /// Lines typed at the prompt, oldest first, at most `historyLimit`.
   var history: [String] = []
   static let historyLimit = 100

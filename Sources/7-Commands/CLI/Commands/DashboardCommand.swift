@@ -15,6 +15,7 @@ extension Option {
     "glyphs", choices: ["auto", "braille", "block", "ascii"],
     "characters to draw with; auto uses the locale and TERM")
   static let noMouse = Option("no-mouse", "don't use the mouse")
+  static let noMotion = Option("no-motion", "don't draw requests as moving dots on the ring")
   static let paused = Option("paused", "start paused")
   static let config = Option(
     "config", value: "FILE", "read this configuration file instead of the default one")
@@ -35,7 +36,7 @@ extension Option {
 extension Command {
   private static let screenOptions: [Option] = [
     .seed, .set, .theme, .speed, .paused, .record, .film, .config, .color, .glyphs, .noMouse,
-    .plain,
+    .noMotion, .plain,
   ]
 
   static let dashboard = Command(
@@ -104,6 +105,7 @@ extension Command {
     let scenario = start.scenario
     start.isPaused = arguments.has(.paused)
     start.speed = speed
+    if preferences.motion == false { start.showsMotion = false }
     let options = terminalOptions(arguments, preferences)
     // Check the output files now, so that an unwritable file is reported before the session begins.
     if arguments.has(.record), scenario.configuration.trace != nil {
@@ -221,6 +223,7 @@ extension DashboardStart {
     try self.init(request, seed: arguments.seed() ?? defaultSeed) { () throws(Failure) in
       try ScenarioLoader.load("default", arguments)
     }
+    showsMotion = !arguments.has(.noMotion)
   }
 }
 

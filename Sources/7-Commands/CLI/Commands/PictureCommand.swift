@@ -24,6 +24,7 @@ extension Command {
     "Prints a screenshot of the dashboard; no terminal is needed",
     options: [
       .pictureSize, .pictureTime, .pictureKeys, .pictureFrames, .theme, .pictureForm, .seed, .set,
+      .noMotion,
     ],
     notes: """
       The screenshot is written to stdout. SCENARIO can also be a lesson, and --every makes an \

@@ -12,6 +12,7 @@ struct Preferences: Equatable, Sendable {
   var color: String?
   var glyphs: String?
   var mouse: Bool?
+  var motion: Bool?
 
   init() {}
 
@@ -49,6 +50,7 @@ struct Preferences: Equatable, Sendable {
         Field("color", .choice(colors), "the terminal color mode"),
         Field("glyphs", .choice(glyphs), "the character set for charts and borders"),
         Field("mouse", .flag, "whether mouse input is enabled"),
+        Field("motion", .flag, "whether requests are drawn as moving dots on the ring"),
       ])
     let fields = try reader.fields(try YAMLParser.parse(bytes, file: file), table)
     var preferences = Preferences()
@@ -60,6 +62,7 @@ struct Preferences: Equatable, Sendable {
     preferences.color = try reader.choice(fields, "color")
     preferences.glyphs = try reader.choice(fields, "glyphs")
     if let node = fields.node("mouse") { preferences.mouse = try reader.flag(node, "mouse") }
+    if let node = fields.node("motion") { preferences.motion = try reader.flag(node, "motion") }
     return preferences
   }
 
@@ -83,6 +86,8 @@ struct Preferences: Equatable, Sendable {
     glyphs: \(glyphs[0])
     # Mouse clicks and scrolling; false disables them.
     mouse: true
+    # Requests as moving dots on the ring; false leaves them out.
+    motion: true
 
     """
   }

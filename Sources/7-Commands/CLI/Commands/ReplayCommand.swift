@@ -16,7 +16,7 @@ extension Command {
     "Replays a recorded session, on the dashboard or headless",
     options: [
       .headless, .textOrJSON, .metrics, .theme, .speed, .paused, .config, .color, .glyphs, .noMouse,
-      .plain, .film,
+      .noMotion, .plain, .film,
     ],
     notes: """
       To save a recording, press R on the dashboard or use --record FILE. With --headless, the exit \

@@ -25,6 +25,7 @@ package struct DashboardStart {
   /// Whether the user asked for a paused start. A scenario may ask for one too.
   package var isPaused = false
   package var speed = 1.0
+  package var showsMotion = true
 
   /// - Parameters:
   ///   - seed: The seed of the command line or of the configuration. A recording keeps its own.
@@ -71,6 +72,7 @@ extension DashboardSession {
     }
     self.keepsProgress = keepsProgress
     state.speed = start.speed
+    state.profile.showsMotion = start.showsMotion
     if start.isPaused { state.isPaused = true }
     if start.showsMenu { openLessonMenu() }
     guard let lesson = start.lesson else { return }
