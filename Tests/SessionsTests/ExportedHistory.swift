@@ -1,14 +1,18 @@
 import ClusterSim
+import Consistency
 
 /// The requests of a new run, classed from the lines that `run --history` exports and from nothing else.
 struct ExportedHistory {
   struct Request {
     let isRead: Bool
+    let key: String
     /// In seconds, as is `latency`, which is nil while the request is pending.
     let began: Double
     var latency: Double?
     var hasFailed = false
     var isStale = false
+    /// What became of the request's last attempt.
+    var path: OperationPath?
 
     /// Whether a word on the screen describes this request. It must have begun over a second ago.
     func suffers(_ word: some StringProtocol) -> Bool {
@@ -27,9 +31,12 @@ struct ExportedHistory {
 
   private var requests: [Request] = []
 
-  init(_ configuration: ClusterConfiguration, _ actions: [TimedAction], until end: Instant) throws {
+  init(
+    _ configuration: ClusterConfiguration, _ actions: [TimedAction], until end: Instant,
+    withPaths: Bool = false
+  ) throws {
     var run = try Simulation(configuration)
-    run.recordHistory(limit: .max, includeTraces: false)
+    run.recordHistory(limit: .max, includeTraces: withPaths)
     for timed in actions {
       run.run(until: timed.at)
       try? run.inject(timed.action)
@@ -42,12 +49,13 @@ struct ExportedHistory {
       let time = Double(line.time!) / 1e9
       guard line.kind != .invoke else {
         open[line.process] = (requests.count, newest[line.key] ?? 0)
-        requests.append(Request(isRead: line.function == .read, began: time))
+        requests.append(Request(isRead: line.function == .read, key: line.key, began: time))
         continue
       }
       let (index, due) = open.removeValue(forKey: line.process)!
       requests[index].latency = time - requests[index].began
       requests[index].hasFailed = line.kind != .ok
+      requests[index].path = line.path
       guard let version = line.version else { continue }
       if line.function == .read {
         requests[index].isStale = version < due
