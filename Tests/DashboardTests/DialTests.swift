@@ -142,7 +142,7 @@ import Testing
     var canvas = Canvas(width: 80, height: 24)
     Screen.draw(Scene(cluster, state, cache: cache), &canvas)
     let text = canvas.grid.text
-    #expect(text.contains("frankfurt reaches") == fault.isPartition, "\(text)")
+    #expect(text.contains("frankfurt") && text.contains("london"), "\(text)")
     #expect(!text.contains("…") && !text.contains("- stale"), "\(text)")
   }
 

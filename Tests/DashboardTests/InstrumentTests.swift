@@ -37,7 +37,7 @@ import Testing
   func firstScreen_namesAllInstruments(_ width: Int, _ height: Int) {
     let text = Self.text(Fixture.running, AppState(), width, height)
     let words = [
-      "2 Hash ring", "3 Gossip", "4 Quorum", "5 Cache hit ratio", "N=3", "R=2", "W=2", "R+W > N",
+      "2 Hash ring", "3 Gossip", "4 Quorum", "5 Cache hit ratio", "N=3", "R=2", "W=2", "behind",
       "fresh", "lost", "stale", "p99", "K kill", "P partition", "t lessons",
     ]
     for word in words { #expect(text.contains(word), "\(word)") }
@@ -78,7 +78,8 @@ import Testing
     ] {
       var bench = ReducerBench()
       bench.context.size = Size(width: 80, height: 24)
-      let lines = Self.text(bench.simulation).split(
+      bench.press("4")
+      let lines = Self.text(bench.simulation, bench.state).split(
         separator: "\n", omittingEmptySubsequences: false)
       let y = try #require(lines.firstIndex { $0.contains(row + " ■") })
       let start = try #require(lines[y].firstRange(of: row)).lowerBound

@@ -57,25 +57,40 @@ struct LiveQuorum {
     }
   }
 
-  /// Draws a row every `step` rows.
+  /// Returns the number of rows used.
   ///
-  /// - Parameter notes: What stands beside the replicas' names, in wordings from long to short.
-  func draw(_ columns: ReplicaColumns, notes: [Phrase] = [], step: Int = 1, _ canvas: inout Canvas)
-  {
+  /// - Parameters:
+  ///   - notes: What stands beside the replicas' names, in wordings from long to short.
+  ///   - spareRows: Room for earlier requests, one of each second, below the latest ones.
+  @discardableResult
+  func draw(
+    _ columns: ReplicaColumns, notes: [Phrase] = [], spareRows: Int = 0, _ canvas: inout Canvas
+  ) -> Int {
     let key = scene.state.followedKey
     let tail = "…" + key.suffix(max(0, columns.left - 2))
     let title = Phrase.longest(
       [scene.followedLabel, key, tail].map(Phrase.strong), within: columns.left - 1)
     columns.drawRow(0, title, notes, &canvas) { columns.name($0, scene) }
-    drawBehind(columns, y: step, &canvas)
-    let requests = scene.simulation.latestRequests(
-      ofKey: key, on: replicas.map(\.id), before: cutoff)
-    for (index, row) in rows.enumerated() {
-      let request = latest(of: row, among: requests)
-      let isBrief = label(row, .write, isBrief: false).columns >= columns.left
-      let name = label(row, request?.trace.kind ?? row.kind, isBrief: isBrief)
-      draw(request, name, columns, y: (Self.headerRows + index) * step, &canvas)
+    drawBehind(columns, &canvas)
+    let step = min(1 + spareRows / rows.count, 5)
+    let gap = step > 1 ? 1 : 0
+    for age in 0..<step - gap {
+      let cutoff = cutoff - .seconds(Double(age))
+      let requests = scene.simulation.latestRequests(
+        ofKey: key, on: replicas.map(\.id), before: cutoff)
+      for (index, row) in rows.enumerated() {
+        let request = latest(of: row, among: requests)
+        let y = Self.headerRows + index * step + gap + age
+        if age == 0 {
+          let isBrief = label(row, .write, isBrief: false).columns >= columns.left
+          let name = label(row, request?.trace.kind ?? row.kind, isBrief: isBrief)
+          draw(request, name, columns, y: y, &canvas)
+        } else if let request, request.trace.began(inSecondBefore: cutoff) {
+          draw(request, .soft("  \(age)s earlier"), columns, y: y, &canvas)
+        }
+      }
     }
+    return Self.headerRows + rows.count * step
   }
 
   private var second: Int { scene.wholeSeconds(since: .zero) }
@@ -94,8 +109,7 @@ struct LiveQuorum {
     }.sorted { $0.trace.number < $1.trace.number }
     let due = own.filter { $0.trace.invoked < cutoff.nanoseconds }
     let turn: RequestKind = (second + row.location).isMultiple(of: 2) ? .write : .read
-    let lastSecond = (cutoff - .seconds(1)).nanoseconds
-    return due.last { $0.trace.kind == turn && $0.trace.invoked >= lastSecond } ?? due.last
+    return due.last { $0.trace.kind == turn && $0.trace.began(inSecondBefore: cutoff) } ?? due.last
       ?? own.first
   }
 
@@ -108,15 +122,15 @@ struct LiveQuorum {
     return word.map { name + " \(isBrief ? String($0.prefix(1)) : $0)" } ?? name
   }
 
-  private func drawBehind(_ columns: ReplicaColumns, y: Int, _ canvas: inout Canvas) {
+  private func drawBehind(_ columns: ReplicaColumns, _ canvas: inout Canvas) {
     let words = ["acknowledged writes that each lacks", "acked writes"].map(Phrase.soft)
-    columns.drawRow(y, .soft("behind"), words, &canvas) { _ in "" }
+    columns.drawRow(1, .soft("behind"), words, &canvas) { _ in "" }
     var end = 0
     for (column, replica) in replicas.enumerated() {
       let count = scene.simulation.writesBehind(ofKey: scene.state.followedKey, on: replica.id)
       let number = count == 0 ? Phrase.soft("0") : .bold(NumberFormat.compact(count), .stale)
       // A long number pushes the next one aside.
-      end = canvas.phrase(max(end + 1, columns.start(of: number, in: column)), y, number)
+      end = canvas.phrase(max(end + 1, columns.start(of: number, in: column)), 1, number)
     }
   }
 
@@ -127,7 +141,7 @@ struct LiveQuorum {
     guard let request, request.trace.targetCount > 0 else {
       let text = request.map { Self.result($0.trace)[0] } ?? Self.idle
       canvas.phrase(0, y, label)
-      canvas.phrase(min(columns.start(of: "■", in: 0), canvas.width - text.columns), y, text)
+      canvas.phrase(min(columns.start(of: "■", in: 0), canvas.width - 1 - text.columns), y, text)
       return
     }
     columns.drawRow(y, label, Self.result(request.trace), &canvas) { column in
@@ -167,4 +181,8 @@ struct LiveQuorum {
 
 extension OperationTrace {
   fileprivate var kind: RequestKind { isRead ? .read : .write }
+
+  fileprivate func began(inSecondBefore end: Instant) -> Bool {
+    ((end - .seconds(1)).nanoseconds..<end.nanoseconds).contains(invoked)
+  }
 }

@@ -121,9 +121,12 @@ struct OverlapPicture: ReplicationPicture {
     let both = scene.hidesFigures ? [] : write.shared(with: read)
     let live = LiveQuorum(scene, height: canvas.height - Self.worstCaseRows)
     if let live {
-      live.draw(columns, notes: LiveQuorum.legend, step: step, &canvas)
-      y = live.height * step
-      if step == 1, y + Self.worstCaseRows < canvas.height { y += 1 }
+      // The rows below are a blank one, the worst case, another blank one and the locations.
+      let below = Self.worstCaseRows + 2 + scene.simulation.locationNames.count
+      y = live.draw(
+        columns, notes: LiveQuorum.legend, spareRows: max(0, canvas.height - live.height - below),
+        &canvas)
+      if y + Self.worstCaseRows < canvas.height { y += 1 }
       canvas.hline(0, y, canvas.width)
       canvas.phrase(0, y, .strong("Worst case "))
       let words = overlap(both.count, worstCase: "").map { " " + $0 + " " }
