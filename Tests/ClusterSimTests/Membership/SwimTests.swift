@@ -160,6 +160,27 @@ import Testing
     }
   }
 
+  /// The node restarts while the news of its crash is still spreading.
+  @Test(arguments: ["swim", "heartbeat"])
+  func crashedNodeThatRestarts_isNoFalseAlarm(detector: String) throws {
+    var suspected = 0
+    for downtime in [1.0, 1.4, 2.0, 3.0] {
+      var sim = try Clusters.two(
+        east: 5, west: 3, [("membership.detector", detector), ("workload.rate", "0")])
+      sim.run(seconds: 5)
+      try sim.inject(.kill(host: "n3"))
+      sim.run(seconds: downtime)
+      try sim.inject(.restart(host: "n3"))
+      let node = try #require(sim.hostID(named: "n3"))
+      for _ in 0..<50 {
+        sim.run(seconds: 0.1)
+        suspected += sim.census(of: node).suspect
+      }
+      #expect(sim.falseSuspicions == 0, "down for \(downtime)s")
+    }
+    #expect(suspected > 0)
+  }
+
   /// Each rumor is sent mult * ceil(log10(n + 1)) times, with a bounded number per message.
   @Test func rumors_areSentABoundedNumberOfTimes_leastSentFirst() {
     #expect([1, 9, 10, 99, 100].map { RumorQueue.limit(mult: 3, members: $0) } == [3, 3, 6, 6, 9])

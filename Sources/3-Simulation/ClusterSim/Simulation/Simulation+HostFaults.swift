@@ -257,7 +257,7 @@ extension Simulation.State {
     guard world.hosts[index].kind == .storage else { return }
     injected.wipedMembers.remove(id)
     world.hosts[index].incarnation += 1
-    world.hosts[index].restartIncarnation = world.hosts[index].incarnation
+    world.hosts[index].restart = (world.now, world.hosts[index].incarnation)
     members.addMember(id, incarnation: world.hosts[index].incarnation, &world)
     members.startDetector(id, announce: true, &world)
     world.wakeHints(id)

@@ -56,6 +56,7 @@ struct ActiveFault {
   }
 
   /// Whether the fault prevents `subject`'s heartbeats from reaching `observer`.
+  @inline(__always)
   func hides(_ subject: NodeID, from observer: NodeID) -> Bool {
     switch effect {
     case .down(let host): host == subject

@@ -107,7 +107,7 @@ extension InjectedFaults {
   private func hasStopped(_ subject: NodeID, for observer: NodeID, _ world: inout World) -> Bool {
     let known = world.members[observer.index]?.table.incarnation(of: subject) ?? .max
     return world.hosts[subject.index].state != .up
-      || known < world.hosts[subject.index].restartIncarnation
+      || known < world.hosts[subject.index].restart?.incarnation ?? 0
   }
 
   private mutating func sawReturn(of subject: NodeID, by observer: NodeID, _ world: inout World) {
@@ -131,6 +131,13 @@ extension InjectedFaults {
 
   private mutating func sawSuspicion(of subject: NodeID, by observer: NodeID, _ world: inout World)
   {
+    // A probe that began while the node was down can fail after the restart has been announced.
+    if let restart = world.hosts[subject.index].restart,
+      world.now - restart.at < world.settings.membership.swimPeriod,
+      let known = world.members[observer.index]?.table.incarnation(of: subject)
+    {
+      world.hosts[subject.index].restart?.incarnation = max(restart.incarnation, known + 1)
+    }
     // The counts in `world.census` already include `observer`, so a total of 1 means that it is the
     // first node to suspect `subject`.
     if world.census.suspecting(subject) + world.census.believingDead(subject) == 1 {
@@ -160,7 +167,8 @@ extension InjectedFaults {
       }
     }
     for index in activeFaults.indices
-    where activeFaults[index].timeline.agreement == nil
+    where activeFaults[index].hides(subject, from: observer)
+      && activeFaults[index].timeline.agreement == nil
       && conceals(activeFaults[index], subject, from: observer, &world)
       && mayAgree(index, on: subject, by: observer, &world) && agreed(index, &world)
     {

@@ -55,8 +55,9 @@ package struct Host {
   /// The highest incarnation number that the host has used in the membership protocol. After a
   /// restart, the host uses a higher number.
   var incarnation: UInt32 = 1
-  /// The incarnation number with which the host last restarted, or 0 if it never has.
-  var restartIncarnation: UInt32 = 0
+  /// When the host last restarted, and the first incarnation number that its crash can't explain a
+  /// suspicion of.
+  var restart: (at: Instant, incarnation: UInt32)?
   /// The timestamp of the last version that this host issued as a coordinator. A coordinator never
   /// issues the same timestamp twice.
   var lastVersionTime: Int64 = 0
