@@ -31,7 +31,7 @@ struct LiveQuorum {
     let locations = scene.simulation.locationNames.indices
     let rowsEach = (height - Self.headerRows) / max(1, locations.count)
     guard scene.settings.storage.engine == .leaderless, scene.lesson == nil, rowsEach > 0,
-      !scene.replicas.isEmpty
+      (1...OperationTrace.maxTargets).contains(scene.replicas.count)
     else { return nil }
     let kinds: [RequestKind?] = rowsEach > 1 ? [.write, .read] : [nil]
     (self.scene, replicas) = (scene, scene.replicasByLocation)

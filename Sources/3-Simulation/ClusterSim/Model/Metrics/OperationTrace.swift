@@ -107,7 +107,7 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var cacheHit: Bool?
   var replicas: InlineArray<8, Target> = InlineArray(repeating: .placeholder)
 
-  static let maxTargets = 8
+  public static let maxTargets = 8
 
   public var isStale: Bool { staleBy >= 0 }
   public var isStalled: Bool { outcome == .pending && cause != nil }

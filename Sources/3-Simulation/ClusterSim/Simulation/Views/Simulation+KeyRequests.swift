@@ -5,7 +5,7 @@ public struct KeyRequest: Sendable {
     case counted
     /// The reply came after the coordinator had responded, or from a replica that doesn't count.
     case late
-    /// The replica refused, or was still silent at the coordinator's timeout.
+    /// The replica refused, or was silent for a second or until the coordinator's timeout.
     case silent
     case awaited
     case notAsked
@@ -57,8 +57,8 @@ extension Simulation {
     switch target.reply {
     case .refused: return .silent
     case .none:
-      let deadline = trace.coordinatedAt + world.settings.storage.timeout.nanoseconds
-      return world.now.nanoseconds < deadline ? .awaited : .silent
+      let patience = min(world.settings.storage.timeout, Outcomes.stallAfter)
+      return world.now.nanoseconds < trace.coordinatedAt + patience.nanoseconds ? .awaited : .silent
     case .acknowledged, .found:
       guard target.node == replica else { return .standIn(target.node) }
       let isInTime = trace.repliedAt == 0 || target.repliedAt <= trace.repliedAt
