@@ -113,6 +113,12 @@ extension PrimaryReplicaNode {
         effects.append(.semiSyncResumed)
       }
     }
+    // Semi-sync resumes once the very last entry is acknowledged, as in MySQL. Under load, some entry is
+    // always within its shipping delay, so replicas that have all the others get the rest at once.
+    if options.mode == .semiSync, !waitsForReplicas, released < last, semiSyncPosition >= released {
+      released = last
+      for other in others { ship(to: other, now, beats: false, &effects) }
+    }
     advance(now, &effects)
     ship(to: slot, now, beats: false, &effects)
     completeHandOver(now, &effects)
