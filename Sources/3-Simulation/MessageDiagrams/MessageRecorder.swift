@@ -155,7 +155,7 @@ public final class MessageRecorder {
     guard isNew || message.kind.takesEffectInWorker else { return nil }
     let (from, to) = (NodeID(message.from), NodeID(message.to))
     var fate = MessageRow.Fate.delivered
-    if isNew, simulation.isBlocked(from: from, to: to) {
+    if isNew, simulation.isBlocked(from: from, to: to) || simulation.world.isUnsent(event.b) {
       fate = .blocked
     } else if simulation.world.hosts[to.index].state != .up
       || !isNew && simulation.world.hosts[to.index].epoch != event.a

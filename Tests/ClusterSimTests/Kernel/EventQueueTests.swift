@@ -119,7 +119,8 @@ private struct Pair {
       for index in 0..<100 as Range<UInt64> {
         queue.pushInOrder(time: 20 + Int64(index / 3), kind: .gossip, node: 0, b: 1000 + index)
       }
-      #expect(queue.count(of: .gossip) == (popFirst ? 299 : 300) && queue.count(of: .deliver) == 0)
+      #expect(queue.events(of: .gossip).count == (popFirst ? 299 : 300))
+      #expect(queue.events(of: .deliver).isEmpty)
       var popped: [Event] = []
       while !queue.isEmpty { popped.append(queue.popMin()) }
       #expect(popped.map(\.time) == popped.map(\.time).sorted())

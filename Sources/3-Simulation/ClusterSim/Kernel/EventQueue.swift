@@ -137,11 +137,11 @@ struct EventQueue {
     return Self.time(keys[0]) <= limit ? popRoot() : nil
   }
 
-  /// Counts the waiting events of one kind. This looks at every event.
-  func count(of kind: EventKind) -> Int {
+  /// The waiting events of one kind, in no particular order. This looks at every event.
+  func events(of kind: EventKind) -> [Event] {
     let first = holeSlot < 0 ? 0 : 1
-    return (first..<max(first, used)).count { event(keys[$0]).kind == kind }
-      + (0..<laneCount).count { event(inLane($0)).kind == kind }
+    let inHeap = (first..<max(first, used)).map { event(keys[$0]) }
+    return (inHeap + (0..<laneCount).map { event(inLane($0)) }).filter { $0.kind == kind }
   }
 }
 

@@ -53,6 +53,7 @@ extension Simulation.State {
     world.note(source, action.text)
     for id in running where world.hosts[id.index].state == .frozen { endFaults(on: id) }
     for id in running where world.hosts[id.index].state != .killed { stop(id) }
+    world.breakConnections(from: NodeSet(servers))
     if world.settings.storage.pageCache { for id in servers { loseUnsynced(id) } }
     beginFault(action, .outage(running))
   }

@@ -72,12 +72,13 @@ extension Simulation.State {
     let to = NodeID(event.node)
     let handle = event.b
     let from = NodeID(world.messages[handle].from)
-    if world.hosts[to.index].state != .up {
+    let orphan = world.retransmissions.takeOrphan(handle)
+    if world.hosts[to.index].state != .up || orphan == .unsent {
       world.lose(handle)
       return
     }
     if from != to, world.network.isBlocked(from, to) {
-      if !world.retransmit(handle) { world.lose(handle) }
+      if orphan != nil || !world.retransmit(handle) { world.lose(handle) }
       return
     }
     world.messageCount.inFlight -= 1

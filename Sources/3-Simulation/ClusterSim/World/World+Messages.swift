@@ -122,12 +122,13 @@ extension World {
     let from = NodeID(message.from)
     let to = NodeID(message.to)
     var added = network.delay(from, to, datagram: datagram, &networkStream)
-    var wait = settings.network.retransmit.nanoseconds
+    var (wait, resentAt) = (settings.network.retransmit.nanoseconds, now.nanoseconds)
     while network.loses(from, to, general: settings.network.loss, &networkStream) {
       guard !datagram, added + wait <= settings.network.streamTimeout.nanoseconds else {
         return nil
       }
-      retransmissions += 1
+      resentAt += wait
+      retransmissions.note(message, resentAt: resentAt, now: now.nanoseconds)
       added += wait
       wait *= 2
     }
@@ -169,13 +170,30 @@ extension World {
     guard waited + wait <= settings.network.streamTimeout.nanoseconds, message.attempt < .max
     else { return false }
     messages[handle].attempt += 1
-    retransmissions += 1
-    queue.push(
-      time: streams.arrival(
-        NodeID(message.from), NodeID(message.to), at: now.nanoseconds + wait, now: now.nanoseconds),
-      kind: .deliver, node: message.to, b: handle)
+    let time = streams.arrival(
+      NodeID(message.from), NodeID(message.to), at: now.nanoseconds + wait, now: now.nanoseconds)
+    retransmissions.note(message, resentAt: time, now: now.nanoseconds)
+    queue.push(time: time, kind: .deliver, node: message.to, b: handle)
     return true
   }
+
+  /// The handles of the messages that have been sent, and are neither delivered nor lost.
+  var messagesUnderWay: [UInt64] {
+    var handles = queue.events(of: .deliver).map(\.b) + scripts.heldMessages.map(\.handle)
+    for host in hosts { host.inbox.visit { if $0.kind == .deliver { handles.append($0.b) } } }
+    return handles
+  }
+
+  /// Ends the connections of hosts that have lost power, so that none of their messages is sent again.
+  mutating func breakConnections(from senders: NodeSet) {
+    let sent = messagesUnderWay.map { (handle: $0, message: messages[$0]) }.filter { _, message in
+      senders.contains(NodeID(message.from)) && !isDatagram(message.kind)
+    }
+    retransmissions.orphan(sent, now: now.nanoseconds)
+  }
+
+  /// Whether a message will never arrive, because its sender lost power before it could send it again.
+  package func isUnsent(_ handle: UInt64) -> Bool { retransmissions.orphans[handle] == .unsent }
 
   /// Removes a message that will never arrive, because of packet loss, a partition or a dead host.
   mutating func lose(_ handle: UInt64) {

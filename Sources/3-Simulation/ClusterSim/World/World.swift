@@ -76,8 +76,7 @@ package struct World {
   package var sentMessages: [(handle: UInt64, message: Message)]?
   /// Whether `metrics.probe` exists. This is cheaper to test for every message.
   var isProbed = false
-  /// The number of times that a message was retransmitted over a connection.
-  var retransmissions = 0
+  var retransmissions = Retransmissions()
   /// The number of datagrams that the network duplicated.
   var duplicates = 0
 

@@ -30,7 +30,7 @@ extension Simulation {
 
   public var log: EventLog { _read { yield world.log } }
 
-  public var retransmissions: Int { world.retransmissions }
+  public var retransmissions: Int { world.retransmissions.count }
 
   public var duplicates: Int { world.duplicates }
 }

@@ -128,7 +128,7 @@ extension Simulation.State {
         case .killed, .left: ", lost because the host is dead"
         case .up where world.isBlocked(from: NodeID(message.from), to: NodeID(message.to)):
           ", stopped by the partition"
-        case .up: ""
+        case .up: world.isUnsent(event.b) ? ", lost because its sender lost power" : ""
         }
       return StepView(
         (logSummary(of: message) ?? text) + (isAboutKey ? " \(world.keyName(message.key))" : "")

@@ -138,13 +138,7 @@ extension Simulation {
 
   /// Counts the messages in flight by scanning the queues. The result is used to verify the running
   /// count in `messageCounts`.
-  public func countMessagesInFlight() -> Int {
-    var count = world.queue.count(of: .deliver) + heldMessageCount
-    for host in world.hosts {
-      for index in 0..<host.inbox.count where host.inbox[index].kind == .deliver { count += 1 }
-    }
-    return count
-  }
+  public func countMessagesInFlight() -> Int { world.messagesUnderWay.count }
 
   // MARK: Queries
 
