@@ -118,7 +118,7 @@ extension ElectionTopic {
       row.label = "steps down"
       row.explanation =
         "\(name) has not heard from a majority for "
-        + "\(SimDuration(nanoseconds: node.options.electionMax).rounded), so it stops leading."
+        + "\(SimDuration(nanoseconds: node.options.stepDownTime).rounded), so it stops leading."
     case .leader: row.explanation = "\(name) is the only voter, so it elects itself."
     case .candidate, .preCandidate:
       if let campaign = campaigns[change.host] { row.purpose = .campaign(campaign.number) }

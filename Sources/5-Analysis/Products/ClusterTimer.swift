@@ -32,8 +32,8 @@ public struct ClusterTimer: Sendable {
       isRaft
       ? [
         ("raft.election_min", raft.electionMin), ("raft.election_max", raft.electionMax),
-        ("raft.heartbeat", raft.heartbeat),
-      ]
+        ("raft.heartbeat", raft.heartbeat), ("raft.step_down", raft.stepDown),
+      ].filter { $0.1 > .zero }
       : [("replication.lease", replication.lease)]
         + (replication.fencing ? [("replication.step_down", replication.stepDown)] : [])
         + fetch

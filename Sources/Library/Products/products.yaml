@@ -750,7 +750,7 @@ consul:
   nodes: consul operator raft list-peers
   timeout:
     {name: the base election timeout, default: 5s, setting: raft_multiplier 1s,
-     scales: raft.heartbeat raft.election_min raft.election_max}
+     scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
   sources:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
     - https://github.com/hashicorp/consul/blob/main/agent/config/default.go (pre-vote)
@@ -763,14 +763,14 @@ consul:
     - events: partial-partition
       needs: raft.forwarding
   differs:
-    The servers of one Consul datacenter. A real leader without a majority steps down when its lease
-    ends, which is sooner than here. Stale reads and Autopilot are not modeled. Old versions
+    The servers of one Consul datacenter. Stale reads and Autopilot are not modeled. Old versions
     without pre-vote take about 16s to elect a leader.
   settings:
     storage.engine: raft, a majority decides
     raft.heartbeat: 500ms, a tenth of the heartbeat timeout
     raft.election_min: 6s, raft_multiplier 5 gives 5 to 10s, and a follower votes only after its own timeout
     raft.election_max: 17s, so that the first of two followers is ready after about 10s, as the second is in Consul
+    raft.step_down: 2500ms, the leader's lease of 500ms, times raft_multiplier
     raft.pre_vote: true, raft_prevote_disabled is false
     raft.forwarding: true, any server passes a request on to the leader
     observe.reads_modeled: false, a read in the default mode can be stale after an election

@@ -125,6 +125,7 @@ extension Swarm {
     if simulation.settings.storage.engine == .raft, raft.options.hasFixedTimeout {
       set(["raft.election_max": "\(raft.electionMin + max(raft.electionMin, raft.heartbeat))"])
     }
+    if raft.stepDown > .zero, raft.stepDown < raft.heartbeat { set(["raft.step_down": "0s"]) }
     let options = simulation.settings.primaryReplicaOptions
     if simulation.settings.storage.engine == .primaryReplica, options.heartbeat >= options.leaseHeld
     {
@@ -146,6 +147,7 @@ extension Swarm {
     }
     set(["raft.election_max": "\(raft.electionMax * 4)"])
     set(["raft.election_min": "\(raft.electionMin * 4)"])
+    if raft.stepDown > .zero { set(["raft.step_down": "\(raft.stepDown * 4)"]) }
   }
 
   /// Refills a ring that has fewer nodes than N, because it let go of one that was down or joining.

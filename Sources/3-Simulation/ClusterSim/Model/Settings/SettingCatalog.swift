@@ -152,6 +152,11 @@ public enum SettingCatalog {
     span("raft.election_min", \.raft.electionMin, "shortest election timeout"),
     span("raft.election_max", \.raft.electionMax, "longest election timeout"),
     span("raft.heartbeat", \.raft.heartbeat, "time between a leader's heartbeats"),
+    span(
+      "raft.step_down", \.raft.stepDown,
+      "a leader that hasn't heard from a majority for this long steps down at its next heartbeat "
+        + "(0s means raft.election_max)",
+      .zero...timer.upperBound),
     flag(
       "raft.pre_vote", \.raft.preVote,
       "a server checks that it could win an election before it increments its term"),

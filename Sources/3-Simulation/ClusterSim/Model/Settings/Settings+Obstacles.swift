@@ -138,6 +138,12 @@ extension Settings {
           + "\(raft.heartbeat) (raft.heartbeat), so a follower may time out before the next heartbeat"
       )
     }
+    if replicas > 1, raft.stepDown > .zero, raft.stepDown < raft.heartbeat {
+      add(
+        "raft.step_down", "raft.heartbeat",
+        text: "raft.step_down is \(raft.stepDown), but heartbeats are \(raft.heartbeat) apart "
+          + "(raft.heartbeat), so an idle leader steps down")
+    }
     return found
   }
 }

@@ -113,6 +113,8 @@ public struct Settings: Equatable, Sendable {
     public var electionMin = SimDuration.milliseconds(150)
     public var electionMax = SimDuration.milliseconds(300)
     public var heartbeat = SimDuration.milliseconds(50)
+    /// How long a leader goes on without hearing from a majority. Zero stands for `electionMax`.
+    public var stepDown = SimDuration.zero
     public var preVote = false
     public var ticks = false
     public var startsWithLeader = false

@@ -69,6 +69,8 @@ package struct RaftOptions {
   var electionMin: Int64 = 150_000_000
   package var electionMax: Int64 = 300_000_000
   var heartbeat: Int64 = 50_000_000
+  /// How long a leader goes on without hearing from a majority, or nil for `electionMax`.
+  var stepDown: Int64?
   /// Whether a server asks for votes before it increments its term (Pre-Vote, in section 9.6 of
   /// Ongaro's dissertation).
   var preVote = false
@@ -89,6 +91,7 @@ package struct RaftOptions {
   /// dissertation, sections 4.2.3 and 6.4.1).
   package var sticky: Bool { preVote || ticks || reads == .lease }
 
+  package var stepDownTime: Int64 { stepDown ?? electionMax }
   var shortestTicks: Int64 { max(1, electionMin / heartbeat) }
   /// How many different numbers of ticks an election timeout can have.
   var tickChoices: Int { Int((electionMax - electionMin) / heartbeat) + 1 }

@@ -165,10 +165,10 @@ package struct RaftNode {
     }
   }
 
-  /// Whether a majority has responded within an election timeout. If not, the leader steps down
+  /// Whether a majority has responded within the step-down time. If not, the leader steps down
   /// (Ongaro's dissertation, section 6.2). With local reads it doesn't check, as in early etcd.
   private func hearsMajority(_ now: Int64) -> Bool {
-    let limit = now - options.electionMax
+    let limit = now - options.stepDownTime
     if electedAt > limit { return true }
     return acknowledged { progress[$0].ackedAt >= limit } >= majority
   }

@@ -60,13 +60,15 @@ extension Simulation.State {
       .dropFirst(voters.count / 2).first
   }
 
-  /// Whether no leader lasts, and each candidate may time out before a majority can answer.
+  /// Whether no leader lasts, and each candidate or leader may time out before a majority can answer.
   private mutating func outlastsElections(_ raft: RaftEngine, _ group: Int) -> Bool {
     let servers = groups.servers
     let trips = servers.present(group).filter { raft.nodes[$0].isVoter }.compactMap {
       roundTrip(from: $0, toMajorityOf: raft.nodes[$0].voters)
     }
-    guard trips.min() ?? 0 >= world.settings.raft.electionMin.nanoseconds else { return false }
+    let (trip, options) = (trips.min() ?? 0, world.settings.raft.options)
+    let outlastsLeader = options.stepDown.map { trip > 0 && trip + options.heartbeat > $0 } ?? false
+    guard trip >= options.electionMin || outlastsLeader else { return false }
     // An election that takes a few attempts is still an ordinary failover.
     let (now, patience) = (world.now, world.settings.raft.electionMax * 5)
     return !servers.leaderships.contains {

@@ -147,7 +147,7 @@ extension Settings {
       : membership.suspectAfter + membership.deadAfter
     var time = detection + client.downAfter
     time = time + min(client.timeout, DisruptionRecord.stallTime)
-    if storage.engine == .raft { time = time + raft.electionMax }
+    if storage.engine == .raft { time = time + raft.electionMax + raft.stepDown }
     if storage.engine == .primaryReplica {
       time = time + replication.lease + replication.redirect
       if replication.decider.hasVoters {

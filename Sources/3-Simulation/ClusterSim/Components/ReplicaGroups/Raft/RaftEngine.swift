@@ -115,6 +115,7 @@ extension Settings.Raft {
     options.electionMin = electionMin.nanoseconds
     options.electionMax = max(electionMin, electionMax).nanoseconds
     options.heartbeat = heartbeat.nanoseconds
+    options.stepDown = stepDown > .zero ? stepDown.nanoseconds : nil
     options.preVote = preVote
     options.ticks = ticks
     if ticks {
