@@ -42,6 +42,7 @@ extension Simulation.State {
     let node = world.addHost(name, .storage, location: location, weight: weight, role: .joining)
     world.hosts[node.index].zone = zone
     if let token { world.joinTokens.append((node, token)) }
+    if !world.hasGroups, !world.settings.ring.bootstraps { leaveReplicasEmpty() }
     admit(node)
     world.storageNodes.append(node)
     members.memberList = members.memberList.adding(node, now: world.now.nanoseconds)
@@ -90,11 +91,15 @@ extension Simulation.State {
     let isRedistributed = previous.storage.replicasPerLocation != storage.replicasPerLocation
     guard isRaised || isRedistributed else { return }
     if isRedistributed { ring.skipsNextRearrangement = true }
-    ring.hasUnfilledReplicas = true
-    injected.promiseRecord.incidents.insert(.emptyReplicas)
+    leaveReplicasEmpty()
     if !storage.antiEntropy {
       warn("new replicas lack all older data until a repair; `set storage.anti_entropy true`")
     }
+  }
+
+  private mutating func leaveReplicasEmpty() {
+    ring.hasUnfilledReplicas = true
+    injected.promiseRecord.incidents.insert(.emptyReplicas)
   }
 
   /// Splits the key range that has the most keys, and moves one half. Client requests continue

@@ -13,7 +13,7 @@ struct RingMoves {
   var waitingMoves: [Movement.Change] = []
   /// Whether the next change of the placement rules takes effect without copying any key.
   var skipsNextRearrangement = false
-  /// Whether a change of `storage.n` has left replicas empty, which only a repair may fill.
+  /// Whether a join or a change of `storage.n` has left replicas empty, which only a repair may fill.
   var hasUnfilledReplicas = false
   /// The most recently finished rebalance of the ring. It is kept only for display.
   var lastRebalance: Rebalance?
@@ -30,6 +30,11 @@ extension RingMoves {
       return
     }
     guard let target = world.target(of: change) else { return }
+    if case .join = change, !world.settings.ring.bootstraps {
+      world.pendingPlacement = target
+      let move = Movement(change: change, transfers: [], began: world.now.nanoseconds)
+      return finishMovement(move, &world)
+    }
     var transfers =
       change == .replicate ? Self.missingReplicas(world) : Self.transfers(to: target, world)
     if change == .rearrange, skipsNextRearrangement {

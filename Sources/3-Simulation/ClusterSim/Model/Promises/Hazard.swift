@@ -43,7 +43,7 @@ public enum Hazard: CaseIterable, Sendable {
     case .droppedHints: "With a sloppy quorum, a write may exist only as hints, which expire."
     case .retriedWrite: "A retried or duplicated write can overwrite a later one."
     case .truncatedVector: "A truncated version vector can bring back a replaced value."
-    case .changedSetting: "Earlier writes were made under other replication settings."
+    case .changedSetting: "Earlier writes had other replicas or replication settings."
     case .siblings: "A read can return several concurrent versions."
     case .noWriteBack: "A write that only some replicas have can be read, and then missed."
     }

@@ -17,7 +17,7 @@ struct PromiseRecord: Sendable {
     case outdatedPromotion
     /// A read by hand chose the replica of a primary that it asked.
     case replicaRead
-    /// The replication factor changed, and the new replicas were not given the existing data.
+    /// The replication factor changed or a node joined, and the new replicas were not given the existing data.
     case emptyReplicas
     case droppedHint, repeatedWrite, truncatedVector
   }

@@ -327,6 +327,11 @@ public enum SettingCatalog {
       "ring.move_rate", \.ring.moveRate, 1...1_000_000,
       "keys copied per second when a node joins or leaves, N is raised, or a replica needs a snapshot"
     ),
+    flag(
+      "ring.bootstrap", \.ring.bootstraps,
+      "a new node copies its keys before it joins; if off, it joins at once and empty, "
+        + "as with Cassandra's auto_bootstrap off",
+      live: false),
     choice(
       "ring.scheme", \.ring.scheme, "how keys are placed on nodes; changing it moves the data"),
     choice(

@@ -201,7 +201,7 @@ extension Settings.Engine {
     "storage.tree_depth", "storage.versions", "storage.merge", "storage.vector_limit",
     "storage.fsync", "storage.sync_interval", "storage.page_cache", "ring.move_rate",
     "storage.blocking_read_repair", "storage.partial_quorum", "storage.client_timestamps",
-    "ring.size", "ring.hash",
+    "ring.size", "ring.hash", "ring.bootstrap",
     "storage.fill_new_replicas", "storage.hint_window_keeps",
   ]
 }

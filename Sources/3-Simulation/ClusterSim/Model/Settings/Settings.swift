@@ -249,6 +249,8 @@ public struct Settings: Equatable, Sendable {
     /// The rate at which keys are transferred while a node joins or leaves, in keys per second.
     /// Each replica of a key counts separately.
     public var moveRate = 400
+    /// Whether a node copies its keys before it joins the ring.
+    public var bootstraps = true
     public var scheme = PlacementScheme.ring
     public var spread = Spread.none
     /// How the `range` placement scheme initially divides the keys into ranges.
