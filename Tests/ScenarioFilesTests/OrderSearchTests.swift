@@ -132,7 +132,9 @@ import Testing
         "storage.r=\(design.r) storage.w=\(design.w) storage.read_repair=\(repairs)",
         "storage.blocking_read_repair=\(design.blocks)")
       #expect(search.isComplete && (search.violations == 0) == design.passes)
-      #expect(search.heading == "Every order of these 3 requests, without faults")
+      #expect(
+        search.heading
+          == "Every order of these 3 requests, without faults, timeouts or lost messages")
       if design.passes { #expect(search.example == nil) } else { try expectExampleFails(search) }
     }
   }
@@ -201,9 +203,15 @@ import Testing
     #expect(search.summary == "no failing order was found")
   }
 
+  @Test func stepOnManyReplicas_countsAsMoreWork() throws {
+    let search = try search(
+      ["write x", "read x"], "storage.n=16 storage.r=8 storage.w=8", nodes: "16", limit: 2000)
+    #expect(search.gap == .limit && search.states <= 2000 / 5 + 1)
+  }
+
   @Test func coordinators_areNamedWithSeveralDataCenters() throws {
     let search = try search(Self.figure.prefix(2).map(\.self), nodes: "{a: 2, b: 1}")
-    #expect(search.heading == "Every order of these 2 requests, through n1 and n2, without faults")
+    #expect(search.heading.hasPrefix("Every order of these 2 requests, through n1 and n2, without"))
   }
 
   /// Over a slow link, each delivered hint times out and is sent again. With one coordinator slot, a

@@ -57,6 +57,7 @@ struct OrdersCommand {
       ("tried", .integer(search.tried)), ("violations", .integer(search.violations)),
       ("complete", .bool(search.isComplete)), ("states", .integer(search.states)),
       ("requests", .array(search.requests.map { .string($0.text) })),
+      ("coverage", .string(search.heading)),
       ("caveats", .array(search.caveats.map(JSONValue.string))),
       ("scenario", scenarioText(search).map(JSONValue.string) ?? .null),
     ])

@@ -126,11 +126,11 @@ public struct OrderPlan: Equatable, Sendable {
     return plan
   }
 
-  /// What is covered, as in `these 3 requests, without faults`.
+  /// What is covered, as in `these 3 requests, without faults, timeouts or lost messages`.
   public var coverage: String {
     let what = requests.count == 1 ? "this request" : "these \(requests.count) requests"
     let through = dependsOnCoordinators ? ", through \(requests.compactMap(\.via).listed)" : ""
-    return "\(what)\(through), without faults"
+    return "\(what)\(through), without faults, timeouts or lost messages"
   }
 
   /// Whether other coordinators could give another result. A coordinator decides which replicas and

@@ -88,7 +88,7 @@ public final class OrderSearch {
     isFinished && violations == 0 && plan.hasFailingRun ? .ownRun : walk.gap
   }
 
-  /// What is covered, as in `Every order of these 3 requests, without faults`.
+  /// What is covered, as in `Every order of these 3 requests`, and what is assumed.
   public var heading: String {
     "\(caveats.isEmpty ? "Every order" : "Some orders") of \(walk.plan.coverage)"
   }

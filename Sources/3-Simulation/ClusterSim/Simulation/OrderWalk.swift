@@ -80,9 +80,12 @@ struct OrderWalk {
       let hasStep = stack[last].step < stack[last].steps.count
       if hasStep, effort < effortLimit {
         let order = order(after: stack[last].steps[stack[last].step], from: stack[last].order)
-        // Copying a hundred hosts, or handling a hundred events, takes about as long as a step.
+        // Three more replicas, forty hosts or a hundred events count as one more step.
         let events = order.simulation.eventsProcessed - stack[last].order.simulation.eventsProcessed
-        effort += 1 + (order.simulation.world.hosts.count + events) / 100
+        let (replicas, hosts) = (
+          plan.configuration.settings.storage.n, order.simulation.world.hosts.count
+        )
+        effort += max(1, replicas / 3) + hosts / 40 + events / 100
         enter(order)
       } else {
         if hasStep { gap = .limit }
