@@ -143,7 +143,10 @@ extension Simulation.State {
     from: NodeSet, to: NodeSet
   )] {
     let present = world.storageNodes.filter(world.isMember)
-    guard present.count > 1 else { throw ActionError("a partition needs at least two nodes") }
+    // A single node can still lose its failover voters.
+    var parts = present.count
+    if case .peers = shape { parts += world.voterHosts.count }
+    guard parts > 1 else { throw ActionError("a partition needs at least two nodes") }
     let half = present.prefix((present.count + 1) / 2)
     switch shape {
     case .halves: return world.bothWays(sides(first: half))
