@@ -43,6 +43,7 @@ import Testing
       (nameless, nil, "has 4 columns; specify the key column"),
       (Self.trace, "kye", "has no column `kye`"), (nameless, "5", "has no column `5`"),
       ("a\nb\n", "key", "has no columns"),
+      ("Report,,,\n,,,\n" + renamed, "item", "has `item` only in line 3; if that is the header"),
     ] as [(String, String?, String)] {
       #expect { _ = try Self.keys(text, column) } throws: {
         ($0 as? KeyLayout.ColumnError)?.message.hasPrefix(expectedMessage) == true

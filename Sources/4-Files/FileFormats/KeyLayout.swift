@@ -194,6 +194,13 @@ public struct KeyLayout: Sendable {
       return
     }
     let names = rows[0].map { $0.lowercased() }
+    if let wanted = column?.lowercased(), Int(wanted) == nil, !names.contains(wanted),
+      let header = rows.firstIndex(where: { $0.contains { $0.lowercased() == wanted } })
+    {
+      throw ColumnError(
+        message: "has `\(Sanitized.line(column!))` only in line \(numbers[header] + 1); "
+          + "if that is the header, remove the title rows above it")
+    }
     let hasNames =
       isRuled || Self.isHeader(rows) || column.map { names.contains($0.lowercased()) } == true
     let columns = try TraceColumns(
