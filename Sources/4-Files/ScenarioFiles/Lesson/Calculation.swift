@@ -15,7 +15,7 @@ struct Calculation {
   /// The operands with their signs, as in `× 20 requests`.
   private(set) var operands: [String] = []
   private(set) var result = 0.0
-  /// How each operand was read whose author may have meant something else.
+  /// A warning for each ambiguous operand, which says how it was read.
   private(set) var doubts: [String] = []
 
   init(_ text: String, isSize: Bool) throws(NotANumber) {

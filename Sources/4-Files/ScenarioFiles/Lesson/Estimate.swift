@@ -130,7 +130,7 @@ extension Estimate.Unit {
 }
 
 extension Lesson {
-  /// How each calculation was read whose author may have meant something else.
+  /// A warning for each calculation that has an ambiguous operand, which says how it was read.
   public var calculationDoubts: [String] { steps.compactMap { $0.estimate?.doubt } }
 }
 

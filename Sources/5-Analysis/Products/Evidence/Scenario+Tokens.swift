@@ -3,7 +3,8 @@ import Formatting
 import ScenarioFiles
 
 extension Scenario {
-  /// Words to follow the share of a lasting outage, if it depends on tokens that we made up.
+  /// A caveat for the share of requests that fail after these actions, if that share depends on the
+  /// ring's tokens and the simulation has drawn those at random.
   public func tokenCaveat(for actions: [Action], in simulation: Simulation) -> String? {
     product == nil ? nil : simulation.tokenCaveat(for: actions)
   }

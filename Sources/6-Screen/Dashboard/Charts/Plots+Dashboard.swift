@@ -4,7 +4,7 @@ import Plots
 import Studies
 
 extension OutcomeChart {
-  /// The chart's columns, which show stale reads from the same share on as the headline does.
+  /// The chart's columns, with the headline's threshold for a share of stale reads that is worth showing.
   func columns(
     _ record: OutcomeRecord, past: OutcomeRecord? = nil, actionTimes: [Instant] = [], top: Double
   ) -> [SIMD4<Double>] {

@@ -130,7 +130,8 @@ struct ReplicaTree {
     guard marks.hasLeaders ? members.contains(where: \.leads) : areAllRunning else {
       return isRunning ? "\(NumberFormat.compact(entries)) behind" : "lag -"
     }
-    // A former primary lacks only the new one's first writes, which says nothing about its own.
+    // A former primary that is down has no useful lag. It lacks only the writes since the failover,
+    // and may have writes that the new primary never got.
     let hasDiverged = scene.simulation.lostWrites.stranded.contains { $0.strandedOn == member.host }
     guard isRunning || !hasDiverged && member.age ?? .seconds(1) >= .seconds(1) else {
       return "lag -"
