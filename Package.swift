@@ -308,9 +308,9 @@ let package = Package(
     .testTarget(
       name: "SessionsTests",
       dependencies: [
-        "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
-        "Lessons", "MessageDiagrams", "Platform", "Products", "Reports", "ScenarioFiles",
-        "Sessions", "Studies", "TestSupport",
+        "CellUI", "ClusterSim", "CommandSupport", "Consistency", "Dashboard", "FileFormats",
+        "Formatting", "Lessons", "MessageDiagrams", "Platform", "Products", "Reports",
+        "ScenarioFiles", "Sessions", "Studies", "TestSupport",
       ], exclude: ["hard-screens.txt"], swiftSettings: tests),
     .testTarget(
       name: "ScreenCaseTests",

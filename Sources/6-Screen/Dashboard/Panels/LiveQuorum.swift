@@ -16,7 +16,6 @@ struct LiveQuorum {
   private let replicas: [HostView]
   private let rows: [Row]
 
-  private static let idle = Phrase.soft("no recent request")
   private static let headerRows = 2
   /// The columns that the shortest wording of any result takes.
   private static let resultWidth = 7
@@ -46,14 +45,13 @@ struct LiveQuorum {
     let labels = [false, true].map { isBrief in
       rows.reduce("behind".columns) { max($0, label($1, .write, isBrief: isBrief).columns) }
     }
-    let idle = rows.reduce(0) { max($0, label($1, $1.kind, isBrief: true).columns) } + 1
     let key = scene.state.followedKey.columns
     let layouts = [
       (max(labels[0], key + 2) + 1, name + 3), (max(labels[0], key) + 1, name + 1),
       (max(labels[1], key) + 1, name + 1), (labels[1] + 1, name + 1),
     ]
     return layouts.map { ReplicaColumns(replicas: replicas, left: $0, width: $1) }.first {
-      max($0.wordsStart + Self.resultWidth, idle + Self.idle.columns) <= width
+      $0.wordsStart + Self.resultWidth <= width
     }
   }
 
@@ -73,7 +71,7 @@ struct LiveQuorum {
     columns.drawRow(0, title, notes, &canvas) { columns.name($0, scene) }
     drawBehind(columns, &canvas)
     let step = min(1 + spareRows / rows.count, 5)
-    let gap = step > 1 ? 1 : 0
+    let gap = step > 3 ? 1 : 0
     for age in 0..<step - gap {
       let cutoff = cutoff - .seconds(Double(age))
       let requests = scene.simulation.latestRequests(
@@ -139,7 +137,10 @@ struct LiveQuorum {
     _ canvas: inout Canvas
   ) {
     guard let request, request.trace.targetCount > 0 else {
-      let text = request.map { Self.result($0.trace)[0] } ?? Self.idle
+      let wordings =
+        request.map { Self.result($0.trace) }
+        ?? ["no recent request", "no request"].map(Phrase.soft)
+      let text = Phrase.longest(wordings, within: canvas.width - label.columns - 2)
       canvas.phrase(0, y, label)
       canvas.phrase(min(columns.start(of: "■", in: 0), canvas.width - 1 - text.columns), y, text)
       return
