@@ -10,7 +10,7 @@ import Testing
       var bench = ReducerBench()
       try? bench.simulation.inject(.kill(host: "n2"))
       bench.state.focus = panel
-      bench.press(.enter)
+      bench.press("z", .enter)
       #expect(bench.state.overlays.count == 1, "\(panel)")
       bench.press(.down, .pageDown, .escape)
       #expect(bench.state.overlays.isEmpty, "\(panel)")

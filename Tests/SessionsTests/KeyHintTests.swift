@@ -60,7 +60,9 @@ import Testing
     }
   }
 
-  @Test(arguments: ["K +4 w", "3 Enter", "P", "x", "O", "O Enter", "O Enter Enter", "?", ",", "t"])
+  @Test(arguments: [
+    "K +4 w", "3 Enter Enter", "P", "x", "O", "O Enter", "O Enter Enter", "?", ",", "t",
+  ])
   func everyDialog_showsEsc(_ keys: String) throws {
     var live = try LiveDashboard("default", ["workload.rate=100"])
     live.play("+0.5 " + keys)

@@ -72,10 +72,10 @@ struct LiveDashboard {
   }
 
   /// Clicks the last occurrence of `text` on the screen.
-  mutating func click(_ text: String) throws {
+  mutating func click(_ text: String, _ action: MouseEvent.Action = .click) throws {
     let lines = (0..<session.shown.height).map(session.shown.line)
     let y = try #require(lines.lastIndex { $0.contains(text) }, "no '\(text)' in\n\(self.text)")
     let start = try #require(lines[y].ranges(of: text).last).lowerBound
-    press(.mouse(MouseEvent(.click, x: lines[y][..<start].columns, y: y)))
+    press(.mouse(MouseEvent(action, x: lines[y][..<start].columns, y: y)))
   }
 }

@@ -32,7 +32,7 @@ private struct TruncationSearch {
   static let sizes = [(80, 24), (100, 30), (120, 40)].map { Size(width: $0.0, height: $0.1) }
   /// The keys that open each panel, its zoom and its details, and each dialog about the cluster.
   static let screens =
-    [""] + (1...9).flatMap { ["\($0)", "\($0) z", "\($0) Enter"] } + [
+    [""] + (1...9).flatMap { ["\($0)", "\($0) z", "\($0) z Enter"] } + [
       "P", "x", "x Tab", "w", "w Tab", "w Enter", "M", "V", ".",
     ]
   /// The keys that open the dialogs that look alike on every cluster.

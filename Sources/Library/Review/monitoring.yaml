@@ -130,7 +130,7 @@ review:
     Dial:
       means: >
         Here, a table that compares a few values of one setting, with what each would gain and cost. On the
-        dashboard, z opens one on panels 2 to 5.
+        dashboard, Enter opens one on panels 2 to 5.
       see: default
     SLI:
       means: >

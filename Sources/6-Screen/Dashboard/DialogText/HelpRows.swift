@@ -22,7 +22,8 @@ enum HelpRows {
     (.messages, "Show the messages between the nodes."),
     (.show(.faults), "Rank every fault by its cost."), (.lessons, "Show the lessons."),
     (.open, "Open another cluster, or describe your own."),
-    (.panel(1), "Go to the panel with that number."), (.zoom, "Zoom in on the panel and its dial."),
+    (.panel(1), "Go to the panel with that number."),
+    (.details, "Zoom in on panels 2 to 6, and then show details."),
     (.pause, "Pause or resume."), (.back, "Go back one step along the top row."), (.quit, "Quit."),
   ]
   private static let essentials = firstKeys.map(\.intent)
@@ -97,8 +98,8 @@ enum HelpRows {
     case .step, .seek, .live, .switchFork, .compareForks, .faster, .slower, .normalSpeed:
       return .time
     case .show(.help), .show(.settings): return .general
-    case .show, .observer, .details, .follow: return .details
-    case .panel, .nextPanel, .previousPanel, .move, .back, .search, .filter, .nextMatch,
+    case .show, .observer, .follow: return .details
+    case .panel, .nextPanel, .previousPanel, .move, .zoom, .back, .search, .filter, .nextMatch,
       .previousMatch:
       return .panels
     default: return .general

@@ -72,7 +72,7 @@ enum HelpDialog {
       ListRow(group: "Features", key: keys, name: "", text: text, isHiddenUntilSearch: true)
     }
     return [
-      Entry(row: row("2-5 z", "Dials: what each value of a setting would gain and cost.")) {
+      Entry(row: row("2-5 Enter", "Dials: what each value of a setting would gain and cost.")) {
         $0.state.overlays = []
         guard $0.leaveMessagesForPanels() else { return }
         let hasDials = !PanelCatalog.panel($0.state.focus).dials($0.simulation).isEmpty

@@ -23,11 +23,15 @@ extension KeyTable {
   /// Draws the footer from the canvas's second column.
   func drawFooter(_ scene: Scene, on background: Role = .bar, _ canvas: inout Canvas) {
     canvas.fill(nil, " ", Style(.text, on: background))
-    let hints = footer(width: canvas.width - 1, in: scene).map(\.hint)
-    let isRoomy = hints.reduce(-3) { $0 + $1.columns + 3 } <= canvas.width - 2
+    let rows = footer(width: canvas.width - 1, in: scene)
+    let isRoomy = rows.reduce(-3) { $0 + $1.hint.columns + 3 } <= canvas.width - 2
     var x = 1
-    for hint in hints {
-      x = canvas.phrase(x, 0, hint, on: background) + (isRoomy ? 3 : Self.minGap)
+    for row in rows {
+      let end = canvas.phrase(x, 0, row.hint, on: background)
+      if let key = row.unnamedKey {
+        canvas.clickable(Rect(x: x, y: 0, width: end - x, height: 1), .key(key))
+      }
+      x = end + (isRoomy ? 3 : Self.minGap)
     }
   }
 }

@@ -138,7 +138,9 @@ public enum Keymap {
       KeyBinding("G", .move(.last), "Go to the last entry."),
       KeyBinding("PgUp", .move(.pageUp), "Move up ten entries."),
       KeyBinding("PgDn", .move(.pageDown), "Move down ten entries."),
-      KeyBinding("Enter", .details, "Show details of the selection."),
+      KeyBinding(
+        "Enter", .details,
+        "Zoom in on one of the panels 2 to 6. In a zoom or another panel, show details."),
       KeyBinding(
         "z", .zoom, word: "zoom",
         "Zoom in on the focused panel, or out. Panels 2 to 5 then show a dial."),

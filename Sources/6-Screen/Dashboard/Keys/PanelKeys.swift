@@ -6,25 +6,31 @@ enum PanelKeys {
   static func rows(_ scene: Scene, size: Size) -> [ScreenKey] {
     let quit = ScreenKey(.quit, "quit", .essential)
     if scene.state.focus == .path { return [.help] + system + [quit.with(.low)] }
-    let own = DialKeys.rows(scene) + own(scene)
+    let (dial, own) = (DialKeys.rows(scene), own(scene))
     let isAlone = Layout(size, scene.state, scene.simulation, nil).visibleTiles.count == 1
-    guard !own.isEmpty || isAlone else { return [.help] + general(scene, size.width) + [quit] }
-    return [.help, .pause("pause", .low)] + own + [
-      ScreenKey(.healAll, "heal", .high),
-      isAlone ? ScreenKey(.back, "back", .high) : ScreenKey(.zoom, "zoom", .high), quit,
-    ]
+    guard !own.isEmpty || isAlone else { return [.help] + general(scene) + [quit] }
+    let zoom = scene.zoomsOnEnter ? [] : [ScreenKey(.zoom, "zoom", .high)]
+    return [.help, .pause("pause", .low)] + dial + own
+      + [ScreenKey(.healAll, "heal", .high), enter(scene)]
+      + (isAlone ? [ScreenKey(.back, "back", .high), quit.with(.low)] : zoom + [quit])
+  }
+
+  /// Enter, named for what lies one level deeper.
+  private static func enter(_ scene: Scene) -> ScreenKey {
+    scene.zoomsOnEnter
+      ? ScreenKey(.details, "zoom", .high, help: "Zoom in.")
+      : ScreenKey(.details, "details", .high, help: "Show details.")
   }
 
   /// The keys that the panels show too have the lowest priority.
-  private static func general(_ scene: Scene, _ width: Int) -> [ScreenKey] {
+  private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      .pause("pause", .normal), ScreenKey(.fault("kill"), "kill", .high),
+      .pause("pause", .normal), ScreenKey(.fault("kill"), "kill"),
       ScreenKey(.fault("partition"), "partition", .high), quorum(scene, .low),
       ScreenKey(.show(.faults), "faults", .low), ScreenKey(.undo, "undo", .low),
       ScreenKey(.healAll, "heal"), ScreenKey(.messages, "messages", .high),
       ScreenKey(.panel(9), "scale"), ScreenKey(.lessons, "lessons", .high),
-      // On its own, z would enlarge the clients' chart, and not an instrument.
-      ScreenKey(.zoom, "zoom", .high, name: width >= 100 ? "2-5 z" : "4 z"),
+      scene.zoomsOnEnter ? enter(scene) : ScreenKey(.zoom, "zoom", .high, name: "2-6 Enter"),
     ]
   }
 
@@ -40,7 +46,6 @@ enum PanelKeys {
 
   /// The focused panel's own keys, most useful first.
   private static func own(_ scene: Scene) -> [ScreenKey] {
-    func show(_ what: String) -> ScreenKey { ScreenKey(.details, what, help: "Show \(what).") }
     func fault(_ verb: String, _ label: String) -> ScreenKey { ScreenKey(.fault(verb), label) }
     let host = select("select", help: "Select a host.")
     let (follow, why) = (ScreenKey(.follow, "follow a key"), ScreenKey(.show(.why), "why"))
@@ -49,12 +54,12 @@ enum PanelKeys {
     case .ring:
       return [
         select("node", help: "Select a node."), fault("join", "add"),
-        fault("decommission", "remove"), kill, follow, show("replicas"),
+        fault("decommission", "remove"), kill, follow,
       ]
     case .nodes:
       return [
         host, kill, fault("slow", "slow"), fault("gray", "gray failure"), fault("lossy", "lossy"),
-        ScreenKey(.recover, "heal it"), show("details"), ScreenKey(.observer, "observe"),
+        ScreenKey(.recover, "heal it"), ScreenKey(.observer, "observe"),
       ]
     case .quorum where scene.state.isZoomed:
       return [
@@ -64,18 +69,14 @@ enum PanelKeys {
     case .quorum where scene.settings.storage.usesNumericQuorum:
       return [
         select("N/R/W", help: "Select N, R or W."), ScreenKey([.increase, .decrease], "change"),
-        ScreenKey(.toggleQuorum, "ONE/QUORUM"), follow, show("replicas"),
+        ScreenKey(.toggleQuorum, "ONE/QUORUM"), follow,
       ]
-    case .quorum:
-      return [follow, show(QuorumPanel.group(scene) == nil ? "replicas" : "leaders"), kill]
+    case .quorum: return [follow, kill]
     case .cache where CachePanel.selectedServer(scene) != nil:
-      return [fault("cold-cache", "flush"), fault("kill", "kill it"), host, show("details")]
-    case .cost:
-      return [
-        ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both runs"), show("all faults"),
-      ]
-    case .reachability: return [host, fault("lossy", "lossy"), partition, show("all links")]
-    case .latency: return [fault("slow", "slow \(scene.selectedName)"), why, show("details")]
+      return [fault("cold-cache", "flush"), fault("kill", "kill it"), host]
+    case .cost: return [ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both runs")]
+    case .reachability: return [host, fault("lossy", "lossy"), partition]
+    case .latency: return [fault("slow", "slow \(scene.selectedName)"), why]
     default: return []
     }
   }

@@ -36,6 +36,9 @@ struct ScreenKey {
     keys.contains(key) || otherKeys.contains(key) || accepts?(key) == true
   }
 
+  /// The key that a click on the row presses, if its name has none of its keys.
+  var unnamedKey: Key? { Key.keys(named: name).contains(where: has) ? nil : keys.first }
+
   func with(_ priority: Priority) -> ScreenKey {
     var row = self
     row.priority = priority

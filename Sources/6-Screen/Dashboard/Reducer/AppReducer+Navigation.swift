@@ -17,6 +17,7 @@ extension AppReducer {
       let size = layout.tile(of: .path)?.frame.size ?? Size(width: 0, height: 0)
       SystemPanel.move(move, &state, scene, in: size)
     case .move(let move): PanelCatalog.panel(state.focus).move(move, &state, scene)
+    case .details where scene.zoomsOnEnter: toggleZoom()
     case .details: openDetails()
     case .zoom: toggleZoom()
     default: break
@@ -87,5 +88,13 @@ extension AppReducer {
       })
     else { return say(.error, "no node matches '\(text)'") }
     state.select(match.id, in: simulation)
+  }
+}
+
+extension Scene {
+  /// Whether Enter or a double click zooms the focused panel. Otherwise they show its details.
+  var zoomsOnEnter: Bool {
+    lesson == nil && !state.isZoomed
+      && [.ring, .nodes, .quorum, .cache, .cost].contains(state.focus)
   }
 }
