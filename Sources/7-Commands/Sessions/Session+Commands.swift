@@ -13,7 +13,10 @@ extension Session {
       workspace.dropStaleMeasurements()
     }
     if !isBusy, commands.contains(where: \.dependsOnCurrentTime) { updateLesson() }
-    if let note = closingNote.take() { state.message = note }
+    if var note = closingNote.take() {
+      if let own = state.message { note.text = PlainText.sentence(note.text) + " " + own.text }
+      state.message = note
+    }
   }
 
   private func perform(_ command: AppCommand) {

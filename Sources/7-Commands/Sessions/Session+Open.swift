@@ -61,11 +61,12 @@ extension Session {
     let after = before.using(engine)
     var name = variantName
     name.choose(engine)
+    let faults = timeline.simulation.faultsCarriedOver(to: after)
     guard reopen(after, as: name) else { return }
     let workers = after.settings.host.workers
     let size =
       workers == before.settings.host.workers ? "" : ", now with \(workers) workers per node"
-    state.message = Message(.done, "Engine: \(engine.title)\(size); press b to go back")
+    state.message = Message(.done, "Engine: \(engine.title)\(size). \(faults)Press b to go back.")
   }
 
   func open(with changes: [String]) {
@@ -87,13 +88,15 @@ extension Session {
       }
     }
     let (about, dial) = (workspace.about, state.dial)
+    let faults = timeline.simulation.faultsCarriedOver(to: configuration)
     guard reopen(configuration, as: name) else { return }
     guard changes.isEmpty else {
       state.dial = dial
+      state.message = Message(.done, "\(workspace.label) is open. \(faults)Press b to go back.")
       return
     }
     workspace.about = about
-    state.message = Message(.done, "The cluster was reset; press b for the previous run")
+    state.message = Message(.done, "The cluster was reset. Press b to go back.")
   }
 
   /// The name to which a variant of the open cluster adds its changes.

@@ -45,7 +45,8 @@ extension Session {
     if old.state.home.leadsBack, leftWorkspaces.take(where: { $0 === old }) != nil { leave(old) }
     number(opened)
     show(opened)
-    state.message = Message(.done, "This is a new run; O lists the one that you changed")
+    let way = leftWorkspaces.previous === old ? "b to go back" : "O for the one that you changed"
+    state.message = Message(.done, "This is a new run. Press \(way).")
   }
 
   /// The time at which the run must pause on its way to `end`, if a figure's picture would move on.

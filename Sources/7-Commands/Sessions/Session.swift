@@ -42,7 +42,7 @@ package class Session {
   var saveFailure: Dashboard.Message?
   /// What became of each cluster that was saved to the state folder on closing.
   package var savedClusterNotes: [String] = []
-  /// Says that a cluster had to close. It replaces the message of the command that closed it.
+  /// Says that a cluster had to close. It comes before the message of the command that closed it.
   var closingNote: Dashboard.Message?
   /// The undo history as it was before the last key press.
   var undoBefore: [UndoRecord] = []

@@ -36,3 +36,13 @@ extension FaultText {
     return others.isEmpty ? all : all.capitalizedFirst
   }
 }
+
+extension Simulation {
+  /// A sentence that names the active faults with which another cluster begins too, and a space.
+  /// Empty if there are none.
+  public func faultsCarriedOver(to next: ClusterConfiguration) -> String {
+    let verbs = next.actions.filter { $0.at == .zero }.map(\.action.verb)
+    let faults = activeFaultTimelines.filter { verbs.contains($0.action.verb) }
+    return faults.isEmpty ? "" : "Carried over: \(FaultText.brief(faults).lowercasedFirst). "
+  }
+}
