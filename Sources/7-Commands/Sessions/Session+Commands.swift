@@ -53,7 +53,7 @@ extension Session {
       workspace.awaitedJob = nil
       timeline.startSeekToLive()
     // The dashboard executes these itself.
-    case .quit, .redraw, .suspend, .nextTheme, .setMouse, .copyScreen: break
+    case .quit, .redraw, .suspend, .nextTheme, .theme, .setMouse, .copyScreen: break
     case .saveRecording: saveRecording()
     case .lesson(let command): perform(command)
     case .listClusters: listClusters()

@@ -158,6 +158,8 @@ extension AppReducer {
         openMessages(
           about: try MessageText.subject(rest, followedKey: state.followedKey, in: simulation))
       } catch { problem = error.message }
+    } else if parts[0] == "theme" {
+      commands.append(.theme(rest))
     } else if let answer = RetiredKeys.words[text] {
       perform(answer)
     } else if Self.words.contains(where: { $0.word == parts[0] }) {

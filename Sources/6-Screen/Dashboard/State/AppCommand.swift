@@ -34,6 +34,8 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// Restore the terminal and suspend the process (^Z).
   case suspend
   case nextTheme
+  /// Switch to the theme with this name or path.
+  case theme(String)
   /// Turn mouse reporting on or off, to match `Profile.isMouseOn`.
   case setMouse(Bool)
   /// Save the screen as text, and report the file path through `AppState.message`.

@@ -4,30 +4,47 @@ import Dashboard
 
 // Switches themes.
 extension DashboardSession {
+  /// The themes in the order in which `T` goes through them.
+  private var themeNames: [String] {
+    let own = ThemeStore.userThemeNames
+    return ThemeStore.bundledNames.filter { !own.contains($0) } + own
+  }
+
   /// Switches to the next theme. After the last one, the theme follows the terminal again.
   func nextTheme() {
-    let own = ThemeStore.userThemeNames
-    let names = ThemeStore.bundledNames.filter { !own.contains($0) } + own
+    let names = themeNames
     // The automatic theme stands before the first one, so that T reaches every theme from it.
     let index =
       followsBackground
       ? names.firstIndex { $0 != theme.name } ?? 0
       : names.firstIndex(of: theme.name).map { $0 + 1 } ?? 0
-    followsBackground = index == names.count
-    let name = followsBackground ? ThemeStore.name(for: background) : names[index]
-    let choice = followsBackground ? ThemeStore.automatic : name
+    guard index < names.count else { return chooseTheme(ThemeStore.automatic) }
+    chooseTheme(names[index])
+    guard theme.name != names[index] else { return }
+    // Mark the theme that failed to load as the current one, but keep the old colors. The next
+    // key press then selects the following theme instead of retrying this one.
+    followsBackground = false
+    show(ThemeStore.Entry(name: names[index], path: nil, theme: theme.theme))
+  }
+
+  /// Switches to a theme, and says how to get the present one back. A theme that has a name is
+  /// remembered for later sessions.
+  func chooseTheme(_ choice: String) {
+    let names = themeNames
+    let present = names.contains(theme.name) ? theme.name : theme.path ?? theme.name
+    let way = "type :theme \(followsBackground ? ThemeStore.automatic : present) to go back"
+    let isAutomatic = ThemeStore.isAutomatic(choice)
     do throws(Failure) {
-      let next = try ThemeStore.find(name)
-      let note = followsBackground ? "it follows the terminal's background" : next.notes.first
-      state.message = Message(.done, "theme \(choice)" + (note.map { "; \($0)" } ?? ""))
+      let next = try ThemeStore.find(isAutomatic ? ThemeStore.name(for: background) : choice)
+      let name = isAutomatic ? ThemeStore.automatic : next.name
+      let note = isAutomatic ? "follows the background" : next.notes.first
+      state.message = Message(.done, "theme \(name)\(note.map { " (\($0))" } ?? ""); \(way)")
+      followsBackground = isAutomatic
       show(next)
-      if keepsProgress { try StateFolder.write(ThemeStore.stateFile, choice + "\n") }
-    } catch {
-      // Mark the theme that failed to load as the current one, but keep the old colors. The next
-      // key press then selects the following theme instead of retrying this one.
-      if theme.name != name { show(ThemeStore.Entry(name: name, path: nil, theme: theme.theme)) }
-      state.message = Message(.error, error.message)
-    }
+      if keepsProgress, isAutomatic || names.contains(name) {
+        try StateFolder.write(ThemeStore.stateFile, name + "\n")
+      }
+    } catch { state.message = Message(.error, error.message) }
   }
 
   /// Switches to the default light or dark theme, if the terminal reports its background too late

@@ -188,6 +188,7 @@ package final class DashboardSession: Session {
     case .redraw: terminal.redraw()
     case .suspend: terminal.suspend()
     case .nextTheme: nextTheme()
+    case .theme(let name): chooseTheme(name)
     case .setMouse(let isOn): terminal.setMouse(isOn)
     case .copyScreen: saveScreenshot()
     default: return false
