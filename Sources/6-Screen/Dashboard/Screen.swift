@@ -151,6 +151,7 @@ public enum Screen {
     if line.input.text.isEmpty {
       canvas.phrase(x, y, .longest([.soft(line.words.placeholder)], within: canvas.width - x))
     }
+    canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1), .chip)
   }
 
   private static func drawChoices(_ choices: [PromptChoice], selected: Int?, _ canvas: inout Canvas)

@@ -143,9 +143,9 @@ public struct LineEntry: Equatable, Sendable {
   var words: (prompt: String, enter: String, placeholder: String) {
     switch purpose {
     case .command: (":", "apply", "type a command, such as kill n3 or set storage.r 1")
-    case .search: ("/", "find", "type a node's name, or a key such as user:1")
-    case .key: ("key: ", "follow", "type the key to follow, such as user:1")
-    case .filter: ("nodes: ", "keep the filter", "type a part of the names to keep")
+    case .search: (" Find what? ", "find", "type a node's name, or a key such as user:1")
+    case .key: (" Follow which key? ", "follow", "type a key, such as user:1")
+    case .filter: (" Show which nodes? ", "keep the filter", "type a part of the names to keep")
     }
   }
 }
