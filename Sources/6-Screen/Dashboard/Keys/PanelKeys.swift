@@ -26,7 +26,7 @@ enum PanelKeys {
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
       .pause("pause", .normal), ScreenKey(.fault("kill"), "kill"),
-      ScreenKey(.fault("partition"), "partition", .high), quorum(scene, .low),
+      ScreenKey(.fault("partition"), "partition", .high), tradeoff.with(.low),
       ScreenKey(.show(.faults), "faults", .low), ScreenKey(.undo, "undo", .low),
       ScreenKey(.healAll, "heal"), ScreenKey(.messages, "messages", .high),
       ScreenKey(.panel(9), "scale"), ScreenKey(.lessons, "lessons", .high),
@@ -34,11 +34,7 @@ enum PanelKeys {
     ]
   }
 
-  /// The key that switches between CP and AP, named for what it changes in this cluster.
-  static func quorum(_ scene: Scene, _ priority: ScreenKey.Priority = .normal) -> ScreenKey {
-    ScreenKey(
-      .toggleQuorum, scene.settings.storage.usesNumericQuorum ? "quorum" : "CP/AP", priority)
-  }
+  static var tradeoff: ScreenKey { ScreenKey(.toggleQuorum, "CP/AP") }
 
   static func select(_ label: String, help: String) -> ScreenKey {
     ScreenKey([.move(.up), .move(.down)], label, name: "↑↓", help: help)
@@ -69,7 +65,7 @@ enum PanelKeys {
     case .quorum where scene.settings.storage.usesNumericQuorum:
       return [
         select("N/R/W", help: "Select N, R or W."), ScreenKey([.increase, .decrease], "change"),
-        ScreenKey(.toggleQuorum, "ONE/QUORUM"), follow,
+        tradeoff, follow,
       ]
     case .quorum: return [follow, kill]
     case .cache where CachePanel.selectedServer(scene) != nil:

@@ -74,7 +74,7 @@ enum LessonKeys {
       ]
     case .acting:
       return [
-        .kill(scene), ScreenKey(.fault("partition"), "partition"), PanelKeys.quorum(scene),
+        .kill(scene), ScreenKey(.fault("partition"), "partition"), PanelKeys.tradeoff,
         ScreenKey(.healAll, "heal"), hint, retry, skip,
       ]
     case .concluding:
@@ -94,7 +94,6 @@ enum LessonKeys {
       return puzzle.allowed.compactMap { verb in
         switch verb {
         case "read", "write", "append", "release", "drop": nil
-        case "set": step.control == nil ? PanelKeys.quorum(scene, .high) : nil
         case "partition": ScreenKey(.fault(verb), verb, .high)
         case "heal": heal
         case "kill" where puzzle.allowed.count <= 2: .kill(scene, .high)
@@ -107,7 +106,7 @@ enum LessonKeys {
       let key = action.shortcut
       switch action {
       case .set(let path, _) where path == step.control?.path: return nil
-      case .set where key == "a": return PanelKeys.quorum(scene, .high)
+      case .set where key == "a": return PanelKeys.tradeoff.with(.high)
       case .set: return ScreenKey(.show(.settings), "settings", .high)
       case .kill, .restart: return .kill(scene, .high)
       case .heal, .recover, .thaw: return heal

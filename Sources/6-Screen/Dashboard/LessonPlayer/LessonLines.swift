@@ -244,7 +244,7 @@ struct LessonLines {
     case .set(let path, _) where path == control?.path: return nil
     case .set:
       let key = action.shortcut
-      return (key, key == "a" ? "ONE/QUORUM" : "settings")
+      return (key, key == "a" ? PanelKeys.tradeoff.label : "settings")
     case .restart: return ("K", "restart")
     case .heal, .recover: return ("U", "heal")
     case .read, .write, .append: return (".", "read and write")
