@@ -74,9 +74,10 @@ struct MessageView {
     let role = view.showsExample ? "shortest failing order" : view.isNetwork ? "you deliver" : nil
     // The names of two keys leave no room for the other subjects.
     let twoKeys = view.content.flatMap { $0.diagram.keys.isEmpty ? nil : $0.diagram }
-    // In a lesson or a figure, they would only distract from its own.
+    // In a lesson or a figure, they would only distract from its own. The sandbox needs Tab itself.
     let hasTabs =
       role == nil && twoKeys == nil && !scene.isInLesson && scene.state.home.story == nil
+      && SandboxKeys(scene) == nil
     for subject in AppReducer.subjects(around: view.query.subject, scene.state, simulation)
     where hasTabs || subject == view.query.subject && !view.showsExample {
       let name =
@@ -322,7 +323,7 @@ struct MessageView {
   private var emptyCaption: String {
     guard view.content != nil else { return "" }
     switch view.query.subject {
-    case .key where SandboxKeys(scene) != nil:
+    case .key where view.isNetwork && SandboxKeys(scene) != nil:
       return "Write or read through the node marked ▸. Its messages wait for you."
     case .key(let key):
       return

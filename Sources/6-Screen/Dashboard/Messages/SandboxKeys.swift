@@ -7,9 +7,9 @@ struct SandboxKeys {
   private let storage: Settings.Storage
   private let field: QuorumField
 
-  /// Returns nil unless the user is the network of a leaderless sandbox.
+  /// Returns nil unless the message view shows the key of a leaderless sandbox.
   init?(_ scene: Scene) {
-    guard scene.state.home.isSandbox, let view = scene.state.messageView, view.isNetwork,
+    guard scene.state.home.isSandbox, let view = scene.state.messageView,
       case .key = view.query.subject, scene.settings.storage.engine == .leaderless
     else { return nil }
     storage = scene.settings.storage
