@@ -96,7 +96,7 @@ enum HelpDialog {
         let group = table.title ?? HelpRows.Group.lesson.rawValue
         let text = explaining(refusal, help) + also(row, in: table)
         // A row such as ↑↓ doesn't say which of its keys to press.
-        let keys = Key.keys(named: row.name)
+        let keys = row.unnamedKey.map { [$0] } ?? Key.keys(named: row.name)
         own.append(
           Entry(
             row: ListRow(group: group, key: row.name, name: "", text: text),

@@ -1,4 +1,5 @@
 import CellUI
+import ClusterSim
 import Formatting
 
 /// A row in a screen's table of keys: which keys it has, what they do, and how the footer and the
@@ -142,6 +143,15 @@ extension ScreenKey {
     ) { _, reducer in
       if let id { reducer.startLesson(id) }
     }
+  }
+
+  /// An action that has no key, as it is typed. A click on it begins the command.
+  static func command(_ record: FaultDefinition) -> ScreenKey {
+    let name = ":" + record.verb
+    return ScreenKey(
+      name: name, [.host, .node].contains(record.target) ? "NODE" : "", .high,
+      help: record.summary.asSentence, keys: [.paste(name)],
+      .action { $1.state.line = LineEntry(.command, record.verb + " ") })
   }
 
   static func note(_ name: String, _ text: String) -> ScreenKey {

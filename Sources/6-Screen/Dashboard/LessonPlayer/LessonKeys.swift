@@ -91,16 +91,16 @@ enum LessonKeys {
     guard let step = lesson.step, lesson.stage == .acting else { return [] }
     let heal = ScreenKey(.healAll, "heal", .high)
     if let puzzle = step.puzzle {
-      return puzzle.allowed.compactMap { verb in
-        switch verb {
+      let rows = puzzle.allowed.compactMap(FaultCatalog.find).compactMap { record -> ScreenKey? in
+        switch record.verb {
         case "read", "write", "append", "release", "drop": nil
-        case "partition": ScreenKey(.fault(verb), verb, .high)
         case "heal": heal
-        case "kill" where puzzle.allowed.count <= 2: .kill(scene, .high)
-        // A puzzle allows more actions than the footer has room for, and the menu lists them all.
-        default: ScreenKey(.show(.faults), "faults", .high)
+        case "kill": .kill(scene, .high)
+        case _ where record.key == nil: .command(record)
+        default: ScreenKey(.fault(record.verb), record.name, .high)
         }
       }
+      return rows + (rows.count > 1 ? [ScreenKey(.show(.faults), "faults")] : [])
     }
     return step.unofferedActions.filter { !$0.isOperation }.compactMap { action in
       let key = action.shortcut

@@ -57,7 +57,7 @@ struct LessonLines {
     guard let step = lesson.step else { return [] }
     let notice = step.cluster == nil || step.design != nil ? [] : lines("A new cluster.", .soft)
     return notice + lines(lesson.text(step.say, in: lesson.start), .text)
-      + (step.puzzle.map { lines($0.rules, .soft) } ?? [])
+      + (step.puzzle.map { lines("Fewest actions known: \($0.par).", .soft) } ?? [])
       + table(lesson.twinRuns.map(TwinTable.init(evidenceOf:)))
   }
 

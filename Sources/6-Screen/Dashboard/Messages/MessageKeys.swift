@@ -20,10 +20,10 @@ struct MessageKeys {
       return [keys.move, back, .help] + others + keys.jumps
     }
     let held = scene.state.showsOrders ? [] : keys.network.leading
+    let upper = upperFooter(scene).map { $0.with(.helpOnly) }
     guard let lesson = scene.lesson, scene.isInLesson else {
-      let sandbox = SandboxKeys(scene)?.rows.map { $0.with(.helpOnly) } ?? []
       let offer = scene.lesson == nil && !scene.state.home.isSandbox ? [keys.network.sandbox] : []
-      return held + sandbox + keys.free + offer + keys.own
+      return held + upper + keys.free + offer + keys.own
     }
     // The guiding rows go before the view's requests, but a control leaves the view its arrows.
     let (step, guiding) = (LessonKeys.own(lesson, scene), LessonKeys.guiding(lesson, scene))
@@ -41,15 +41,22 @@ struct MessageKeys {
         keys.move, keys.back("charts"),
       ] + end.map { $0.with(.low) } + keys.own
     case _ where lesson.instrument == .messages:
-      // A puzzle's actions leave little room, and its hint matters more than scrolling.
-      let move = keys.move.with(lesson.step?.puzzle == nil ? .normal : .helpOnly)
-      return held + guiding + keys.requests + step + LessonKeys.actions(lesson, scene)
-        + [move, hint, retry.with(.low), skip.with(.low), end[0], end[1].with(.normal), end[2]]
+      let actions = upper.isEmpty ? LessonKeys.actions(lesson, scene) : upper
+      return held + guiding + keys.requests + step + actions
+        + [keys.move, hint, retry.with(.low), skip.with(.low), end[0], end[1].with(.normal), end[2]]
         + keys.own
     default:
       return held + guiding + [keys.move, keys.next, keys.subject, keys.back("back")] + end
         + keys.own + step
     }
+  }
+
+  /// The keys that get a row of their own above the footer: a sandbox's, or a puzzle's actions.
+  static func upperFooter(_ scene: Scene) -> [ScreenKey] {
+    guard let lesson = scene.lesson, lesson.step?.puzzle != nil, lesson.instrument == .messages,
+      scene.state.messageView?.showsExample == false
+    else { return SandboxKeys(scene)?.rows ?? [] }
+    return LessonKeys.actions(lesson, scene)
   }
 
   private var network: NetworkKeys { NetworkKeys(view: view, scene: scene) }

@@ -41,10 +41,10 @@ struct MessageView {
       scene.state.top == nil
       ? KeyTable(dashboard: scene, size: canvas.bounds.size) : KeyTable(rows: [])
     canvas.inside(footer) { keys.drawFooter(scene, &$0) }
-    if let sandbox = SandboxKeys(scene) {
+    if case let rows = MessageKeys.upperFooter(scene), !rows.isEmpty {
       (page, footer) = page.splitBottom(1)
-      let settings = KeyTable(rows: scene.state.top == nil ? sandbox.rows : [])
-      canvas.inside(footer) { settings.drawFooter(scene, &$0) }
+      let upper = KeyTable(rows: scene.state.top == nil ? rows : [])
+      canvas.inside(footer) { upper.drawFooter(scene, &$0) }
     }
 
     let isRoomy = page.height >= 18 || canvas.width < 70

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import MessageDiagrams
 
-/// The keys that change the quorum in a sandbox. They have a footer of their own, above the usual one.
+/// The keys that change the quorum in a sandbox.
 struct SandboxKeys {
   private let storage: Settings.Storage
   private let field: QuorumField
