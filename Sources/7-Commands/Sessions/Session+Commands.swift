@@ -42,7 +42,9 @@ extension Session {
       state.message?.step = step
       refresh()
     case .runToMessage(let last):
-      workspace.awaitedJob = MessageSearchJob(.message(after: last), from: timeline.simulation.now)
+      workspace.awaitedJob = state.messageView.map {
+        MessageLookahead(after: last, in: $0, of: timeline)
+      }
     case .runToResponse:
       workspace.awaitedJob = MessageSearchJob(.response, from: timeline.simulation.now)
     case .seek(let span):

@@ -43,7 +43,9 @@ struct MessageKeys {
     case _ where lesson.instrument == .messages:
       let actions = upper.isEmpty ? LessonKeys.actions(lesson, scene) : upper
       return held + guiding + keys.requests + step + actions
-        + [keys.move, hint, retry.with(.low), skip.with(.low), end[0], end[1].with(.normal), end[2]]
+        + [
+          keys.move, hint, retry.with(.low), skip.with(.low), end[0], end[1].with(.normal), end[2],
+        ]
         + keys.own
     default:
       return held + guiding + [keys.move, keys.next, keys.subject, keys.back("back")] + end
@@ -116,10 +118,13 @@ struct MessageKeys {
         refusal = "That was the last message. Tab shows other subjects, and Esc goes back."
       } else if scene.lesson?.isPaused == true {
         refusal = "That was the last message. Enter continues."
+      } else {
+        refusal = view.ending(at: scene.now)
       }
     }
     return ScreenKey(
-      ".", "next", help: "Go to the next message. After the last, run until there is another.",
+      ".", "next",
+      help: "Go to the next message. After the last, run until the next, if one comes within 30s.",
       refusal: refusal
     ) { $1.nextMessage(view) }
   }

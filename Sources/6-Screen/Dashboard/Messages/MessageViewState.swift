@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import Lessons
 import MessageDiagrams
 
@@ -30,6 +31,8 @@ public struct MessageViewState: Equatable, Sendable {
   var resumesRun = false
   /// How far the diagram is behind the clock, if it can't keep up with the run.
   public var lag: SimDuration?
+  /// The time up to which a copy of the run has had no further message.
+  public var silentUntil: Instant?
 
   public init(_ query: MessageQuery) { self.query = query }
 
@@ -41,6 +44,7 @@ public struct MessageViewState: Equatable, Sendable {
   public mutating func show(_ query: MessageQuery) {
     (self.query, content, selected, anchor) = (query, nil, nil, nil)
     lag = nil
+    silentUntil = nil
     if replayIndex != nil { source = .run }
   }
 
@@ -79,7 +83,17 @@ public struct MessageViewState: Equatable, Sendable {
   }
 
   /// Moves the selection to the latest news, and keeps it there.
-  mutating func followRun() { (selected, anchor) = (nil, nil) }
+  mutating func followRun() {
+    (selected, anchor) = (nil, nil)
+    silentUntil = nil
+  }
+
+  /// Says that no message follows the last one, if that is known.
+  public func ending(at now: Instant) -> String? {
+    guard let silentUntil, silentUntil > now else { return nil }
+    let span = NumberFormat.duration(seconds: (silentUntil - now).seconds)
+    return "The story ends here: there is no further message in the next \(span)."
+  }
 
   var selection: Int? { content?.line(of: selected) }
 }

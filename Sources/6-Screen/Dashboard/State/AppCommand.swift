@@ -11,7 +11,7 @@ public indirect enum AppCommand: Equatable, Sendable {
   case inject(Action)
   /// Run the simulation up to the next event that the dashboard can show.
   case step
-  /// Run the simulation until the message view has a row after the one with this ID.
+  /// Run the simulation until the message view has a row after the one with this ID, if one comes.
   case runToMessage(after: Int?)
   /// Run the paused simulation until the request that was just sent has ended.
   case runToResponse

@@ -138,6 +138,10 @@ package final class DashboardSession: Session {
   private func handle(_ key: Key) {
     if case .background(let isLight) = key { return follow(isLight: isLight) }
     if case .alt(let scalar) = key { return handleEscape(followedBy: .character(scalar)) }
+    // Nobody waits for the next message after pressing another key, so Esc leaves the view at once.
+    if workspace.awaitedJob is MessageLookahead, key != .character(".") {
+      workspace.awaitedJob = nil
+    }
     if key == .escape, workspace.awaitedJob != nil {
       workspace.awaitedJob = nil
       state.message = Message(.note, "stopped")

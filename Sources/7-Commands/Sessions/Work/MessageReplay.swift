@@ -192,6 +192,13 @@ struct MessageSearchJob: Job {
     if case .response = goal { .seconds(5) } else { .seconds(30) }
   }
 
+  /// When to look again, or nil if it is time to give up. The steps grow, because each one ends with a
+  /// new diagram.
+  func stop(after now: Instant) -> Instant? {
+    guard now < start + span else { return nil }
+    return min(start + span, now + max(.milliseconds(10), min((now - start) / 4, .seconds(1))))
+  }
+
   func advance(_ session: Session) -> JobProgress {
     guard session.state.messageView != nil else { return .finished }
     guard session.workspace.updateMessageView(slices: 1) != .behind else { return .worked }
@@ -201,16 +208,12 @@ struct MessageSearchJob: Job {
       case .response: hasResponse(session)
       }
     if isFound { return .finished }
-    let (now, end) = (session.timeline.simulation.now, start + span)
-    guard now < end else {
+    guard let stop = stop(after: session.timeline.simulation.now) else {
       session.state.message = Message(.note, "Nothing more happened to it in \(span).")
       return .finished
     }
     if session.activeLesson?.runner.isPaused == true { return .finished }
-    // The steps grow, because each one ends with a new diagram.
-    let elapsed = now - start
-    session.timeline.advance(
-      to: min(end, now + max(.milliseconds(10), min(elapsed / 4, .seconds(1)))))
+    session.timeline.advance(to: stop)
     session.refresh()
     return .worked
   }
@@ -227,8 +230,5 @@ struct MessageSearchJob: Job {
       && (isOver || simulation.heldMessageCount > 0)
   }
 
-  func status(_ session: Session) -> String? {
-    guard case .message = goal else { return "Running until the response" }
-    return "Running until the next message"
-  }
+  func status(_ session: Session) -> String? { "Running until the response" }
 }
