@@ -45,6 +45,18 @@ import Testing
     }
   }
 
+  @Test func page_announcesItsAdvice_untilItIsThere() throws {
+    var live = try LiveDashboard("default", ["workload.rate=10", "workload.keys=20"])
+    live.play("+1 x")
+    var slices = 0
+    while !live.text.contains("try fix"), live.session.doBackgroundWork() {
+      #expect(live.text.contains("Advice will follow"), "\(live.text)")
+      slices += 1
+      if slices % 20 == 0 || live.state.shownFailures?.isMeasured == true { live.session.draw() }
+    }
+    #expect(slices > 20 && !live.text.contains("Advice will follow"), "\(live.text)")
+  }
+
   @Test func onlyThePageHasResults_andTypingFindsAFault() throws {
     var live = try Self.dashboard("postgresql")
     live.play("x")

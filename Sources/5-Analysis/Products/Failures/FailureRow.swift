@@ -123,6 +123,20 @@ public struct FailureRow: Equatable, Sendable {
   }
 }
 
+extension FailureResults {
+  /// The failure that a row shows, as a clause such as `n2 dies` or `the primary freezes`.
+  public func event(of row: FailureRow) -> String {
+    let (kind, victim) = (row.failures[0].kind, row.worst.victim)
+    switch kind.subject {
+    case .cluster: return kind.predicate.lowercasedFirst
+    case _ where failures.count { $0.kind == kind } == 1:
+      return "the \(kind.noun) \(kind.predicate)"
+    case .zone, .dataCenter: return "\(kind.noun) \(victim) \(kind.predicate)"
+    default: return "\(victim) \(kind.predicate)"
+    }
+  }
+}
+
 extension Array {
   /// Sorts by the severity of each element's failure. Equal ones keep their order, and those that
   /// have not been measured come last.

@@ -17,7 +17,7 @@ extension FailureResults {
   /// A sentence that warns against trusting a count of 0 lost writes, or none if it can be trusted.
   public var lossCaveat: [String] {
     if failures.contains(where: { $0.risk.cost?.overwritesAnyway == true }) {
-      return ["Some writes are overwritten anyway. They count at a heal, or if they clearly rise."]
+      return ["Some writes overwrite each other even without a failure. Those are not counted."]
     }
     return failures.contains { $0.risk.cost?.mayMissLoss == true }
       ? ["Some failures can lose writes that one run misses."] : []

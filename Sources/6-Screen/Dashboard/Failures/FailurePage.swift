@@ -159,7 +159,11 @@ struct FailurePage: Dialog {
     }
     var y = top + height + gap
     if !table.namesBasis { drawLegend(results, &canvas, top) }
-    Page.rule(chosen == nil ? "The shortest series" : "What would help", triedText, &canvas, y: y)
+    if let row = chosen {
+      Page.rule("What would help if \(results.event(of: row))?", "", &canvas, y: y)
+    } else {
+      Page.rule("The shortest series", "at \(SequenceSearch.workload)", &canvas, y: y)
+    }
     for line in help {
       y += 1
       canvas.phrase(Self.margin, y, line)
@@ -187,18 +191,13 @@ struct FailurePage: Dialog {
     if canvas.width >= 78, legend.columns > 1 { canvas.phrase(2, y, legend) }
   }
 
-  /// Names the action behind the selected row.
-  private var triedText: String {
-    guard let row = chosen else { return "at \(SequenceSearch.workload)" }
-    return "against '\(row.worst.text)'"
-  }
-
   private func verdictLines(width: Int) -> [Phrase] {
     guard let verdict = results?.verdict else {
       return [
         .strong(
           results?.isMeasured == true
-            ? "No node is left to lose." : "Trying each failure in a what-if run.")
+            ? "No node is left to lose."
+            : "Trying each failure in a what-if run. Advice will follow.")
       ]
     }
     let style: Style = verdict.tone == .bad ? Style(.failed, .bold) : Style(.strong, .bold)
@@ -225,7 +224,8 @@ struct FailurePage: Dialog {
         + wrapped(fix.effect, indent: 2)
     case .nothing(let reason)?: lines = wrapped(reason)
     case nil:
-      lines = [.soft(results.isMeasured ? "Trying fixes." : "Fixes are tried after the failures.")]
+      let wait = results.isMeasured ? "the fixes" : "all \(results.progress.total) failures"
+      lines = [Phrase("Advice will follow once \(wait) have been tried.")]
     }
     let notes =
       (row.foldedTitles.isEmpty ? [] : ["Tried: " + row.foldedTitles.listed(first: 4)])
