@@ -47,6 +47,7 @@ extension Session {
       }
     case .runToResponse:
       workspace.awaitedJob = MessageSearchJob(.response, from: timeline.simulation.now)
+    case .finishRequest: finishRequest()
     case .seek(let span):
       workspace.awaitedJob = nil
       timeline.startSeek(by: span)
@@ -80,6 +81,19 @@ extension Session {
     case .switchTo(let number): switchToCluster(number)
     case .discard(let number): discardCluster(number)
     }
+  }
+
+  /// Runs until the latest request by hand has ended or waits for a held message, but for at most 5s.
+  /// Without traffic, it also waits for what the request set off, such as the fill of a cache.
+  private func finishRequest() {
+    guard let asked = workspace.pendingOperation else { return }
+    for _ in 0..<500 {
+      timeline.advance(to: timeline.simulation.now + .milliseconds(10))
+      let simulation = timeline.simulation
+      let hasEnded = simulation.resultText(to: asked) != nil || simulation.isHoldingMessages
+      if hasEnded, !simulation.isQuiet || simulation.isSettled { break }
+    }
+    showOperationResult()
   }
 
   /// When a replay reaches the end of its recording, pauses the dashboard and shows whether the

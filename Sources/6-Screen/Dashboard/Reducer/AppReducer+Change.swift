@@ -69,14 +69,31 @@ extension AppReducer {
     do { inject(try ActionGrammar.parse(text, names: names)) } catch { say(.error, error.message) }
   }
 
-  mutating func inject(_ action: Action) {
+  /// Injects a list, which one `u` takes back. Each of its requests ends before the next begins.
+  mutating func inject(_ actions: [Action]) {
+    guard actions.count > 1, actions[0].requestedKey != nil else {
+      for action in actions { inject(action) }
+      return
+    }
+    if isRefused(.act(actions[0])) { return }
+    for action in actions {
+      inject(action, undo: UndoRecord(rewinding: TimedAction(at: simulation.now, action: action)))
+      commands.append(.finishRequest)
+    }
+    state.message = nil
+  }
+
+  /// - Parameter undo: How to take the action back, if not in its usual way.
+  mutating func inject(_ action: Action, undo: UndoRecord? = nil) {
     if isRefused(.act(action)) { return }
-    let record = UndoRecord(action, before: simulation)
+    let record = undo ?? UndoRecord(action, before: simulation)
     if var record {
       record.press = pressNumber ?? (state.undo.last?.press ?? 0) + 1
       pressNumber = record.press
       state.undo.append(record)
-      if state.undo.count > AppState.undoLimit { state.undo.removeFirst() }
+      if state.undo.count > AppState.undoLimit, state.undo[0].press != record.press {
+        state.undo.removeFirst()
+      }
     }
     commands.append(.inject(action))
     state.closeFailingOrder()

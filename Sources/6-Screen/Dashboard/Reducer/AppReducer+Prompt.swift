@@ -46,9 +46,7 @@ extension AppReducer {
     _ text: String, _ simulation: Simulation, _ lessons: [LessonEntry]
   ) -> [PromptChoice] {
     let names = ActionNames(of: simulation)
-    var result: [PromptChoice] = ActionGrammar.completions(for: text, names: names).map {
-      ($0.text, $0.meaning, $0.line)
-    }
+    var result = ActionGrammar.listCompletions(for: text, names: names)
     let parts = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     func add(_ candidates: [(String, String)], after head: String, _ begun: String) {
       result += candidates.filter { $0.0.hasPrefix(begun) }.map { ($0, $1, head + $0) }
@@ -142,7 +140,7 @@ extension AppReducer {
 
   private func isCompleteCommand(_ text: String) -> Bool {
     if Keymap.records.contains(where: { $0.word == text }) { return true }
-    return (try? ActionGrammar.parse(text, names: names)) != nil
+    return (try? ActionGrammar.parseList(text, names: names)) != nil
   }
 
   private mutating func command(_ text: String, _ line: LineEntry) {
@@ -176,7 +174,7 @@ extension AppReducer {
       problem = Nearest.message("command", parts[0], among: known)
     } else {
       do {
-        inject(try ActionGrammar.parse(text, names: names))
+        inject(try ActionGrammar.parseList(text, names: names))
       } catch {
         problem = error.message
       }

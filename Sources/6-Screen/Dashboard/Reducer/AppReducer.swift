@@ -37,7 +37,10 @@ public struct AppReducer {
   /// Call when the simulation refuses an action: shows the reason and drops the undo record.
   public static func refused(_ state: inout AppState, _ action: Action, _ error: ActionError) {
     let press = state.undo.last?.press
-    state.undo.removeAll { $0.press == press && $0.action == action }
+    // A list may name an action twice, and then only the second is refused.
+    if let index = state.undo.lastIndex(where: { $0.press == press && $0.action == action }) {
+      state.undo.remove(at: index)
+    }
     state.message = Message(.error, error.message)
   }
 

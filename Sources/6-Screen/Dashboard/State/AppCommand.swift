@@ -15,6 +15,8 @@ public indirect enum AppCommand: Equatable, Sendable {
   case runToMessage(after: Int?)
   /// Run the paused simulation until the request that was just sent has ended.
   case runToResponse
+  /// Let the request that was just sent end before the next command, without drawing a frame.
+  case finishRequest
   /// Jump forward by this much virtual time. A negative duration rewinds.
   case seek(SimDuration)
   /// Undo any rewinding, and jump to the latest time that the run has reached.
@@ -82,7 +84,7 @@ public indirect enum AppCommand: Equatable, Sendable {
   public var dependsOnCurrentTime: Bool {
     switch self {
     case .inject, .revert, .switchFork, .compareForks, .preview, .step, .runToMessage,
-      .runToResponse, .lesson:
+      .runToResponse, .finishRequest, .lesson:
       true
     default: false
     }

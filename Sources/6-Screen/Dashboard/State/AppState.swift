@@ -35,7 +35,7 @@ public struct AppState: Equatable, Sendable {
   /// Actions that were scheduled, typed at the prompt or chosen in a dialog have no entry.
   var pressed: [PressedKey] = []
 
-  /// The actions that the `u` key can undo, oldest first. At most `undoLimit` are kept.
+  /// The actions that the `u` key can undo, oldest first. Only a long list exceeds `undoLimit`.
   public var undo: [UndoRecord] = []
   public static let undoLimit = 64
 

@@ -19,15 +19,21 @@ extension PlainSession {
       let problem = Nearest.message("command", Sanitized.line(verb), among: known)
       return try printLines([PlainText.sentence(problem) + " Type help."])
     }
-    let action: Action
-    do { action = try ActionGrammar.parse(line, names: names) } catch {
+    let actions: [Action]
+    do { actions = try ActionGrammar.parseList(line, names: names) } catch {
       return try printLines([PlainText.sentence(error.message)])
     }
+    for action in actions { try act(action, waits: actions.count > 1) }
+  }
+
+  /// - Parameter waits: Whether to let a request end before anything else happens.
+  private func act(_ action: Action, waits: Bool) throws(Failure) {
     let (position, before) = (lessonPosition, timeline.moment)
     guard try send(.inject(action), meaning: .act(action)) else { return }
     // The message about a fork names keys of the dashboard.
     if state.message?.kind == .done { state.message = nil }
     guard timeline.moment == before, let rejection = state.message.take() else {
+      if waits, action.requestedKey != nil { perform([.finishRequest]) }
       return try printEffects(since: position)
     }
     try printLines([PlainText.sentence("Rejected: \(rejection.text)")])
