@@ -74,7 +74,7 @@ import Testing
     bench.press(.escape)
     bench.context.size = Size(width: 80, height: 12)
     bench.state.focus = .cache
-    bench.press(.enter, .end)
+    bench.press(.enter, .enter, .end)
     let end = try #require(bench.state.top?.row)
     bench.press(.up)
     #expect(end > 0 && bench.state.top?.row == end - 1)
@@ -88,6 +88,7 @@ import Testing
     }
     try Self.click(&bench, "K kill n3")
     #expect(target().map { abs($0 - 20) < 0.5 } == true && bench.state.isPaused)
+    bench.press("6")
     try Self.click(&bench, "00:20  K")
     #expect(target() == 20)
     // Clicking "now" does not seek.

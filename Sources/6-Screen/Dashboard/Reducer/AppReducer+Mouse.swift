@@ -30,8 +30,12 @@ extension AppReducer {
   }
 
   private mutating func click(_ target: ClickTarget, in panel: PanelID, isDouble: Bool) {
+    let wasFocused = state.focus == panel
     state.focus = panel
+    // The two clicks that zoom a panel must not change the cluster or the time on their way.
+    let mayZoom = scene.zoomsOnEnter && (isDouble || !wasFocused)
     switch target {
+    case .quorum where mayZoom, .time where mayZoom: break
     case .host(let host): state.selectedHost = host
     case .box(let selection): state.diagram = selection
     case .quorum(let field, let value): return setQuorum(field, to: value)
