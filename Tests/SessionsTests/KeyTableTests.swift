@@ -7,7 +7,7 @@ import Testing
 
 /// On every screen, the footer and the help agree with what the keys do.
 @Suite struct KeyTableTests {
-  private static let panels = (1...9).flatMap { ["\($0)", "\($0) z", "\($0) Enter"] }
+  private static let panels = (1...9).flatMap { ["\($0)", "\($0) z", "\($0) z Enter"] }
 
   /// The ways to each screen, by cluster or lesson.
   private static let screens: [(start: String, paths: [String])] = [
@@ -19,14 +19,17 @@ import Testing
         "t Left", "t q u o r u m",
       ]
     ),
-    ("default K +1 P Enter +3", ["", "2", "3", "3 Enter", "4 z", "6", "9", "w", "w Enter", "V"]),
-    ("failover-async", ["", "2", "3", "3 Enter", "4", "4 z", "5", "9", ".", "M"]),
+    (
+      "default K +1 P Enter +3",
+      ["", "2", "3", "3 Enter Enter", "4 z", "6", "9", "w", "w Enter", "V"]
+    ),
+    ("failover-async", ["", "2", "3", "3 Enter Enter", "4", "4 z", "5", "9", ".", "M"]),
     ("raft-dc-outage", ["", "2", "3", "3 z", "4", "4 z", ".", ". Tab"]),
     ("web-shop", ["", "Right", "Left", "Right Right Right", "5", "Enter"]),
     ("lesson prove-cap", ["", "P Enter +1", "Esc"]),
     ("lesson pacelc", ["", "Enter", "Enter 4 z", "n", "n Enter n Enter n Enter n Enter"]),
     ("lesson the-slow-captain", ["", "3 Enter", "x"]),
-    ("lesson village-bank", ["", "Enter"]), ("lesson lying-cache", [""]),
+    ("lesson village-bank", ["", "Enter"]), ("lesson broken-promise", [""]),
     ("lesson url-shortener", ["", "n", "n Enter", "n Enter 1", "n Enter 1 Enter"]),
     ("lesson grow", ["", "Enter +1", "Enter +12"]),
   ]
@@ -84,7 +87,9 @@ import Testing
       #expect(footer.count >= 1, "\(place)")
       for row in footer {
         let keys =
-          row.keys.isEmpty ? [.character("a"), .character("1")] : Key.keys(named: row.name)
+          row.keys.isEmpty
+          ? [.character("a"), .character("1")]
+          : row.unnamedKey.map { [$0] } ?? Key.keys(named: row.name)
         #expect(keys.contains { acts($0, in: live) }, "\(place): \(row.name) \(row.label)")
       }
     }
@@ -178,6 +183,7 @@ import Testing
     var live = try start("default")
     live.play(key)
     #expect(live.session.shown.line(22).contains(" type "), "\(live.text)")
+    #expect(live.session.shown[79, 22].style.background == .chip)
   }
 
   @Test func help_findsAFeatureByItsName_andOpensIt() throws {

@@ -60,6 +60,35 @@ import Testing
     #expect(live.text.contains("ok, W=2") && live.state.isPaused, "\(live.text)")
   }
 
+  @Test func afterTheLastMessage_theClockStays_untilThereIsMoreToTell() throws {
+    var live = try LiveDashboard("default", ["workload.rate=20"])
+    live.play("+1 K +8 .")
+    live.settle()
+    let (now, hash) = (live.simulation.now, live.simulation.stateHash)
+    live.play(".")
+    #expect(live.simulation.now == now && live.simulation.stateHash == hash)
+    #expect(live.text.contains("no further message in the next 30s"), "\(live.text)")
+    #expect(!live.text.contains(". next"))
+    var waited = live
+    waited.play("Space +30")
+    waited.settle()
+    #expect(
+      waited.state.messageView?.content?.lines.count == live.state.messageView?.content?.lines.count
+    )
+    live.play("K .")
+    #expect(live.simulation.now > now && !live.text.contains("no further message"), "\(live.text)")
+  }
+
+  @Test func escape_duringTheSearchForAMessage_leavesTheView() throws {
+    var live = try LiveDashboard("default", ["workload.rate=20"])
+    live.play("+1 K +8 .")
+    live.settle()
+    live.session.handleKeys(.character("."))
+    try #require(live.session.isBusy)
+    live.session.handleKeys(.escape)
+    #expect(live.state.messageView == nil && !live.session.isBusy)
+  }
+
   @Test func aStaleRead_opensWithTheWriteThatItMissed() throws {
     var live = try LiveDashboard("prove-cap")
     for command in ["partition data-center west", "write cart via n1", "read cart via n3"] {
@@ -109,6 +138,25 @@ import Testing
     live.play("n")
     live.settle()
     #expect(live.text.contains("read price via west"), "\(live.text)")
+  }
+
+  @Test(arguments: [
+    "broken-promise", "forgetful-quorum", "future-write", "lying-cache", "vanishing-value",
+  ])
+  func aPuzzle_namesEveryFaultThatItAllows_inItsFooter(id: String) throws {
+    var live = try Self.lesson(id)
+    live.play("S")
+    let footer = live.session.shown.line(22) + live.session.shown.line(23)
+    for verb in try #require(live.session.activeLesson?.runner.step?.puzzle).allowed {
+      #expect(footer.contains(verb), "no '\(verb)' in\n\(live.text)")
+    }
+  }
+
+  @Test func aPuzzle_beginsTheCommandThatIsClicked() throws {
+    var live = try Self.lesson("broken-promise")
+    try live.click(":promote")
+    live.play("n 2 Enter")
+    #expect(live.simulation.actionLog.last?.action == .promote(node: "n2", group: nil))
   }
 
   @Test func aPuzzle_listsOnlyTheFaultsThatItAllows() throws {

@@ -18,7 +18,8 @@ import Testing
   }
 
   private static let moves = [
-    "K", "K", "Z", "Z", "b", "4", "9", "2 z", "5 z", "z", "Tab", ".", "w", "w Tab", "w Tab t", "x",
+    "K", "K", "Z", "Z", "b", "4", "9", "2 Enter", "5 z", "z", "Tab", ".", "w", "w Tab", "w Tab t",
+    "x", "3 Enter Enter", "6 Enter",
     "x Tab", "?", ",", "O", "O r a f t Enter", "O Enter", "O Down Enter", "t", "t Enter", "t w",
     "t End Enter", "t Down Enter", "f 1 Enter", "Enter", "X", "Esc", "Esc", "Esc", "Esc", "Esc",
   ]
@@ -33,9 +34,11 @@ import Testing
     "Space +3 s", ":messages", "N w +1 r +1 o", "o", "Enter", "1", "O Enter b",
   ]
 
-  @Test(arguments: 1...4 as ClosedRange<UInt64>)
-  func randomTrip_escFollowsTheStatusLine_andNoChangedClusterIsLost(_ seed: UInt64) throws {
-    var live = try LiveDashboard("default", Self.light)
+  @Test(arguments: zip(1...4 as ClosedRange<UInt64>, Settings.Engine.allCases))
+  func randomTrip_escFollowsTheStatusLine_andNoChangedClusterIsLost(
+    _ seed: UInt64, _ engine: Settings.Engine
+  ) throws {
+    var live = try LiveDashboard("default", Self.light + ["storage.engine=\(engine.rawValue)"])
     let moves = Self.moves + Self.visits + ["Esc", "Esc", "Esc Esc", "Esc Esc"]
     var random = seed
     var pressed: [Substring] = []
@@ -49,6 +52,7 @@ import Testing
         let changed = open.filter { $0.lesson == nil && $0.hasUserActed }
         let isStep = word == "Esc" && live.state.line == nil && live.state.own.nameInput == nil
         let leavesHeading = live.state.top?.heading != nil
+        let previous = live.session.leftWorkspaces.previous
         pressed.append(word)
         live.step(word)
         let (after, shown) = (location(live), live.session.workspace)
@@ -62,7 +66,10 @@ import Testing
         } else if shown !== left {
           // Any other way from one to another may change what lies below those that are open.
           origins = [:]
-          let isEntered = word == "Enter" && left.lesson == nil && shown.state.home.heading != nil
+          // To choose the previous one in a menu is to go back, as with b.
+          let isEntered =
+            word == "Enter" && left.lesson == nil && shown.state.home.heading != nil
+            && shown !== previous
           if isEntered, before.last == "Learn" || before.last == "Search" || before.last == "Open" {
             origins[shown.number] = before
           }
@@ -78,6 +85,63 @@ import Testing
         #expect(Set(names).count == names.count, "\(names)")
       }
     }
+    for _ in 0..<20 where location(live).count > 1 || live.state.line != nil { live.play("Esc") }
+    #expect(location(live).count == 1 && live.text.contains("─ 1 Clients"), "\(live.text)")
+  }
+
+  @Test(arguments: zip(1...4 as ClosedRange<UInt64>, Settings.Engine.allCases))
+  func randomTrip_goesInWithEnter_andOutWithEsc(_ seed: UInt64, _ engine: Settings.Engine) throws {
+    var live = try LiveDashboard("default", Self.light + ["storage.engine=\(engine.rawValue)"])
+    var random = seed
+    func draw(below count: Int) -> Int {
+      random = random &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+      return Int(random >> 33) % count
+    }
+    let dashboard = location(live)
+    var panels = Array(1...9) + Array(1...9)
+    while !panels.isEmpty {
+      let panel = panels.remove(at: draw(below: panels.count))
+      live.play(["K", "P Enter", "U", "a", "Down"][draw(below: 5)] + " +0.5 \(panel)")
+      if (2...6).contains(panel) {
+        #expect(live.session.shown.line(23).contains("  Enter zoom"), "\(live.text)")
+        live.play("Enter")
+        #expect(!live.text.contains("1 Clients") && live.state.top == nil, "\(live.text)")
+        #expect(live.session.shown.line(23).contains("Enter details"), "\(live.text)")
+      }
+      let above = location(live)
+      live.play("Enter")
+      #expect(live.state.top != nil && location(live).dropLast() == above[...], "\(live.text)")
+      live.play("Esc")
+      #expect(location(live) == above)
+      live.play("Esc")
+      try #require(location(live) == dashboard && live.text.contains("─ 1 Clients"), "\(live.text)")
+    }
+  }
+
+  @Test(arguments: ["Hash ring", "Gossip", "Quorum", "Cache hit", "Break something"])
+  func doubleClick_zooms_andThenShowsDetails(_ title: String) throws {
+    var live = try LiveDashboard("default", Self.light)
+    try live.click(title, .doubleClick)
+    #expect(live.state.isZoomed && live.state.top == nil, "\(live.text)")
+    live.press(.mouse(MouseEvent(.doubleClick, x: 6, y: 1)))
+    #expect(live.state.top?.kind.name == "details", "\(live.text)")
+  }
+
+  @Test(arguments: ["K kill n1", "■ ■ ■"]) func doubleClick_changesNothingElse(_ text: String)
+    throws
+  {
+    var live = try LiveDashboard("default", Self.light)
+    live.play("K +3")
+    let hash = live.simulation.stateHash
+    try live.click(text)
+    try live.click(text, .doubleClick)
+    #expect(live.state.isZoomed && live.simulation.stateHash == hash, "\(live.text)")
+  }
+
+  @Test func enter_afterARequestByHand_showsItsMessages() throws {
+    var live = try LiveDashboard("default", Self.light)
+    live.play("4 ':read x' Enter +1 Enter")
+    #expect(location(live) == ["Leaderless", "Quorum", "Messages"])
   }
 
   @Test func orders_ofAFinishedStep_showTheShortest_andCloseOneByOne() throws {
