@@ -83,7 +83,6 @@ import Testing
         separator: "\n", omittingEmptySubsequences: false)
       let y = try #require(lines.firstIndex { $0.contains(row + " ■") })
       let start = try #require(lines[y].firstRange(of: row)).lowerBound
-      bench.press("4")
       let click = MouseEvent(.click, x: lines[y][..<start].columns + 2 + 2 * square, y: y)
       #expect(bench.press(.mouse(click)) == [.inject(.set(path: path, value: "\(square)"))])
     }

@@ -25,7 +25,8 @@ enum PanelKeys {
   /// The keys that the panels show too have the lowest priority.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      .pause("pause", .normal), ScreenKey(.fault("kill"), "kill"),
+      .pause("pause", scene.state.isPaused ? .essential : .normal),
+      ScreenKey(.fault("kill"), "kill", .high),
       ScreenKey(.fault("partition"), "partition", .high), tradeoff.with(.low),
       ScreenKey(.show(.faults), "faults", .low), ScreenKey(.undo, "undo", .low),
       ScreenKey(.healAll, "heal"), ScreenKey(.messages, "messages", .high),

@@ -79,9 +79,9 @@ enum QuorumPanel: Panel {
     else {
       return ""
     }
-    let toggle = Phrase.key("a") + .soft(" ONE/QUORUM")
+    let toggle = Phrase.key("a") + .soft(" " + PanelKeys.tradeoff.label)
     guard scene.state.focus == id else {
-      return .longest([toggle, .key("a") + .soft(" CP/AP")], within: width)
+      return .longest([toggle], within: width)
     }
     let (select, change) = (Phrase.key("↑") + " " + .key("↓"), Phrase.key("-") + " " + .key("+"))
     let full = select + .soft(" N, R or W  ") + change + .soft(" change")
