@@ -38,6 +38,11 @@ import Testing
     #expect(Self.text("xxxxxxxx..xxxxxxxx..") == "80% fail from then on")
   }
 
+  @Test func smallerShareThatEnds_hasItsOwnEnd() {
+    #expect(Self.text("xxxxx33333..........") == "100% fail for 5.0s, then 30% until 10s")
+    #expect(Self.text("xx..........xxxxxxxx") == "100% fail for 2.0s, then 100% from 12s on")
+  }
+
   @Test func shareThatWillRise_isOnlyOfTheObservedTime() {
     #expect(Self.text("33333333333333333333", isRising: true) == "30% fail for at least 20s")
     #expect(Self.text("xxxxxxxxxxxxxxxxxxxx", isRising: true) == "100% fail from then on")

@@ -13,7 +13,7 @@ struct RisksText {
   /// The leading row, and the one that loses the most writes if that is another.
   static func rowsToFix(_ results: FailureResults) -> [FailureRow] {
     guard results.outage == nil, let lead = results.rows.dropFirst(results.leadingRowIndex).first,
-      lead.worst.cost?.isHarmful == true
+      let cost = lead.worst.cost, cost.isHarmful, !cost.endsOutage
     else { return [] }
     func lost(_ row: FailureRow) -> Int { max(0, row.worst.cost?.loss.writes ?? 0) }
     let lossiest = results.rows.max { lost($0) < lost($1) } ?? lead

@@ -12,9 +12,11 @@ extension Risk.Cost {
   private func service(_ harm: String?, unharmed: String) -> String {
     if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
     if let harm {
-      let isNoisy = dropsPackets && worstHarm?.until != nil
-      return harm + (staleReads.map { "; " + $0.clause } ?? "") + (isNoisy ? " (noisy)" : "")
+      let isNoisy = dropsPackets && worstHarm!.phases[0].until != nil
+      return harm + (endsOutage ? ", then service is back" : "")
+        + (staleReads.map { "; " + $0.clause } ?? "") + (isNoisy ? " (noisy)" : "")
     }
+    if endsOutage { return "service is back" }
     if settlement.isCutShort { return "the cluster is overloaded" }
     guard recoveryTime != .zero else {
       // A few requests were on their way to the host. They are certain only if none fails anyway.
@@ -53,7 +55,8 @@ extension Risk.Cost {
 
   /// Warns of waits whose end was not simulated.
   public var openWaits: String? {
-    guard let count = worstHarm?.stillWaiting, count > 0 else { return nil }
+    let count = worstHarm?.phases.map(\.stillWaiting).reduce(0, +) ?? 0
+    guard count > 0 else { return nil }
     return counted(count, "request was", "requests were")
       + " still waiting at the end, and may time out"
   }
@@ -96,6 +99,9 @@ extension Risk.Cost {
   public var diagnosis: Diagnosis {
     Diagnosis(record, slices: Diagnosis.slice(at: start)..<record.current + 1, faults: [])
   }
+
+  /// Whether this is a repair after which a failing cluster serves its clients again.
+  public var endsOutage: Bool { repairsOutage && worstHarm?.lasting == nil && !isLasting }
 
   /// Whether service never returns to normal.
   public var isLasting: Bool { recoveryTime == nil || hidesNewWrites }

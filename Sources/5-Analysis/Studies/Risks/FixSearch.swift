@@ -177,8 +177,10 @@ extension Risk.Cost {
   /// A fix is partial at best if a share of the requests never recovers, even if those are only the few
   /// writes.
   fileprivate var bestRelief: Relief {
-    let keepsFailing = worstHarm.map { $0.until == nil && ![.stale, .slow].contains($0.kind) }
-    return isLasting || keepsFailing == true && worstShare >= 0.05 ? .partial : .full
+    let keepsFailing = worstHarm?.lasting.map {
+      ![.stale, .slow].contains($0.kind) && $0.harms[0].share >= 0.05
+    }
+    return isLasting || keepsFailing == true ? .partial : .full
   }
 
   /// The number of writes that a failover catches in flight varies by chance.
@@ -221,7 +223,7 @@ extension Risk {
   fileprivate func whyNothingHelps(_ cluster: Simulation) -> String {
     let (cost, diagnosis) = (cost!, cost!.diagnosis)
     let failures =
-      cost.worstHarm?.harms[0].requests == .write
+      cost.worstHarm.map { $0.lasting ?? $0.worst }?.harms[0].requests == .write
       ? diagnosis.failures.sorted { $0.count(with: .write) > $1.count(with: .write) }
       : diagnosis.failures
     let reason: String? =

@@ -7,20 +7,68 @@ struct HarmSeries {
   let usual: Outcomes
   let kind: Harm.Kind
 
+  static let second = Diagnosis.slice(at: .second(1))
+  private static let requests: [RequestKind?] = [nil, .read, .write]
+
+  /// The times at which the harm is about even, in order. Reads and writes each have their own period,
+  /// so a new phase begins wherever either share changes.
+  var phases: [Range<Int>] {
+    var cuts = Set([0, slices.count])
+    func cut(_ part: Range<Int>) {
+      let series = Self(slices: Array(slices[part]), usual: usual, kind: kind)
+      for requests in Self.requests {
+        let period = series.of(requests).period
+        // All requests together tell the moment best, so one kind adds only what is clearly another.
+        let slack = requests == nil && part == slices.indices ? 1 : Self.second
+        for bound in [period.lowerBound, period.upperBound].map({ $0 + part.lowerBound })
+        where cuts.allSatisfy({ abs($0 - bound) >= slack }) { cuts.insert(bound) }
+      }
+    }
+    func parts() -> [Range<Int>] { zip(cuts.sorted(), cuts.sorted().dropFirst()).map { $0..<$1 } }
+    cut(slices.indices)
+    // What comes before and after the worst may change too.
+    if case let outer = parts(), outer.count > 1 { [outer[0], outer.last!].forEach(cut) }
+    return parts().reduce(into: []) { phases, part in
+      guard let last = phases.last, areAlike(last, part) else { return phases.append(part) }
+      phases[phases.count - 1] = last.lowerBound..<part.upperBound
+    }
+  }
+
+  /// By how much the share of these slices is above the usual one, for the kind of request that fares
+  /// worst. It is 0 if that may be chance.
+  func rise(in range: Range<Int>) -> Double {
+    let outcomes = sum(range)
+    return Self.requests.map { requests in
+      let (own, usual) = (outcomes.of(requests), usual.of(requests))
+      let isClear = usual.total == 0 || own.differs(from: usual, in: count)
+      return isClear ? max(0, own.share(count) - usual.share(count)) : 0
+    }.max()!
+  }
+
+  /// Whether neither reads nor writes differ by more than chance, and a tenth of the largest share.
+  private func areAlike(_ one: Range<Int>, _ two: Range<Int>) -> Bool {
+    let (first, second) = (sum(one), sum(two))
+    let pairs = Self.requests.map { (first.of($0), second.of($0)) }
+    let largest = pairs.map { max($0.share(count), $1.share(count)) }.max()!
+    // A few requests that fail where none did are no chance, although a test can't tell.
+    return (first[keyPath: count] == 0) == (second[keyPath: count] == 0)
+      && pairs.allSatisfy {
+        !$0.differs(from: $1, in: count) || abs($0.share(count) - $1.share(count)) <= largest / 10
+      }
+  }
+
   /// The slices in which the harm is at its worst. They include the last one if it hasn't ended.
-  var period: Range<Int> {
-    // Writes are so few that their outage would vanish among all requests.
-    let worse = RequestKind.allCases.max { of($0).excess < of($1).excess }!
-    let range = worstInterval(following: worse)
+  private var period: Range<Int> {
+    let range = worstInterval
     guard !range.isEmpty else { return range }
     // Where the share swings widely, a late peak is a small part of a harm that is there all along.
     if range.upperBound < slices.count, extra(in: 0..<range.lowerBound) > extra(in: range) {
       return slices.indices
     }
     // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
-    let isPause = slices.count - range.upperBound <= of(worse).longestPause(in: range)
+    let isPause = slices.count - range.upperBound <= longestPause(in: range)
     // Or it is back by the last second, as when a lossy node was suspected for a while.
-    let last = sum(slices.indices.suffix(Diagnosis.slice(at: .second(1))))
+    let last = sum(slices.indices.suffix(Self.second))
     let isBack =
       last.differs(from: usual, in: count)
       && last.share(count) - usual.share(count) > 0.8
@@ -29,35 +77,16 @@ struct HarmSeries {
   }
 
   private var count: KeyPath<Outcomes, Int> { kind.count }
-  private var excess: Double { sum(slices.indices).share(count) - usual.share(count) }
 
-  private func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
+  func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
 
   /// How many more requests of these slices are harmed than would be without the failure.
-  private func extra(in range: Range<Int>) -> Double {
+  func extra(in range: Range<Int>) -> Double {
     Double(sum(range)[keyPath: count]) - usual.share(count) * Double(sum(range).total)
   }
 
-  func of(_ requests: RequestKind) -> Self {
-    Self(slices: slices.map { $0[requests] }, usual: usual[requests], kind: kind)
-  }
-
-  /// The worst interval of the kind of request that fares worse, unless both kinds fare alike in it.
-  private func worstInterval(following worse: RequestKind) -> Range<Int> {
-    guard kind != .slow else { return worstInterval }
-    func isShared(_ range: Range<Int>) -> Bool { sum(range).harms(kind)[0].requests == nil }
-    let own = of(worse).worstInterval
-    let other = of(worse.other).worstInterval
-    let isOtherLasting = other.upperBound == slices.count
-    // If nearly all writes fail at once and the reads follow, the worst period is that of the reads.
-    if own.upperBound == slices.count, isOtherLasting, other.count < own.count, isShared(other) {
-      return other
-    }
-    if isShared(own) { return worstInterval }
-    // Writes can get better a little before the reads do, which is not yet the harm's end.
-    let endsLater =
-      !isOtherLasting && (0...own.count / 4).contains(other.upperBound - own.upperBound)
-    return endsLater ? own.lowerBound..<other.upperBound : own
+  private func of(_ requests: RequestKind?) -> Self {
+    Self(slices: slices.map { $0.of(requests) }, usual: usual.of(requests), kind: kind)
   }
 
   /// The interval in which the share is above its `usual` value, and about even.

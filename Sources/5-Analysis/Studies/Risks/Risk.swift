@@ -29,6 +29,30 @@ public struct Risk: Equatable, Sendable {
     }
   }
 
+  /// Whether the actions end faults, rather than begin any.
+  var isRepair: Bool {
+    actions.allSatisfy {
+      switch $0 {
+      case .restart, .thaw, .recover, .heal: true
+      default: false
+      }
+    }
+  }
+
+  /// The same failure, with the lost writes of another trial.
+  public func losingWrites(like other: Risk) -> Risk {
+    guard var cost, let lossier = other.cost, lossier.loss.writes > cost.loss.writes else {
+      return self
+    }
+    (cost.loss.writes, cost.loss.conflicts) = (lossier.loss.writes, lossier.loss.conflicts)
+    cost.lostWrites = lossier.lostWrites
+    cost.areLostWritesExact = lossier.areLostWritesExact
+    cost.keepsLosingWrites = lossier.keepsLosingWrites
+    var risk = self
+    risk.cost = cost
+    return risk
+  }
+
   public struct Cost: Equatable, Sendable {
     /// The client outcomes during the observation period that follows the failure.
     public let clients: Outcomes
@@ -73,6 +97,8 @@ public struct Risk: Equatable, Sendable {
     public let missedObjectives: [Condition]
     /// Whether writes are still acknowledged, but can no longer be read.
     public internal(set) var hidesNewWrites = false
+    /// Whether this is a repair, such as a restart, of a cluster that is failing without it.
+    var repairsOutage = false
     /// What keeps a group from replacing its primary, if that is why requests keep failing.
     var obstacle: FailoverObstacle?
     /// A node that was promoted although its lag is longer than the run had lasted.
@@ -92,7 +118,7 @@ public struct Risk: Equatable, Sendable {
         / Double(max(1, clients.total))
     }
 
-    public var worstShare: Double { worstHarm?.harms[0].share ?? 0 }
+    public var worstShare: Double { worstHarm?.worst.harms[0].share ?? 0 }
 
     /// A sort key that compares lasting outages first, then lost writes, then the recovery time, then
     /// `harm`, and finally the share of the worst harm, which may be mere slowness.

@@ -10,6 +10,8 @@ public struct RiskStudy {
   private struct Trial {
     let index: Int
     var fork: Fork
+    /// Whether the harm is what clients get, rather than its difference from the baseline.
+    let isJudgedAlone: Bool
     /// The failure's cost. It is recorded at the end of the observation period, except for some
     /// fields that are filled in once the cluster has stabilized.
     var cost: Risk.Cost?
@@ -190,7 +192,7 @@ public struct RiskStudy {
       }
     } else if !trial.isSettled {
       trial.isSettled = trial.fork.settle(
-        normalShares: outage == nil ? normalShares : [], events: events)
+        normalShares: trial.isJudgedAlone ? [] : normalShares, events: events)
     } else if let lostAnyway = baselineLostWrites.first(where: {
       $0.at >= trial.fork.simulation.now
     }) {
@@ -217,6 +219,7 @@ public struct RiskStudy {
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
       trial.copySlices(until: Diagnosis.slice(at: trial.fork.simulation.now - Outcomes.stallAfter))
       trial.cost!.worstHarm = worstHarm(in: trial, among: [.failedOrWaited, .stale])
+      trial.cost!.repairsOutage = trial.isJudgedAlone && risks[trial.index].isRepair
       trial.cost!.staleReads = staleReads(in: trial)
       trial.cost!.canLoseWrites = Self.canLoseWrites(in: trial.fork)
       risks[trial.index].cost = trial.cost
@@ -274,13 +277,23 @@ public struct RiskStudy {
     return extra.filter { $0.value > 0 }
   }
 
+  /// Whether the baseline's harm is no normal state to compare with: the cluster is down, is about to
+  /// fail over, or is being repaired by the trial. The trial is then judged by what clients get.
+  private func isJudgedAlone(_ risk: Risk) -> Bool {
+    let isPassing = baseline.start.reactionEnd != nil || risk.isRepair
+    let harmed = baselineRecord!.outcomes(
+      in: OutcomeRecord.slices(from: baseline.start.now, to: end))
+    return outage != nil
+      || isPassing && harmed.share(Harm.Kind.failedOrWaited.count) >= Diagnosis.failingThreshold
+  }
+
   private func worstHarm(in trial: Trial, among kinds: [Harm.Kind]) -> WorstHarm? {
     let cost = trial.cost!
     var (slices, usual) = (trial.slices, Outcomes())
     let period = OutcomeRecord.slices(from: cost.start, to: end)
     let harm = Harm.Kind.failedOrWaited.count
     let average = baselineRecord!.outcomes(in: period).share(harm)
-    for slice in period where outage == nil {
+    for slice in period where !trial.isJudgedAlone {
       let without = baselineRecord!.outcomes(in: slice..<slice + 1)
       guard without[keyPath: harm] >= 3, without.share(harm) > 5 * average else {
         usual = usual + without
@@ -303,7 +316,7 @@ public struct RiskStudy {
       let harm = worstHarm(in: trial, among: [.stale]), harm.kind == .stale
     else { return nil }
     let all = trial.slices.reduce(Outcomes(), +)
-    let outlast = harm.until == nil && worst.until != nil
+    let outlast = harm.worst.until == nil && worst.worst.until != nil
     return outlast || all.stale > all.failed + all.waited ? harm : nil
   }
 
@@ -348,7 +361,7 @@ public struct RiskStudy {
     let fork = try? Fork(
       baseline.start, applying: actions.filter { !baseline.start.isAlreadyDone($0) },
       isObserved: !objectives.isEmpty)
-    trial = fork.map { Trial(index: index, fork: $0) }
+    trial = fork.map { Trial(index: index, fork: $0, isJudgedAlone: isJudgedAlone(risks[index])) }
     risks[index].isRefused = fork == nil
     return true
   }
