@@ -25,7 +25,8 @@ public struct FailureRow: Equatable, Sendable {
     (subject.isEmpty ? "" : subject + " ") + predicates.listed(with: "or")
   }
   public var risks: [Risk] { failures.map(\.risk) }
-  /// The failure that the row shows. It has no cost as long as none has been measured.
+  /// The failure that the row shows, with the most writes that any of the row's has lost. It has no cost
+  /// as long as none has been measured.
   public var worst: Risk { failures[0].risk }
   /// The weakest evidence for any of the failures.
   public var evidence: Evidence? { allEvidence.min { $0.basis < $1.basis } }
@@ -48,7 +49,7 @@ public struct FailureRow: Equatable, Sendable {
     for row in groups(failures.filter { !$0.risk.isRefused }, by: \.kind).flatMap(rows(ofKind:)) {
       if let index = rows.firstIndex(where: row.stopsHost(like:)) {
         rows[index].predicates += row.predicates
-        rows[index].failures += row.failures
+        rows[index].failures = (rows[index].failures + row.failures).widestFirst
       } else {
         rows.append(row)
       }
@@ -76,10 +77,11 @@ public struct FailureRow: Equatable, Sendable {
       } else if kind.subject == .dataCenter {
         failures.map { [$0] }
       } else {
-        groups(failures, by: \.risk.cost?.settlement.staysDown)
+        groups(failures, by: \.risk.cost?.settlement.staysDown).flatMap(\.partedByShare)
       }
-    return parts.map { part in
-      let isRest = parts.count > 1 && part.count > 2 && !part[0].risk.cost!.settlement.staysDown
+    let rest = parts.firstIndex { $0.count > 2 && $0[0].risk.cost?.settlement.staysDown == false }
+    return parts.enumerated().map { index, part in
+      let isRest = parts.count > 1 && index == rest
       let name = kind.name(
         part.map(\.risk.victim), of: failures.count,
         areAlike: areAlike && measured.count == failures.count
@@ -149,17 +151,30 @@ extension Array {
 }
 
 extension [KnownFailure] {
-  /// Like `worstFirst`, for failures of one kind. Outages of about the same length differ in it by
-  /// chance, so one that hits clearly more requests comes first.
-  var gravestFirst: Self {
-    var sorted = worstFirst(\.risk)
-    guard let first = sorted.first?.risk.cost else { return sorted }
-    let shares = sorted.map {
-      $0.risk.cost.flatMap { $0.endsLike(first) ? $0.worstShare : nil } ?? 0
+  /// Like `worstFirst`, for failures of one kind.
+  var gravestFirst: Self { worstFirst(\.risk).widestFirst }
+
+  /// Outages of about the same length differ in it and in their lost writes by chance. So the one that
+  /// hits the most requests takes the place of the first, and keeps the larger loss of the two.
+  fileprivate var widestFirst: Self {
+    guard let first, let cost = first.risk.cost else { return self }
+    let wider = indices.filter { index in
+      guard let other = self[index].risk.cost, other.isWider(than: cost) else { return false }
+      return self[index].kind == first.kind ? other.lastsLike(cost) : other.endsLike(cost)
     }
-    let widest = shares.indices.max { shares[$0] < shares[$1] }!
-    if shares[widest] > 1.2 * shares[0] { sorted.swapAt(0, widest) }
+    func share(_ index: Int) -> Double { self[index].risk.cost!.worstShare }
+    guard let widest = wider.max(by: { share($0) < share($1) }) else { return self }
+    var sorted = self
+    sorted.swapAt(0, widest)
+    sorted[0].risk = sorted[0].risk.losingWrites(like: first.risk)
     return sorted
+  }
+
+  /// Parts the failures so that the gravest of each part also has its largest share.
+  fileprivate var partedByShare: [Self] {
+    let gravest = gravestFirst[0].risk.cost!
+    let wider = filter { $0.risk.cost!.isWider(than: gravest) }
+    return wider.isEmpty ? [self] : [filter { !wider.contains($0) }] + wider.partedByShare
   }
 }
 
@@ -174,13 +189,24 @@ extension Risk.Cost {
       && (staleReads == nil) == (other.staleReads == nil)
   }
 
+  /// Whether a harm that is no milder hits more requests here, by over two points.
+  fileprivate func isWider(than other: Risk.Cost) -> Bool {
+    let kinds = [worstHarm?.kind, other.worstHarm?.kind]
+    let isMilder = kinds[0] != kinds[1] && [.stale, .slow].contains(kinds[0]) && kinds[1] != nil
+    return !isMilder && worstShare > other.worstShare + 0.02
+  }
+
   /// Whether the two outcomes last about as long, and leave about the same behind.
   fileprivate func endsLike(_ other: Risk.Cost) -> Bool {
-    let (own, others) = (settlement, other.settlement)
-    return (recoveryTime == nil) == (other.recoveryTime == nil) && own.staysDown == others.staysDown
-      && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
-      && areClose(own.lastingShare, others.lastingShare, slack: 0.02)
-      && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
+    lastsLike(other)
+      && areClose(settlement.lastingShare, other.settlement.lastingShare, slack: 0.02)
       && areClose(Double(max(0, loss.writes)), Double(max(0, other.loss.writes)), slack: 3)
+  }
+
+  fileprivate func lastsLike(_ other: Risk.Cost) -> Bool {
+    (recoveryTime == nil) == (other.recoveryTime == nil)
+      && settlement.staysDown == other.settlement.staysDown
+      && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
+      && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
   }
 }

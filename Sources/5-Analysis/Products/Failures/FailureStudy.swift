@@ -97,7 +97,9 @@ public struct FailureStudy {
     guard row.worst.cost != nil, results.fix(for: row) == nil, let health = risks.health else {
       return false
     }
-    let (risk, cluster) = (row.worst, results.scenario.configuration)
+    // A fix is compared with the failure's own trial, whose lost writes may be fewer than the row's.
+    let risk = results.risks.first { $0.actions == row.worst.actions } ?? row.worst
+    let cluster = results.scenario.configuration
     var search =
       fixSearch.take().flatMap { $0.failure == risk.text ? $0.search : nil }
       ?? FixSearch(
