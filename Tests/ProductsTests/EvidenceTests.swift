@@ -47,6 +47,17 @@ import Testing
     return try #require(Evidence(for: actions, in: simulation, product: scenario.product))
   }
 
+  @Test(arguments: [
+    ("one", "kill n1", true), ("quorum", "kill n1", false), ("quorum", "kill n1,kill n2", true),
+    ("quorum", "partition peers n1", true), ("all", "kill n1,kill n2", false),
+  ])
+  func riaksNotFound_isNamedWhereFallbacksCanBeAQuorum(
+    level: String, actions: String, isNamed: Bool
+  ) throws {
+    let evidence = try Self.evidence("--kind riak --nodes 5 --read \(level)", actions)
+    #expect((evidence.difference?.contains("not found") == true) == isNamed)
+  }
+
   @Test(arguments: try RealFailoverTests.rows(of: "observed"))
   func singleTrial_agrees_orItsVerdictNamesTheDifference(_ row: String) throws {
     let trial = try SingleTrial(row)

@@ -204,7 +204,7 @@ public struct Product: Equatable, Sendable {
       try FailoverTimer(node, reader)
     }
     sources = try reader.list(required("sources"), "sources", limit: 8).map(line)
-    differences = try reader.line(required("differs"), "differs", limit: 300)
+    differences = try reader.line(required("differs"), "differs", limit: 400)
     settings = try reader.entries(required("settings"), "`settings`", example: "ring.vnodes").map {
       entry throws(ScenarioError) in
       let (value, meaning) = try halves(entry.value, at: ", ")

@@ -189,6 +189,8 @@ riak:
       cluster: any
       documented: https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/
       needs: storage.quorum
+    - events: crash|outage|pause|partition|partial-partition fallbacks-only
+      differs: in real Riak, an empty fallback answers "not found" for a key that exists, and that counts toward r (notfound_ok)
     - events: empty-return, replication-factor
       needs: storage.fill_new_replicas
       differs: real Riak's active anti-entropy also refills keys that nobody reads
@@ -402,6 +404,7 @@ mongodb:
   differs:
     One replica set with equal priorities and journaled writes. No read concerns. A real deposed
     primary may briefly serve stale reads, and if it is silent, its successor may wait 10s more.
+    A real retryable write is applied once; here, a repeated write is applied twice.
   settings:
     storage.engine: primary-replica, a replica set
     replication.decider: members, a majority of members and arbiters elects the primary
@@ -453,7 +456,8 @@ kafka:
   differs:
     One topic, with broker.rack set. Producers give up after 30s, not 120s. acks=0 loses more than
     shown. A restarted broker waits up to 9s for its old session, and leads again within 300s.
-    Consumer offsets, eligible leader replicas and controlled shutdown are not modeled.
+    Consumer offsets, eligible leader replicas and controlled shutdown are not modeled. A real
+    broker recognizes a repeated write (enable.idempotence); here, it is applied twice.
   settings:
     storage.engine: primary-replica, a leader and its followers for each partition
     ring.spread: location, broker.rack

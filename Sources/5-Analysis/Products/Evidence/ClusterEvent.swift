@@ -71,6 +71,8 @@ public struct ClusterEvent: Equatable, Sendable {
     case noMajority = "no-majority"
     /// A majority is left, but no node of some shard.
     case wholeShard = "whole-shard"
+    /// Some coordinator lacks so many nodes that fallbacks alone can make up a read's sloppy quorum.
+    case fallbacksOnly = "fallbacks-only"
   }
 
   let kind: Kind

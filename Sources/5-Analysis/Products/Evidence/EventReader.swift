@@ -83,7 +83,8 @@ struct EventReader {
     at time: Instant
   ) {
     let isLoss = [.crash, .outage, .laggingFailover, .pause, .partition].contains(kind)
-    let forms = [form, isLoss ? extent(ofLosing: hosts, at: time) : nil].compactMap { $0 }
+    var forms = [form, isLoss ? extent(ofLosing: hosts, at: time) : nil].compactMap { $0 }
+    if readsOnlyFallbacks(after: kind, form, on: hosts) { forms.append(.fallbacksOnly) }
     events.append(ClusterEvent(kind, roles: roles(of: hosts, at: time), forms: Set(forms)))
     latest = (time, hosts)
   }
@@ -221,6 +222,24 @@ struct EventReader {
       self.hosts(named: $0).allSatisfy(lost.contains)
     }
     return losesShard ? .wholeShard : nil
+  }
+
+  /// Whether a node that clients reach lacks as many others as a read of a sloppy quorum waits for.
+  private func readsOnlyFallbacks(
+    after kind: ClusterEvent.Kind, _ form: ClusterEvent.Form?, on hosts: [NodeID]
+  ) -> Bool {
+    let (storage, nodes) = (simulation.settings.storage, simulation.storageNodes.count)
+    guard storage.engine == .leaderless, storage.quorum == .sloppy else { return false }
+    var missing = Set(hosts + absences.map(\.host)).count
+    switch kind {
+    case .crash, .outage, .pause: break
+    // Such a partition splits the nodes about evenly.
+    case .partition where hosts.isEmpty, .partialPartition: missing = max(missing, (nodes + 1) / 2)
+    case .partition:
+      if form == .peers || form == .dataCenter { missing = max(missing, nodes - hosts.count) }
+    default: return false
+    }
+    return missing >= storage.readLevel.requiredReplies(n: storage.n, count: storage.r) ?? 1
   }
 
   /// Whether one of these hosts leads, and another node is far behind.
