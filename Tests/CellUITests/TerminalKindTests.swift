@@ -54,6 +54,28 @@ import Testing
     }
   }
 
+  @Test func staleLinesAndColumns_loseToTheTerminal() async {
+    await #expect(processExitsWith: .success) {
+      _ = Pseudoterminal(width: 80, height: 24, more: ["LINES": "50", "COLUMNS": "200"])
+      let terminal = try NcursesTerminal()
+      precondition(terminal.size == Size(width: 80, height: 24))
+      terminal.close()
+    }
+  }
+
+  /// Neither terminal is known by its name, and only the first entry has `kmous`.
+  @Test func mouseAndPaste_followTheEntry() async {
+    for term in ["Eterm", "vt100"] {
+      await #expect(processExitsWith: .success) { [term = term as String] in
+        let other = Pseudoterminal(width: 80, height: 24, term: term)
+        let terminal = try NcursesTerminal()
+        let sent = String(decoding: other.sent(), as: UTF8.self)
+        precondition((sent.contains("?2004h") && sent.contains("?1000h")) == (term == "Eterm"))
+        terminal.close()
+      }
+    }
+  }
+
   /// GNU screen 4 inherits COLORTERM, but renders 24-bit colors incorrectly.
   @Test func gnuScreen_gets256Colors() async {
     for term in ["screen", "screen-256color", "screen.xterm-256color"] {

@@ -38,6 +38,7 @@ struct TerminalColorTests {
       ("TERM=xterm-256color COLORTERM=truecolor", "", .rgb),
       ("TERM=xterm-direct COLORTERM=truecolor", "", .rgb),
       ("TERM=tmux-direct COLORTERM=truecolor", "", .rgb),
+      ("TERM=xterm", "--color 256", .indexed), ("TERM=vt100", "--color rgb", .rgb),
       ("TERM=xterm-direct", "--color 256", .indexed), ("TERM=xterm-direct", "--color 16", .basic),
       ("TERM=tmux-direct COLORTERM=truecolor", "--color 256", .indexed),
       ("TERM=tmux-direct COLORTERM=truecolor", "--color 16", .basic),

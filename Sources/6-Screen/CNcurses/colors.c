@@ -61,16 +61,25 @@ SCREEN *ct_new_screen(const char *name, FILE *output) {
   return screen;
 }
 
-int ct_entry_colors(const char *name) {
-  if (strcmp(name, CT_DIRECT) == 0) return 1 << 24;
+/// Returns what `read` finds in a terminfo entry, or -1 if there is no such entry.
+static int from_entry(const char *name, int (*read)(void)) {
   int status = 0;
   TERMINAL *kept = cur_term;
   if (setupterm((char *)name, STDOUT_FILENO, &status) != OK) return -1;
-  int colors = tigetnum("colors");
+  int value = read();
   if (cur_term != NULL) del_curterm(cur_term);
   if (kept != NULL) set_curterm(kept);
-  return colors > 0 ? colors : 0;
+  return value > 0 ? value : 0;
 }
+
+static int read_colors(void) { return tigetnum("colors"); }
+static int read_mouse(void) { return tigetstr("kmous") != NULL; }
+
+int ct_entry_colors(const char *name) {
+  return strcmp(name, CT_DIRECT) == 0 ? 1 << 24 : from_entry(name, read_colors);
+}
+
+bool ct_entry_has_mouse(const char *name) { return from_entry(name, read_mouse) > 0; }
 
 bool ct_query_background(void) {
   // Every terminal answers the second query, so there is no long wait if it ignores the first.

@@ -113,6 +113,11 @@ bool ct_open(const char *name, bool colors, bool xterm_modes) {
     int output = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3);
     file = output < 0 ? NULL : fdopen(output, "w");
   }
+  // LINES and COLUMNS may come from another window, so they count only if the terminal has no size.
+  struct winsize size;
+  bool has_size = ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_row > 0;
+  use_env(!has_size);
+  use_tioctl(has_size);
   screen = ct_new_screen(name, file == NULL ? stdout : file);
   if (screen == NULL) {
     ct_signals_remove();

@@ -31,7 +31,7 @@ public struct TerminalEnvironment: Equatable, Sendable {
       "xterm", "vte", "gnome", "konsole", "alacritty", "foot", "kitty", "wezterm", "tmux", "screen",
       "rxvt", "st-", "iterm", "contour", "ghostty", "putty", "mintty",
     ]
-    hasXtermModes = families.contains { name.hasPrefix($0) }
+    hasXtermModes = families.contains { name.hasPrefix($0) } || ct_entry_has_mouse(name)
     // On a system without a terminfo database, only the built-in entry is left.
     let similar = hasXtermModes ? TerminalEnvironment.known("xterm-256color") ?? CT_DIRECT : nil
     guard let known = TerminalEnvironment.known(name) ?? similar else {
@@ -41,11 +41,15 @@ public struct TerminalEnvironment: Equatable, Sendable {
     term = name
     // An entry with direct color would take a palette's numbers for RGB values, all of them blue.
     let hasDirectColor = NcursesTerminal.depth(colors: Int(ct_entry_colors(known))) == .direct
-    entry = hasDirectColor ? TerminalEnvironment.indexedEntry(like: known) ?? CT_DIRECT : known
+    // A number of colors that the user asks for wins over the entry's.
+    let asked = options.color == .indexed ? 256 : options.color == .sixteen ? 16 : 0
+    entry =
+      hasDirectColor || ct_entry_colors(known) < asked
+      ? TerminalEnvironment.indexedEntry(like: known) ?? CT_DIRECT : known
     depth = .mono
     let wantsDirect =
-      hasDirectColor
-      || hasXtermModes && (options.color == .rgb || TerminalEnvironment.announcesTrueColor)
+      hasDirectColor || options.color == .rgb
+      || hasXtermModes && TerminalEnvironment.announcesTrueColor
     if TerminalEnvironment.isGNUScreen, ct_entry_colors(entry) < 256,
       ct_entry_colors("screen-256color") >= 256
     {
@@ -101,10 +105,10 @@ public struct TerminalEnvironment: Equatable, Sendable {
     Environment.variable("STY") != nil && Environment.variable("TERM")?.hasPrefix("screen") == true
   }
 
-  /// Returns the entry with 256 colors for a terminal with direct color, such as `tmux-256color`
-  /// for `tmux-direct`.
-  private static func indexedEntry(like direct: String) -> String? {
-    ["\(direct.prefix { $0 != "-" })-256color", "xterm-256color"].first {
+  /// Returns the entry with 256 colors that is most like another, such as `tmux-256color` for
+  /// `tmux-direct`.
+  private static func indexedEntry(like other: String) -> String? {
+    ["\(other.prefix { $0 != "-" })-256color", "xterm-256color"].first {
       ct_entry_colors($0) == 256
     }
   }

@@ -31,6 +31,8 @@ int ct_width(uint32_t scalar);
 /// The number of colors in a terminfo entry, or -1 if there is no such entry. Does not open the
 /// screen.
 int ct_entry_colors(const char *name);
+/// Whether a terminfo entry says that the terminal reports the mouse (`kmous`).
+bool ct_entry_has_mouse(const char *name);
 /// Takes over the screen with this terminfo entry. False if ncurses cannot use it.
 bool ct_open(const char *name, bool colors, bool xterm_modes);
 /// Restores the terminal and prints what was written to stderr meanwhile. May be called twice.
