@@ -1,5 +1,9 @@
 import ClusterSim
+import ScenarioFiles
 import Testing
+
+@testable import Dashboard
+@testable import Sessions
 
 /// The sandbox grows without moving a value behind the learner's back.
 @Suite struct SandboxGrowthTests {
@@ -27,5 +31,25 @@ import Testing
     live.play(grow + " +10")
     #expect(live.simulation.settings.storage.n == 5 && live.simulation.keysMoved == 0)
     #expect(try holders(live.simulation) == before)
+    #expect(live.simulation.replicas(ofKey: "x").count == 5 && live.simulation.movement == nil)
+  }
+
+  @Test func typedJoin_takesEffectAtOnce_andCopiesNothing() throws {
+    var live = try LiveDashboard("sandbox")
+    live.play("w +1")
+    for number in 4...9 { live.command("join n\(number)") }
+    let replicas = live.simulation.replicas(ofKey: "x").map { live.simulation.host($0).name }
+    #expect(replicas.contains { $0 > "n3" } && live.simulation.movement == nil)
+    live.play("+10")
+    #expect(try holders(live.simulation) == ["n1"] && live.simulation.heldMessageCount == 2)
+  }
+
+  @Test func recording_opensAsASandbox() throws {
+    var live = try LiveDashboard("sandbox")
+    live.play("w +1")
+    let file = try SessionRecording(live.session.timeline).bytes
+    var replay = try LiveDashboard(Scenario.read(file, file: "recording"))
+    replay.play("+2")
+    #expect(replay.state.messageView != nil && replay.simulation.heldMessageCount == 2)
   }
 }

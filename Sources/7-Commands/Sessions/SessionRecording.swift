@@ -1,5 +1,6 @@
 import ClusterSim
 import CommandSupport
+import Platform
 import ScenarioFiles
 
 /// A dashboard session, serialized as a scenario file that `clustertop replay` can play back.
@@ -21,7 +22,7 @@ struct SessionRecording {
     do {
       file = try RecordingFile(
         configuration, objectives: timeline.objectives, assumptions: timeline.assumptions,
-        product: timeline.product)
+        product: timeline.product, isSandbox: timeline.isSandbox)
     } catch {
       throw Failure(error.description)
     }
@@ -61,8 +62,15 @@ struct SessionRecording {
   /// and then throws a `Failure` that says where the recording ended up.
   func save(at path: String, orAs name: String) throws(Failure) {
     do throws(Failure) { try OutputFile.replace(path, with: text) } catch {
-      guard let other = try? StateFolder.write(name, text) else { throw error }
-      throw Failure("\(error.message); the recording was saved to \(other) instead")
+      if let other = try? StateFolder.write(name, text) {
+        throw Failure("\(error.message); the recording was saved to \(other) instead")
+      }
+      let actions = file.bytesBeforeEnding
+      guard FileSystem.status(path)?.kind == .regular,
+        (try? FileSystem.read(path, limit: actions.count))?[...] == actions
+      else { throw error }
+      throw Failure(
+        "\(error.message); the file still has every action, but not the time after them")
     }
     if let note { Descriptor.printError("clustertop: note: \(path): \(note)\n") }
   }

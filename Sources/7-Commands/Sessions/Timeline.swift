@@ -24,6 +24,8 @@ struct Timeline {
   var assumptions: [Assumption] = []
   /// The ID of the database product that the cluster stands for, if its scenario names one.
   var product: String?
+  /// Whether the scenario opens with the user as the network.
+  var isSandbox = false
 
   private(set) var log: [Recording.Entry] = []
   /// The number of entries in the action log that have been applied so far.
@@ -85,6 +87,7 @@ struct Timeline {
     self.init(simulation, replaying: scenario.recording, until: .zero + scenario.duration)
     (objectives, assumptions) = (scenario.objectives, scenario.currentAssumptions)
     product = scenario.product
+    isSandbox = scenario.opening?.isSandbox == true
     duration = scenario.duration
   }
 

@@ -49,7 +49,9 @@ final class Workspace {
 
   /// Runs to the point at which the scenario asks to be opened, and shows its screen.
   func open(as scenario: Scenario) {
-    guard let opening = scenario.opening, scenario.recording == nil else { return }
+    guard let opening = scenario.opening, scenario.recording == nil || opening.isSandbox else {
+      return
+    }
     timeline.seek(by: opening.after)
     stage(scenario)
     state.isPaused = opening.isPaused

@@ -25,11 +25,12 @@ public struct RecordingFile {
   /// Throws `ScenarioError` if the keys come from a trace, or if the cluster alone is too large for a file.
   public init(
     _ configuration: ClusterConfiguration, objectives: [Condition], assumptions: [Assumption],
-    product: String?
+    product: String?, isSandbox: Bool = false
   ) throws(ScenarioError) {
-    let lines = try RecordingText.beginning(
+    var lines = try RecordingText.beginning(
       configuration, length: nil, objectives: objectives, assumptions: assumptions,
       product: product)
+    if isSandbox { lines.insert("opens: {screen: messages, sandbox: true}", at: 2) }
     bytes = Array(lines.map { $0 + "\n" }.joined().utf8)
     offsets = [bytes.count]
     plannedActions = configuration.actions.count
@@ -37,6 +38,9 @@ public struct RecordingFile {
     guard let limit = exceededLimit(bytes: bytes.count, actions: 0) else { return }
     throw ScenarioError(file: configuration.name, message: "a recording holds at most \(limit)")
   }
+
+  /// The text up to the end of the last action.
+  public var bytesBeforeEnding: ArraySlice<UInt8> { bytes[..<offsets.last!] }
 
   /// Removes the ending, and all but the first `count` actions. Returns the number of bytes that remain.
   public mutating func keep(first count: Int) -> Int {
