@@ -73,7 +73,6 @@ import Testing
   }
 
   @Test(arguments: [
-    ("--kind kafka --nodes 3 --min-insync 2", "kill n1,kill n2", "100% of writes"),
     ("--kind cassandra --nodes 3 --read all --write one", "kill n1", "100% of reads"),
     ("--kind cassandra --nodes a=3,b=3 --read local_quorum", "outage a", "[45][0-9]%"),
     ("--kind mysql --nodes 2", "kill n1", "100%"),
@@ -81,6 +80,13 @@ import Testing
   func outcome_saysWhatIsDown(_ options: String, _ actions: String, _ outcome: String) throws {
     let cost = try ProductFailure.cost(ProductFailure.simulation(options), of: actions)
     #expect(try cost.effect.wholeMatch(of: Regex("\(outcome) fail( or wait)? from then on")) != nil)
+  }
+
+  /// The reads of the dead brokers' partitions return once the last broker leads them.
+  @Test func kafka_belowItsMinimum_servesOnlyReads() throws {
+    let simulation = try ProductFailure.simulation("--kind kafka --nodes 3 --min-insync 2")
+    let effect = try ProductFailure.cost(simulation, of: "kill n1,kill n2").effect
+    #expect(effect.hasSuffix(", then 100% of writes fail"), "\(effect)")
   }
 
   @Test func dataCenterWithoutReplicas_failsLocalReadsWhileHealthy() throws {

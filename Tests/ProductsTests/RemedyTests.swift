@@ -235,6 +235,7 @@ import Testing
       Issue.record("no fix was found")
       return
     }
-    #expect(fix.effect.hasPrefix("This helps only in part. Then: 100% of writes fail"))
+    #expect(fix.effect.hasPrefix("This helps only in part."))
+    #expect(fix.effect.contains("then 100% of writes."), "\(fix.effect)")
   }
 }

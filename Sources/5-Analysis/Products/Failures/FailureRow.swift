@@ -189,11 +189,13 @@ extension Risk.Cost {
       && (staleReads == nil) == (other.staleReads == nil)
   }
 
-  /// Whether a harm that is no milder hits more requests here, by over two points.
+  /// Whether a harm that is no milder hits more requests here: by over two points, or by over ten if it
+  /// lasts less than half as long, because a short peak is partly chance.
   fileprivate func isWider(than other: Risk.Cost) -> Bool {
     let kinds = [worstHarm?.kind, other.worstHarm?.kind]
     let isMilder = kinds[0] != kinds[1] && [.stale, .slow].contains(kinds[0]) && kinds[1] != nil
-    return !isMilder && worstShare > other.worstShare + 0.02
+    let isPeak = (worstHarm?.duration ?? .zero) * 2 < other.worstHarm?.duration ?? .zero
+    return !isMilder && worstShare > other.worstShare + (isPeak ? 0.1 : 0.02)
   }
 
   /// Whether the two outcomes last about as long, and leave about the same behind.

@@ -6,28 +6,36 @@ struct HarmSeries {
   /// The outcomes without the failure.
   let usual: Outcomes
   let kind: Harm.Kind
+  /// Whether the share swings by chance, as under packet loss or with stale reads of popular keys.
+  var swings = false
 
   static let second = Diagnosis.slice(at: .second(1))
-  private static let requests: [RequestKind?] = [nil, .read, .write]
+  private static let largeChange = 0.1
+
+  /// The requests that have a share of their own. Nil stands for all together.
+  private var requests: [RequestKind?] { kind == .stale ? [.read] : [nil, .read, .write] }
 
   /// The times at which the harm is about even, in order. Reads and writes each have their own period,
   /// so a new phase begins wherever either share changes.
   var phases: [Range<Int>] {
-    var cuts = Set([0, slices.count])
+    let main = of(requests[0]).period
+    var cuts = Set([0, main.lowerBound, main.upperBound, slices.count])
+    func parts() -> [Range<Int>] { zip(cuts.sorted(), cuts.sorted().dropFirst()).map { $0..<$1 } }
+    // All requests together tell a moment best. Any further change must be large, and at another time.
     func cut(_ part: Range<Int>) {
-      let series = Self(slices: Array(slices[part]), usual: usual, kind: kind)
-      for requests in Self.requests {
-        let period = series.of(requests).period
-        // All requests together tell the moment best, so one kind adds only what is clearly another.
-        let slack = requests == nil && part == slices.indices ? 1 : Self.second
+      for series in requests.map(Self(slices: Array(slices[part]), usual: usual, kind: kind).of) {
+        let (period, all) = (series.period, series.sum(series.slices.indices))
+        let inside = series.sum(period)
+        guard inside.share(count) - (all - inside).share(count) >= Self.largeChange else {
+          continue
+        }
         for bound in [period.lowerBound, period.upperBound].map({ $0 + part.lowerBound })
-        where cuts.allSatisfy({ abs($0 - bound) >= slack }) { cuts.insert(bound) }
+        where cuts.allSatisfy({ abs($0 - bound) >= Self.second }) { cuts.insert(bound) }
       }
     }
-    func parts() -> [Range<Int>] { zip(cuts.sorted(), cuts.sorted().dropFirst()).map { $0..<$1 } }
     cut(slices.indices)
     // What comes before and after the worst may change too.
-    if case let outer = parts(), outer.count > 1 { [outer[0], outer.last!].forEach(cut) }
+    if case let outer = parts(), outer.count > 1, !swings { [outer[0], outer.last!].forEach(cut) }
     return parts().reduce(into: []) { phases, part in
       guard let last = phases.last, areAlike(last, part) else { return phases.append(part) }
       phases[phases.count - 1] = last.lowerBound..<part.upperBound
@@ -38,22 +46,24 @@ struct HarmSeries {
   /// worst. It is 0 if that may be chance.
   func rise(in range: Range<Int>) -> Double {
     let outcomes = sum(range)
-    return Self.requests.map { requests in
+    return requests.map { requests in
       let (own, usual) = (outcomes.of(requests), usual.of(requests))
       let isClear = usual.total == 0 || own.differs(from: usual, in: count)
       return isClear ? max(0, own.share(count) - usual.share(count)) : 0
     }.max()!
   }
 
-  /// Whether neither reads nor writes differ by more than chance, and a tenth of the largest share.
+  /// Whether neither reads nor writes differ by more than chance, and a fifth of the largest share
+  /// or a large change.
   private func areAlike(_ one: Range<Int>, _ two: Range<Int>) -> Bool {
     let (first, second) = (sum(one), sum(two))
-    let pairs = Self.requests.map { (first.of($0), second.of($0)) }
+    let pairs = requests.map { (first.of($0), second.of($0)) }
     let largest = pairs.map { max($0.share(count), $1.share(count)) }.max()!
+    let tolerance = min(largest / 5, Self.largeChange)
     // A few requests that fail where none did are no chance, although a test can't tell.
     return (first[keyPath: count] == 0) == (second[keyPath: count] == 0)
       && pairs.allSatisfy {
-        !$0.differs(from: $1, in: count) || abs($0.share(count) - $1.share(count)) <= largest / 10
+        !$0.differs(from: $1, in: count) || abs($0.share(count) - $1.share(count)) <= tolerance
       }
   }
 

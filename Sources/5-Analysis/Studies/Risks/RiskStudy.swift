@@ -307,7 +307,7 @@ public struct RiskStudy {
     }
     return WorstHarm(
       slices, span: cost.span, usual: usual, isDisrupted: cost.recoveryTime != .zero, among: kinds,
-      isRising: outage?.isRising == true)
+      isRising: outage?.isRising == true, dropsPackets: cost.dropsPackets)
   }
 
   /// The stale reads beside the failures, if they outnumber or outlast them.

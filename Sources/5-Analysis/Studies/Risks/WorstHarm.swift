@@ -32,6 +32,8 @@ public struct WorstHarm: Equatable, Sendable {
   /// The harm that is left at the end, if any is.
   var lasting: Phase? { phases.last.flatMap { $0.until == nil ? $0 : nil } }
   public var kind: Harm.Kind { worst.kind }
+  /// For how long the largest share was observed.
+  public var duration: SimDuration { (worst.until ?? observed) - worst.from }
 
   /// Such as `100% fail from 15s to 26s`, `89% of writes wait for 4.0s` or `55% fail from then on`.
   public var text: String {
@@ -123,7 +125,7 @@ extension WorstHarm {
   ///   - isRising: Whether ever more requests fail even without the failure.
   init?(
     _ slices: [Outcomes], span: SimDuration, usual: Outcomes, isDisrupted: Bool,
-    among kinds: [Harm.Kind], isRising: Bool = false
+    among kinds: [Harm.Kind], isRising: Bool = false, dropsPackets: Bool = false
   ) {
     func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
     func extra(_ kind: Harm.Kind, of requests: RequestKind?, in outcomes: Outcomes) -> Double {
@@ -152,14 +154,18 @@ extension WorstHarm {
       let kind = kinds.first(where: isFrequent)
         ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
     else { return nil }
-    let series = HarmSeries(slices: slices, usual: usual, kind: kind)
-    let noticed = series.noticedPhases
-    guard !noticed.isEmpty else { return nil }
+    let series = HarmSeries(
+      slices: slices, usual: usual, kind: kind, swings: dropsPackets || kind == .stale)
+    var noticed = series.noticedPhases
+    guard let first = noticed.first, let last = noticed.last else { return nil }
+    // A share that goes on rising has no phases that would hold.
+    let rises =
+      isRising && last.upperBound == slices.count && series.sum(last).share(kind.count) < 0.95
+    if rises { noticed = [first.lowerBound..<last.upperBound] }
     phases = noticed.map { Phase($0, of: series) }
     observed = OutcomeRecord.slice * slices.count
     // Replicas that can't reach each other differ on ever more keys, so a stale share doesn't hold.
-    isUnsettled =
-      kind == .stale || isRising && series.sum(noticed.last!).share(kind.count) < 0.95
+    isUnsettled = kind == .stale || rises
   }
 }
 
@@ -175,7 +181,7 @@ extension HarmSeries {
     }
     guard let main = all.max(by: { weight($0) < weight($1) }), weight(main) > 0 else { return [] }
     var noticed = all.filter { range in
-      guard range != main else { return true }
+      guard range != main, rise(in: range) <= rise(in: main) else { return true }
       // Stale reads grow from none, which is one harm.
       guard kind != .stale || range.lowerBound > main.lowerBound else { return false }
       let lasts =
