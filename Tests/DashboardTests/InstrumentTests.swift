@@ -38,7 +38,7 @@ import Testing
     let text = Self.text(Fixture.running, AppState(), width, height)
     let words = [
       "2 Hash ring", "3 Gossip", "4 Quorum", "5 Cache hit ratio", "N=3", "R=2", "W=2", "behind",
-      "fresh", "lost", "stale", "p99", "K kill", "P partition", "t lessons",
+      "fresh", "lost", "stale", "p99", "kill n1", "P partition", "t lessons",
     ]
     for word in words { #expect(text.contains(word), "\(word)") }
     #expect(text.ranges(of: "┊ ● alive").count == 7 && text.ranges(of: "● alive").count == 8)

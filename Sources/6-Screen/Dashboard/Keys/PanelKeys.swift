@@ -25,8 +25,7 @@ enum PanelKeys {
   /// The keys that the panels show too have the lowest priority.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      .pause("pause", scene.state.isPaused ? .essential : .normal),
-      ScreenKey(.fault("kill"), "kill", .high),
+      .pause("pause", .high), ScreenKey(.fault("kill"), "kill"),
       ScreenKey(.fault("partition"), "partition", .high), tradeoff.with(.low),
       ScreenKey(.show(.faults), "faults", .low), ScreenKey(.undo, "undo", .low),
       ScreenKey(.healAll, "heal"), ScreenKey(.messages, "messages", .high),
