@@ -161,7 +161,14 @@ import Testing
       check(stale.split(separator: ",")[0], in: start..<times.last!)
     }
     if let rest = row.5 {
-      check(rest, in: until..<end)
+      var start = until
+      for clause in rest.split(separator: ", then ") {
+        let times = clause.matches(of: /[\d.]+m?s\b/).map { 5 + seconds($0.0) }
+        if clause.contains(" from ") { start = times[0] }
+        let stop = clause.contains(/\b(until|to)\b/) ? times.last! : end
+        check(clause, in: start..<stop)
+        start = stop
+      }
     } else if effect.contains("at least") {
       #expect(history.percent(row.2, of: "reads", in: until..<end + 1) > 1.5, note)
     } else if until + 2 < end {
@@ -238,7 +245,7 @@ import Testing
   @Test func outageOfWrites_isNotHiddenByABlipOfReads() throws {
     let effect = try Self.checkRow(
       of: "partition peers n1", in: Self.cluster("mongodb", nodes: "a=4"))
-    #expect(effect.contains(/^(9\d|100)% of writes (fail or )?wait for 1\ds$/), "\(effect)")
+    #expect(effect.contains(/^(9\d|100)% of writes .*wait.* (for|of writes until) 1\ds$/), "\(effect)")
   }
 
   /// The isolated primary's writes time out after 30s, which is later than the study ends.
