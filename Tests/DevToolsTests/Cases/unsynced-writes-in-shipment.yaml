@@ -1,4 +1,5 @@
-# An outage destroys three unsynced writes, two of which are still being shipped. There is no failover.
+# An outage destroys three unsynced writes while they are being shipped. Only one was acknowledged, because the
+# replies to the others were lost and are not sent again. There is no failover.
 name: my-cluster
 about: MySQL, 3 in a.
 product: mysql
