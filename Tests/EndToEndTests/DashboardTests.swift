@@ -188,7 +188,7 @@ struct DashboardTests {
     screen.key("Enter")
     screen.wait("nodes must agree")
     screen.type("b")
-    screen.wait("must answer a read")
+    screen.wait("read and write quorums overlap")
   }
 
   @Test func lesson_fromTheMenu_startsWithItsTask() {
@@ -207,7 +207,7 @@ struct DashboardTests {
     screen.wait("did you mean 'kill'")
     screen.key("Escape")
     screen.type(":set storage.r 3\n")
-    screen.wait("R=3  ■ ■ ■")
+    screen.wait("N=3 R=3 W=2")
   }
 
   @Test func altWithK_killsNothing() {

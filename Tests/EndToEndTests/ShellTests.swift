@@ -30,7 +30,7 @@ import Testing
       """
       "$CT" completions fish > clustertop.fish
       fish --no-config -c 'source clustertop.fish
-        for line in "verify-l" "run power" "review load-b" "--no-m"
+        for line in "verify-l" "run power" "review load-b" "--no-mou"
           complete -C"clustertop $line"
         end'
       """

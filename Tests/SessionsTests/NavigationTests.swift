@@ -127,14 +127,14 @@ import Testing
     #expect(live.state.top?.kind.name == "details", "\(live.text)")
   }
 
-  @Test(arguments: ["K kill n1", "■ ■ ■"]) func doubleClick_changesNothingElse(_ text: String)
-    throws
-  {
+  /// The first click selects the quorum's panel, which puts its squares under the mouse.
+  @Test(arguments: [("K kill n1", "K kill n1"), ("behind", "■ ■ ■")])
+  func doubleClick_changesNothingElse(first: String, second: String) throws {
     var live = try LiveDashboard("default", Self.light)
     live.play("K +3")
     let hash = live.simulation.stateHash
-    try live.click(text)
-    try live.click(text, .doubleClick)
+    try live.click(first)
+    try live.click(second, .doubleClick)
     #expect(live.state.isZoomed && live.simulation.stateHash == hash, "\(live.text)")
   }
 
