@@ -182,7 +182,9 @@ public struct Counterfactuals {
     // After a heal, writes are overwritten for as long as the replicas take to converge.
     let isConverging =
       doomed > 0 && entry.end == simulation.pastActions.last?.at
-      && faults.contains { !$0.isActive && $0.recovered == nil }
+      && simulation.faults.contains {
+        !$0.isActive && $0.endedAt == entry.end && $0.recovered == nil
+      }
       && entry.countsLosses(at: simulation.now)
     if isConverging {
       entry.lossDelay = max(entry.lossDelay, simulation.now - entry.end! + .seconds(1))
