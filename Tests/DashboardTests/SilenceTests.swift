@@ -144,7 +144,7 @@ import Testing
         "storage.engine=raft", "raft.start_with_leader=true", "raft.heartbeat=1s",
         "raft.election_max=6s", "raft.election_min=4s",
       ], seconds: 2)
-    #expect(Self.zoom(cluster).contains("No follower has timed out."))
+    #expect(Self.zoom(cluster).contains("Every follower hears its leader."))
     try cluster.inject(.kill(host: "n1"))
     cluster.run(until: cluster.now + .seconds(2.5))
     #expect(Self.zoom(cluster).contains("has not heard its leader for 2."))

@@ -218,7 +218,9 @@ struct DetectorText {
       return [.strong("\(name(longest.node)) has not heard from a leader yet.")]
     }
     guard longest.seconds > 1.5 * scene.settings.raft.heartbeat.seconds else {
-      return [.strong("No follower has timed out."), "Each heartbeat resets its election timer."]
+      return [
+        .strong("Every follower hears its leader."), "Each heartbeat resets its election timer.",
+      ]
     }
     return [
       .bold("\(name(longest.node)) has not heard its leader for \(age(longest.node)).", .stale),
