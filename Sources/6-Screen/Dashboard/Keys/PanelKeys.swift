@@ -25,7 +25,7 @@ enum PanelKeys {
   /// The keys that the panels show too have the lowest priority.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      .pause("pause", .high), ScreenKey(.fault("kill"), "kill"),
+      .pause("pause", .high), ScreenKey(.fault("kill"), ScreenKey.killVerb(scene)),
       ScreenKey(.fault("partition"), "partition", .high), tradeoff.with(.low),
       ScreenKey(.show(.faults), "faults", .low), ScreenKey(.undo, "undo", .low),
       ScreenKey(.healAll, "heal"), ScreenKey(.messages, "messages", .high),
@@ -45,7 +45,8 @@ enum PanelKeys {
     func fault(_ verb: String, _ label: String) -> ScreenKey { ScreenKey(.fault(verb), label) }
     let host = select("select", help: "Select a host.")
     let (follow, why) = (ScreenKey(.follow, "follow a key"), ScreenKey(.show(.why), "why"))
-    let (kill, partition) = (fault("kill", "kill"), fault("partition", "partition"))
+    let kill = fault("kill", ScreenKey.killVerb(scene))
+    let partition = fault("partition", "partition")
     switch scene.state.focus {
     case .ring:
       return [
@@ -69,7 +70,7 @@ enum PanelKeys {
       ]
     case .quorum: return [follow, kill]
     case .cache where CachePanel.selectedServer(scene) != nil:
-      return [fault("cold-cache", "flush"), fault("kill", "kill it"), host]
+      return [fault("cold-cache", "flush"), kill, host]
     case .cost: return [ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both runs")]
     case .reachability: return [host, fault("lossy", "lossy"), partition]
     case .latency: return [fault("slow", "slow \(scene.selectedName)"), why]

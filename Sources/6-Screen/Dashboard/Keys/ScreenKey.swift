@@ -104,8 +104,12 @@ extension ScreenKey {
 
   /// Kills the selected host, or starts it if it is dead.
   static func kill(_ scene: Scene, _ priority: Priority = .normal) -> ScreenKey {
-    let verb = scene.selectedHost?.state == .killed ? "start" : "kill"
-    return ScreenKey(.fault("kill"), "\(verb) \(scene.selectedName)", priority)
+    ScreenKey(.fault("kill"), "\(killVerb(scene)) \(scene.selectedName)", priority)
+  }
+
+  /// What K would do to the selected host.
+  static func killVerb(_ scene: Scene) -> String {
+    scene.selectedHost?.state == .killed ? "restart" : "kill"
   }
 
   /// Enter in a dialog. The dialog closes before `action` runs.
