@@ -47,8 +47,9 @@ struct LiveQuorum {
     }
     let key = scene.state.followedKey.columns
     let layouts = [
-      (max(labels[0], key + 2) + 1, name + 3), (max(labels[0], key) + 1, name + 1),
-      (max(labels[1], key) + 1, name + 1), (labels[1] + 1, name + 1),
+      (max(labels[0], key + 2) + 1, name + 3), (max(labels[0], key) + 1, name + 2),
+      (max(labels[1], key) + 1, name + 2), (max(labels[1], key) + 1, name + 1),
+      (labels[1] + 1, name + 1),
     ]
     return layouts.map { ReplicaColumns(replicas: replicas, left: $0, width: $1) }.first {
       $0.wordsStart + Self.resultWidth <= width
@@ -121,8 +122,7 @@ struct LiveQuorum {
   }
 
   private func drawBehind(_ columns: ReplicaColumns, _ canvas: inout Canvas) {
-    let words = ["acknowledged writes that each lacks", "acked writes"].map(Phrase.soft)
-    columns.drawRow(1, .soft("behind"), words, &canvas) { _ in "" }
+    canvas.phrase(0, 1, .soft("behind"))
     var end = 0
     for (column, replica) in replicas.enumerated() {
       let count = scene.simulation.writesBehind(ofKey: scene.state.followedKey, on: replica.id)
@@ -130,6 +130,9 @@ struct LiveQuorum {
       // A long number pushes the next one aside.
       end = canvas.phrase(max(end + 1, columns.start(of: number, in: column)), 1, number)
     }
+    let start = max(end + 1, columns.wordsStart)
+    let words = ["acknowledged writes that each lacks", "acked writes"].map(Phrase.soft)
+    canvas.phrase(start, 1, .longest(words, within: canvas.width - start))
   }
 
   private func draw(
