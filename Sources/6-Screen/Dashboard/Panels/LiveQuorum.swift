@@ -14,6 +14,8 @@ struct LiveQuorum {
 
   private let scene: Scene
   private let replicas: [HostView]
+  /// How many acknowledged writes each replica lacks.
+  private let behind: [Int]
   private let rows: [Row]
 
   private static let headerRows = 2
@@ -34,6 +36,9 @@ struct LiveQuorum {
     else { return nil }
     let kinds: [RequestKind?] = rowsEach > 1 ? [.write, .read] : [nil]
     (self.scene, replicas) = (scene, scene.replicasByLocation)
+    behind = replicas.map {
+      scene.simulation.writesBehind(ofKey: scene.state.followedKey, on: $0.id)
+    }
     rows = locations.flatMap { location in kinds.map { Row(location: location, kind: $0) } }
   }
 
@@ -48,12 +53,14 @@ struct LiveQuorum {
     let key = scene.state.followedKey.columns
     let layouts = [
       (max(labels[0], key + 2) + 1, name + 3), (max(labels[0], key) + 1, name + 2),
-      (max(labels[1], key) + 1, name + 2), (max(labels[1], key) + 1, name + 1),
-      (labels[1] + 1, name + 1),
+      (max(labels[0], key) + 1, name + 1), (max(labels[1], key) + 1, name + 2),
+      (max(labels[1], key) + 1, name + 1), (labels[1] + 1, name + 1),
     ]
-    return layouts.map { ReplicaColumns(replicas: replicas, left: $0, width: $1) }.first {
+    let fitting = layouts.map { ReplicaColumns(replicas: replicas, left: $0, width: $1) }.filter {
       $0.wordsStart + Self.resultWidth <= width
     }
+    let number = behind.reduce(1) { max($0, NumberFormat.compact($1).columns) }
+    return fitting.first { $0.width > number } ?? fitting.first
   }
 
   /// Returns the number of rows used.
@@ -124,8 +131,7 @@ struct LiveQuorum {
   private func drawBehind(_ columns: ReplicaColumns, _ canvas: inout Canvas) {
     canvas.phrase(0, 1, .soft("behind"))
     var end = 0
-    for (column, replica) in replicas.enumerated() {
-      let count = scene.simulation.writesBehind(ofKey: scene.state.followedKey, on: replica.id)
+    for (column, count) in behind.enumerated() {
       let number = count == 0 ? Phrase.soft("0") : .bold(NumberFormat.compact(count), .stale)
       // A long number pushes the next one aside.
       end = canvas.phrase(max(end + 1, columns.start(of: number, in: column)), 1, number)
