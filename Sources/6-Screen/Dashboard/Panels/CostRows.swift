@@ -38,7 +38,8 @@ struct CostRows {
     var claims = Array(lines.prefix(1))
     claims += bars([comparison?.real, opposite])
     claims += actions.prefix(newest).map(Claim.cost)
-    claims += bars(comparison?.quoted)
+    // After `a`, the run without that action is the opposite trade-off again.
+    claims += bars(comparison?.quoted.filter { $0.outcomes != opposite?.outcomes })
     claims += lines.dropFirst()
     if isZoomed {
       let first = [comparison?.real, opposite].compactMap { $0 } + (comparison?.quoted ?? [])
