@@ -39,7 +39,11 @@ struct CostRows {
     claims += bars([comparison?.real, opposite])
     claims += actions.prefix(newest).map(Claim.cost)
     // After `a`, the run without that action is the opposite trade-off again.
-    claims += bars(comparison?.quoted.filter { $0.outcomes != opposite?.outcomes })
+    claims += bars(
+      comparison?.quoted.filter { run in
+        guard case .without(let subject) = run.variant else { return true }
+        return !subject.actions[0].isSetting || run.outcomes != opposite?.outcomes
+      })
     claims += lines.dropFirst()
     if isZoomed {
       let first = [comparison?.real, opposite].compactMap { $0 } + (comparison?.quoted ?? [])
