@@ -245,7 +245,8 @@ import Testing
   @Test func outageOfWrites_isNotHiddenByABlipOfReads() throws {
     let effect = try Self.checkRow(
       of: "partition peers n1", in: Self.cluster("mongodb", nodes: "a=4"))
-    #expect(effect.contains(/^(9\d|100)% of writes .*wait.* (for|of writes until) 1\ds$/), "\(effect)")
+    #expect(
+      effect.contains(/^(9\d|100)% of writes .*wait.* (for|of writes until) 1\ds$/), "\(effect)")
   }
 
   /// The isolated primary's writes time out after 30s, which is later than the study ends.
