@@ -151,6 +151,10 @@ import Testing
       ),
       ("storage: {r: [1]}", "s.yaml:1:14: storage.r must be a single value, not a list"),
       (
+        "storage:\n  r:\u{A0}3",
+        "s.yaml:2:3: `storage` must be a mapping such as `engine: …`, not text with a no-break space"
+      ),
+      (
         "storage: 3",
         "s.yaml:1:10: `storage` must be a mapping such as `engine: …`, not a single value"
       ),

@@ -25,6 +25,8 @@ public struct YAMLNode: Equatable, Sendable {
   /// The phrase that error messages use for this kind of value.
   var kind: String {
     switch content {
+    // YAML takes a field for text if such a space follows its colon.
+    case .scalar(let text, _) where text.contains(":\u{A0}"): "text with a no-break space"
     case .scalar: isEmpty ? "nothing" : "a single value"
     case .sequence: "a list"
     case .mapping: "a mapping of fields"
