@@ -109,6 +109,15 @@ import Testing
     #expect(effect.contains(isBack ? "service is back" : "from then on"), "\(effect)")
   }
 
+  @Test(arguments: UInt64(1)...4) func verdict_quotesTheRowOfTheCrash(seed: UInt64) throws {
+    var scenario = try ProductFailure.scenario("--kind etcd --nodes 3", overrides: Self.load)
+    scenario.configuration.seed = seed
+    let results = try ProductFailure.study(scenario).results
+    let row = try #require(results.rows.first { $0.title.hasPrefix("The leader dies") })
+    let support = try #require(results.verdict).support
+    #expect(support.contains(row.worst.cost!.consequence), "\(support)")
+  }
+
   @Test func row_hasTheWorstShareAndLossOfItsTrials() throws {
     let scenario = try ProductFailure.scenario(
       "--kind redis-cluster --nodes a=3,b=3", overrides: ["workload.rate=100"])

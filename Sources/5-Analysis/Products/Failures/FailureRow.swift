@@ -38,6 +38,8 @@ public struct FailureRow: Equatable, Sendable {
   }
   public var lesson: String? { failures[0].lesson }
 
+  func has(_ failure: KnownFailure) -> Bool { risks.contains { $0.text == failure.risk.text } }
+
   private init(_ subject: String, _ predicate: String, _ failures: [KnownFailure]) {
     (self.subject, predicates) = (subject, [predicate])
     self.failures = failures.gravestFirst

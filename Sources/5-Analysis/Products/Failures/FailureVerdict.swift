@@ -54,7 +54,8 @@ extension FailureVerdict {
     guard !nodes.isEmpty, losses.allSatisfy({ $0.risk.cost != nil }) else { return nil }
     let fatal = nodes.filter { $0.risk.cost!.isLasting }
     let worst = fatal.first ?? nodes[0]
-    let cost = worst.risk.cost!
+    // A row may join the crash with a freeze or a wipe of about the same cost, and shows the worst.
+    let cost = results.rows.first { $0.has(worst) }?.worst.cost ?? worst.risk.cost!
     let peers = nodes.count { $0.kind == worst.kind }
     let name = peers == 1 ? "the \(worst.kind.noun)" : worst.risk.victim
     let subject = fatal.isEmpty && peers > 1 ? "a \(worst.kind.noun)" : name
@@ -104,7 +105,7 @@ extension FailureVerdict {
       row.worst.cost.map { $0.losesAllData ? .max : $0.loss.writes } ?? 0
     }
     if let row = results.rows.max(by: { lost($0) < lost($1) }), lost(row) > 0 {
-      guard row.worst.text != named.risk.text else { return "" }
+      guard !row.has(named) else { return "" }
       return " Worst for data: \(row.worst.cost!.lossText) if \(row.title.lowercasedFirst)."
     }
     let isFound = results.sequences.contains {
