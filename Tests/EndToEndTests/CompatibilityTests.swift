@@ -4,7 +4,7 @@ import Testing
 struct CompatibilityTests {
   private static let versions = [
     "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293", "ee93e32",
-    "64bf942",
+    "64bf942", "494774f",
   ]
 
   /// Runs lines of `bash` in the folder of a version's files.
@@ -50,6 +50,7 @@ struct CompatibilityTests {
       ("42d6293/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("ee93e32/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("64bf942/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("494774f/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -80,7 +81,7 @@ struct CompatibilityTests {
       """)
     #expect(outcome.code == 0 && outcome.errors.isEmpty, "\(outcome)")
     // Only these configurations name no theme, so the last one that was chosen applies.
-    let isLight = ["f87d2ca", "936e86a", "42d6293", "ee93e32", "64bf942"].contains(version)
+    let isLight = Self.versions.drop { $0 != "f87d2ca" }.contains(version)
     let theme = isLight ? "Clustertop Light" : "Clustertop Dark"
     #expect(outcome.output.contains(theme), "\(outcome)")
     let progress = version == "844bc33" ? /\b2 of 10 steps done/ : /\b1 of \d+ steps done/
@@ -218,7 +219,8 @@ struct CompatibilityTests {
     #expect(outcome.code == 0 && outcome.output.contains("orders are linearizable"), "\(outcome)")
   }
 
-  @Test(arguments: ["ee93e32", "64bf942"]) func failingOrder_stillFails(version: String) {
+  @Test(arguments: ["ee93e32", "64bf942", "494774f"])
+  func failingOrder_stillFails(version: String) {
     let outcome = Self.shell(version, "\"$CT\" run scenarios/failing-order.yaml")
     #expect(outcome.output.contains("Linearizable: no"), "\(outcome)")
   }
@@ -242,6 +244,7 @@ struct CompatibilityTests {
   /// The stored paths are those of another machine, so the lessons count as moved.
   @Test(arguments: [
     ("ee93e32", "three-slots", " min, done\n"), ("64bf942", "a-million-people", " steps done\n"),
+    ("494774f", "a-million-people", " steps done\n"),
   ])
   func progress_ofACourse_isWhole(version: String, lesson: String, progress: String) {
     let outcome = Self.shell(
@@ -293,9 +296,49 @@ struct CompatibilityTests {
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
   }
 
-  @Test func sandbox_ofFormat8_holdsItsMessages() {
+  @Test(
+    arguments: ["consul", "postgresql", "sandbox", "vault"].map {
+      "run scenarios/\($0).yaml --for 2s"
+    } + ["verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt"])
+  func storedFiles_ofFormat9_stillSucceed(command: String) {
+    let outcome = Self.shell("494774f", "\"$CT\" \(command)")
+    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("recordings/appended", "91358c85958dfbc7"), ("recordings/sandbox", "7e0d6b58f93eced6"),
+    ("state/recording-sandbox-0m17s", "d83d54f4e672b765"),
+  ])
+  func recordings_ofFormat9_reachTheirState(file: String, hash: String) {
+    let outcome = Self.shell("494774f", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""state_hash": "\#(hash)""#), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("consul", ["step_down: 2500ms", "election timeout is assumed"]),
+    ("postgresql", [#"voters: "{a: 2, b: 1}""#, "use_pg_rewind is assumed"]),
+    ("sandbox", ["bootstrap: "]), ("vault", ["generic: true", "lists dead members"]),
+  ])
+  func clusters_ofFormat9_areWhole(name: String, parts: [String]) {
     let outcome = Self.shell(
-      "64bf942", "\"$CT\" picture scenarios/sandbox.yaml --format text --keys 'w +1'")
+      "494774f", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  @Test func skippedStep_ofFormat9_stillCounts() {
+    let outcome = Self.shell(
+      "494774f",
+      """
+      mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
+      "$CT" lessons --format json | grep -o '"steps_skipped": [1-9]'
+      """)
+    #expect(outcome.output == "\"steps_skipped\": 1\n", "\(outcome)")
+  }
+
+  @Test(arguments: ["64bf942", "494774f"]) func sandbox_holdsItsMessages(version: String) {
+    let outcome = Self.shell(
+      version, "\"$CT\" picture scenarios/sandbox.yaml --format text --keys 'w +1'")
     #expect(outcome.output.contains("#1") && outcome.output.contains("#2"), "\(outcome)")
   }
 
@@ -338,7 +381,7 @@ struct CompatibilityTests {
     let lines = outcome.output.split(separator: "\n").map(String.init)
     let codes = lines.filter { $0.count == 1 }
     // The histories of these versions are not linearizable.
-    let expected = [["42d6293", "64bf942"].contains(version) ? "1" : "0", "0"]
+    let expected = [["42d6293", "64bf942", "494774f"].contains(version) ? "1" : "0", "0"]
     let errors = outcome.errors.split(separator: "\n").filter { !$0.contains("no write succeeded") }
     #expect(codes == expected && errors.isEmpty, "\(outcome)")
   }
