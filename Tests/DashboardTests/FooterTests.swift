@@ -6,19 +6,31 @@ import Testing
 @testable import Dashboard
 
 @Suite struct FooterTests {
-  /// Pauses and messages never move a key in the footer. A fault adds U only where there is room.
-  @Test func row_ofTheDashboard_neverReflows() throws {
+  /// Neither a fault, a pause nor a message moves the keys that break, heal and rewind.
+  @Test(arguments: [80, 100, 120, 200])
+  func row_ofTheDashboard_keepsItsPlaces(width: Int) throws {
     let broken = try Fixture.cluster(
       seconds: 12, actions: [(5, .kill(host: "n2")), (7, .partition(.halves))])
-    for width in [40, 60, 80, 100, 120, 200] {
-      let before = width <= 80 ? Fixture.running : broken
-      let normal = Fixture.draw(before, AppState(), width: width, height: 24).grid.line(23)
-      var state = AppState()
-      state.isPaused = true
-      state.message = Message(.error, "something is wrong")
-      #expect(Fixture.draw(broken, state, width: width, height: 24).grid.line(23) == normal)
-      #expect(normal.hasPrefix(" ? help") && normal.hasSuffix("q quit"), "\(width): \(normal)")
+    func line(_ cluster: Simulation, _ state: AppState) -> String {
+      Fixture.draw(cluster, state, width: width, height: 24).grid.line(23)
     }
+    let normal = line(Fixture.running, AppState())
+    let keys = try #require(
+      normal.prefixMatch(of: #/ \? help +K kill +P partition +U heal +\[ rewind/#), "\(normal)")
+    #expect(line(broken, AppState()) == normal && normal.hasSuffix("q quit"))
+    var state = AppState()
+    state.isPaused = true
+    state.message = Message(.error, "something is wrong")
+    #expect(line(broken, state).hasPrefix(keys.0) && line(broken, state).contains("Spc resume"))
+  }
+
+  @Test(arguments: PanelCatalog.numbered, [false, true])
+  func pausedScreen_saysHowToResume(panel: PanelID, isZoomed: Bool) {
+    var state = AppState()
+    (state.focus, state.isZoomed) = (panel, isZoomed)
+    state.isPaused = true
+    let line = Fixture.draw(Fixture.running, state, width: 80, height: 24).grid.line(23)
+    #expect(line.contains("Spc resume"), "\(line)")
   }
 
   /// The focused panel's keys appear between the global ones.

@@ -25,7 +25,7 @@ import Testing
     #expect(live.state.top == nil && live.simulation.activeFaultTimelines.count == 1)
   }
 
-  @Test(arguments: ["Spc pause", "9 scale", "O open"])
+  @Test(arguments: ["z zoom", "9 scale", "O open"])
   func firstScreen_hasAClickableHint(_ hint: String) throws {
     var live = try LiveDashboard()
     let before = live.state

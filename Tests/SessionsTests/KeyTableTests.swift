@@ -85,7 +85,9 @@ import Testing
       let place = "\(Self.screens[index].start) [\(path)]"
       let footer = table.footer(width: 400, in: scene)
       #expect(footer.count >= 1, "\(place)")
-      for row in footer {
+      // A permanent key that has nothing to do says so.
+      for row in footer where row.priority != .permanent || table.refusal(of: row, in: scene) == nil
+      {
         let keys =
           row.keys.isEmpty
           ? [.character("a"), .character("1")]

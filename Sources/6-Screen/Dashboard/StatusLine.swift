@@ -18,7 +18,7 @@ enum StatusLine {
     let place = location(parts, within: max(minLocation, room - fitting.columns))
     let x = canvas.phrase(0, 0, time + place + fitting, on: .bar)
     canvas.phraseRight(
-      canvas.width - 1, 0, .longest(extras(scene, canvas.width), within: canvas.width - x - 4),
+      canvas.width - 1, 0, .longest(extras(scene), within: canvas.width - x - 4),
       on: .bar)
   }
 
@@ -94,7 +94,7 @@ enum StatusLine {
   }
 
   /// The wordings of the right end, the longest first.
-  private static func extras(_ scene: Scene, _ width: Int) -> [Phrase] {
+  private static func extras(_ scene: Scene) -> [Phrase] {
     // Such a lesson is about a tier with traffic of its own, which the clients' rate leaves out.
     if SubjectHosts.isShown(scene.lesson, scene.simulation) { return [""] }
     let unit = scene.countsSubqueries ? "subqueries" : "req"
@@ -105,9 +105,8 @@ enum StatusLine {
       ? rate + .soft("   \(NumberFormat.dollars(scene.simulation.monthlyPrice)) a month") : rate
     guard scene.lesson == nil else { return [load, rate] }
     let open = load + "   " + .key("O") + .soft(" open")
-    // A narrow footer has no room for this key.
     let scale = open + "   " + .key("9") + .soft(" scale")
-    return (width >= 100 || scene.state.focus == .path ? [] : [scale]) + [open, load, rate]
+    return (scene.state.focus == .path ? [] : [scale]) + [open, load, rate]
   }
 
   /// The speed, unless the run keeps up with real time. It stands beside the clock, where it is

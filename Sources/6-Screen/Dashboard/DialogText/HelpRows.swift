@@ -18,6 +18,7 @@ enum HelpRows {
     (.fault("kill"), "Kill the selected node, or restart it."),
     (.fault("partition"), "Partition the network."),
     (.toggleQuorum, "Switch between CP and AP."), (.healAll, "Heal everything."),
+    (.seek(-1), "Rewind. An action then starts a second run, which V compares."),
     (.undo, "Undo the last change."), (.show(.why), "Show why requests fail."),
     (.messages, "Show the messages between the nodes."),
     (.show(.faults), "Rank every fault by its cost."), (.lessons, "Show the lessons."),

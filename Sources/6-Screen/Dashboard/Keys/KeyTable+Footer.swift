@@ -13,7 +13,9 @@ extension KeyTable {
     var shown: [Int] = []
     for index in rows.indices.sorted(by: { (rows[$0].priority, $0) < (rows[$1].priority, $1) }) {
       let needed = rows[index].hint.columns + Self.minGap
-      guard needed <= free, refusal(of: rows[index], in: scene) == nil else { continue }
+      guard needed <= free,
+        rows[index].priority == .permanent || refusal(of: rows[index], in: scene) == nil
+      else { continue }
       free -= needed
       shown.append(index)
     }

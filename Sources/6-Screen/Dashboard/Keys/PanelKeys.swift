@@ -5,12 +5,14 @@ import ClusterSim
 enum PanelKeys {
   static func rows(_ scene: Scene, size: Size) -> [ScreenKey] {
     let quit = ScreenKey(.quit, "quit", .essential)
-    if scene.state.focus == .path { return [.help] + system + [quit.with(.low)] }
+    if scene.state.focus == .path {
+      return [.help, .pause(scene, .helpOnly)] + system + [quit.with(.low)]
+    }
     let (dial, own) = (DialKeys.rows(scene), own(scene))
     let isAlone = Layout(size, scene.state, scene.simulation, nil).visibleTiles.count == 1
     guard !own.isEmpty || isAlone else { return [.help] + general(scene) + [quit] }
     let zoom = scene.zoomsOnEnter ? [] : [ScreenKey(.zoom, "zoom", .high)]
-    return [.help, .pause("pause", .low)] + dial + own
+    return [.help, .pause(scene, .low)] + dial + own
       + [ScreenKey(.healAll, "heal", .high), enter(scene)]
       + (isAlone ? [ScreenKey(.back, "back", .high), quit.with(.low)] : zoom + [quit])
   }
@@ -22,15 +24,18 @@ enum PanelKeys {
       : ScreenKey(.details, "details", .high, help: "Show details.")
   }
 
-  /// The keys that the panels show too have the lowest priority.
+  /// The keys that the panels show too have the lowest priority. At 80 columns, the key that resumes
+  /// takes the place of the zoom's.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      .pause("pause", .high), ScreenKey(.fault("kill"), ScreenKey.killVerb(scene)),
-      ScreenKey(.fault("partition"), "partition", .high), tradeoff.with(.low),
-      ScreenKey(.show(.faults), "faults", .low), ScreenKey(.undo, "undo", .low),
-      ScreenKey(.healAll, "heal"), ScreenKey(.messages, "messages", .high),
-      ScreenKey(.panel(9), "scale"), ScreenKey(.lessons, "lessons", .high),
-      scene.zoomsOnEnter ? enter(scene) : ScreenKey(.zoom, "zoom", .high, name: "2-6 Enter"),
+      ScreenKey(.fault("kill"), ScreenKey.killVerb(scene), .permanent),
+      ScreenKey(.fault("partition"), "partition", .permanent),
+      ScreenKey(.healAll, "heal", .permanent), ScreenKey(.seek(-1), "rewind", .permanent),
+      tradeoff.with(.low), ScreenKey(.messages, "messages"),
+      ScreenKey(.show(.faults), "faults", .low),
+      ScreenKey(.lessons, "lessons", .high),
+      scene.zoomsOnEnter ? enter(scene) : ScreenKey(.zoom, "zoom", .high, name: "2-6 z"),
+      .pause(scene, .high),
     ]
   }
 

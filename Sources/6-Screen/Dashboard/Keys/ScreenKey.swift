@@ -6,7 +6,12 @@ import Formatting
 /// help name them.
 struct ScreenKey {
   /// How much a row is needed in the footer. Among equals, the earlier row gets the room.
-  enum Priority: Comparable { case essential, high, normal, low, helpOnly }
+  enum Priority: Comparable {
+    case essential
+    /// The row keeps its place even while its key would do nothing.
+    case permanent
+    case high, normal, low, helpOnly
+  }
 
   enum Effect {
     /// Each key does what its binding in `Keymap` says.
@@ -100,6 +105,11 @@ extension ScreenKey {
 
   static func pause(_ label: String, _ priority: Priority) -> ScreenKey {
     ScreenKey(.pause, label, priority, name: "Spc")
+  }
+
+  /// A paused screen always says how to resume.
+  static func pause(_ scene: Scene, _ priority: Priority) -> ScreenKey {
+    scene.state.isPaused ? pause("resume", .essential) : pause("pause", priority)
   }
 
   /// Kills the selected host, or starts it if it is dead.

@@ -38,7 +38,7 @@ enum LessonKeys {
   }
 
   private static func suggested(_ lesson: LessonRunner, _ scene: Scene) -> [ScreenKey] {
-    let pause = ScreenKey.pause(scene.state.isPaused ? "resume" : "pause", .low)
+    let pause = ScreenKey.pause(scene, .low)
     let (faster, why) = (ScreenKey(.faster, "faster"), ScreenKey(.show(.why), "why"))
     let step = lesson.step
     switch lesson.stage {
