@@ -106,14 +106,12 @@ import Testing
     #expect(walk.map(\.rank) == [1, nil, 2, 3])
   }
 
-  @Test func kill_turnsArcsRed_andCountsTheKeysThatAreDownAReplica() throws {
-    func redDots(_ grid: CellGrid) -> Int {
-      grid.cells.count { (0x2801...0x28FF).contains($0.code) && $0.style.role == .failed }
-    }
-    #expect(redDots(Self.screen(try Self.cluster(), AppState(), 80, 24)) == 0)
+  @Test func kill_marksTheRing_andCountsTheKeysThatAreDownAReplica() throws {
+    #expect(Self.litCells(try Self.cluster(), AppState()).isEmpty)
     let cluster = try Self.cluster(.ring, [(0.5, .kill(host: "n4"))])
     let grid = Self.screen(cluster, AppState(), 80, 24)
-    #expect(redDots(grid) > 0 && grid.text.contains("✗n4") && grid.text.contains("lost a replica"))
+    #expect(Self.litCells(cluster, AppState()).count > 10)
+    #expect(grid.text.contains("✗n4") && grid.text.contains("lost a replica"))
     let dead = try #require(cluster.hostID(named: "n4"))
     let counted = Double(cluster.keyReplicas(on: dead).count(where: \.isKept)) / 500
     #expect(abs(RingModel(cluster).shares(replicatedOn: [dead]).some - counted) < 0.05)
@@ -128,7 +126,9 @@ import Testing
     let scene = Scene(cluster, AppState(), cache: DrawCache())
     let (marks, size) = (RingMarks(scene), Size(width: 120, height: 42))
     var canvas = Canvas(width: size.width, height: size.height)
-    try #require(RingFigure(scene, marks, size, legendWidth: 0)).draw(&canvas)
+    try #require(
+      RingFigure(scene, marks, size, bands: RingFigure.bands(scene, marks), hasKeyLegend: false)
+    ).draw(&canvas)
     let circle = try #require(RingCircle(marks, size, margin: 8, bands: [.lostReplicas([])]))
     func dots(_ cell: Point) -> Int {
       let drawn = canvas.grid[cell.x, cell.y]
@@ -225,6 +225,7 @@ import Testing
   func anyDensity_marksOneNodeOrOneKey(_ tokens: Int) throws {
     let cluster = try Self.cluster(tokens: tokens, seconds: 0)
     var state = AppState()
+    state.focus = .ring
     let first = Self.litCells(cluster, state)
     state.selectedHost = cluster.storageNodes[1]
     let second = Self.litCells(cluster, state)
@@ -353,15 +354,16 @@ import Testing
     #expect(text.contains("lag " + NumberFormat.duration(seconds: lag.seconds)))
   }
 
-  @Test(arguments: [(80, 24), (120, 40)])
-  func innerBands_appearOnlyWithTheirLegend(_ width: Int, _ height: Int) throws {
+  @Test(arguments: [(80, 24), (120, 40)], [false, true])
+  func innerBands_appearOnlyInTheZoom_withTheirLegend(_ size: (Int, Int), isZoomed: Bool) throws {
     let cluster = try Self.cluster(.ring, [(0.5, .partition(.dataCenter(location: "west")))])
-    let grid = Self.screen(cluster, AppState(), width, height)
+    var state = AppState()
+    (state.focus, state.isZoomed) = (.ring, isZoomed)
+    let grid = Self.screen(cluster, state, size.0, size.1)
     let hasBands = grid.cells.contains {
       (0x2801...0x28FF).contains($0.code) && $0.style.role == .failedArea
     }
-    #expect(
-      hasBands == (width == 120) && grid.text.contains("outer band east, inner west") == hasBands)
+    #expect(hasBands == isZoomed && grid.text.contains("band") == isZoomed, "\(grid.text)")
   }
 
   @Test func tokenPreview_changesOnlyThePicture_untilEnter() throws {

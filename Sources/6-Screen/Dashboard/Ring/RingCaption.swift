@@ -7,14 +7,14 @@ import Plots
 struct RingCaption {
   /// The caption as short lines that fit in the middle of the ring diagram, most important first.
   let lines: [Phrase]
-  /// What a small ring shows, if the first `lines` would mislead without the others, or are too wide.
-  private(set) var briefLines: [Phrase]?
   /// The ring's caption written as full sentences, most important first.
   let sentences: [Phrase]
   /// The progress of the data transfer in a rebalance, or nil if no data is being transferred.
   let progress: Double?
-  /// Whether the middle of the ring is left to the requests. A lesson's text may quote the caption.
-  private(set) var yieldsToDots = false
+  /// What the ring itself marks in place of its owners. `lines` name its colors.
+  private(set) var marking: RingCircle.Band?
+  /// Whether `lines` are about the selected node, whose arcs may then be lit.
+  private(set) var namesSelection = false
 
   /// Without `sentences`, the lines are read as one: `n9 joins: 2 of 5 steps.`
   private init(_ lines: [Phrase], _ sentences: [Phrase]? = nil, progress: Double? = nil) {
@@ -36,9 +36,10 @@ struct RingCaption {
     return scene.situation.isPartitioned && scene.ringPreview == nil && !isMisleading
   }
 
-  init(_ scene: Scene, _ marks: RingMarks) {
+  /// - Parameter glyphs: Those of a ring that can mark the keys which a fault affects. The zoom has
+  ///   bands for that.
+  init(_ scene: Scene, _ marks: RingMarks, markingWith glyphs: Glyphs? = nil) {
     let rebalance = RingModel.rebalance(scene.simulation)
-    let hasDots = scene.showsRequestDots && scene.lesson == nil
     if marks.model.isOneShard {
       let replicas = counted(marks.model.current.ranges[0].replicas.count, "replica")
       self.init(
@@ -53,9 +54,10 @@ struct RingCaption {
       self.init(
         [.soft("with " + what)] + selection.lines,
         [.strong("Preview with \(what):")] + selection.sentences)
-    } else if Self.showsSides(scene) {
+    } else if Self.showsSides(scene), glyphs == nil {
       self = Self.sides(scene)
-      yieldsToDots = hasDots
+    } else if Self.showsSides(scene), let glyphs, let side = Self.selectedSide(scene, glyphs) {
+      self = side
     } else if let rebalance, rebalance.endedAt == nil || marks.down.isEmpty {
       self = Self.rebalance(rebalance, scene, marks)
     } else if let move = marks.shardMove {
@@ -89,11 +91,47 @@ struct RingCaption {
         [.strong((positions?.key ?? key) + verb), (positions?.replicas ?? replicas) + "."]
           + standIns)
     } else if !marks.down.isEmpty {
-      self = Self.down(scene, marks)
+      self = Self.down(scene, marks, glyphs)
+    } else if glyphs != nil, scene.state.focus != .ring, scene.lesson == nil {
+      let replicas = RingPanel.replicaLabels(scene, marks)
+      let perRow = max(1, 14 / (replicas.reduce(2) { max($0, $1.columns) } + 1))
+      let rows = stride(from: 0, to: replicas.count, by: perRow).map {
+        Array(replicas.dropFirst($0).prefix(perRow)).joined(" ")
+      }
+      let key = scene.followedLabel.replacing(" (", with: "\n(").split(separator: "\n")
+      self.init(key.map { .strong(String($0)) } + [.soft("is stored on")] + rows)
     } else {
       self = Self.selection(scene, marks)
-      yieldsToDots = hasDots && scene.state.focus != .ring
+      namesSelection = true
     }
+  }
+
+  private static func swatch(_ mark: KeyMark, _ glyphs: Glyphs) -> Phrase {
+    Phrase("\(mark.swatch(glyphs))", mark.style) + " "
+  }
+
+  /// Marks the keys that a partition affects for the clients of the selected host's location. Returns
+  /// nil if there are none.
+  private static func selectedSide(_ scene: Scene, _ glyphs: Glyphs) -> RingCaption? {
+    let location = scene.selectedHost?.location ?? 0
+    guard location < scene.keyAccess.count else { return nil }
+    let access = scene.keyAccess[location]
+    let stale = swatch(.stale, glyphs) + .bold("can be stale", .stale)
+    let (failing, fail) = (swatch(.unavailable, glyphs), Phrase.bold("fail", .failed))
+    let names = scene.simulation.shortLocationNames
+    let name = Phrase.bold(scene.short(names[location], 8), .location(location))
+    let place = names.count == 1 ? [] : [.soft("in ") + name]
+    let heading = ([.soft("keys")] + place).joined(" ")
+    let lines: [Phrase]
+    switch (access.contains(.stale), access.contains(.unavailable)) {
+    case (false, false): return nil
+    case (false, true): lines = [failing + .soft("keys that ") + fail] + place
+    case (true, false): lines = [heading, stale]
+    case (true, true): lines = [heading, stale, failing + fail]
+    }
+    var caption = RingCaption(lines)
+    caption.marking = .access(access)
+    return caption
   }
 
   private static func percent(_ share: Double) -> String { NumberFormat.percent(min(1, share)) }
@@ -129,7 +167,7 @@ struct RingCaption {
     return RingCaption([name + does, .soft(what)], [name + .strong("\(does) \(what)."), replica])
   }
 
-  private static func down(_ scene: Scene, _ marks: RingMarks) -> RingCaption {
+  private static func down(_ scene: Scene, _ marks: RingMarks, _ glyphs: Glyphs?) -> RingCaption {
     let nodes = scene.nodes.filter { marks.down.contains($0.id) }
     let who =
       nodes.count == 1
@@ -138,11 +176,9 @@ struct RingCaption {
     let (some, all) = marks.model.shares(replicatedOn: marks.down)
     let isSparse = marks.model.current.form == .ring && scene.hasFewKeys
     let whole = isSparse ? "ring" : "keys"
-    var lines: [Phrase] = [
-      .bold(who, .failed), Phrase("\(percent(some)) of \(whole)"),
-    ]
+    let swatch = glyphs.map { Self.swatch(.lostReplica, $0) } ?? ""
+    var lines = [.bold(who, .failed), swatch + .strong("\(percent(some)) of \(whole)")]
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
-    var brief: [Phrase]?
     if all < some || some == 0 {
       lines.append(.soft("lost a replica"))
       let band = marks.model.current.form == .keys ? "" : " (inner band)"
@@ -165,14 +201,13 @@ struct RingCaption {
       let verb =
         storage.engine == .raft && isDueToGray && scene.diagnosis.onlyAffected == .write
         ? "write" : larger
-      lines.append(
-        .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
+      // This comes first, because one death must not seem to break a quorum.
       if isDueToGray {
         lines.append(
           .soft(gray.count == 1 ? scene.name(gray[0]) + " is gray" : "\(gray.count) gray nodes"))
-        // One death must not seem to break a quorum.
-        brief = [lines[0]] + lines.suffix(2).reversed()
       }
+      lines.append(
+        .bold("\(percent(unusable)) " + (verb.map { "no \($0)s" } ?? "no quorum"), .failed))
       let lacking = verb.map { $0 + " quorum" } ?? "quorum"
       sentences.append(.bold("\(percent(unusable)) of the keys have no \(lacking).", .failed))
     } else if all > 0 {
@@ -180,7 +215,7 @@ struct RingCaption {
       sentences.append(.bold("\(percent(all)) of the keys have no live replica.", .failed))
     }
     var caption = RingCaption(lines, sentences)
-    caption.briefLines = brief
+    caption.marking = glyphs == nil ? nil : marks.lostReplicas
     return caption
   }
 
@@ -217,19 +252,9 @@ struct RingCaption {
       default: scene.leaders.word
       }
     let adjective = need.hasSuffix("quorum") ? "" : "reachable "
-    // Without the name of a side, the share would seem to be that of the whole cluster.
-    let isQualified = !adjective.isEmpty && sides.count == 1
-    // A circle is narrowest at the top.
-    let plain = need.contains(" ") ? ["keys with a", need + ":"] : ["keys with", "a \(need):"]
-    var caption = RingCaption(
-      (isQualified ? ["keys with", "a reachable", need + ":"] : plain).map(Phrase.soft) + sides,
+    return RingCaption(
+      [.soft("keys with a \(adjective)\(need):")] + sides,
       [.strong("Keys with a \(adjective)\(need):"), sides.joined(", ") + "."])
-    if isQualified { caption.briefLines = plain.map(Phrase.soft) + sides }
-    if need.contains(" ") {
-      caption.briefLines =
-        (need + ":").split(separator: " ").map { .soft(String($0)) } + sides.prefix(2)
-    }
-    return caption
   }
 
   private static func rebalance(

@@ -4,10 +4,11 @@ import Formatting
 import Plots
 
 /// Draws the key space as a circle. Each arc is labeled with the name of the node that owns it, and
-/// has that node's color. The inside of the circle shows the clockwise search for one key's
-/// replicas, and a band along the keys that have lost a replica. During a partition, it instead has
-/// a band for each location, which shows the keys that the location's clients can use. A ring whose
-/// arcs are too short to tell apart is gray, with ticks where the marked arcs are.
+/// has that node's color, unless the ring marks the keys that a fault affects. The inside of the circle
+/// shows the clockwise search for one key's replicas. In the zoom, it also has a band along the keys that
+/// have lost a replica or, during a partition, a band for each location, which shows the keys that the
+/// location's clients can use. A ring whose arcs are too short to tell apart is gray, with ticks where
+/// the marked arcs are.
 struct RingFigure {
   private let scene: Scene
   private let marks: RingMarks
@@ -15,38 +16,37 @@ struct RingFigure {
   private let circle: RingCircle
   /// Whether there is a band for each location.
   let showsSides: Bool
-  private let hasLegend: Bool
+  private let hasKeyLegend: Bool
   /// On a ring with positions, each label stands at its token instead of the middle of its arc.
   private let positions: RingPositions?
 
   /// Returns nil if the circle doesn't fit.
   ///
-  /// - Parameter legendWidth: The room that there is to explain the inner bands and the followed
-  ///   key's walk. Without any, they are left out.
-  init?(_ scene: Scene, _ marks: RingMarks, _ size: Size, legendWidth: Int) {
-    (self.scene, self.marks, hasLegend) = (scene, marks, legendWidth > 0)
+  /// - Parameters:
+  ///   - marking: What the ring itself marks.
+  ///   - hasKeyLegend: Whether words explain the followed key's walk, which is left out otherwise.
+  init?(
+    _ scene: Scene, _ marks: RingMarks, _ size: Size, bands: [RingCircle.Band] = [],
+    marking: RingCircle.Band? = nil, hasKeyLegend: Bool
+  ) {
+    (self.scene, self.marks, self.hasKeyLegend) = (scene, marks, hasKeyLegend)
     positions = RingPositions(scene, marks)
     let digits = positions.map { " \($0.size - 1)".count } ?? 0
     let name = scene.nodes.reduce(2) { max($0, $1.name.columns) } + digits
     // If the panel is wide, leave a margin around the ring for labels such as `n2→n9`.
     let margin = size.width >= 60 ? 2 * name + 4 : name + 2
-    var bands: [RingCircle.Band] = []
-    let isPartitioned = RingCaption.showsSides(scene)
-    if isPartitioned, Self.legend(scene, width: legendWidth) != nil {
-      bands = scene.keyAccess.map { .access($0) }
-    } else if !isPartitioned, !marks.down.isEmpty {
-      bands = [.lostReplicas(marks.model.arcs.map(marks.hasLostReplica))]
-    }
     guard
       let circle = RingCircle(
-        marks, size, margin: min(margin, max(4, size.width / 6)), bands: bands)
+        marks, size, margin: min(margin, max(4, size.width / 6)), bands: bands, marking: marking)
     else { return nil }
-    (self.circle, showsSides) = (circle, isPartitioned && !circle.bands.isEmpty)
+    self.circle = circle
+    showsSides = RingCaption.showsSides(scene) && !circle.bands.isEmpty
   }
 
-  /// Returns the legend of the inner bands, or nil if it doesn't fit.
-  static func legend(_ scene: Scene, width: Int) -> Phrase? {
-    bandNames(scene).map { $0 + " " + bandColors(scene) }.first { $0.columns <= width }
+  /// The inner bands of the zoom.
+  static func bands(_ scene: Scene, _ marks: RingMarks) -> [RingCircle.Band] {
+    if RingCaption.showsSides(scene) { return scene.keyAccess.map { .access($0) } }
+    return marks.down.isEmpty ? [] : [marks.lostReplicas]
   }
 
   /// Says which band is which location's, in several wordings, longest first.
@@ -76,7 +76,7 @@ struct RingFigure {
 
   /// Whether the followed key's walk is drawn inside the circle. It isn't if the caption fills the
   /// interior, and the key is then marked on the circumference.
-  private var hasWalk: Bool { hasLegend && !showsSides && circle.innermost >= 22 }
+  private var hasWalk: Bool { hasKeyLegend && !showsSides && circle.innermost >= 22 }
 
   /// The number of columns that are free for text in the middle of the ring.
   var freeColumns: Int { Int(hasWalk ? circle.walkRadius : circle.innermost) - 1 }
@@ -91,7 +91,7 @@ struct RingFigure {
     let selected = marks.marksKey ? nil : marks.selected
     let inputs: [any Equatable] = [
       model.arcs, marks.all, selected, scene.nodes.map(\.name), walk,
-      keyPosition, circle.bands, circle.outer,
+      keyPosition, circle.bands, circle.marking, circle.outer,
     ]
     scene.pictures.draw(.panel(.ring), inputs, &canvas) { drawCircle(walk, &$0) }
     func mark(_ key: String, _ glyph: Unicode.Scalar, _ radius: Double) {
@@ -106,7 +106,7 @@ struct RingFigure {
       mark(key, "○", circle.walkRadius)
     }
     for (cell, text) in keyMarks { canvas.text(cell.x, cell.y, text, .strong) }
-    canvas.mark(canvas.bounds, as: circle.requestDots)
+    if scene.showsRequestDots { canvas.mark(canvas.bounds, as: circle.requestDots) }
   }
 
   /// The followed key's diamond, and the numbers of its replicas.

@@ -14,15 +14,15 @@ enum RingPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let marks = RingMarks(scene)
-    let caption = RingCaption(scene, marks)
     let size = canvas.bounds.size
     let (title, notes) = heading(scene, marks)
     drawTitle(
       title, note: .longest(notes.map(Phrase.soft), within: size.width - title.columns - 10), scene,
       &canvas)
     guard RingZoom.fits(size) else {
-      return canvas.inside(canvas.bounds.inset(top: 1)) { drawSmall(scene, marks, caption, &$0) }
+      return canvas.inside(canvas.bounds.inset(top: 1)) { drawSmall(scene, marks, &$0) }
     }
+    let caption = RingCaption(scene, marks)
     ZoomFrame.draw(scene, sentences: caption.sentences, &canvas) { picture in
       let (area, side) = picture.bounds.splitRight(RingZoom.width(in: size))
       guard !marks.model.isOneShard else {
@@ -36,15 +36,18 @@ enum RingPanel: Panel {
       var hasBands = false
       if marks.model.target.form == .keys {
         picture.inside(area.inset(left: 1, right: 1)) { KeyGrid(marks, $0.bounds.size).draw(&$0) }
-      } else if let figure = RingFigure(scene, marks, area.size, legendWidth: size.width) {
+      } else if let figure = RingFigure(
+        scene, marks, area.size, bands: RingFigure.bands(scene, marks), hasKeyLegend: true)
+      {
         hasBands = figure.showsSides
         picture.inside(area) { part in
           figure.draw(&part)
-          // The sentence above the picture says the same, so bands needn't give way to a caption.
-          guard !hasBands || caption.lines.allSatisfy({ $0.columns <= figure.freeColumns }) else {
-            return
+          // The sentence above the picture says the same as the caption.
+          if scene.showsRequestDots {
+            return drawMiddle([.soft("dots are"), .soft("requests")], in: figure, &part)
           }
-          drawMiddle(caption, [], in: figure, &part)
+          guard !hasBands else { return }
+          drawMiddle(middle(caption, [], width: figure.freeColumns), in: figure, &part)
         }
       }
       picture.inside(side) { RingZoom(scene, marks).draw(hasBands: hasBands, &$0) }
@@ -53,16 +56,13 @@ enum RingPanel: Panel {
 
   /// Draws the requests over the ring that has just been drawn or copied.
   static func drawRequests(_ scene: Scene, _ screen: inout Canvas) {
-    guard scene.showsRequestDots,
-      let region = screen.regions.last(where: { $0.meaning is RequestDots }),
+    guard let region = screen.regions.last(where: { $0.meaning is RequestDots }),
       let dots = region.meaning as? RequestDots
     else { return }
     screen.inside(region.frame) { dots.draw(scene.simulation, &$0) }
   }
 
-  private static func drawSmall(
-    _ scene: Scene, _ marks: RingMarks, _ caption: RingCaption, _ canvas: inout Canvas
-  ) {
+  private static func drawSmall(_ scene: Scene, _ marks: RingMarks, _ canvas: inout Canvas) {
     guard !marks.model.isOneShard else {
       return ReplicaTree(scene, marks, canvas.glyphs).draw(&canvas)
     }
@@ -71,18 +71,22 @@ enum RingPanel: Panel {
     let hasKeyRow = isGrid || canvas.height >= 16 || keys != nil
     let keyRows = keys.map { min($0.keys.count, canvas.height / 4) } ?? (hasKeyRow ? 1 : 0)
     let (area, below) = canvas.bounds.splitBottom(keyRows)
+    let caption = RingCaption(scene, marks, markingWith: canvas.glyphs)
+    var named = marks
+    named.mayLightSelection = caption.namesSelection
     let figure =
-      isGrid ? nil : RingFigure(scene, marks, area.size, legendWidth: hasKeyRow ? width : 0)
+      isGrid
+      ? nil : RingFigure(scene, named, area.size, marking: caption.marking, hasKeyLegend: hasKeyRow)
     if let figure {
       canvas.inside(area) { part in
         figure.draw(&part)
-        let key = [.strong(scene.followedLabel), replicas(scene, marks)]
-        drawMiddle(
-          caption, hasKeyRow || marks.marksKey ? [] : key, in: figure, &part)
+        let namesKey = !hasKeyRow && !marks.marksKey && caption.marking == nil
+        let key = namesKey ? [.strong(scene.followedLabel), replicas(scene, marks)] : []
+        drawMiddle(middle(caption, key, width: figure.freeColumns), in: figure, &part)
       }
     } else {
       canvas.inside(area.inset(left: 1).splitTop(isGrid ? 2 : area.height).top) {
-        drawWrapped(caption, &$0)
+        drawWrapped(RingCaption(scene, marks), &$0)
       }
       if isGrid {
         canvas.inside(area.inset(left: 1, top: 2, right: 1)) {
@@ -92,10 +96,8 @@ enum RingPanel: Panel {
     }
     if let keys { return canvas.inside(below.inset(left: 1)) { keys.draw(&$0) } }
     guard hasKeyRow else { return }
-    let legend = figure?.showsSides == true ? RingFigure.legend(scene, width: width) : nil
     let isNumbered = figure?.numbersReplicas ?? false
-    canvas.phrase(
-      1, canvas.height - 1, legend ?? keyRow(scene, marks, isNumbered: isNumbered, width: width))
+    canvas.phrase(1, canvas.height - 1, keyRow(scene, marks, isNumbered: isNumbered, width: width))
   }
 
   /// Returns the panel's title, and several wordings of the note beside the title, longest first.
@@ -145,13 +147,8 @@ enum RingPanel: Panel {
     }
   }
 
-  /// Draws the caption in the middle of the ring. If there is room, the database key that the user
-  /// is tracking is drawn below it.
-  private static func drawMiddle(
-    _ caption: RingCaption, _ key: [Phrase], in figure: RingFigure, _ canvas: inout Canvas
-  ) {
-    guard !caption.yieldsToDots else { return }
-    let width = figure.freeColumns
+  /// The lines for the middle of the ring: the caption and, if there is room, the followed key.
+  private static func middle(_ caption: RingCaption, _ key: [Phrase], width: Int) -> [Phrase] {
     // The caption is drawn inside the circle. Limit its height, because the circle is too narrow
     // for text near the top and bottom.
     let rows = max(4, width / 3)
@@ -160,20 +157,19 @@ enum RingPanel: Panel {
       return TextWrap.lines(line.text, width: width).map { Phrase($0, line.parts[0].style) }
     }
     var lines = wrapped.count <= rows ? wrapped : Array(caption.lines.prefix(rows))
-    if let brief = caption.briefLines,
-      wrapped.count > rows || wrapped.prefix(2).contains(where: { $0.columns > width })
-    {
-      lines = brief
-    }
     if let progress = caption.progress {
       lines.append(progressBar(progress, width: min(20, width - 5)))
     }
     if lines.count <= 2, lines.count + key.count <= rows, key.allSatisfy({ $0.columns < width }) {
       lines += key
     }
+    return lines
+  }
+
+  private static func drawMiddle(_ lines: [Phrase], in figure: RingFigure, _ canvas: inout Canvas) {
     let top = (canvas.height - lines.count) / 2
     // On the smallest rings, it is better to cover some dots than to cut a word.
-    let limit = max(14, width + 2)
+    let limit = max(16, figure.freeColumns + 2)
     let marks = figure.keyMarks.map(\.cell)
     for (row, line) in lines.enumerated() {
       let columns = min(limit, line.columns)
@@ -214,6 +210,12 @@ enum RingPanel: Panel {
   static func replicas(
     _ scene: Scene, _ marks: RingMarks, of key: String? = nil, isNumbered: Bool = false
   ) -> Phrase {
+    replicaLabels(scene, marks, of: key, isNumbered: isNumbered).joined(" ")
+  }
+
+  static func replicaLabels(
+    _ scene: Scene, _ marks: RingMarks, of key: String? = nil, isNumbered: Bool = false
+  ) -> [Phrase] {
     let key = key ?? scene.state.followedKey
     let leader = scene.leaders.leader(ofKey: key, scene.simulation)
     let space = marks.model.current
@@ -224,7 +226,7 @@ enum RingPanel: Panel {
       ?? scene.simulation.replicas(ofKey: key)
     return replicas.enumerated().map { rank, node in
       .strong((node == leader ? "★" : "") + (isNumbered ? "\(rank + 1):" : "")) + marks.label(node)
-    }.joined(" ")
+    }
   }
 
   /// Returns the line below the picture, which lists the replicas of the followed key. It explains

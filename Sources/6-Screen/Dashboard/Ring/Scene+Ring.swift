@@ -6,7 +6,7 @@ extension Scene {
   var ringPreview: Dial.Value? { state.focus == .ring && !hidesFigures ? dial?.previewed : nil }
 
   var showsRequestDots: Bool {
-    state.profile.showsMotion && !simulation.isQuiet && ringPreview == nil
+    state.isZoomed && state.profile.showsMotion && !simulation.isQuiet && ringPreview == nil
   }
 
   /// Building a ring's model visits every token, so it is kept. That of shards is not: there are few

@@ -10,7 +10,7 @@ public struct RingCircle {
     public let owners: [(cell: Point, node: NodeID)]
   }
 
-  /// What a band inside the ring shows.
+  /// What a band inside the ring shows, or the ring itself in place of its owners.
   public enum Band: Equatable {
     /// What one location's clients get from each key.
     case access([KeyAccess])
@@ -28,12 +28,14 @@ public struct RingCircle {
   public let isDense: Bool
   /// The bands, outermost first.
   public let bands: [Band]
+  public let marking: Band?
 
   /// Returns nil if the circle doesn't fit. The bands are left out if they don't.
   ///
   /// - Parameter margin: The columns to leave free on each side.
-  public init?(_ marks: RingMarks, _ size: Size, margin: Int, bands: [Band]) {
+  public init?(_ marks: RingMarks, _ size: Size, margin: Int, bands: [Band], marking: Band? = nil) {
     self.marks = marks
+    self.marking = marking
     dial = PolarGrid(size: size)
     outer = dial.radius(leaving: margin)
     guard outer >= 14 else { return nil }
@@ -75,9 +77,18 @@ public struct RingCircle {
     let plainInner = isMono ? min(inner + 1.2, outer - 2) : inner
     let ticks = isDense ? RingTicks(model.arcs, arcMarks, slots: Int(1 / (1.4 * dot))) : nil
     let bandInks = bands.map(inks)
+    let keyMarks = marking.map(keyMarks)
+    // Unmarked keys are thinner too, so that the marks show without color. ASCII has no thin line.
+    let unmarkedInner = canvas.glyphs.isASCII ? inner : outer - 2
     return dial.draw(walkRadius - 1...outer + 1, &canvas) { turns, radius in
       if radius >= inner {
         let index = model.index(at: turns)
+        if let keyMarks {
+          let mark = keyMarks(turns)
+          guard ((mark == nil ? unmarkedInner : inner)...outer).contains(radius) else { return nil }
+          return PolarGrid.Ink(
+            style: mark?.style ?? Style(.soft, shade: 7), ascii: mark?.ascii ?? ".", arc: index)
+        }
         if let ticks { return denseInk(ticks.mark(at: turns), radius) }
         guard ((arcMarks[index] == .plain ? plainInner : inner)...outer).contains(radius),
           Self.distance(from: turns, to: model.arcs[index].end) >= gaps[index]
@@ -145,18 +156,27 @@ public struct RingCircle {
 
   /// Returns a function that gives a band's ink at an angle.
   private func inks(of band: Band) -> (Double) -> PolarGrid.Ink? {
+    guard case .access(let access) = band else {
+      let marks = keyMarks(of: band)
+      return { marks($0).map { _ in PolarGrid.Ink(style: Style(.failed), ascii: "-") } }
+    }
+    // A terminal without color draws a fill pattern in place of `█`.
+    return { self.access(access, at: $0).map { PolarGrid.Ink(style: $0.style, ascii: "█") } }
+  }
+
+  /// Returns a function that says how the keys at an angle are affected.
+  private func keyMarks(of band: Band) -> (Double) -> KeyMark? {
     switch band {
-    case .access(let access): return { accessInk(access, $0) }
+    case .access(let access): return { self.access(access, at: $0).flatMap(KeyMark.init) }
     case .lostReplicas(let isLost):
-      let ink = PolarGrid.Ink(style: Style(.failed), ascii: "-")
-      guard isDense else { return { isLost[model.index(at: $0)] ? ink : nil } }
+      guard isDense else { return { isLost[model.index(at: $0)] ? .lostReplica : nil } }
       let ticks = RingTicks(
-        model.arcs, isLost.map { $0 ? .down : .plain }, slots: Int(1 / (6 * dot)))
-      return { ticks.mark(at: $0) == .down ? ink : nil }
+        model.arcs, isLost.map { $0 ? .down : .plain }, slots: Int(1 / (3 * dot)))
+      return { ticks.mark(at: $0) == .down ? .lostReplica : nil }
     }
   }
 
-  private func accessInk(_ access: [KeyAccess], _ turns: Double) -> PolarGrid.Ink? {
+  private func access(_ access: [KeyAccess], at turns: Double) -> KeyAccess? {
     let ranges = model.current.ranges
     // On a dense ring, one key stands for a few dots. A vote among them would hide the minority.
     let first = model.current.index(
@@ -164,10 +184,7 @@ public struct RingCircle {
     let keys = (first..<first + (isDense ? ranges.count : 1)).lazy.compactMap {
       ranges[$0 % ranges.count].key
     }
-    guard let key = keys.first, key < access.count else { return nil }
-    // A terminal without color draws a fill pattern in place of `█`. The pattern stands in for the
-    // color.
-    return PolarGrid.Ink(style: access[key].style, ascii: "█")
+    return keys.first.flatMap { $0 < access.count ? access[$0] : nil }
   }
 
   /// Finds room outside the circle for a label that touches an arc, and keeps a column away from

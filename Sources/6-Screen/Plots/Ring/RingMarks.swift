@@ -21,6 +21,9 @@ public struct RingMarks {
   /// selected node's.
   private let walked: Set<Int>?
 
+  /// False if no word says that the white arcs are the selected node's.
+  public var mayLightSelection = true
+
   public var marksKey: Bool { walked != nil }
   /// Whether the selected node's arcs are highlighted.
   public var marksSelection: Bool { !marksKey && shardMove == nil && model.movedShare == 0 }
@@ -46,7 +49,7 @@ public struct RingMarks {
 
   /// The indexes of the arcs: the highlighted ones first, and then the longest.
   public var arcsByImportance: [Int] {
-    let priorities = zip(model.arcs, all).map { $0.share + ($1 == .plain ? 0 : 1) }
+    let priorities = zip(model.arcs, all).map { $0.share + ($1 == .plain && !isLit($0) ? 0 : 1) }
     return priorities.indices.sorted { (priorities[$1], $0) < (priorities[$0], $1) }
   }
 
@@ -59,7 +62,8 @@ public struct RingMarks {
     if let shardMove { return range.shard?.index == shardMove.shard - 1 ? .moved : .plain }
     // Arcs that are changing owner and selected arcs are both drawn in white. To avoid confusion,
     // don't highlight the selection while any arc is changing owner.
-    return model.movedShare == 0 && isLit(arc) ? .selected : .plain
+    return model.movedShare == 0 && (marksKey || mayLightSelection) && isLit(arc)
+      ? .selected : .plain
   }
 
   /// Whether a replica of an arc's keys is down. That is true of more arcs than a dead node owns,
@@ -67,6 +71,8 @@ public struct RingMarks {
   public func hasLostReplica(_ arc: RingModel.Arc) -> Bool {
     model.current.ranges[model.current.index(at: arc.end)].replicas.contains(where: down.contains)
   }
+
+  public var lostReplicas: RingCircle.Band { .lostReplicas(model.arcs.map(hasLostReplica)) }
 
   private func isLit(_ arc: RingModel.Arc) -> Bool {
     walked?.contains(arc.range) ?? isSelected(arc)

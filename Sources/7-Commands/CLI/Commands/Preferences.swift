@@ -50,7 +50,7 @@ struct Preferences: Equatable, Sendable {
         Field("color", .choice(colors), "the terminal color mode"),
         Field("glyphs", .choice(glyphs), "the character set for charts and borders"),
         Field("mouse", .flag, "whether mouse input is enabled"),
-        Field("motion", .flag, "whether requests are drawn as moving dots on the ring"),
+        Field("motion", .flag, "whether requests are drawn as moving dots in the ring's zoom"),
       ])
     let fields = try reader.fields(try YAMLParser.parse(bytes, file: file), table)
     var preferences = Preferences()
@@ -86,7 +86,7 @@ struct Preferences: Equatable, Sendable {
     glyphs: \(glyphs[0])
     # Mouse clicks and scrolling; false disables them.
     mouse: true
-    # Requests as moving dots on the ring; false leaves them out.
+    # Requests as moving dots in the ring's zoom; false leaves them out.
     motion: true
 
     """
