@@ -151,12 +151,12 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (120, 40)], [false, true])
-  func homeScreen_namesTheThresholds(_ size: (Int, Int), afterACrash: Bool) throws {
+  func homeScreen_namesTheThreshold(_ size: (Int, Int), afterACrash: Bool) throws {
     let kill: [(Double, Action)] = afterACrash ? [(1, .kill(host: "n1"))] : []
     let cluster = try Fixture.cluster(seconds: 6, actions: kill) { $0.workload.rate = 5 }
     let text = Fixture.draw(cluster, AppState(), width: size.0, height: size.1).grid.text
-    #expect(text.contains(/suspected at 1.5s\W+dead at 3s/), "\(text)")
-    #expect(text.contains("detected in") == afterACrash, "\(text)")
+    #expect(text.contains("dead after 3s silent"), "\(text)")
+    #expect(text.contains("─ ✗ dead") == afterACrash, "\(text)")
   }
 
   private static func zoom(_ cluster: Simulation) -> String {

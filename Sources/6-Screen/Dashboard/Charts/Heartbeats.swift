@@ -1,11 +1,41 @@
 import CellUI
 import ClusterSim
 
-/// Draws the heartbeats that one node receives from another. Each second is a square if a heartbeat
-/// arrived, and a dot otherwise.
+/// Draws the heartbeats that one node receives from another, second by second.
 enum Heartbeats {
-  /// Draws one node's heartbeats as a row of squares. The latest square flashes when its heartbeat
-  /// arrives.
+  /// The columns of the shortest trace that still shows a rhythm, and of one with four seconds.
+  static let traceWidths = (least: 3, usual: 7)
+
+  /// Whether the gossip panel draws traces. Only some detectors count heartbeats, and a lesson
+  /// teaches with the bars of silence.
+  static func hasTraces(_ scene: Scene) -> Bool {
+    scene.settings.actsOnGossip && scene.settings.membership.detector != .swim
+      && scene.nodes.count <= HeartbeatRecord.maxNodes && scene.lesson == nil
+  }
+
+  /// Draws a line such as `┴─┴────`, with a spike for each second in which the node's heartbeat counter
+  /// rose at the observer. The latest second is on the right.
+  static func drawTrace(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, x: Int, width: Int) {
+    guard let observer = scene.observer else { return }
+    let (node, record) = (scene.nodes[index], scene.simulation.heartbeats)
+    let style =
+      switch scene.belief(index) {
+      case .dead?: Style(.failed)
+      case .suspect?: Style(.stale)
+      default: scene.colors[node]
+      }
+    let spike: Unicode.Scalar = canvas.glyphs.isASCII ? "^" : "┴"
+    let past = Int(scene.now.seconds)
+    for cell in 0..<min(width, 2 * past) {
+      let rose =
+        cell.isMultiple(of: 2)
+        && record.received(scene.nodes[observer].id, node.id, ago: cell / 2) == true
+      canvas.put(x + width - 1 - cell, 0, rose ? spike : "─", rose ? scene.colors[node] : style)
+    }
+  }
+
+  /// Draws one node's heartbeats as a row of squares, with a dot for each second without one. The
+  /// latest square flashes when its heartbeat arrives.
   ///
   /// - Parameter receiver: The node that receives the heartbeats, or nil for the cluster's failure
   ///   detector.

@@ -90,7 +90,11 @@ struct DetectorText {
   /// Names the bars and the marks of their thresholds, in wordings from long to short.
   var legend: [Phrase] {
     let all = thresholds
-    guard !all.isEmpty else { return [] }
+    guard let last = all.last else { return [] }
+    guard !Heartbeats.hasTraces(scene) else {
+      let isPhi = membership.detector == .phi
+      return [.soft(isPhi ? "dead at \(last.value)" : "dead after \(last.value) silent")]
+    }
     let canFailOver = scene.settings.replication.failsOverByItself && scene.settings.storage.n > 1
     guard !scene.votersLackMajority || !canFailOver else {
       let state = "no node reaches a majority of the voters"

@@ -118,7 +118,6 @@ struct SilenceTable {
     guard scene.settings.actsOnGossip else { return NodeMark.phrase(scene, index) }
     switch scene.belief(index) {
     case .suspect?: return .bold("? suspected", .stale)
-    case .dead?: return .bold("✗ dead", .failed)
     case .alive? where index == scene.probed:
       let symbol = scene.looksAlive(index) ? "◐" : "●"
       return .strong(symbol + (scene.silence(index)?.duration == .zero ? " ping, ack" : " ping…"))

@@ -60,15 +60,13 @@ struct GossipSummary {
     if unnoticed > 0 {
       line += ", " + .strong("◐ " + counted(unnoticed, "looks alive", "look alive"))
     }
-    let unreachable = group.count {
+    let running = group.count {
       scene.belief($0) == .dead && scene.nodes[$0].state == .up
-        && NodeMark.isUnreachable(scene, $0)
+        && NodeMark.phrase(scene, $0) != NodeMark.dead
     }
-    let (suspected, dead) = (count(.suspect), count(.dead) - unreachable)
+    let (suspected, dead) = (count(.suspect), count(.dead) - running)
     if suspected > 0 { line += ", " + .bold("\(NumberFormat.count(suspected)) suspected", .stale) }
-    if unreachable > 0 {
-      line += ", " + .bold("\(NumberFormat.count(unreachable)) unreachable", .failed)
-    }
+    if running > 0 { line += ", " + .bold(counted(running, "looks dead", "look dead"), .failed) }
     if dead > 0 { line += ", " + .bold("\(NumberFormat.count(dead)) down", .failed) }
     guard NodeGridView.isShown(scene), scene.settings.actsOnGossip,
       let subject = scene.gossip.subject

@@ -3,7 +3,10 @@ import ClusterSim
 
 /// Words a node's status, such as `? suspected`, for every panel that lists nodes.
 enum NodeMark {
+  static let dead = Phrase.bold("✗ dead", .failed)
   static let unreachable = Phrase.bold("✗ unreachable", .failed)
+  /// A running node that gossip has given up. A cross would say that it is dead.
+  static let looksDead = Phrase("looks dead", Style(.failed))
 
   /// The status symbol and text for a node, as the failure detector sees it. If it believes
   /// that the node is alive, any actual fault on the node is shown too.
@@ -52,7 +55,7 @@ enum NodeMark {
         if node.state == .killed, !scene.hidesCause, scene.leaders.leads.isEmpty,
           scene.settings.storage.engine == .raft, contact.silence > scene.settings.raft.electionMin
         {
-          return .bold("✗ dead", .failed)
+          return dead
         }
         // The bar has the leader's silence, but here it is the leader that waits.
         if scene.settings.storage.engine == .raft, node.state == .up, !scene.hidesCause,
@@ -75,7 +78,7 @@ enum NodeMark {
       return .bold("✗ no lease", .failed)
     case .dead?:
       if node.state == .frozen, !scene.hidesCause { return .bold("✗ frozen", .failed) }
-      guard node.state == .up else { return .bold("✗ dead", .failed) }
+      guard node.state == .up else { return dead }
       guard scene.settings.actsOnGossip else {
         if leads, let degraded, !scene.hidesCause { return degraded }
         // It has lost contact with its leader, but may be the only node that clients do reach.
@@ -85,13 +88,12 @@ enum NodeMark {
         if isApart { return unreachable }
         return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ " + $0 } ?? "? silent", .failed)
       }
-      return isUnreachable(scene, index)
-        ? unreachable : .bold(scene.hidesCause ? "✗ dead" : "✗ looks dead", .failed)
+      return scene.hidesCause && !isUnreachable(scene, index) ? dead : looksDead
     case .left?: return .soft("○ left")
     case nil:
       guard case .heartbeats = scene.detection else {
         let isOwnDeath = index == scene.observer && node.state == .killed && !scene.hidesCause
-        return isOwnDeath ? .bold("✗ dead", .failed) : .soft("· unknown")
+        return isOwnDeath ? dead : .soft("· unknown")
       }
       if node.state == .up, let degraded, !scene.hidesCause { return degraded }
       guard scene.contacts[node.id.index] != nil else { return .soft("· no replica") }
@@ -112,11 +114,13 @@ enum NodeMark {
     }?.action.verb
   }
 
-  /// The symbol for a node's status, which is the first character of its status text. That would make
-  /// an unreachable node look dead, so it gets scissors.
+  /// The symbol for a node's status, which is the first character of its status text. A running node
+  /// that the detector has given up gets scissors if it is beyond a partition, and else a question mark.
   static func symbol(_ scene: Scene, _ index: Int) -> Phrase {
     let mark = phrase(scene, index)
-    guard mark != unreachable else { return .bold("✂", .failed) }
+    guard mark != unreachable, mark != looksDead else {
+      return .bold(mark == unreachable || isUnreachable(scene, index) ? "✂" : "?", .failed)
+    }
     return mark.parts.first.map { Phrase(String($0.text.prefix(1)), $0.style) } ?? ""
   }
 
@@ -126,7 +130,7 @@ enum NodeMark {
     return 2 * voters.count(where: \.isInContact) > voters.count
   }
 
-  static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
+  private static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
     guard let observer = scene.observer else { return false }
     return !scene.simulation.reachable(scene.nodes[observer].id, scene.nodes[index].id)
   }

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Studies
 
-/// The failure detector's panel. It shows each location's nodes, with their silence as the detector
-/// sees it: with gossip, as one observer node does. It also shows the links between locations and
+/// The failure detector's panel. It shows each location's nodes, with their heartbeats or silence as the
+/// detector sees them: with gossip, as one observer node does. It also shows the links between locations and
 /// the latest changes in membership.
 enum NodesPanel: Panel {
   static let id = PanelID.nodes
@@ -87,7 +87,14 @@ enum NodesPanel: Panel {
       summary.draw(scene, &canvas)
     case .rows(let columns):
       let below = canvas.bounds.inset(left: 2, top: columns.end, right: 1)
-      let legend = DetectorText(scene).legend
+      var legend = DetectorText(scene).legend
+      // The last location may have fewer nodes than another, and so a free row.
+      if let free = columns.freeRow, Heartbeats.hasTraces(scene), !columns.isBoxed,
+        case let text = Phrase.longest(legend, within: free.width - 1), !text.isEmpty
+      {
+        canvas.phrase(free.x + 1, free.y, text)
+        legend = []
+      }
       // If the only free row is needed for an event, the title names the thresholds.
       let hasLegendRow =
         !legend.isEmpty && below.height > (events(scene, below.size).isEmpty ? 0 : 1)
@@ -113,7 +120,8 @@ enum NodesPanel: Panel {
     if let warning = deadObserver(scene, within: room) { return warning }
     var (notes, extras) = (scene.detection.notes(scene.settings), [Phrase]())
     if scene.settings.actsOnGossip, let observer = scene.observer {
-      notes = [.soft("seen by ") + scene.label(scene.nodes[observer])]
+      let words = (Heartbeats.hasTraces(scene) ? ["heartbeats that reach "] : []) + ["seen by "]
+      notes = words.map { .soft($0) + scene.label(scene.nodes[observer]) }
       extras = [.key("o") + .soft(" observer")]
     } else if scene.situation.isPartitioned, scene.detection.exists,
       scene.settings.storage.engine == .primaryReplica
@@ -125,6 +133,11 @@ enum NodesPanel: Panel {
       extras.flatMap { extra in notes.map { [$0, extra].joined("   ") } }
     }
     let stale = Phrase.strong("☆") + .soft(" stale \(scene.leaders.word)")
+    // Traces need their name more than their threshold or a key.
+    guard !Heartbeats.hasTraces(scene) || scene.leaders.isSplit else {
+      let named = (legend + extras).map { notes[0] + "   " + $0 }
+      return .longest(named + notes, within: room)
+    }
     let wordings = scene.leaders.isSplit ? with([stale]) : with(legend) + legend + with(extras)
     return .longest(wordings + notes, within: room)
   }
@@ -188,17 +201,18 @@ enum NodesPanel: Panel {
       columns.isBoxed
       || columns.frames.allSatisfy { $0.width >= fullRow } && (width >= fullRow || hasRoom)
     let showsHints = columns.isBoxed && width >= 36 && scene.settings.storage.engine == .leaderless
+    let headings = LocationHeadings(scene)
     // All headings get the same room, so that they use the same words.
     let narrowest = columns.frames.map(\.width).min()!
     for (location, frame) in columns.frames.enumerated() {
       canvas.inside(frame) { part in
         if columns.isBoxed {
           part.frame(Style(.location(location)))
-          part.phrase(2, 0, " " + heading(scene, location, width: narrowest - 6) + " ")
+          part.phrase(2, 0, " " + headings.phrase(location, width: narrowest - 6) + " ")
           part.phraseRight(
             part.width - 1, part.height - 1, .soft(showsHints ? " ops/s  hints " : " ops/s "))
         } else {
-          part.phrase(1, 0, heading(scene, location, width: narrowest - (showsLoad ? 8 : 1)))
+          part.phrase(1, 0, headings.phrase(location, width: narrowest - (showsLoad ? 8 : 1)))
           if showsLoad { part.textRight(part.width - 1, 0, "ops/s", .soft) }
         }
       }
@@ -213,89 +227,6 @@ enum NodesPanel: Panel {
       canvas.inside(frame) { drawRow(scene, index, load: showsLoad, hints: showsHints, &$0) }
       canvas.clickable(frame, .host(scene.nodes[index].id))
     }
-  }
-
-  /// Returns a location's heading, which shows its name and the availability that its clients see.
-  private static func heading(_ scene: Scene, _ location: Int, width: Int) -> Phrase {
-    let names = scene.simulation.shortLocationNames
-    let name = Phrase.bold(
-      names == ["here"] ? "cluster" : scene.short(names[location], 12), .location(location))
-    let outcomes = scene.diagnosis.byLocation[location]
-    // One location may have too few writes to show that they fare worse.
-    let worse =
-      outcomes.worseKind ?? scene.diagnosis.worseKind
-      ?? scene.diagnosis.byLocation.compactMap(\.worseKind).first
-    // The word must not depend on the share or the name, or neighbors would use different ones.
-    let room =
-      width - min(12, scene.simulation.shortLocationNames.map(\.columns).max()!) - " 100%".columns
-    let kind = room >= " writes ok".columns && outcomes.of(worse).total > 0 ? worse : nil
-    let requests = kind.map { outcomes[$0] } ?? outcomes
-    let totals = scene.simulation.metrics.outcomes.totals
-    if totals[location].total == 0, scene.diagnosis.outcomes.total > 100,
-      scene.diagnosis.stalledCount == 0
-    {
-      return .longest([name + .soft(" no clients"), name], within: width)
-    }
-    // A failover during a partition can swap the sides' shares.
-    let hasFailedOver =
-      scene.lesson == nil && scene.situation.isPartitioned && scene.leaders.groups == 1
-      && scene.simulation.leaderships.last?.from ?? .zero > scene.diagnosis.end
-    guard requests.total > 0, !scene.isMeasuring, !hasFailedOver else { return name }
-    // Late requests count as available, which would contradict a headline that reports them.
-    let all = scene.diagnosis.outcomes.of(kind)
-    // And waiting ones are no outage while older ones succeed.
-    let finished = scene.simulation.metrics.outcomes.finished(in: scene.diagnosis.window)
-    let areLate =
-      all.share(in: .late) ?? 0 >= Diagnosis.failingThreshold
-      || all.stalled > all.failed && finished.late > max(finished.failed, all.total / 10)
-    let availability = requests.share(\.succeeded) - (areLate ? requests.share(in: .late)! : 0)
-    let style = ClientsPanel.style(availability: availability) ?? .soft
-    let isCounted =
-      kind == .write && !areLate && requests.total < Harm.fewestForShare
-      && availability < 1
-    let share =
-      isCounted ? "\(requests.succeeded)/\(requests.total)" : NumberFormat.percent(availability)
-    let percent = Phrase(" " + share, style)
-    let word =
-      areLate
-      ? (kind.map { " of " + $0.plural } ?? "") + " in time"
-      : kind.map { " \($0.plural) ok" }
-        ?? " available"
-    let fits = areLate || word.columns <= room
-    var figures = [percent + Phrase(fits ? word : " ok", style)]
-    let brief = kind.map { " \($0.plural) ok" } ?? " ok"
-    var shortest = percent + Phrase(brief, style)
-    let stale = outcomes.staleShare ?? 0
-    // Beside a location with many stale reads, one without its share would seem to have none.
-    let isAnyStale = scene.diagnosis.byLocation.contains {
-      ClientsPanel.style(stale: $0.staleShare ?? 0) != nil
-    }
-    if isAnyStale, stale >= 0.01 || 1 - availability >= Diagnosis.failingThreshold {
-      let staleStyle = ClientsPanel.style(stale: stale) ?? .soft
-      let text = Phrase(" \(NumberFormat.percent(stale)) stale", staleStyle)
-      let isServed = ClientsPanel.style(availability: availability) == nil
-      // Beside a neighbor's stale share, a share of successes would read like a smaller harm.
-      let isMixed = 20 * min(requests.failed, requests.waited) > requests.failed + requests.waited
-      let verb = isMixed ? "fail/wait" : requests.failed > requests.waited ? "fail" : "wait"
-      let harm = Phrase(" \(NumberFormat.percent(1 - availability)) \(verb)", style)
-      // And "67% ok, 32% stale" would read like two parts of a whole.
-      let firsts = (fits ? figures : []) + (isServed ? [] : [kind == nil ? harm : shortest])
-      let hasRoom = room >= " fail, 99% stale".columns
-      figures = hasRoom ? firsts.map { $0 + .soft(",") + text } : []
-      if isServed || stale > 1 - availability {
-        shortest = text
-      } else if kind == nil {
-        shortest = harm
-      }
-    }
-    // The name gives way to the word, because neighbors may show different shares.
-    let initials = Phrase.bold(
-      name.text.prefix(max(2, width - shortest.columns - 1)) + "…", .location(location))
-    let options =
-      (figures + [shortest]).map { name + $0 } + [
-        initials + shortest, name + percent + Phrase(brief, style), name,
-      ]
-    return .longest(options, within: width)
   }
 
   /// Draws the link to the next location, with its latency or a partition marker.
@@ -347,15 +278,24 @@ enum NodesPanel: Panel {
     let loadEnd = canvas.width - (hints ? 8 : 1)
     // The longest node status, `✗ unreachable`, takes 13 columns. If there isn't that much room,
     // show only the status symbol.
-    let words = canvas.width - name >= fullRow && load ? 14 + 5 + (hints ? 7 : 0) : 14
-    let hasWords = canvas.width - x - words >= 4
-    let bar = SilenceBar(scene, width: min(30, canvas.width - x - (hasWords ? words : 3)))
-    if let silence = scene.silence(index) {
-      bar.draw(silence, scene.colors[node], &canvas, x: x, y: 0)
-    } else if scene.settings.actsOnGossip, index == scene.observer, bar.width >= 4 {
-      canvas.text(x, 0, bar.width >= 6 ? "itself" : "self", .soft)
+    let hasTraces = Heartbeats.hasTraces(scene)
+    let longest = hasTraces ? "looks alive".columns + 1 : 14
+    let words = canvas.width - name >= fullRow && load ? longest + 5 + (hints ? 7 : 0) : longest
+    let hasWords = canvas.width - x - words >= (hasTraces ? -1 : 4)
+    var status = hasWords ? NodeMark.phrase(scene, index) : NodeMark.symbol(scene, index)
+    if hasTraces, hasWords {
+      (x, status) = drawTrace(scene, index, before: status, x: x, room: words, &canvas)
+    } else {
+      let bar = SilenceBar(scene, width: min(30, canvas.width - x - (hasWords ? words : 3)))
+      if hasTraces, index != scene.observer {
+        Heartbeats.drawTrace(scene, index, &canvas, x: x, width: bar.width)
+      } else if let silence = scene.silence(index) {
+        bar.draw(silence, scene.colors[node], &canvas, x: x, y: 0)
+      } else if scene.settings.actsOnGossip, index == scene.observer, bar.width >= 4 {
+        canvas.text(x, 0, bar.width >= 6 ? "itself" : "self", .soft)
+      }
+      x += bar.width + 1
     }
-    x += bar.width + 1
     let served = Int(node.servedPerSecond.rounded())
     // The rate is an average over 3s, so at first that of a gray node is of its healthy past.
     let isOutdated =
@@ -366,7 +306,6 @@ enum NodesPanel: Panel {
     let rates =
       node.state == .up && !isOutdated
       ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
-    var status = hasWords ? NodeMark.phrase(scene, index) : NodeMark.symbol(scene, index)
     // Gossip's verdict tells who is across a partition, once it has one and that is shown.
     let hasVerdict =
       scene.settings.actsOnGossip && status != scene.leaders.mark(node.id)
@@ -388,6 +327,30 @@ enum NodesPanel: Panel {
     canvas.textRight(
       canvas.width - 1, 0, NumberFormat.count(node.hintsAwaited),
       node.hintsAwaited > 0 ? .strong : .soft)
+  }
+
+  /// Draws a node's trace, or says that it is the observer. Returns the status that follows, and its
+  /// column. In a narrow column, a long status takes the place of the trace.
+  ///
+  /// - Parameter room: The columns to leave free for the status and the figures.
+  private static func drawTrace(
+    _ scene: Scene, _ index: Int, before status: Phrase, x: Int, room: Int, _ canvas: inout Canvas
+  ) -> (x: Int, status: Phrase) {
+    // The trace stands for the symbol of a node that is believed alive.
+    let isPlain = ["●", "◐"].contains(status.parts[0].text)
+    let word = isPlain ? Phrase(String(status.text.dropFirst(2))) : status
+    let usual = min(29, max(Heartbeats.traceWidths.usual, canvas.width - x - room))
+    let width = min(usual, canvas.width - x - 1 - word.columns)
+    guard width >= Heartbeats.traceWidths.least else { return (x, word) }
+    guard index == scene.observer else {
+      Heartbeats.drawTrace(scene, index, &canvas, x: x, width: width)
+      return (x + width + 1, word)
+    }
+    let isAlive = word.text == "alive"
+    if scene.nodes[index].state == .up, isAlive || width >= "listens".columns {
+      canvas.text(x, 0, "listens", .soft)
+    }
+    return (x + max(width + 1, isAlive ? 8 : 0), isAlive ? "" : word)
   }
 
   /// Draws a node's name, after a column for the pointer.

@@ -93,9 +93,8 @@ extension Simulation {
 }
 
 extension Simulation.State {
-  /// How long a node's heartbeat counter must stay unchanged before the node counts as silent. The
-  /// threshold is longer than a heartbeat takes to spread through a healthy cluster, and shorter
-  /// than the suspicion timeout.
+  /// How long a node's heartbeat counter must stay unchanged before the node counts as silent. It is
+  /// the period of `HeartbeatRecord`, so each bit there says whether the counter rose.
   static let silenceThreshold = SimDuration.seconds(1)
 
   func isSilent(_ subject: NodeID, to observer: NodeID) -> Bool {
@@ -105,7 +104,8 @@ extension Simulation.State {
     guard let belief = view else { return true }
     switch detector {
     case .swim: return belief.belief != .alive
-    case .heartbeat, .phi: return belief.belief != .alive || belief.age > Self.silenceThreshold
+    // The age of a counter that has never risen is that of the table.
+    case .heartbeat, .phi: return belief.counter == 0 || belief.age > Self.silenceThreshold
     }
   }
 
