@@ -9,7 +9,7 @@ import Testing
   /// East has three of five replicas, but n1's acknowledgment doesn't count while it leaves.
   @Test func writesDuringARemoval_needTheReplicasThatStay() throws {
     var screen = try ScriptedScreen(builtIn: "bridge")
-    screen.expect("+3 P Enter +3 D +4 4", says: ["moving keys also need", "3/5 ✗ no writes"])
+    screen.expect("+3 P Enter +3 D +4 4", says: ["moving keys also need", "✓ reads  ✗ writes"])
     #expect(screen.simulation.availableKeys(location: 0) == (reads: 1, writes: 0))
     #expect(Diagnosis(screen.simulation).byLocation[0][.write].succeeded == 0)
   }

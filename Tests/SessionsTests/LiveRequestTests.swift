@@ -8,7 +8,7 @@ import Testing
 
 @testable import Dashboard
 
-/// The quorum panel's rows and the ring's dots show what the run's exported history says.
+/// The rows of the quorum's zoom and the dots of the ring's show what the run's exported history says.
 @Suite struct LiveRequestTests {
   private static let size = Size(width: 120, height: 40)
 
@@ -34,8 +34,11 @@ import Testing
     return try cluster(seed: seed, quorum: 1 + random.below(2), actions: actions)
   }
 
-  private static func screen(_ simulation: Simulation, showsMotion: Bool = true) -> Canvas {
+  private static func screen(
+    _ simulation: Simulation, zoom panel: PanelID, showsMotion: Bool = true
+  ) -> Canvas {
     var state = AppState()
+    (state.focus, state.isZoomed) = (panel, true)
     state.followedKey = "user:1"
     state.profile.showsMotion = showsMotion
     var canvas = Canvas(width: size.width, height: size.height)
@@ -43,12 +46,15 @@ import Testing
     return canvas
   }
 
-  /// The words of the quorum panel's rows, from the replicas' names on.
+  /// The words of the rows with the replicas' names, and the latest requests.
   private static func quorumRows(_ simulation: Simulation) throws -> [[String]] {
-    let canvas = screen(simulation)
-    let panel = try #require(canvas.regions.first { $0.meaning as? ClickTarget == .panel(.quorum) })
-    let rows = canvas.picture(of: panel.frame.inset(left: 1, top: 1)).text.split(separator: "\n")
-    return rows.map { $0.split(separator: " ").map(String.init).filter { $0 != "◆" } }
+    let rows = screen(simulation, zoom: .quorum).grid.text.split(separator: "\n").map {
+      $0.split(separator: " ").map(String.init).filter { $0 != "◆" }
+    }
+    let latest = rows.filter {
+      ["east", "west"].contains($0.first) && ["read", "write"].contains($0[1])
+    }
+    return try [#require(rows.first { $0.first == "user:1" })] + latest
   }
 
   private static func history(of simulation: Simulation) throws -> ExportedHistory {
@@ -67,7 +73,7 @@ import Testing
     let lag = min(1, simulation.settings.storage.timeout.seconds)
     var compared = 0
     for (time, rows) in panels {
-      for row in rows[2..<6] where !row.contains("waiting") {
+      for row in rows.dropFirst() where !row.contains("waiting") {
         // The history doesn't say where a request came from, but clients prefer a local coordinator.
         let others = row[0] == "east" ? ["n4", "n5"] : ["n1", "n2", "n3"]
         let requests = history.requests(row[1] + "s", in: time - lag - 5..<time - lag).filter {
@@ -111,33 +117,14 @@ import Testing
     } + result
   }
 
-  @Test func behind_countsTheWritesThatAReplicaNeverGot_untilTheHeal() throws {
-    var simulation = try Self.cluster(
-      seed: 1, quorum: 1, actions: ["{at: 2s, partition: halves}", "{at: 22s, heal: }"])
-    simulation.run(until: .zero + .seconds(20))
-    let rows = try Self.quorumRows(simulation)
-    let writes = try Self.history(of: simulation).requests("writes", in: 0..<20).filter {
-      $0.key == "user:1" && !$0.hasFailed && $0.began + $0.latency! <= 20
-    }
-    for (replica, shown) in zip(rows[0][1...3], rows[1][1...3]) {
-      let missed = writes.count { write in
-        !write.path!.asked.contains { $0.node == replica && $0.answer == .acknowledged }
-      }
-      // A write that a concurrent one had replaced before it was acknowledged is not on record.
-      #expect(missed > 50 && (missed - 3...missed).contains(Int(shown)!), "\(rows), not \(missed)")
-    }
-    simulation.run(until: .zero + .seconds(35))
-    #expect(try Self.quorumRows(simulation)[1][1...3].allSatisfy { Int($0)! <= 1 })
-  }
-
   @Test(arguments: UInt64(0)..<Depth.seeds(quick: 1, thorough: 4))
   func dots_haveTheSharesOfAllRequests(seed: UInt64) throws {
     var simulation = try Self.faultyCluster(seed: seed)
     var dots: [Role: Int] = [:]
     for second in 1...60 {
       simulation.run(until: .zero + .seconds(Double(second)))
-      let still = Self.screen(simulation, showsMotion: false).grid.cells
-      for (cell, below) in zip(Self.screen(simulation).grid.cells, still)
+      let still = Self.screen(simulation, zoom: .ring, showsMotion: false).grid.cells
+      for (cell, below) in zip(Self.screen(simulation, zoom: .ring).grid.cells, still)
       where below.scalar == " " && (0x2801...0x28FF).contains(cell.code) {
         dots[cell.style.role, default: 0] += (cell.code - 0x2800).nonzeroBitCount
       }
@@ -161,7 +148,7 @@ import Testing
       var screen = try ScriptedScreen(small: "default")
       return screen.text(after: keys).split(separator: "\n")[6...17].map(String.init)
     }
-    let keys = "+2 P Enter +4"
+    let keys = "+2 P Enter 2 z +4"
     #expect(try panels(after: keys + " Space") == panels(after: keys + " +1 Space ["))
     #expect(try panels(after: keys + " Space") != panels(after: keys + " +0.2 Space"))
   }

@@ -69,15 +69,4 @@ extension Diagnosis {
   public var onlyAffected: RequestKind? {
     worseKind.flatMap { outcomes[$0.other].share(\.unserved) < Self.failingThreshold ? $0 : nil }
   }
-
-  /// The share of a location's requests that the replicas of a key served in time. Nil if there were none, or
-  /// if their traces are gone, as they soon are at a high rate.
-  public func servedShare(ofKey key: String, in location: Int, _ simulation: Simulation) -> Double?
-  {
-    let all = byLocation[location]
-    let isUniform = all.unserved + all.late == 0 || all.succeeded == all.late
-    let outcomes =
-      isUniform ? all : simulation.service(ofKey: key, location: location, in: start..<end)
-    return outcomes.flatMap { $0.total == 0 ? nil : $0.share(\.succeeded) - $0.share(\.late) }
-  }
 }

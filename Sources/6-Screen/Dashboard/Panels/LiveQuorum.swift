@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Shows the followed key of a leaderless database as it is now: how many acknowledged writes each
-/// replica lacks, and how each replied to the latest requests.
+/// The part of the quorum panel's zoom that shows the followed key of a leaderless database as it is
+/// now: how far each replica is behind, and how each replied to the latest requests.
 struct LiveQuorum {
   /// A row keeps its place, and shows the latest request of one location and of these kinds.
   private struct Row {
@@ -14,15 +14,12 @@ struct LiveQuorum {
 
   private let scene: Scene
   private let replicas: [HostView]
-  /// How many acknowledged writes each replica lacks.
-  private let behind: [Int]
+  private let behind: [Phrase]?
   private let rows: [Row]
 
-  private static let headerRows = 2
-  /// The columns that the shortest wording of any result takes.
-  private static let resultWidth = 7
+  private var headerRows: Int { behind == nil ? 1 : 2 }
 
-  static let legend: [Phrase] = [
+  private static let legend: [Phrase] = [
     "■ counted  □ late  ✗ silent  · not asked", "■ counted □ late ✗ silent · not asked",
     "■ counted  □ late  ✗ silent", "■ counted □ late",
   ].map(Phrase.soft)
@@ -30,53 +27,27 @@ struct LiveQuorum {
   /// Returns nil if the database has leaders, in a lesson, or if the rows don't fit in `height`.
   init?(_ scene: Scene, height: Int) {
     let locations = scene.simulation.locationNames.indices
-    let rowsEach = (height - Self.headerRows) / max(1, locations.count)
+    let rowsEach = (height - 2) / max(1, locations.count)
     guard scene.settings.storage.engine == .leaderless, scene.lesson == nil, rowsEach > 0,
       (1...OperationTrace.maxTargets).contains(scene.replicas.count)
     else { return nil }
     let kinds: [RequestKind?] = rowsEach > 1 ? [.write, .read] : [nil]
     (self.scene, replicas) = (scene, scene.replicasByLocation)
-    behind = replicas.map {
-      scene.simulation.writesBehind(ofKey: scene.state.followedKey, on: $0.id)
-    }
+    behind = scene.writesBehind(on: replicas)
     rows = locations.flatMap { location in kinds.map { Row(location: location, kind: $0) } }
   }
 
-  var height: Int { Self.headerRows + rows.count }
-
-  /// The most generous columns that fit in `width`, or nil if none do.
-  func columns(within width: Int) -> ReplicaColumns? {
-    let name = replicas.reduce(2) { max($0, min(scene.nameWidth, $1.name.columns)) }
-    let labels = [false, true].map { isBrief in
-      rows.reduce("behind".columns) { max($0, label($1, .write, isBrief: isBrief).columns) }
-    }
-    let key = scene.state.followedKey.columns
-    let layouts = [
-      (max(labels[0], key + 2) + 1, name + 3), (max(labels[0], key) + 1, name + 2),
-      (max(labels[0], key) + 1, name + 1), (max(labels[1], key) + 1, name + 2),
-      (max(labels[1], key) + 1, name + 1), (labels[1] + 1, name + 1),
-    ]
-    let fitting = layouts.map { ReplicaColumns(replicas: replicas, left: $0, width: $1) }.filter {
-      $0.wordsStart + Self.resultWidth <= width
-    }
-    let number = behind.reduce(1) { max($0, NumberFormat.compact($1).columns) }
-    return fitting.first { $0.width > number } ?? fitting.first
-  }
+  var height: Int { headerRows + rows.count }
 
   /// Returns the number of rows used.
   ///
-  /// - Parameters:
-  ///   - notes: What stands beside the replicas' names, in wordings from long to short.
-  ///   - spareRows: Room for earlier requests, one of each second, below the latest ones.
-  @discardableResult
-  func draw(
-    _ columns: ReplicaColumns, notes: [Phrase] = [], spareRows: Int = 0, _ canvas: inout Canvas
-  ) -> Int {
+  /// - Parameter spareRows: Room for earlier requests, one of each second, below the latest ones.
+  func draw(_ columns: ReplicaColumns, spareRows: Int, _ canvas: inout Canvas) -> Int {
     let key = scene.state.followedKey
     let tail = "…" + key.suffix(max(0, columns.left - 2))
     let title = Phrase.longest(
       [scene.followedLabel, key, tail].map(Phrase.strong), within: columns.left - 1)
-    columns.drawRow(0, title, notes, &canvas) { columns.name($0, scene) }
+    columns.drawRow(0, title, Self.legend, &canvas) { columns.name($0, scene) }
     drawBehind(columns, &canvas)
     let step = min(1 + spareRows / rows.count, 5)
     let gap = step > 3 ? 1 : 0
@@ -86,7 +57,7 @@ struct LiveQuorum {
         ofKey: key, on: replicas.map(\.id), before: cutoff)
       for (index, row) in rows.enumerated() {
         let request = latest(of: row, among: requests)
-        let y = Self.headerRows + index * step + gap + age
+        let y = headerRows + index * step + gap + age
         if age == 0 {
           let isBrief = label(row, .write, isBrief: false).columns >= columns.left
           let name = label(row, request?.trace.kind ?? row.kind, isBrief: isBrief)
@@ -96,7 +67,7 @@ struct LiveQuorum {
         }
       }
     }
-    return Self.headerRows + rows.count * step
+    return headerRows + rows.count * step
   }
 
   private var second: Int { scene.wholeSeconds(since: .zero) }
@@ -129,16 +100,9 @@ struct LiveQuorum {
   }
 
   private func drawBehind(_ columns: ReplicaColumns, _ canvas: inout Canvas) {
-    canvas.phrase(0, 1, .soft("behind"))
-    var end = 0
-    for (column, count) in behind.enumerated() {
-      let number = count == 0 ? Phrase.soft("0") : .bold(NumberFormat.compact(count), .stale)
-      // A long number pushes the next one aside.
-      end = canvas.phrase(max(end + 1, columns.start(of: number, in: column)), 1, number)
-    }
-    let start = max(end + 1, columns.wordsStart)
-    let words = ["acknowledged writes that each lacks", "acked writes"].map(Phrase.soft)
-    canvas.phrase(start, 1, .longest(words, within: canvas.width - start))
+    guard let behind else { return }
+    let words = ["acknowledged writes newer than its value", "newer acknowledged writes"]
+    columns.drawRow(1, .soft("writes behind"), words.map(Phrase.soft), &canvas) { behind[$0] }
   }
 
   private func draw(

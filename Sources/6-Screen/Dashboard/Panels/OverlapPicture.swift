@@ -123,9 +123,7 @@ struct OverlapPicture: ReplicationPicture {
     if let live {
       // The rows below are a blank one, the worst case, another blank one and the locations.
       let below = Self.worstCaseRows + 2 + scene.simulation.locationNames.count
-      y = live.draw(
-        columns, notes: LiveQuorum.legend, spareRows: max(0, canvas.height - live.height - below),
-        &canvas)
+      y = live.draw(columns, spareRows: max(0, canvas.height - live.height - below), &canvas)
       if y + Self.worstCaseRows < canvas.height { y += 1 }
       canvas.hline(0, y, canvas.width)
       canvas.phrase(0, y, .strong("Worst case "))
@@ -194,18 +192,8 @@ struct OverlapPicture: ReplicationPicture {
   /// What the location's clients can do with the key, in wordings from long to short. It is known
   /// only for the present settings.
   private func verdict(_ location: Int) -> [Phrase] {
-    guard storage == scene.settings.storage,
-      let can = scene.simulation.availability(key: scene.state.followedKey, location: location)
-    else { return [] }
-    switch can {
-    case (true, true):
-      return QuorumPanel.served(in: location, scene).map { [$0.phrase] }
-        ?? [.soft("can read and write"), .soft("quorum")]
-    case (true, false):
-      return [.bold("no quorum for writes", .failed), .bold("no writes", .failed)]
-    case (false, true): return [.bold("no quorum for reads", .failed), .bold("no reads", .failed)]
-    case (false, false): return [.bold("no quorum", .failed)]
-    }
+    guard storage == scene.settings.storage else { return [] }
+    return scene.availability(in: location).map(QuorumVerdicts.wordings) ?? []
   }
 
   private func version(of replica: HostView) -> Phrase {

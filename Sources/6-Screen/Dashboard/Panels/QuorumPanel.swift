@@ -1,11 +1,9 @@
 import CellUI
 import ClusterSim
 import Formatting
-import Studies
 
-/// Shows the followed key's latest requests as a `LiveQuorum`. Where that can't be, and while it has
-/// the focus, it shows the controls for N, R and W, what they guarantee, and whether each location
-/// can reach a quorum.
+/// Says for each location whether the followed key can be read and written. While it has the focus, and
+/// in a lesson, it begins with the controls for N, R and W, and what they guarantee.
 enum QuorumPanel: Panel {
   static let id = PanelID.quorum
 
@@ -48,25 +46,64 @@ enum QuorumPanel: Panel {
     if scene.isInSpotlight(id), scene.state.isZoomed || canvas.width >= 60 {
       return QuorumZoom.draw(scene, &canvas)
     }
-    let (area, room) = (body(canvas.bounds.size), canvas.width - 14)
-    let sizes = Phrase.strong(PromiseText.sizes(scene.promises, scene.settings))
-    guard scene.state.focus != id, sizes.columns <= room,
-      let live = LiveQuorum(scene, height: area.height),
-      let columns = live.columns(within: area.width - 1)
-    else {
-      drawTitle("Quorum", note: note(scene, width: room - 1), scene, &canvas)
-      return canvas.inside(area) { drawBody(scene, &$0) }
+    let area = body(canvas.bounds.size)
+    let width = area.width - 1
+    let isLeaderless = scene.settings.storage.engine == .leaderless
+    guard !isLeaderless || scene.state.focus != id && scene.lesson == nil else {
+      return drawControls(scene, in: area, &canvas)
     }
-    let hint = note(scene, width: room - sizes.columns - 4)
-    drawTitle("Quorum", note: hint.isEmpty ? sizes : sizes + "   " + hint, scene, &canvas)
+    drawTitleWithKey(scene, &canvas)
     canvas.inside(area) { part in
-      let width = part.width - 1
-      part.inside(part.bounds.inset(left: 1)) { live.draw(columns, &$0) }
-      let legend = Phrase.longest(LiveQuorum.legend, within: width)
-      draw(
-        [[guarantee(scene, width: width)], [legend], overlap(scene), tolerance(scene)],
-        from: live.height, &part)
+      let rule = rule(scene, width: width)
+      let verdicts = QuorumVerdicts(scene, height: part.height - rule.count).lines(width: width)
+      let behind = isLeaderless ? writesBehind(scene, width: width) : []
+      var end = part.lines(1, 0, rule + verdicts)
+      if end < part.height { end = part.lines(1, end, behind) }
+      draw([[guarantee(scene, width: width)]], from: end, &part)
     }
+  }
+
+  /// Such as `Quorum of the key ◆ user:1`, with the settings as its note. The key comes first, unless
+  /// all keys fare alike.
+  private static func drawTitleWithKey(_ scene: Scene, _ canvas: inout Canvas) {
+    let (key, room) = (scene.followedLabel, canvas.width - 9)
+    let keyed = scene.leaders.groups == 1 ? [] : ["Quorum of the key " + key, "Quorum " + key]
+    let notes = notes(scene)
+    let title =
+      keyed.first { $0.columns + notes.last!.columns <= room }
+      ?? keyed.first { $0.columns <= room + 3 } ?? "Quorum"
+    drawTitle(title, note: .longest(notes, within: room - title.columns), scene, &canvas)
+  }
+
+  /// The settings that decide the verdicts, in wordings from long to short.
+  private static func notes(_ scene: Scene) -> [Phrase] {
+    let storage = scene.settings.storage
+    // A shard can have more replicas than the others.
+    let n = "N=\(max(storage.n, scene.replicas.count))"
+    switch storage.engine {
+    case .raft: return [.strong("Raft, " + n)]
+    case .primaryReplica:
+      let mode = scene.settings.replication.mode.rawValue
+      return ["\(mode), \(n)", mode].map(Phrase.strong)
+    case .leaderless:
+      let sizes = PromiseText.sizes(scene.promises, scene.settings)
+      guard storage.readLevel == storage.writeLevel, storage.readLevel.isLocationAware else {
+        return [.strong((storage.quorum == .sloppy ? "sloppy, " : "") + sizes)]
+      }
+      return [.strong(storage.readLevel.rawValue.uppercased())]
+    default: return [.strong(n)]
+    }
+  }
+
+  /// A row such as `writes behind: n1 47  n7  0  n8  0`, if it can be counted and fits.
+  private static func writesBehind(_ scene: Scene, width: Int) -> [Phrase] {
+    let replicas = scene.replicasByLocation
+    guard !replicas.isEmpty, let counts = scene.writesBehind(on: replicas) else { return [] }
+    let cells = zip(replicas, counts).map { replica, count in
+      scene.coloredName(replica.id, width: 8) + (count.columns < 2 ? "  " : " ") + count
+    }
+    let line = Phrase.soft("writes behind: ") + cells.joined("  ")
+    return line.columns <= width ? [line] : []
   }
 
   /// Returns a hint that names the keyboard shortcuts for changing N, R and W.
@@ -88,18 +125,22 @@ enum QuorumPanel: Panel {
     return .longest([full + "  " + toggle, full, select + "  " + change], within: width)
   }
 
-  private static func drawBody(_ scene: Scene, _ canvas: inout Canvas) {
-    let width = canvas.width - 1
-    var sections = [reachability(scene, width: width), overlap(scene), tolerance(scene)]
-    let end: Int
-    if let engine = scene.settings.storage.engine.record {
-      end = canvas.lines(1, 0, rule(engine, scene, width: width, rows: canvas.height))
-      sections.insert(votes(scene, width: width), at: 0)
-    } else {
-      QuorumControls(scene, width: canvas.width).draw(&canvas)
-      end = canvas.lines(1, QuorumField.allCases.count, [guarantee(scene, width: width)])
+  private static func drawControls(_ scene: Scene, in area: Rect, _ canvas: inout Canvas) {
+    let (width, room, rows) = (area.width - 1, canvas.width - 15, QuorumField.allCases.count)
+    // The footer has the keys too, so the guarantee takes their place if it has no row.
+    let note = area.height > rows ? note(scene, width: room) : guarantee(scene, width: room)
+    drawTitle("Quorum", note: note, scene, &canvas)
+    canvas.inside(area) { part in
+      QuorumControls(scene, width: part.width).draw(&part)
+      let end = part.lines(1, rows, [guarantee(scene, width: width)])
+      draw(
+        [verdictsWithKey(scene, width: width), overlap(scene), tolerance(scene)], from: end, &part)
     }
-    draw(sections, from: end, &canvas)
+  }
+
+  /// The verdicts, below a row that names the key.
+  static func verdictsWithKey(_ scene: Scene, width: Int) -> [Phrase] {
+    [.strong(scene.followedLabel)] + QuorumVerdicts(scene).lines(width: width)
   }
 
   /// Draws those of the sections that fit completely, with a blank row above each if there is room.
@@ -116,21 +157,13 @@ enum QuorumPanel: Panel {
 
   // MARK: Engines with groups
 
-  private static func rule(_ engine: EngineRecord, _ scene: Scene, width: Int, rows: Int)
-    -> [Phrase]
-  {
-    // A shard can have more replicas than the others.
-    let n = max(scene.settings.storage.n, scene.simulation.isChanging ? 0 : scene.replicas.count)
-    let text = summary(of: engine, scene).capitalizedFirst + "."
-    let lines = TextWrap.lines(text, width: width).prefix(max(1, rows - 2)).map { Phrase($0) }
-    let isChanging = scene.simulation.isChanging && scene.replicas.count != n
-    let size = Phrase.strong(isChanging ? "N=\(scene.replicas.count) → \(n) " : "N=\(n) ")
-    return [
-      size + squares(0..<n, of: 2 * n + 8 + size.columns <= width ? n : 0)
-        + Phrase(plural(n, "replica", "replicas"))
-    ]
-      + lines
-      + [guarantee(scene, width: width)]
+  /// Who accepts writes, such as `2 of 3 nodes must agree`. Empty for the leaderless engine.
+  private static func rule(_ scene: Scene, width: Int) -> [Phrase] {
+    guard let engine = scene.settings.storage.engine.record else { return [] }
+    let text = summary(of: engine, scene)
+    let brief = text.replacing("accepts", with: "takes").replacing(" a key's", with: "")
+      .replacing(" nodes must", with: " must")
+    return Phrase.wrapped(text.columns < width ? text : brief, width: width)
   }
 
   /// A clause such as "2 of 3 nodes must agree".
@@ -146,35 +179,6 @@ enum QuorumPanel: Panel {
       return "\(most) nodes act as a key's \(word)"
     }
     return engine.who(of: scene.rules.voters).replacing("primary", with: word) + " " + engine.does
-  }
-
-  /// Returns one line for each node that claims to be the leader, showing how many group members it
-  /// can reach. Returns no lines unless the cluster is a single Raft group.
-  private static func votes(_ scene: Scene, width: Int) -> [Phrase] {
-    guard scene.leaders.groups == 1, scene.settings.storage.engine == .raft else { return [] }
-    let (simulation, members) = (scene.simulation, scene.rules.votingMembers)
-    let leaders = scene.leaders.nodes(claims: false) + scene.leaders.nodes(claims: true)
-    guard !leaders.isEmpty else { return [.bold("✗ no leader", .failed)] }
-    return leaders.map { leader in
-      // A gray follower stores no writes.
-      let reached = members.map(simulation.host).count {
-        $0.state == .up && (!$0.gray || $0.id == leader) && simulation.reachable(leader, $0.id)
-      }
-      let name = scene.label(leader)
-      let verdict: Phrase =
-        if reached < scene.rules.votesNeeded {
-          .bold("✗ can't commit", .failed)
-        } else if simulation.host(leader).gray {
-          .bold("✗ no response", .failed)
-        } else {
-          "✓ majority"
-        }
-      return .longest(
-        [
-          name + .soft(" reaches ") + squares(0..<reached, of: members.count) + verdict,
-          name + " \(reached)/\(members.count) " + verdict,
-        ], within: width)
-    }
   }
 
   // MARK: What the sizes imply
@@ -228,140 +232,6 @@ enum QuorumPanel: Panel {
     else { return [] }
     return [("reads", reads), ("writes", writes)].map { name, count in
       Phrase(name) + .soft(" tolerate ") + counted(count, "failed replica")
-    }
-  }
-
-  /// The share of a location's requests that the followed key's replicas serve, such as `50%
-  /// served`. It is red if many are not. Nil if there are no such requests.
-  static func served(in location: Int, _ scene: Scene) -> (phrase: Phrase, isLow: Bool)? {
-    // A request that a cache answers or a dead server drops says nothing about the replicas.
-    let simulation = scene.simulation
-    let front = simulation.otherServers.map(simulation.host).filter { $0.kind != .voter }
-    guard !scene.settings.cache.enabled, !scene.isMeasuring,
-      front.allSatisfy({ $0.state == .left || Situation.hostFault($0) == nil })
-    else {
-      return nil
-    }
-    let key = scene.state.followedKey
-    return scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation).map { share in
-      let style = ClientsPanel.style(availability: share)
-      let word = scene.diagnosis.byLocation[location].waited > 0 ? "in time" : "served"
-      return (Phrase("\(NumberFormat.percent(share)) \(word)", style ?? .text), style != nil)
-    }
-  }
-
-  /// What clients lack who can neither read nor write the key from this location.
-  private static func missing(reached: Int, from location: Int, _ scene: Scene) -> String {
-    let engine = scene.settings.storage.engine
-    let client = scene.simulation.clientHosts[location]
-    let isGray = scene.replicas.map(scene.simulation.host).contains {
-      $0.gray && $0.state == .up && scene.simulation.reachable(client, $0.id)
-    }
-    if reached == 0, isGray { return "response" }
-    guard engine != .leaderless else {
-      let needsOne = scene.needsOneReplica || scene.settings.storage.partialQuorum && reached == 0
-      return !needsOne ? "quorum" : reached == 0 ? "replica" : "local one"
-    }
-    let leader = scene.leaders.leader(ofKey: scene.state.followedKey, scene.simulation)
-    let isThere = leader.map { scene.simulation.reachable(client, $0) } ?? false
-    // A gray leader is not among the reached replicas, but it has its own vote.
-    let votes = reached + (isThere && scene.simulation.host(leader!).gray ? 1 : 0)
-    guard votes >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
-      return engine == .raft ? "quorum" : engine == .multiPrimary ? "replica" : scene.leaders.word
-    }
-    return isThere ? "response" : scene.leaders.word
-  }
-
-  /// Shows how many replicas of the tracked database key each location can reach, and whether that
-  /// is enough for a quorum.
-  static func reachability(_ scene: Scene, width: Int) -> [Phrase] {
-    let (key, storage) = (scene.state.followedKey, scene.settings.storage)
-    let names = scene.simulation.shortLocationNames
-    let widest = names.map(\.columns).max() ?? 0
-    let isQuorum = storage.engine == .leaderless || storage.engine == .raft
-    // At local levels, the replicas of other data centers don't help.
-    let isLocal =
-      names.count > 1 && storage.engine == .leaderless && storage.readLevel.isLocal
-      && storage.writeLevel.isLocal && width >= 40
-    let label = scene.followedLabel + "  "
-    let leader = scene.leaders.leader(ofKey: key, scene.simulation)
-    let hasNoPrimary = storage.engine == .primaryReplica && leader == nil && !scene.leaders.isSplit
-    let isLeaderGray = !scene.hidesCause && leader.map(scene.simulation.host)?.gray == true
-    return names.enumerated().map { location, name in
-      let side = scene.simulation.side(ofLocation: location)
-      let reached = scene.replicas.count { side.contains($0) }
-      let needed =
-        storage.engine == .raft ? scene.rules.votesNeeded : quorumSizes(scene).map(max) ?? 0
-      // Of a key that no request has used, only the replicas are known.
-      let isEnough = reached >= needed || storage.engine == .leaderless && storage.quorum == .sloppy
-      let can =
-        scene.simulation.availability(key: key, location: location)
-        ?? (reads: isEnough, writes: isEnough)
-      let means =
-        switch storage.engine {
-        case .leaderless where scene.usesRemoteNodes(in: location): "remotely"
-        case _ where storage.countsLocalReplicas && !isLocal && 2 * reached <= scene.replicas.count:
-          width < 40 || scene.needsOneReplica ? "locally" : "local quorum"
-        case _ where reached >= needed: isQuorum && !scene.needsOneReplica ? "quorum" : "enough"
-        case .leaderless where storage.quorum == .sloppy: "sloppy"
-        case .leaderless where storage.partialQuorum: "partial"
-        default: isQuorum ? "via peers" : "enough"
-        }
-      var share: Double {
-        scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation) ?? 0
-      }
-      let served = served(in: location, scene)
-      let isFailing = scene.diagnosis.byLocation.contains {
-        $0.share(\.unserved) >= Diagnosis.failingThreshold
-      }
-      let verdict: Phrase =
-        switch (can.reads, can.writes) {
-        case (true, true) where hasNoPrimary: .bold("✗ no \(scene.leaders.word)", .failed)
-        case (true, true) where served == nil && isFailing && isLeaderGray:
-          .bold("≈ gray \(scene.leaders.word)", .failed)
-        // Where requests fail, a check mark needs a measurement of this key's.
-        case (true, true) where served == nil && isFailing:
-          .soft(
-            isQuorum && needed > 0 && !isLocal
-              ? "(\(reached < needed || scene.usesRemoteNodes(in: location) ? means : "needs \(needed)"))"
-              : "")
-        case (true, true):
-          served.flatMap { $0.isLow || !isQuorum ? $0.phrase : nil } ?? Phrase("✓ " + means)
-        case (true, false): .bold("✗ no writes", .failed)
-        case (false, true): .bold("✗ no reads", .failed)
-        // A primary without its peers goes on serving until it notices that.
-        case (false, false) where !isQuorum && !scene.isMeasuring && share > 0.5:
-          served?.phrase ?? "✓ enough"
-        case (false, false):
-          .bold("✗ no " + missing(reached: reached, from: location, scene), .failed)
-        }
-      let who = Phrase.bold(name.leftAligned(widest), .location(location))
-      let local = scene.replicas.filter { scene.simulation.host($0).location == location }
-      let fraction =
-        isLocal
-        ? "\(local.count(where: side.contains))/\(local.count) local"
-        : "\(reached)/\(scene.replicas.count)"
-      let isShare = verdict == served?.phrase
-      let count = Phrase(fraction + (isShare ? ", " : " ")) + verdict
-      // Choose the long or short wording by the available width alone, so that every location's row
-      // uses the same wording. `spare` is the width left over beside the longest possible status.
-      let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
-      let spare = width - widest - (isLocal ? 23 : 17)
-      let subject = names == ["here"] ? .soft("clients reach ") : who + .soft(" reaches ")
-      let start =
-        spare >= label.columns + subject.columns - widest - 1
-        ? prefix + subject : (spare >= label.columns ? prefix : "") + who + " "
-      let line = start + count
-      let isHeldUp =
-        can.reads && !can.writes && reached >= needed && scene.simulation.movement != nil
-        && storage.engine == .leaderless
-      let lacksLocalOnes = can.reads && !can.writes && storage.writeLevel.isLocal && !isLocal
-      let reason = isHeldUp ? " while it moves" : lacksLocalOnes ? " (too few local)" : ""
-      // Enough replicas beside "no writes" would be a contradiction.
-      let short = ["✗ no writes while it moves", "✗ moving: no writes", "✗ no writes"].map {
-        isHeldUp ? (spare >= label.columns ? prefix : "") + who + " " + .bold($0, .failed) : line
-      }
-      return .longest([line + .soft(reason)] + short, within: width)
     }
   }
 }

@@ -44,7 +44,7 @@ enum QuorumZoom {
   /// Fills the room below a group's picture with who can reach the group, who has led it, and what
   /// clients have got.
   private static func drawSurroundings(_ scene: Scene, _ canvas: inout Canvas) {
-    let lines = QuorumPanel.reachability(scene, width: canvas.width)
+    let lines = QuorumVerdicts(scene).lines(width: canvas.width)
     guard lines.count <= canvas.height else { return }
     for (y, line) in lines.enumerated() { canvas.phrase(0, y, line) }
     var rest = canvas.bounds.inset(top: lines.count + 1)

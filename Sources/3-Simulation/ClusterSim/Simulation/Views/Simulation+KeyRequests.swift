@@ -18,7 +18,7 @@ public struct KeyRequest: Sendable {
   public let replies: [Reply]
 }
 
-// Describes one key of a leaderless database: its latest requests, and what its replicas lack.
+// Describes one key of a leaderless database: its latest requests.
 extension Simulation {
   /// How far back a request still counts as recent.
   public static let recentRequestSpan = SimDuration.seconds(5)
@@ -63,55 +63,6 @@ extension Simulation {
       guard target.node == replica else { return .standIn(target.node) }
       let isInTime = trace.repliedAt == 0 || target.repliedAt <= trace.repliedAt
       return target.counts && isInTime ? .counted : .late
-    }
-  }
-
-  /// How many acknowledged writes of `key` a replica lacks: those that are newer than its version,
-  /// and those that were made beyond a partition that still keeps them from it.
-  ///
-  /// Say that east writes 1 and 3 during a partition, and west writes 2 and 4. East's replica then
-  /// lacks 2 and 4, and west's lacks 1 and 3, although it has the newest. After the heal, a replica
-  /// that has 4 lacks nothing. With version vectors, only versions that no later write has replaced
-  /// are on record, so only those count.
-  public func writesBehind(ofKey key: String, on replica: NodeID) -> Int {
-    guard let number = world.keys.number(of: key) else { return 0 }
-    let stored = world.hosts[replica.index].store.get(number)
-    guard world.settings.storage.versions == .lastWriteWins else {
-      return world.vector.table.missing(
-        in: stored.version == .none ? 0 : stored.set, of: world.vector.acknowledged(number)
-      ).count
-    }
-    let partitions = injected.activeFaults.filter(\.timeline.action.isPartition)
-    let start = partitions.first?.timeline.at.nanoseconds ?? .max
-    var separations: [UInt16: Int64] = [:]
-    var count = 0
-    world.ledger.acknowledged.visit(number) { write in
-      if write.version > stored.version {
-        count += 1
-        return true
-      }
-      guard write.at > start else { return false }
-      let origin = write.version.node
-      let since = separations[origin] ?? separation(of: replica, from: NodeID(origin), partitions)
-      separations[origin] = since
-      // A write that began before the partition was already on its way to every replica.
-      if min(write.at, write.version.time) > since, write.version != stored.version { count += 1 }
-      return true
-    }
-    return count
-  }
-
-  /// Since when, in nanoseconds, nothing that `origin` wrote can reach `replica`, not even through
-  /// another node. It is `.max` if it can.
-  private func separation(of replica: NodeID, from origin: NodeID, _ partitions: [ActiveFault])
-    -> Int64
-  {
-    func blockedSince(_ sender: NodeID, _ receiver: NodeID) -> Int64 {
-      let partition = partitions.first { $0.hides(sender, from: receiver) }
-      return sender == receiver ? .max : partition?.timeline.at.nanoseconds ?? .max
-    }
-    return world.storageNodes.reduce(blockedSince(origin, replica)) { since, relay in
-      max(since, min(blockedSince(origin, relay), blockedSince(relay, replica)))
     }
   }
 }

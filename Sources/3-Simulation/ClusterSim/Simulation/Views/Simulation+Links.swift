@@ -64,9 +64,16 @@ extension Simulation {
 
   /// Returns whether each key is fresh, stale or unavailable for the location's clients, indexed by
   /// key number. This visits all keys, so call it only when links, nodes or settings have changed.
-  public func keyAccess(location: Int) -> [KeyAccess] {
+  public func keyAccess(location: Int) -> [KeyAccess] { access(to: keyNumbers, from: location) }
+
+  /// The same for one key. Nil if no request has used it.
+  public func access(toKey key: String, location: Int) -> KeyAccess? {
+    world.keys.number(of: key).map { access(to: $0..<$0 + 1, from: location)[0] }
+  }
+
+  private func access(to keys: Range<UInt32>, from location: Int) -> [KeyAccess] {
     state.access(
-      to: keyNumbers, from: location,
+      to: keys, from: location,
       diverges: promises.database.freshReads.hazards.contains(where: \.letsSidesDiverge))
   }
 
