@@ -38,15 +38,15 @@ import Testing
     let text = Self.text(Fixture.running, AppState(), width, height)
     let words = [
       "2 Hash ring", "3 Gossip", "4 Quorum", "5 Cache hit ratio", "N=3", "R=2", "W=2", "behind",
-      "fresh", "lost", "stale", "p99", "kill n1", "P partition", "t lessons",
+      "failed", "lost", "stale", "p99", "kill n1", "P partition", "t lessons",
     ]
     for word in words { #expect(text.contains(word), "\(word)") }
-    #expect(text.ranges(of: "┊ ● alive").count == 7 && text.ranges(of: "● alive").count == 8)
+    #expect(text.ranges(of: "┴─┴ alive").count == 7 && text.contains("listens"))
   }
 
-  @Test func gossip_eightNodesInOneLocation_keepSilencesAndLoad() throws {
+  @Test func gossip_eightNodesInOneLocation_keepHeartbeatsAndLoad() throws {
     let text = Self.text(try Self.cluster(["east": 8]))
-    #expect(text.ranges(of: "┊ ● alive").count == 7 && text.contains("ops/s"))
+    #expect(text.ranges(of: "┴─┴ alive").count == 7 && text.contains("ops/s"))
   }
 
   @Test func gossip_tooManyNodesForRows_listsUnhealthyOnesFirst() throws {
@@ -81,9 +81,9 @@ import Testing
       bench.press("4")
       let lines = Self.text(bench.simulation, bench.state).split(
         separator: "\n", omittingEmptySubsequences: false)
-      let y = try #require(lines.firstIndex { $0.contains(row + " ■") })
+      let y = try #require(lines.firstIndex { $0.contains(row + "  ■") })
       let start = try #require(lines[y].firstRange(of: row)).lowerBound
-      let click = MouseEvent(.click, x: lines[y][..<start].columns + 2 + 2 * square, y: y)
+      let click = MouseEvent(.click, x: lines[y][..<start].columns + 3 + 2 * square, y: y)
       #expect(bench.press(.mouse(click)) == [.inject(.set(path: path, value: "\(square)"))])
     }
   }
@@ -115,6 +115,6 @@ import Testing
   @Test func help_startsWithOnePageOfKeys() {
     let rows = HelpRows.records(inLesson: false).map { HelpRows.row($0, focus: .clients) }
     let first = rows.prefix { $0.group == "Start here" }.map(\.key)
-    #expect(first.count == 15 && first.starts(with: ["K", "P", "a"]))
+    #expect(first.count == 16 && first.starts(with: ["K", "P", "a"]))
   }
 }

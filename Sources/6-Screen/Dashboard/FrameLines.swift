@@ -22,8 +22,7 @@ struct FrameLines {
         join(x, frame.y, Self.right)
         join(x + 1, frame.y, Self.left)
       }
-      // Don't draw a vertical dividing line beside a panel that is only one or two rows high.
-      guard frame.x > area.x, frame.height > 2 else { continue }
+      guard frame.x > area.x else { continue }
       for y in frame.y..<frame.maxY {
         join(frame.x, y, Self.down)
         join(frame.x, y + 1, Self.up)

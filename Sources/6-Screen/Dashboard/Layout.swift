@@ -18,6 +18,8 @@ struct Layout: Equatable {
     /// Whether the cache panel (panel 5) has anything to show. In a cluster without a cache, the
     /// panel may instead show the replica groups' leaders or some other kind of server.
     var hasCachePanel = true
+    /// Whether that panel shows hit ratios, which need only one row.
+    var hasHitRatios = true
     var hasWebTier = false
     /// Whether the lesson is about servers other than the storage nodes. If so, the screen shows
     /// those servers instead of the storage panels.
@@ -55,7 +57,8 @@ struct Layout: Equatable {
       size, focus: state.focus, isZoomed: state.isZoomed, withLesson: lesson != nil,
       Content(
         instrument: lesson?.instrument.map(PanelID.init),
-        hasCachePanel: CachePanel.hasContent(simulation), hasWebTier: simulation.hasWebTier,
+        hasCachePanel: CachePanel.hasContent(simulation),
+        hasHitRatios: CachePanel.showsHitRatios(simulation), hasWebTier: simulation.hasWebTier,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
         hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
         showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
@@ -159,15 +162,29 @@ struct Layout: Equatable {
       + [(sidePanel, side), (.cost, cost), (.latency, latency)]
   }
 
-  /// Places the ring on the left. On the right, the gossip panel is above the quorum and cache
-  /// panels.
+  /// Places the ring on the left. On the right, the gossip, quorum and cache panels stand one above
+  /// the other. The last two stand side by side if the quorum's words fit then, or if the last needs
+  /// more rows.
   private static func instruments(_ area: Rect, _ content: Content) -> Tiles {
     let (ring, right) = area.splitLeft(max(30, min(area.height * 2 + 5, area.width * 39 / 100)))
+    if content.hasHitRatios, right.width < 70 {
+      let cacheRows =
+        switch area.height {
+        case ..<13: 1
+        case ..<16: 2
+        case ..<20: 4
+        default: 6
+        }
+      let (upper, cache) = right.splitBottom(cacheRows)
+      let (gossip, quorum) = upper.splitBottom(area.height >= 17 ? 5 : 4)
+      return [(.ring, ring), (.nodes, gossip), (.quorum, quorum), (.cache, cache)]
+    }
     let (gossip, below) = right.splitBottom(area.height >= 20 ? 8 : area.height >= 16 ? 7 : 5)
     // If the cluster has no cache, show the web tier in place of the cache panel. If it has no web
     // tier either, widen the quorum panel.
     let last: PanelID? = content.hasCachePanel ? .cache : content.hasWebTier ? .path : nil
-    let width = below.width >= 70 ? max(43, below.width / 2) : max(25, below.width * 11 / 20 - 2)
+    let least = content.hasHitRatios ? 46 : 43
+    let width = below.width >= 70 ? max(least, below.width / 2) : max(25, below.width * 11 / 20 - 2)
     let (quorum, rest) = below.splitLeft(last == nil ? below.width : width)
     return [(.ring, ring), (.nodes, gossip), (.quorum, quorum), (last ?? .cache, rest)]
   }

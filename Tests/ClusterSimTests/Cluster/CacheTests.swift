@@ -68,7 +68,7 @@ import Testing
       #expect(abs(ratio - expected) < 0.012, "\(policy) \(capacity): \(ratio)")
       // Clients and server count the same hits.
       let slices = OutcomeRecord.slices(from: .second(5), to: sim.now)
-      #expect(sim.metrics.caches.hitRatio(in: slices, of: 0) == ratio)
+      #expect(sim.metrics.caches.hitRatio(in: slices, of: 0)?.all == ratio)
       #expect(sim.metrics.total.cacheHits == sim.cache(0).hits)
       let recorded = sim.metrics.caches.counts(in: 0..<CacheRecord.capacity)
       #expect(recorded.hits == sim.cache(0).hits && recorded.misses == sim.cache(0).misses)

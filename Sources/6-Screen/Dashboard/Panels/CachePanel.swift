@@ -12,6 +12,7 @@ enum CachePanel: Panel {
     if !scene.simulation.hasWebTier, let server = scene.simulation.tierMembers.behind.first {
       return .details(.server(server.host))
     }
+    if LeadershipView.isShown(scene.simulation) { return QuorumPanel.detail(scene) }
     return .details(.cache(selectedServer(scene) ?? 0))
   }
 
@@ -42,6 +43,11 @@ enum CachePanel: Panel {
       || OtherServerPanel.tier(simulation) != nil
   }
 
+  static func showsHitRatios(_ simulation: Simulation) -> Bool {
+    simulation.settings.cache.enabled && !simulation.isQuiet
+      && OtherServerPanel.tier(simulation) == nil
+  }
+
   static func dials(_ simulation: Simulation) -> [Dial] {
     OtherServerPanel.tier(simulation) == nil ? CacheDials.all(simulation) : []
   }
@@ -50,10 +56,11 @@ enum CachePanel: Panel {
     if let tier = OtherServerPanel.tier(scene.simulation) {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }
-    if LeadershipView.isShown(scene.simulation), !scene.state.isZoomed {
+    if LeadershipView.isShown(scene.simulation) {
       let title = scene.settings.leadersWord.capitalizedFirst
       drawTitle(title, note: .soft("last 30s"), scene, &canvas)
-      return LeadershipView.draw(scene, &canvas)
+      guard scene.state.isZoomed else { return LeadershipView.draw(scene, &canvas) }
+      return LeadershipView.drawZoom(scene, &canvas)
     }
     if let table = CacheTable(scene) { return table.draw(&canvas) }
     if scene.state.isZoomed || canvas.height >= 14 && canvas.width >= 50 {
@@ -61,58 +68,30 @@ enum CachePanel: Panel {
       drawTitle("Cache hit ratio", note: note, scene, &canvas)
       return CacheZoom.draw(scene, &canvas)
     }
-    let body = canvas.bounds.inset(left: 2, top: 1, right: 1)
-    let chart = CacheChart(scene.simulation, width: body.width)
-    let spans = ["chart: last", "chart:"].map { Phrase.soft("\($0) \(Int(chart.seconds))s") }
-    drawTitle("Cache hit ratio", note: .longest(spans, within: canvas.width - 24), scene, &canvas)
     guard scene.settings.cache.enabled else {
+      drawTitle("Cache hit ratio", scene, &canvas)
       canvas.phrase(2, 1, .soft("This cluster has no cache."))
       return
     }
-    var rows = canvas.inside(body.inset(left: -1)) { drawHitRatios(scene, &$0) }
-    if body.height >= 7 {
-      canvas.phrase(body.x, body.y + rows, chart.legend(width: body.width))
-      rows += 1
+    let ratios = HitRatios(scene)
+    let (body, room) = (canvas.bounds.inset(left: 2, top: 1, right: 1), canvas.width - 24)
+    guard body.height > 0 else {
+      return drawTitle(
+        "Cache hit ratio", note: .longest(ratios.figures, within: room), scene, &canvas)
     }
+    var rows = canvas.inside(body.inset(left: -1)) { ratios.draw(&$0) }
+    guard body.height - rows >= 2 else {
+      return drawTitle(
+        "Cache hit ratio", note: .longest(ratios.notes, within: room), scene, &canvas)
+    }
+    let chart = CacheChart(scene.simulation, width: body.width)
+    let legend = chart.legend(width: body.width + 1)
+    let spans = ["chart: last", "chart:"].map { Phrase.soft("\($0) \(Int(chart.seconds))s") }
+    if let remark = ratios.remark { rows = canvas.lines(body.x, body.y + rows, [remark]) - body.y }
+    let hasLegendRow = body.height - rows >= 4
+    if hasLegendRow { rows = canvas.lines(body.x, body.y + rows, [legend]) - body.y }
+    let note = Phrase.longest(hasLegendRow ? spans : [chart.legend(width: room)], within: room)
+    drawTitle("Cache hit ratio", note: note, scene, &canvas)
     canvas.inside(body.inset(top: rows)) { chart.draw(&$0) }
-  }
-
-  /// Draws each location's hit ratio, and returns the number of rows used.
-  private static func drawHitRatios(_ scene: Scene, _ canvas: inout Canvas) -> Int {
-    var (x, y) = (0, 0)
-    let quoted =
-      scene.simulation.locationNames.count == 1
-      ? scene.lesson?.quotedValue(of: "hit_ratio", in: scene.simulation) : nil
-    for (location, name) in scene.simulation.shortLocationNames.enumerated() {
-      let isSelected = selectedServer(scene) != nil && scene.selectedHost?.location == location
-      let ratio =
-        quoted.map { NumberFormat.percent($0) }
-        ?? NumberFormat.percent(hitRatio(in: location, scene), decimals: 0)
-      let name = scene.simulation.locationNames == ["here"] ? "hits" : name
-      let phrase =
-        Phrase.strong(isSelected ? "▸" : " ") + .bold(scene.short(name, 8), .location(location))
-        + .strong(" " + ratio)
-      if x > 0, x + phrase.columns > canvas.width { (x, y) = (0, y + 1) }
-      x = canvas.phrase(x, y, phrase) + 1
-    }
-    // Each retry of a failed read is one more miss, so more reads can succeed than the ratio suggests.
-    if scene.diagnosis.outcomes.retries * 5 > scene.diagnosis.outcomes.total {
-      y += 1
-      canvas.text(1, y, "counting retries", .soft)
-    } else if scene.failsReadsDespiteHits, !scene.isMeasuring {
-      y += 1
-      canvas.text(1, y, "of reads that arrive", .soft)
-    }
-    return y + 1
-  }
-
-  /// A location's hit ratio during the period that panel 1 describes, or since the change that panel 1
-  /// has yet to measure. NaN if there were no lookups.
-  private static func hitRatio(in location: Int, _ scene: Scene) -> Double {
-    let metrics = scene.simulation.metrics
-    let sinceChange = scene.unmeasuredChange.map {
-      Diagnosis.slice(at: $0)..<Diagnosis.slice(at: scene.now) + 1
-    }
-    return metrics.caches.hitRatio(in: sinceChange ?? scene.diagnosis.window, of: location) ?? .nan
   }
 }

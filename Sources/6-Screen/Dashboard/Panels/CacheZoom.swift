@@ -47,12 +47,6 @@ struct CacheZoom {
         drawReasons(&$0)
       }
       area = area.inset(bottom: rows)
-    } else if LeadershipView.isShown(scene.simulation), area.height >= 9 {
-      let rows = min(area.height / 2, LeadershipView.rows(scene) + 2 + gap)
-      canvas.inside(area.splitBottom(rows).bottom.inset(right: 1)) {
-        LeadershipView.drawWithHeading(scene, &$0)
-      }
-      area = area.inset(bottom: rows)
     }
     let (upper, axis) = area.inset(top: 1).splitBottom(1)
     let (reads, latency) = upper.splitBottom(upper.height >= 15 ? 5 : 0)

@@ -24,6 +24,23 @@ enum LeadershipView {
     draw(scene, &canvas)
   }
 
+  /// Draws the view above what clients got in the same 30s.
+  static func drawZoom(_ scene: Scene, _ canvas: inout Canvas) {
+    let sentence = Phrase.strong("Who was \(scene.leaders.word) in the last 30s")
+    let wanted = rows(scene) + 2
+    ZoomFrame.draw(scene, sentences: [sentence], pictureRows: wanted + 4, &canvas) { part in
+      let (leaders, chart) = part.bounds.splitTop(wanted)
+      part.inside(leaders) { draw(scene, &$0) }
+      let (left, right) = margins(scene)
+      part.inside(chart.inset(left: left, right: right)) { ClientsPanel.drawInZoom(scene, &$0) }
+    }
+  }
+
+  /// The columns beside the lines, for the names of the nodes and the groups.
+  private static func margins(_ scene: Scene) -> (left: Int, right: Int) {
+    scene.leaders.groups == 1 ? (6, 1) : (11, 5)
+  }
+
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let isSingleGroup = scene.leaders.groups == 1
     let start = scene.now.nanoseconds - Int64(OutcomeChart.span * 1e9)
@@ -53,8 +70,8 @@ enum LeadershipView {
     for (index, row) in rows.enumerated() {
       let y = 1 + index * step
       canvas.phrase(2, y, isSingleGroup ? scene.label(NodeID(UInt16(row))) : .soft("group \(row)"))
-      let left = isSingleGroup ? 6 : 11
-      let width = canvas.width - left - (isSingleGroup ? 1 : 5)
+      let (left, right) = margins(scene)
+      let width = canvas.width - left - right
       guard width > 4 else { continue }
       for x in 0..<width { canvas.put(left + x, y, "·", Style(.rule)) }
       func column(_ at: Instant) -> Int {

@@ -68,6 +68,7 @@ extension PanelID {
     case .ring: settings.storage.engine == .leaderless ? "Hash ring" : "Shards"
     case .nodes: settings.actsOnGossip ? "Gossip" : "Nodes"
     case .cache where OtherServerPanel.tier(simulation) != nil: "Servers"
+    case .cache where LeadershipView.isShown(simulation): settings.leadersWord.capitalizedFirst
     default: rawValue.capitalizedFirst
     }
   }

@@ -27,13 +27,19 @@ public struct CacheRecord: Sendable {
     }
   }
 
+  private struct Lookups {
+    var all: Int32 = 0
+    var hits: Int32 = 0
+    var stale: Int32 = 0
+  }
+
   /// The number of slices that are kept, which together cover 32s.
   public static let capacity = 256
 
   /// A ring buffer of the slices up to `last`.
   private var slices = ContiguousArray(repeating: Counts(), count: capacity)
   /// For each location that has made a lookup, a ring buffer of its part in those slices.
-  private var locations: ContiguousArray<ContiguousArray<(hits: Int32, lookups: Int32)>> = []
+  private var locations: ContiguousArray<ContiguousArray<Lookups>> = []
   private var last = 0
   /// The reads that have arrived at the database since the run began.
   public private(set) var databaseReads = 0
@@ -47,12 +53,14 @@ public struct CacheRecord: Sendable {
     return sum
   }
 
-  /// The share of a location's lookups in these slices that were hits. Nil if it made none.
-  public func hitRatio(in range: Range<Int>, of location: Int) -> Double? {
+  /// The shares of a location's lookups in these slices that were hits, and that were stale hits. Nil
+  /// if it made none.
+  public func hitRatio(in range: Range<Int>, of location: Int) -> (all: Double, stale: Double)? {
     guard location < locations.count else { return nil }
     let own = range.clamped(to: kept).map { locations[location][$0 % Self.capacity] }
-    let lookups = own.reduce(0) { $0 + Double($1.lookups) }
-    return lookups > 0 ? own.reduce(0) { $0 + Double($1.hits) } / lookups : nil
+    func sum(_ count: (Lookups) -> Int32) -> Double { own.reduce(0) { $0 + Double(count($1)) } }
+    let (lookups, hits) = (sum(\.all), sum(\.hits))
+    return lookups > 0 ? (hits / lookups, min(hits, sum(\.stale)) / lookups) : nil
   }
 
   private var kept: Range<Int> { max(0, last + 1 - Self.capacity)..<last + 1 }
@@ -61,9 +69,9 @@ public struct CacheRecord: Sendable {
   mutating func countLookup(in location: Int, miss: MissReason?, at now: Instant) {
     count(at: now) { if let miss { $0.missed(miss) } else { $0.hits += 1 } }
     while locations.count <= location {
-      locations.append(ContiguousArray(repeating: (0, 0), count: Self.capacity))
+      locations.append(ContiguousArray(repeating: Lookups(), count: Self.capacity))
     }
-    locations[location][last % Self.capacity].lookups += 1
+    locations[location][last % Self.capacity].all += 1
     if miss == nil { locations[location][last % Self.capacity].hits += 1 }
   }
 
@@ -87,12 +95,15 @@ public struct CacheRecord: Sendable {
   }
 
   /// Counts a stale read in the slice of the latest lookup, since its own has only just happened.
-  mutating func countStaleRead() { slices[last % Self.capacity].stale += 1 }
+  mutating func countStaleRead(in location: Int) {
+    slices[last % Self.capacity].stale += 1
+    if location < locations.count { locations[location][last % Self.capacity].stale += 1 }
+  }
 
   private mutating func advance(to next: Int) {
     for slice in max(last + 1, next + 1 - Self.capacity)...next {
       slices[slice % Self.capacity] = Counts()
-      for location in locations.indices { locations[location][slice % Self.capacity] = (0, 0) }
+      for location in locations.indices { locations[location][slice % Self.capacity] = Lookups() }
     }
     last = next
   }

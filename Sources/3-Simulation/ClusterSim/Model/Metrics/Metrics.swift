@@ -297,7 +297,7 @@ public struct Metrics: Sendable {
     }
     windows[Int(operation.location)].stale += 1
     guard source == .cache else { return }
-    caches.countStaleRead()
+    caches.countStaleRead(in: Int(operation.location))
     probe?.cacheStaleness.record(time)
   }
 
