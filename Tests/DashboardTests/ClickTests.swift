@@ -86,7 +86,7 @@ import Testing
       guard case .seek(let offset)? = bench.commands.first else { return nil }
       return (bench.simulation.now + offset).seconds
     }
-    try Self.click(&bench, "K kill n3")
+    try Self.click(&bench, "↑kill n3")
     #expect(target().map { abs($0 - 20) < 0.5 } == true && bench.state.isPaused)
     bench.press("6")
     try Self.click(&bench, "00:20  K")

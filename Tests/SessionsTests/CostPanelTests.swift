@@ -57,9 +57,10 @@ import Testing
   /// The run without the removal loses as many writes, once its gray node is healed.
   @Test func conflictsThatARemovalDecides_areNotItsCost() throws {
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=3,b=3", "workload.rate=600")
-    screen.expect("+2 Down Y +7", says: [" lost so far"])
+    screen.expect("+2 Down Y +7", says: ["+ writes lost"])
     let before = screen.simulation.loss.writes
-    screen.expect("D +6", says: ["D remove n2"], not: ["writes lost"])
+    screen.expect("D +6", says: ["D remove n2"])
+    #expect(!screen.text(after: "").contains(/writes lost [\d,]+ →/))
     #expect(screen.simulation.loss.writes >= before + 10)
   }
 
@@ -75,7 +76,7 @@ import Testing
   @Test func lossesAfterANewSetting_areNotTheEarlierFaults() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
     let rows = screen.text(after: "+2 B +5 a +2").split(separator: "\n").filter {
-      $0.contains("writes lost")
+      $0.contains(/writes lost [\d,]+ →/)
     }
     #expect(rows.count == 1 && rows[0].contains("R=1 W=1"), "\(rows)")
   }

@@ -26,7 +26,7 @@ import Testing
     var screen = try Self.cluster(
       Self.slowDisks, "workload: {rate: 40, read_share: 10%}",
       "host: {workers: 4, sync_service: exponential 50ms}")
-    screen.expect("+20", says: ["100% fresh", "100% ok"], not: ["are failing"])
+    screen.expect("+20", says: ["failed    0%", "stale     0%"], not: ["are failing", "wait"])
     let shipping = try #require(screen.simulation.replicationMetrics)
     #expect(shipping.entriesShipped <= screen.simulation.metrics.total.begun)
   }

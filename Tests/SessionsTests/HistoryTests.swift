@@ -28,10 +28,10 @@ import Testing
     let (with, limit) = (try history(run.actionLog), (run.now - Instant.zero).seconds - 1)
     let window = Diagnosis.window(run)
     for (name, quantile) in [("p99", 0.99), ("p50", 0.5)] {
-      let line = try #require(text.split(separator: "\n").first { $0.hasPrefix(" \(name) ") })
+      let shown = try #require(text.matches(of: /(p99|p50) (\S+)/).first { $0.1 == name }).2
       let period = Double(window.lowerBound) / 8..<Double(window.upperBound) / 8
       let latency = with.latency(quantile, in: period, pendingSince: limit)
-      #expect(shows(line.split(separator: " ")[1], latency), "\(name) \(latency ?? -1)\n\(text)")
+      #expect(shows(shown, latency), "\(name) \(latency ?? -1)\n\(text)")
     }
     var pairs = 0
     for row in text.matches(of: /\n (\d\d):(\d\d)  .*first ([\d.]+s): (.*)/) {

@@ -53,10 +53,11 @@ import Testing
   @Test func strandedWrites_countFromTheFailoverOn() throws {
     var screen = try ScriptedScreen(
       product: "postgresql", nodes: "a=3", "replication.rejoin_diverged=true")
-    screen.expect("+2 ':partition peers n1' Enter +5", says: [" 0 lost"])
+    screen.expect("+2 ':partition peers n1' Enter +5", says: [" 0 writes lost"])
     screen.expect("+35", says: ["lost in the failover at", "stranded on n1", "if it resyncs"])
     let lost = screen.simulation.lostWrites.count
-    screen.expect("U +5", says: [" \(NumberFormat.count(lost)) lost"], not: ["stranded on n1"])
+    screen.expect(
+      "U +5", says: [" \(NumberFormat.count(lost)) writes lost"], not: ["stranded on n1"])
   }
 
   @Test func faultMenu_offersToRestartADeadHost() throws {

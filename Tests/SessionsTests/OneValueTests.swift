@@ -13,7 +13,7 @@ import Testing
     throws
   {
     func numbers(_ text: String) -> [Substring] {
-      text.matches(of: /(?:reads|p99) +(\d[\d.]*(?:%|ms))/).prefix(2).map(\.1)
+      text.matches(of: /(?:failed|p99) +(\d[\d.]*(?:%|ms))/).prefix(2).map(\.1)
     }
     var screen = try ScriptedScreen(lesson: lesson)
     let before = numbers(screen.text(after: keys))
@@ -92,8 +92,8 @@ import Testing
   @Test func hitRatio_isOfTheRequestsThatTheHeadlineDescribes() throws {
     var screen = try ScriptedScreen(small: Catalog.find("stampede", folder: nil))
     let text = screen.text(after: "+11 Down Y +9 P Enter +5 4")
-    let ratio = try #require(text.firstMatch(of: /replicas │ east (\d+)%/), "\(text)")
-    #expect(text.contains("97% fresh") && Int(ratio.1)! > 80, "\(text)")
+    let ratio = try #require(text.firstMatch(of: /│ east [▆▁]+ (\d+)%/), "\(text)")
+    #expect(text.contains("failed    3%") && Int(ratio.1)! > 80, "\(text)")
   }
 
   @Test func burstsRate_leavesTheTopRowAtOnce() throws {
@@ -104,9 +104,11 @@ import Testing
   }
 
   @Test func fewWrites_areCounted() throws {
-    var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    let text = screen.text(after: "+7 B +4 Down L +7")
+    var screen = try ScriptedScreen(
+      builtIn: "default", "workload.read_share=99%", "storage.r=1", "storage.w=3")
+    let text = screen.text(after: "+1 ':kill n1, n2' Enter +7")
     let writes = Diagnosis(screen.simulation).outcomes[.write]
-    #expect(text.contains("\(writes.succeeded)/\(writes.total) ok"))
+    #expect((1..<writes.total).contains(writes.failed) && writes.total < 20)
+    #expect(text.contains(" \(writes.failed)/\(writes.total) "), "\(text)")
   }
 }

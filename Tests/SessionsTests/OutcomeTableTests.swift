@@ -39,10 +39,8 @@ import Testing
       let words: [String] =
         switch label {
         case "failing", "fail": ["failed"]
-        case "fail or wait": ["failed", "waiting", "late"]
-        case "waited", "wait": ["waiting", "late"]
-        case "available", "reads ok", "writes ok": ["fresh", "ok", "stale", "late"]
-        case "in time", "ok": ["fresh", "ok", "stale"]
+        case "fail or wait", "fail/wait": ["failed", "waiting", "late"]
+        case "waited", "wait", "waiting": ["waiting", "late"]
         default: [String(label)]
         }
       let all = requests.filter {
@@ -63,13 +61,12 @@ import Testing
       found.append((match.1, match.5, match.2))
       if let share = match.3 { found.append((share, match.5, match.4!)) }
     }
-    // Panel 1 names its requests first.
-    for line in lines where [" reads ", " writes "].contains(where: line.hasPrefix) {
-      var noun: Substring = ""
-      for match in line.matches(
-        of: /(reads|writes|requests) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/)
-      {
-        if let name = match.1 { noun = name } else { found.append((match.2!, match.3!, noun)) }
+    for line in lines[2...7] {
+      guard let label = line.prefixMatch(of: #/ \S (failed|stale|waiting|waited) /#)?.1 else {
+        continue
+      }
+      for match in line.prefix(32).matches(of: /([\d.]+%)(?: of)?(?: (reads|writes|requests))?/) {
+        found.append((match.1, label, match.2 ?? (label == "stale" ? "reads" : "requests")))
       }
     }
     for line in lines where line.hasPrefix(" now ") {
@@ -101,20 +98,20 @@ import Testing
       live.settle()
       let (history, text) = (History(live.simulation), live.text)
       let shares = Self.shares(in: text)
-      #expect(shares.count >= 3, "\(text)")
+      #expect(shares.count >= 2, "\(text)")
       for (share, label, noun) in shares {
         #expect(share == history.percent(label, of: noun), "\(label) \(noun)\n\(text)")
       }
-      for match in text.matches(of: /(east|west) ([\d.]+%) (available|reads ok|writes ok|in time)/)
-      {
-        let noun: Substring = ["reads ok": "reads", "writes ok": "writes"][match.3] ?? "requests"
-        let location = match.1 == "east" ? 0 : 1
-        #expect(match.2 == history.percent(match.3, of: noun, in: location), "\(text)")
+      let heading =
+        /(east|west) clients (\d+)%(?: of (\w+))? (fail or wait|fail\/wait|fail|wait|stale)/
+      for match in text.matches(of: heading) {
+        let noun = match.4 == "stale" ? "reads" : match.3 ?? "requests"
+        let share = history.percent(match.4, of: noun, in: match.1 == "east" ? 0 : 1)
+        #expect(abs(Double(match.2)! - Double(share.dropLast())!) < 1, "\(share)\n\(text)")
       }
-      let lost = NumberFormat.count(live.simulation.loss.writes)
-      let ending =
-        live.simulation.areLostWritesSettled ? " lost" : lost.count < 3 ? " lost so far" : "+ lost"
-      #expect(text.contains(" " + lost + ending), "\(text)")
+      let lost = try #require(text.firstMatch(of: /([\d,]+)(\+?)(?: writes?)? lost( so far)?/))
+      #expect(lost.1 == NumberFormat.count(live.simulation.loss.writes), "\(text)")
+      #expect((lost.2.isEmpty && lost.3 == nil) == live.simulation.areLostWritesSettled, "\(text)")
     }
   }
 

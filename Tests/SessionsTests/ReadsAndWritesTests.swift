@@ -31,8 +31,12 @@ import Testing
 
   /// The percentages of reads and of writes that succeed according to panel 1.
   private static func shown(in text: String) -> [Double] {
-    text.matches(of: /\n (?:reads|writes) +([\d.]+)% \w+(?: +([\d.]+)% stale)?/).map {
-      Double($0.1)! + ($0.2.map { Double($0)! } ?? 0)
+    let rows = text.split(separator: "\n")[2...4].map { $0.prefix(32) }.filter {
+      !$0.contains("stale")
+    }
+    let harms = rows.joined().matches(of: /([\d.]+)%(?: of)?(?: (reads|writes))?/)
+    return ["reads", "writes"].map { kind in
+      harms.filter { $0.2 == nil || $0.2! == kind }.reduce(100) { $0 - Double($1.1)! }
     }
   }
 
@@ -82,7 +86,7 @@ import Testing
     let text = screen.text(after: "+1 P Enter +7")
     #expect(served[0] > 50 && served[1] == 0)
     #expect(Self.agree(Self.shown(in: text), served, within: 8), "\(served)\n\(text)")
-    screen.expect("", says: ["100% of writes", "0% writes ok"], not: [" available", " AP"])
+    screen.expect("", says: ["100% of writes", "✗ writes"], not: [" available", " AP"])
   }
 
   @Test func rareWritesThatAllFail_areNotHealthy() throws {

@@ -27,7 +27,8 @@ import Testing
   @Test func outage_staysInTheChart_afterItsRequestsAreServed() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
     let chart = screen.text(after: "+2 K +14").split(separator: "\n").prefix(9)
-    #expect(chart[1].contains("late") && chart.dropFirst(2).joined().count { $0 == "╱" } > 20)
+    #expect(
+      chart.joined().contains("╱ wait") && chart.dropFirst(2).joined().count { $0 == "╱" } > 20)
   }
 
   @Test func deadNode_cannotLoseMessages() throws {

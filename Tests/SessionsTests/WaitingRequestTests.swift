@@ -17,7 +17,7 @@ import Testing
     // Every write waits for it too, as a member of the in-sync set.
     #expect(text.contains(/100% of writes and \d+% of reads have waited over 1s/), "\(text)")
     screen.expect(
-      "", says: ["n1 is down.", "\(stalled) waiting", "Leader unavailable", ">1s", "╱╱╱"],
+      "", says: ["n1 is down.", "╱ waiting 100% writes", "Leader unavailable", ">1s", "╱╱╱"],
       not: Self.reassurances)
     screen.expect("w", says: ["\(stalled) requests are waiting", "Leader unavailable"])
     screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting"])

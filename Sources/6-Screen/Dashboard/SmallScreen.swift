@@ -22,9 +22,9 @@ enum SmallScreen {
 
   private static func drawList(_ scene: Scene, _ canvas: inout Canvas) {
     canvas.phrase(1, 0, Headline(scene).phrase(width: canvas.width - 2), end: canvas.width - 1)
-    let left = ClientsPanel.numbersWidth + 3
-    canvas.inside(Rect(x: 1, y: 1, width: left - 3, height: 3)) {
-      ClientsPanel.drawNumbers(scene, &$0)
+    let left = ClientFigures.width + 2
+    canvas.inside(Rect(x: 1, y: 1, width: ClientFigures.width, height: 3)) {
+      ClientFigures(scene).draw(&$0)
     }
     // Leave space for the nodes in two columns, and for the last action below them.
     let nodeRows = max(1, min((scene.nodes.count + 1) / 2, canvas.height - 10))

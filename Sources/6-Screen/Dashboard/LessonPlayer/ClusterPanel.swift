@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import Studies
 
 /// A lesson's picture of the whole system: each location's clients and what they get, its nodes, and
 /// the link to the next location with its delay or its partition.
@@ -115,11 +116,10 @@ enum ClusterPanel: Panel {
     for (row, kind) in RequestKind.allCases.enumerated() {
       let room = canvas.width - canvas.text(0, 2 + row, kind.plural, .soft) - 1
       let failed = outcomes[kind].share(\.failed)
-      let failure = ClientsPanel.style(availability: 1 - failed).map { style in
-        let share = NumberFormat.percent(failed)
-        return Phrase.longest(
-          [Phrase("\(share) fail", style), Phrase("✗" + share, style)], within: room)
-      }
+      let wordings = [NumberFormat.percent(failed) + " fail", "✗" + NumberFormat.percent(failed)]
+      let failure: Phrase? =
+        failed < Diagnosis.failingThreshold
+        ? nil : .longest(wordings.map { .bold($0, .failed) }, within: room)
       let latency = median(kind.plural).map { milliseconds -> Phrase in
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
         return .longest([.soft("median ") + text, text], within: room)

@@ -4,8 +4,8 @@ import Formatting
 import Plots
 import Studies
 
-/// Shows how the cluster is serving its clients: a one-line summary, what reads and writes get, the
-/// latency and a chart of request outcomes. The other panels explain these results.
+/// Shows how the cluster is serving its clients: a one-line summary, a chart of request
+/// outcomes, and the figures that are its legend. The other panels explain these results.
 enum ClientsPanel: Panel {
   static let id = PanelID.clients
 
@@ -28,18 +28,15 @@ enum ClientsPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let panel = canvas.bounds
     let (area, seconds) = (chartArea(panel), seconds(scene))
-    let legend = Self.legend(scene)
     if hasHeadlineRow(panel) {
-      let notes = [legend + .soft("   last \(Int(seconds))s"), legend]
-      drawTitle("Clients", note: .longest(notes, within: panel.width - 17), scene, &canvas)
+      let note = ClientFigures.swatch(.freshArea) + .soft(" fresh   last \(Int(seconds))s")
+      drawTitle("Clients", note: note, scene, &canvas)
       canvas.phrase(1, 1, Headline(scene).phrase(width: panel.width - 2), end: panel.width - 1)
     } else {
-      let headline = Headline(scene).phrase(width: panel.width - 16)
-      let notes = [headline + "  " + legend, headline, legend]
-      drawTitle("Clients", note: .longest(notes, within: panel.width - 16), scene, &canvas)
+      drawTitle("Clients", note: Headline(scene).phrase(width: panel.width - 16), scene, &canvas)
     }
-    canvas.inside(Rect(x: 1, y: area.y, width: area.x - 3, height: area.height)) {
-      drawNumbers(scene, &$0)
+    canvas.inside(Rect(x: 1, y: area.y, width: ClientFigures.width, height: area.height)) {
+      ClientFigures(scene).draw(&$0)
     }
     canvas.inside(area) { drawChart(scene, &$0, seconds: seconds) }
     guard area.y > 2 else { return }
@@ -54,7 +51,7 @@ enum ClientsPanel: Panel {
 
   private static func chartArea(_ panel: Rect) -> Rect {
     let top = panel.height >= 9 ? 3 : hasHeadlineRow(panel) ? 2 : 1
-    return panel.inset(left: numbersWidth + 3, top: top, right: 1)
+    return panel.inset(left: ClientFigures.width + 2, top: top, right: 1)
   }
 
   /// Returns the chart's time range in seconds. Normally the range is fixed, and the time before
@@ -65,94 +62,11 @@ enum ClientsPanel: Panel {
       ? min(OutcomeChart.span, max(5, scene.now.seconds.rounded(.up))) : OutcomeChart.span
   }
 
-  // MARK: The numbers
-
-  /// Returns red if a significant share of requests fails, and nil otherwise.
-  static func style(availability: Double) -> Style? {
-    1 - availability >= Diagnosis.failingThreshold ? Style(.failed, .bold) : nil
-  }
-
-  /// Returns yellow if a significant share of reads is stale, and nil otherwise.
-  static func style(stale: Double) -> Style? {
-    stale >= Diagnosis.staleThreshold ? Style(.stale, .bold) : nil
-  }
-
-  /// The columns that `drawNumbers` needs.
-  static let numbersWidth = 30
-
-  /// Draws what reads and writes get, the run's lost writes, the latency, and how many requests are
-  /// waiting. Each has a fixed place, whatever the numbers are.
-  static func drawNumbers(_ scene: Scene, _ canvas: inout Canvas) {
-    let (diagnosis, simulation) = (scene.diagnosis, scene.simulation)
-    let plain = scene.isMeasuring ? Style.soft : Style(.text, .bold)
-    func put(_ value: String, _ word: String, _ style: Style?, end: Int, y: Int) {
-      canvas.textRight(end, y, value, style ?? plain)
-      canvas.text(end + 1, y, word, .soft)
-    }
-    for (y, kind) in RequestKind.allCases.enumerated() {
-      let (count, total) = (diagnosis.outcomes[kind].count(.fresh), diagnosis.outcomes[kind].total)
-      let fresh =
-        total < Harm.fewestForShare && count < total
-        ? "\(count)/\(total)" : NumberFormat.percent(diagnosis.outcomes[kind].share(in: .fresh))
-      canvas.text(0, y, kind.plural, .soft)
-      put(fresh, OutcomeColumn.fresh.word(for: kind), nil, end: 12, y: y)
-    }
-    let isStale = diagnosis.isStale && !scene.isMeasuring
-    let stale = NumberFormat.percent(diagnosis.outcomes.staleShare)
-    put(stale, "stale", isStale ? Style(.stale, .bold) : nil, end: 24, y: 0)
-    let lost = simulation.lostWrites.count
-    let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
-    // A zero would contradict the lost items or transfers that panel 6 reports.
-    if lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty {
-      let style = lost > 0 ? Style(.failed, .bold) : nil
-      let word = "lost so far"
-      if simulation.mayHaveLostMoreWrites, lost < 100 {
-        put(count, word, style, end: numbersWidth - 1 - word.columns, y: 1)
-      } else {
-        put(count + (simulation.mayHaveLostMoreWrites ? "+" : ""), "lost", style, end: 24, y: 1)
-      }
-    }
-    for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
-      let quoted = scene.lesson?.quotedValue(of: name, in: simulation)
-      // A lesson's picture of the cluster has the medians, over a longer time.
-      if name == "p50", quoted == nil, scene.lesson?.instrument == .cluster { continue }
-      canvas.text(0, 2 + row, name, .soft)
-      let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
-      put(text ?? diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
-    }
-    if let change = scene.unmeasuredChange, canvas.height >= 4 || diagnosis.stalledCount == 0 {
-      // Without a fourth row, the remark takes the place of the waiting requests.
-      let remark = "before " + NumberFormat.clock(wholeSeconds: change)
-      canvas.textRight(numbersWidth, canvas.height < 4 ? 2 : 3, remark, .soft)
-    }
-    guard diagnosis.stalledCount > 0 else { return }
-    // Requests that are older than the diagnosed ones are not in the percentiles beside them.
-    let older = plural(diagnosis.stalledCount, "still waits", "still wait")
-    let word = diagnosis.outcomes.stalled == 0 ? older : "waiting"
-    let end = numbersWidth - word.columns - 1
-    put(NumberFormat.count(diagnosis.stalledCount), word, .strong, end: end, y: 2)
-  }
-
   // MARK: The chart
 
+  /// The legend of a chart that has no figures beside it.
   static let legend = [(Role.freshArea, "fresh"), (.staleArea, "stale"), (.failedArea, "failed")]
-    .reduce(Phrase()) { phrase, kind in
-      phrase + Phrase(phrase.isEmpty ? "" : "  ") + Phrase("■", Style(kind.0, shade: 15))
-        + .soft(" " + kind.1)
-    }
-
-  /// The legend, with the hatching if the chart has any.
-  private static func legend(_ scene: Scene) -> Phrase {
-    let record = scene.simulation.metrics.outcomes
-    let shown = record.outcomes(
-      in: max(0, record.current - OutcomeChart.spanSlices)..<record.current + 1)
-    let words =
-      (scene.diagnosis.stalledCount > 0 ? ["waiting"] : []) + (shown.late > 0 ? ["late"] : [])
-    guard !words.isEmpty else { return legend }
-    let hatch = StackedOutcomes.hatch
-    return legend + "  " + Phrase("\(hatch.scalar)", hatch.style)
-      + .soft(" " + words.listed(with: "or"))
-  }
+    .map { ClientFigures.swatch($0) + .soft(" " + $1) }.joined("  ")
 
   /// Draws the chart with a heading, as a part of another panel's zoom.
   static func drawInZoom(_ scene: Scene, _ canvas: inout Canvas) {
@@ -190,9 +104,33 @@ enum ClientsPanel: Panel {
       canvas.clickable(Rect(x: x, y: 0, width: 1, height: canvas.height), .time(instant))
     }
     if hasAxis { return drawMarks(scene, chart, &canvas) }
-    for row in ActionRows.rows(scene, limit: 12).reversed() {
-      if let x = chart.column(of: row.at) { canvas.phrase(x, canvas.height - 1, row.mark) }
+    drawEvents(scene, &canvas, isOverChart: true, chart.column(of:))
+  }
+
+  /// Marks each action in the last row, with its name if that fits before the next mark. The latest has
+  /// its name on the left until there is room on the right. Returns the columns from the first mark to
+  /// the last.
+  @discardableResult
+  private static func drawEvents(
+    _ scene: Scene, _ canvas: inout Canvas, isOverChart: Bool, _ column: (Instant) -> Int?
+  ) -> Range<Int>? {
+    let events = ActionRows.rows(scene, limit: 12).compactMap { row in
+      column(row.at).map { (x: $0, row: row) }
     }
+    var used: Range<Int>?
+    for (index, (x, row)) in events.enumerated() {
+      let end = used.map { $0.lowerBound - 1 } ?? canvas.width
+      let earlier = events.dropFirst(index + 1).first?.x ?? -3
+      let names = (isOverChart ? [] : [row.label.text]) + [row.short]
+      let onLeft = index == 0 && x - row.short.columns > earlier + 2
+      let places =
+        names.map { (x, "↑" + $0) } + (onLeft ? [(x - row.short.columns, row.short + "↑")] : [])
+        + (row.key.allSatisfy(\.isLetter) ? [(x, "↑" + row.key)] : []) + [(x, "↑")]
+      guard let (start, text) = places.first(where: { $0 + $1.columns <= end }) else { continue }
+      canvas.phrase(start, canvas.height - 1, isOverChart ? .pressed(text) : Phrase(text))
+      used = start..<(used?.upperBound ?? start + text.columns)
+    }
+    return used
   }
 
   /// Returns the outcomes to draw before time 0, so that the chart is full from the start. Returns
@@ -211,20 +149,11 @@ enum ClientsPanel: Panel {
     _ column: (Instant) -> Int?
   ) {
     let y = canvas.height - 1
-    var end = canvas.width
-    for row in ActionRows.rows(scene, limit: 12) {
-      guard let x = column(row.at) else { break }
-      guard x < end else { continue }
-      canvas.phrase(x, y, row.mark)
-      if let words = [row.label.text, row.short].first(where: { x + 2 + $0.columns < end }) {
-        canvas.text(x + 2, y, words, .text)
-      }
-      if end == canvas.width, x + row.label.columns + to.columns + 3 <= end {
-        canvas.textRight(end, y, to, .soft)
-      }
-      end = x - 1
+    let used = drawEvents(scene, &canvas, isOverChart: false, column)
+    let end = used.map { $0.lowerBound - 1 } ?? canvas.width
+    if used.map({ $0.upperBound + to.columns < canvas.width }) ?? (canvas.width >= 60) {
+      canvas.textRight(canvas.width, y, to, .soft)
     }
-    if end == canvas.width, end >= 60 { canvas.textRight(end, y, to, .soft) }
     // Label the gap at the start of the chart. No requests are served there, because Raft has not
     // yet elected its first leader.
     let words = "first election"

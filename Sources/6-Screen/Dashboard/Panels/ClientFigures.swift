@@ -1,0 +1,135 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Plots
+import Studies
+
+/// The figures beside the chart of panel 1, which are also its legend:
+///
+///     ■ failed   51% of requests
+///     ■ stale     0% of reads
+///     0 writes lost   p99 14ms
+struct ClientFigures {
+  static let width = 31
+
+  private let scene: Scene
+  private var diagnosis: Diagnosis { scene.diagnosis }
+
+  init(_ scene: Scene) { self.scene = scene }
+
+  static func swatch(_ area: Role) -> Phrase { Phrase("■", Style(area, shade: 15)) }
+
+  func draw(_ canvas: inout Canvas) {
+    let shares = [
+      row(Self.swatch(.failedArea) + .soft(" failed"), .failed),
+      row(Self.swatch(.staleArea) + .soft(" stale"), .stale),
+    ]
+    let totals = Phrase.longest(
+      [(false, "   "), (false, "  "), (true, "   ")].map {
+        (lost(isBrief: $0) + [latency("p99", 0.99)]).joined($1)
+      },
+      within: Self.width)
+    // A lesson's picture of the cluster has the medians, over a longer time.
+    let hasMedian = scene.lesson?.instrument != .cluster || quoted("p50") != nil
+    let median = hasMedian ? [latency("p50", 0.5)] : []
+    guard let label = waitingLabel else {
+      canvas.lines(0, 0, shares + [totals] + median)
+      return
+    }
+    let rest = canvas.height > 3 ? [row(label, .waited), totals] + median : [sharedRow(label)]
+    canvas.lines(0, 0, shares + rest)
+  }
+
+  /// Nil unless requests wait, or the chart has some that did.
+  private var waitingLabel: Phrase? {
+    let record = scene.simulation.metrics.outcomes
+    let shown = max(0, record.current - OutcomeChart.spanSlices)..<record.current + 1
+    guard diagnosis.stalledCount > 0 || record.outcomes(in: shown).late > 0 else { return nil }
+    let hatch = StackedOutcomes.hatch
+    return Phrase("\(hatch.scalar)", hatch.style)
+      + .soft(diagnosis.stalledCount > 0 ? " waiting" : " waited")
+  }
+
+  /// The row of a harm, with its first figure in a fixed place.
+  private func row(_ label: Phrase, _ kind: Harm.Kind) -> Phrase {
+    let wordings = wordings(kind).map { figure, words in
+      label + String(repeating: " ", count: max(1, 14 - label.columns - figure.columns)) + figure
+        + words
+    }
+    return .longest(wordings, within: Self.width)
+  }
+
+  /// The waiting requests and the totals in one row. Then p99 gives way first.
+  private func sharedRow(_ label: Phrase) -> Phrase {
+    let all = wordings(.waited)
+    let isOfAll = diagnosis.outcomes.harms(.waited).count == 1 && !isOnlyBacklog
+    let (bare, lost) = (label + " " + all[0].figure, lost(isBrief: true))
+    let rows =
+      (isOfAll ? [[bare] + lost + [latency("p99", 0.99)]] : [])
+      + all.map { [label + " " + $0.figure + $0.words] + lost } + (isOfAll ? [[bare] + lost] : [])
+    let alone = all.map { label + " " + $0.figure + $0.words }
+    return .longest(rows.map { $0.joined("  ") } + alone, within: Self.width)
+  }
+
+  /// Whether the requests that wait are all older than those that the shares are of.
+  private var isOnlyBacklog: Bool { diagnosis.stalledCount > 0 && diagnosis.outcomes.waited == 0 }
+
+  /// A harm's share and what it is of, from long to short. Reads and writes have one each if they fare
+  /// differently.
+  private func wordings(_ kind: Harm.Kind) -> [(figure: Phrase, words: Phrase)] {
+    if kind == .waited, isOnlyBacklog {
+      let count = Phrase.strong(NumberFormat.compact(diagnosis.stalledCount))
+      return [" " + plural(diagnosis.stalledCount, "request"), " req"].map { (count, .soft($0)) }
+    }
+    if let change = scene.unmeasuredChange {
+      let all = figure(Harm(kind, of: kind == .stale ? .read : nil, in: diagnosis.outcomes))
+      return [" before " + NumberFormat.clock(wholeSeconds: change), ""].map { (all, .soft($0)) }
+    }
+    let harms = diagnosis.outcomes.harms(kind).filter {
+      $0.count > 0 || $0.requests == nil || kind == .stale
+    }
+    let (first, noun) = (figure(harms[0]), harms[0].requests?.plural ?? "requests")
+    var words = [" of " + noun, " " + noun].map(Phrase.soft)
+    if let other = harms.dropFirst().first, let others = other.requests?.plural {
+      let both = [", ", " "].map { .soft(" " + noun + $0) + figure(other) + .soft(" " + others) }
+      words.insert(contentsOf: both, at: 0)
+    } else if kind == .stale, harms[0].count > 0, diagnosis.staleReads.map(\.kind) == [.cache] {
+      words.insert(.soft(" of reads (cache)"), at: 0)
+    }
+    return words.map { (first, $0) }
+  }
+
+  private func figure(_ harm: Harm) -> Phrase {
+    guard diagnosis.outcomes.of(harm.requests).total > 0 else { return .soft("-") }
+    let isNotable = harm.kind == .stale ? diagnosis.isStale : harm.share >= harm.kind.threshold
+    return Phrase(harm.figure, isNotable && !scene.isMeasuring ? harm.kind.style : plain)
+  }
+
+  private var plain: Style { scene.isMeasuring ? .soft : Style(.text, .bold) }
+
+  /// The run's lost writes. There is no figure where a zero would contradict the lost items or transfers
+  /// that panel 6 reports.
+  private func lost(isBrief: Bool) -> [Phrase] {
+    let simulation = scene.simulation
+    let (lost, isOpen) = (simulation.lostWrites.count, simulation.mayHaveLostMoreWrites)
+    guard lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty else {
+      return []
+    }
+    let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
+    let figure = lost == 0 ? Phrase(count, plain) : .bold(count + (isOpen ? "+" : ""), .failed)
+    let words =
+      (isBrief ? "" : " " + plural(lost, "write")) + " lost"
+      + (isOpen && lost == 0 ? " so far" : "")
+    return [figure + .soft(words)]
+  }
+
+  private func quoted(_ name: String) -> String? {
+    scene.lesson?.quotedValue(of: name, in: scene.simulation).map {
+      NumberFormat.duration(milliseconds: $0)
+    }
+  }
+
+  private func latency(_ name: String, _ quantile: Double) -> Phrase {
+    .soft(name + " ") + Phrase(quoted(name) ?? diagnosis.latency(quantile), plain)
+  }
+}
