@@ -11,8 +11,8 @@ enum Definitions {
   private static let screen: [Entry] = [
     (
       "availability",
-      "the share of the latest requests that succeeded. "
-        + "Reads and writes get a number each if they differ."
+      "the share of the latest requests that succeeded. Panel 1 shows the share that failed, "
+        + "for reads and writes apart if they differ."
     ),
     (
       "waiting",
@@ -23,7 +23,11 @@ enum Definitions {
       "stale",
       "the read missed a write that had been acknowledged before the read began."
     ),
-    ("fresh", "the share of all reads that got the latest value within 1s."),
+    ("fresh", "the read got the latest value within 1s."),
+    (
+      "writes behind",
+      "the acknowledged writes that are newer than a replica's value. + marks a lower bound."
+    ),
     (
       "N, R, W",
       "N is the number of replicas per key. "
@@ -56,14 +60,14 @@ enum Definitions {
       "arc",
       "the keys between two tokens of the hash ring. "
         + "They belong to the node whose token ends the arc. "
-        + "White marks the selected node or moving keys. Red marks a dead node."
+        + "The middle of the ring says what its colors mark."
     ),
-    ("heartbeats", "a square for each second with a heartbeat, a dot for each second without one."),
+    ("heartbeats", "a spike (in a zoom, a square) for each second in which a heartbeat arrived."),
     (
       "state",
       "each node's status as seen by the node in the panel title; "
         + "press o to see the selected node's view. "
-        + "'Unreachable' means the node is running, but no message reaches it."
+        + "A node that 'looks dead' or is 'unreachable' is running, but isn't heard."
     ),
     ("ops/s per node", "the reads and writes this node serves as a replica."),
     (
