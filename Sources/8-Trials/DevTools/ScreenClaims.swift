@@ -29,9 +29,9 @@ struct ScreenClaims {
     outcomes = simulation.metrics.outcomes.outcomes(in: window)
     let clients = lines.firstIndex { $0.contains(" 1 ") && $0.contains("─") } ?? 1
     // A short panel has its headline in the title row, and its numbers right below.
-    let isShort = lines[clients + 1].hasPrefix(" reads ")
+    let isShort = lines[clients + 1].dropFirst(2).hasPrefix(" failed ")
     headline = lines[isShort ? clients : clients + 1]
-    numbers = lines[(clients + 1)...].prefix { !$0.hasPrefix("─") }.map { String($0.prefix(31)) }
+    numbers = lines[(clients + 1)...].prefix { !$0.hasPrefix("─") }.map { String($0.prefix(32)) }
     let title = lines.lastIndex { $0.contains("─ 6 ") } ?? lines.count - 1
     explanation = Array(lines[title...].dropLast())
   }
@@ -131,22 +131,22 @@ struct ScreenClaims {
       ? nil : "\(successes) successes, and \(expected) without the faults"
   }
 
-  /// Panel 1 always has the shares of fresh reads and of acknowledged writes, and counts the requests
+  /// Panel 1 always has the shares of failed requests and of stale reads, and a figure for the requests
   /// that are waiting.
   private var showsTheTable: String? {
-    for (kind, word) in [(RequestKind.read, "fresh"), (.write, "ok")] {
-      let (count, total) = (outcomes[kind].count(.fresh), outcomes[kind].total)
-      let share = NumberFormat.percent(outcomes[kind].share(in: .fresh))
-      let isCounted = total < 20 && count < total
-      let cell = " \(isCounted ? "\(count)/\(total)" : share) \(word)"
-      if !numbers.contains(where: { $0.hasPrefix(" \(kind.plural) ") && $0.contains(cell) }) {
-        return "\(kind.plural) aren't\(cell)"
+    for (kind, word) in [(Harm.Kind.failed, "failed"), (.stale, "stale")] {
+      let figures =
+        (outcomes.harms(kind) + [Harm(kind, of: nil, in: outcomes)]).map(\.figure) + ["-"]
+      let shown = numbers.map { $0.split(separator: " ") }.first {
+        $0.dropFirst().first == word[...]
+      }
+      if shown.map({ figures.contains(String($0[2])) }) != true {
+        return "\(word) isn't \(figures[0])"
       }
     }
     let stalled = simulation.metrics.total.stalled
-    let cell = NumberFormat.count(stalled) + (outcomes.stalled == 0 ? " still wait" : " waiting")
-    return stalled == 0 || numbers.contains { $0.contains(cell) }
-      ? nil : "no count of the \(stalled) waiting requests"
+    return stalled == 0 || numbers.contains { $0.contains(/waiting +\d/) }
+      ? nil : "no figure of the \(stalled) waiting requests"
   }
 
   /// Reruns the scenario without the given faults, and returns its request outcomes.
