@@ -55,12 +55,14 @@ struct GossipDials {
 
   private typealias Pair = SIMD2<Double>
 
-  /// The values of a setting with another that keeps its configured proportion to it.
+  /// The values of a setting with another that keeps its present proportion to it.
   private func pairs(_ steps: [Double], _ pair: (Settings.Membership) -> Pair) -> [Pair] {
-    let own = both.map(pair)
-    let scaled = steps.map { SIMD2($0, ($0 * own[0].y / own[0].x * 1000).rounded() / 1000) }
-    let others = scaled.map { step in own.last { $0.x == step.x } ?? step }
-    return Dial.ladder(others, including: own[0].x == own[1].x ? [own[1]] : own, size: \.x)
+    let (configured, now) = (pair(both[0]), pair(both[1]))
+    func scaled(_ x: Double) -> Pair {
+      x == now.x ? now : SIMD2(x, (x * now.y / now.x * 1000).rounded() / 1000)
+    }
+    return Dial.ladder(
+      steps.map(scaled), including: [configured.x, now.x].uniqued.map(scaled), size: \.x)
   }
 
   private static func text(_ seconds: Double) -> String {
