@@ -27,7 +27,8 @@ struct OwnershipBars {
     let isSplit = owners.count > rows && owners.count <= 2 * rows && canvas.width >= 2 * name + 22
     let height = isSplit ? (owners.count + 1) / 2 : rows
     let count = isSplit ? owners.count : min(owners.count, rows)
-    let even = NumberFormat.percent(1 / Double(max(1, marks.model.shares.count)))
+    let even = NumberFormat.percent(
+      1 / Double(max(1, owners.count { $0.state != .left && $0.ringRole != .leaving })))
     let note =
       count < owners.count
       ? "\(count) of \(NumberFormat.count(owners.count))" : isShards ? "" : "\(even) would be even"

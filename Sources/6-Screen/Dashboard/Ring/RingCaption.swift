@@ -281,8 +281,20 @@ struct RingCaption {
       ]
     } else if marks.model.movedShare > 0 {
       let moved = percent(marks.model.movedShare)
-      lines += [Phrase("\(moved) of keys"), .soft(isOver ? "changed owner" : "change owner")]
-      sentences.append(.strong("\(moved) of the keys \(isOver ? "changed" : "change") owner."))
+      let verb = isOver ? "changed" : "change"
+      // A grid has only the keys in use, which can be too few for a share.
+      let (arcs, isCounted) = (
+        marks.model.arcs, marks.model.current.form == .keys && scene.hasFewKeys
+      )
+      let count = "\(arcs.count { $0.previousOwner != nil }) of \(counted(arcs.count, "key"))"
+      lines += [Phrase(isCounted ? count : "\(moved) of keys"), .soft(verb + " owner")]
+      sentences.append(.strong((isCounted ? count : "\(moved) of the keys") + " \(verb) owner."))
+      if isCounted,
+        let share = rebalance.before.expectedMove(
+          to: scene.simulation.targetPlacement, under: scheme)
+      {
+        sentences.append(Phrase("Of many keys, \(percent(share)) would."))
+      }
       let other: PlacementScheme = scheme == .modulo ? .ring : .modulo
       // During a lesson, don't say how many keys another placement scheme would move, because that
       // may be the answer to the next question.
