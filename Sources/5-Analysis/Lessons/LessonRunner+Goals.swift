@@ -109,7 +109,7 @@ extension LessonRunner {
       // Actions that the step didn't ask for earn no credit. Until the learner is on track, a goal
       // counts only if it already held when the step began.
       return GoalStatus(
-        text: text(goal.text, in: simulation),
+        text: goal.text.text(in: simulation, since: since, isGoal: true),
         holds: holds(simulation) && (isOnTrack || holds(start)))
     }
     if lesson.proof == nil, step.isGuided || step.puzzle != nil {

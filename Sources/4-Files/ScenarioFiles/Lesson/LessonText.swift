@@ -11,13 +11,24 @@ public struct LessonText: Equatable, Sendable {
 
   /// Returns the text with the current value of each metric filled in. A metric with the `step`
   /// window, such as `failed(step)`, is measured from `start`.
-  public func text(in simulation: Simulation, since start: Simulation? = nil) -> String {
+  ///
+  /// - Parameter isGoal: A goal's share of 98.6% keeps its decimal, or it would seem to reach 99%.
+  public func text(in simulation: Simulation, since start: Simulation? = nil, isGoal: Bool = false)
+    -> String
+  {
     parts.map { part in
       switch part {
       case .text(let text): text
       case .metric(.setting(let path)):
         SettingCatalog.find(path)?.text(in: simulation.settings) ?? "-"
-      case .metric(let metric): metric.unit.words(metric.value(in: simulation, since: start))
+      case .metric(let metric):
+        if isGoal, metric.unit == .share, let share = metric.value(in: simulation, since: start),
+          (0.9..<1).contains(share)
+        {
+          NumberFormat.percent((share * 1000).rounded(.down) / 1000, decimals: 1)
+        } else {
+          metric.unit.words(metric.value(in: simulation, since: start))
+        }
       }
     }.joined()
   }
