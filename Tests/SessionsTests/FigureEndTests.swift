@@ -18,12 +18,13 @@ import Testing
     return live
   }
 
-  /// The lowest state that is drawn in each column, by the column's name.
+  /// The lowest state of this run that is drawn in each column, by the column's name.
   private func lastValues(_ live: LiveDashboard) throws -> [String: String] {
     let grid = live.session.shown
     let lines = (0..<grid.height).map(grid.line)
     let top = try #require(lines.firstIndex { $0.contains(/^(value was| believed)/) })
-    let bottom = try #require(lines.lastIndex { $0.hasPrefix("─") })
+    let original = lines.firstIndex { $0.hasPrefix("original≠") }
+    let bottom = try #require(original ?? lines.lastIndex { $0.hasPrefix("─") })
     var values: [String: String] = [:]
     for name in lines[top - 1].matches(of: /[\w-]+/) {
       let x = lines[top - 1][..<name.range.lowerBound].columns + name.output.count / 2

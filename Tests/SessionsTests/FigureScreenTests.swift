@@ -48,10 +48,10 @@ import Testing
   @Test(arguments: [
     ("chord-figure2", "The range 4 to 7 moved from n0 to n7.", "n7 n0 ≠ was n7"),
     ("ring-of-64", "◆ 60 A E B", "◆ 60 F A E"), ("dynamo-figure2", "K at 45 B C D", "E for C"),
-    ("dynamo-figure3", "D1 D2 D3 [Sx:1-2 Sy:1] and D1 D2 D4 [Sx:1-2 Sz:1]", "but lost: D3"),
+    ("dynamo-figure3", "have D1 D2 D3 D4 D5 [Sx:1-3 Sy:1 Sz:1]", "but lost: D3"),
     ("ddia-5-3", "none, stale", "n1 answered"),
     ("ddia-5-4", "none, stale", "none, after 1 was read"),
-    ("ddia-5-7", "write 1 is lost", "1+2"), ("ddia-5-10", "n3's reply was stale", "1 was 2"),
+    ("ddia-5-7", "write 1 is lost", "1+2"), ("ddia-5-10", "n3's reply was stale", "original≠"),
     ("ddia-8-3", "ok t=0.50", "have 2 [n1:1 n3:1]"), ("ddia-9-1", "none, stale", "n1 answered"),
     ("ddia-9-6", "none, after 1 was read", "─ 1 ─"), ("ddia-9-7", "timed out", "─ 2 ─"),
     ("gifford-quorums", "timed out", "none, stale"),

@@ -33,4 +33,4 @@ story:
     actions: [{at: 0s, kill: C}]
     until: 1500ms
     expect: nodes.hints(E) > 0
-    conclude: "C was dead, so the write went on to E, which keeps it as a hint for C: a sloppy quorum."
+    conclude: "C was dead, so E stands in for it, and keeps the write as a hint for C: a sloppy quorum."

@@ -22,12 +22,12 @@ story:
   title: Siblings and their merge
   settings: "versions: {settings.storage.versions}"
   ask: alice added D3 through Sy, and bob added D4 through Sz. Neither node has heard of the other's write. Which one will survive?
-  until: 6s
+  until: 8s
   expect: lost_items = 0
-  conclude: Both. Neither version vector includes the other, so D3 and D4 became siblings, which the next write merges.
+  conclude: Both. Neither version vector includes the other, so D3 and D4 became siblings, which the next write, D5, merges.
   variant:
     with: last write wins
     setup: {storage: {versions: last-write-wins}}
-    until: 6s
+    until: 8s
     expect: lost_items = 1
     conclude: Timestamps can't show that two writes were concurrent. D4 was later, so the acknowledged D3 was lost.

@@ -27,29 +27,13 @@ struct DiagramPainter {
     for x in columns.walls(faults) { canvas.put(x, y, "╱", Style(.failed)) }
   }
 
-  /// Draws each host's state on its lifeline, and behind it what the host had in another run, as in
-  /// `1 was 2`.
-  func drawStates(
-    _ states: [NodeID: HostLabel], former: [NodeID: HostLabel] = [:], _ y: Int,
-    _ canvas: inout Canvas
-  ) {
-    // The columns are drawn from the right, so that each knows how much room its neighbor has left.
-    var limit = canvas.width
+  /// Draws each host's state on its lifeline.
+  func drawStates(_ states: [NodeID: HostLabel], _ y: Int, _ canvas: inout Canvas) {
     for column in columns.columns.reversed() {
       guard let state = column.party.flatMap({ states[$0.host] }) else { continue }
       let role = state.tone == .fresh ? .strong : state.tone.role(plain: .text)
-      let style = Style(role, .bold, on: .chip)
-      var phrase = Phrase(text(of: state, isAlone: false), style)
-      var x = extent(of: state, at: column.x, isAlone: false).lowerBound
-      if let other = former[state.host] {
-        let wordings = [state.text, state.short].map {
-          Phrase(" \($0) ", style) + .soft("was " + other.short)
-        }
-        phrase = .longest(wordings + [phrase], within: limit - column.x + columns.pitch / 2 + 1)
-        x = min(x, limit - phrase.columns)
-      }
-      canvas.phrase(x, y, phrase)
-      limit = x - 1
+      let x = extent(of: state, at: column.x, isAlone: false).lowerBound
+      canvas.text(x, y, text(of: state, isAlone: false), Style(role, .bold, on: .chip))
     }
   }
 
@@ -95,7 +79,18 @@ struct DiagramPainter {
     let tone = line.first.tone
     let style = Style(
       tone.role(plain: line.first.sender == nil ? .soft : .text), tone == .plain ? [] : .bold)
-    drawBeside(label, or: shortLabel, style, near: anchor, taken, y, &canvas)
+    // Beyond a partition, a label would seem to be about the hosts there.
+    let beyond = columns.walls(line.last.faults).compactMap { wall in
+      anchor.map { wall > $0 ? wall..<max(wall, canvas.width) : 0..<wall + 1 }
+    }
+    let brief = shortLabel.flatMap { $0 == label ? nil : $0 } ?? String(label.prefix { $0 != "," })
+    let fitsOwnSide = Self.gaps(in: Self.area(canvas), between: taken + beyond).contains {
+      $0.count >= brief.columns + 2
+    }
+    guard fitsOwnSide, !beyond.isEmpty else {
+      return drawBeside(label, or: shortLabel, style, near: anchor, taken, y, &canvas)
+    }
+    drawBeside(label, or: brief, style, near: anchor, taken + beyond, y, &canvas)
   }
 
   /// Adds the names of the hosts that have no column of their own, and the number of messages that
@@ -179,9 +174,8 @@ struct DiagramPainter {
     _ label: String, or shortLabel: String?, _ style: Style, near anchor: Int?,
     _ taken: [Range<Int>], _ y: Int, _ canvas: inout Canvas
   ) {
-    let area = DiagramColumns.margin..<max(DiagramColumns.margin, canvas.width)
     let middle = ((columns.columns.first?.x ?? 0) + (columns.columns.last?.x ?? 0)) / 2
-    let gaps = Self.gaps(in: area, between: taken)
+    let gaps = Self.gaps(in: Self.area(canvas), between: taken)
     let fits = gaps.contains { $0.count >= label.columns + 2 }
     let text = " \(fits ? label : shortLabel ?? label) "
     let fitting = gaps.filter { $0.count >= text.columns }.reversed()
@@ -198,6 +192,10 @@ struct DiagramPainter {
       / 2
     let x = max(gap.lowerBound, min(wanted, gap.upperBound - text.columns))
     canvas.text(x, y, text, style, width: gap.upperBound - x)
+  }
+
+  private static func area(_ canvas: borrowing Canvas) -> Range<Int> {
+    DiagramColumns.margin..<max(DiagramColumns.margin, canvas.width)
   }
 
   private static func gaps(in area: Range<Int>, between obstacles: [Range<Int>]) -> [Range<Int>] {

@@ -155,7 +155,8 @@ struct MessageView {
     // A lesson may turn to its replay at once, before the learner has seen how their own run ended.
     let formerHarm = view.replayIndex == nil ? nil : changes?.formerHarm
     let lastStates = lastStates(content.diagram, differ: !formerStates.isEmpty)
-    let room = canvas.height - (formerHarm != nil || lastStates != nil ? 3 : 2)
+    let lastRows = formerHarm != nil ? 1 : lastStates == nil ? 0 : formerStates.isEmpty ? 1 : 2
+    let room = canvas.height - 2 - lastRows
     let visible = visibleLines(content, rows: room, changed: changes?.newRows ?? [])
     let names = PartyNames(content.diagram, simulation)
     let columns = DiagramColumns(
@@ -206,6 +207,10 @@ struct MessageView {
     for row in y..<max(y, canvas.height) {
       painter.drawLifelines(faults ?? content.diagram.faults, row, &canvas)
     }
+    if content.lines.isEmpty, let key = MessageKeys.firstKey(view, scene) {
+      let text = " " + Phrase.soft("Start with ") + key.hint + " "
+      canvas.phrase((canvas.width - text.columns) / 2, min(4, canvas.height - 1), text)
+    }
     if let formerHarm,
       [formerHarm.sender, formerHarm.receiver].compactMap(\.self).allSatisfy({
         columns.column(of: $0, in: formerHarm)?.party != nil
@@ -214,9 +219,11 @@ struct MessageView {
       painter.draw(DiagramLine(index: 0, rows: [formerHarm]), y, &canvas)
       canvas.phrase(0, y, .soft("original") + .changeMark)
     } else if let lastStates, visible.upperBound == content.lines.count {
-      painter.drawStates(lastStates, former: formerStates, y, &canvas)
-      let mark: Phrase = formerStates.isEmpty ? " " : .changeMark
-      canvas.phraseRight(DiagramColumns.margin, y, .soft("now") + mark)
+      painter.drawStates(lastStates, y, &canvas)
+      canvas.phraseRight(DiagramColumns.margin, y, .soft("now "))
+      guard !formerStates.isEmpty else { return }
+      painter.drawStates(formerStates, y + 1, &canvas)
+      canvas.phrase(0, y + 1, .soft("original") + .changeMark)
     }
   }
 
