@@ -39,5 +39,5 @@ extension KeyTable {
 }
 
 extension ScreenKey {
-  fileprivate var hint: Phrase { .key(name) + .soft(" " + label) }
+  var hint: Phrase { .key(name) + .soft(" " + label) }
 }

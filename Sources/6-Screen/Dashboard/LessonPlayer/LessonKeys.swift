@@ -31,8 +31,10 @@ enum LessonKeys {
       return step.design.map(designing)
         ?? step.predict.map { predicting($0, scene.state.lessonStep.typed) } ?? []
     case .acting:
-      return guiding(lesson, scene)
-        + (step.growth == nil && step.design == nil ? [adjusting(step)] : [])
+      // The quorum panel has controls of its own for these keys.
+      let isInQuorum = scene.state.focus == .quorum && scene.state.messageView == nil
+      let adjusts = step.growth == nil && step.design == nil && (step.control != nil || !isInQuorum)
+      return guiding(lesson, scene) + (adjusts ? [adjusting(step)] : [])
     case .watching, .concluding, .done: return []
     }
   }

@@ -20,7 +20,7 @@ struct LessonBanner {
         lines += text.answers(predict).dropLast().map { .init(text: $0.text, mark: $0.mark ?? " ") }
       }
     case .watching, .acting:
-      lines = text.story + (step.control.map(text.controlLines) ?? [])
+      lines = text.task + (step.control.map(text.controlLines) ?? [])
       lines += Self.packed(text.offerLines, width: text.width)
       lines += Self.packed(text.goalLines, width: text.width)
       lines += text.second.dropFirst(text.goalLines.count)

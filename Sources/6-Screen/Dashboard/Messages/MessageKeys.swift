@@ -39,7 +39,7 @@ struct MessageKeys {
         retry,
         ScreenKey(.lessonSkip, "solution", .high),
         keys.move, keys.back("charts"),
-      ] + end.map { $0.with(.low) } + keys.own
+      ] + end.map { $0.with(.low) } + [ScreenKey(.show(.why), "why", .low)] + keys.own
     case _ where lesson.instrument == .messages:
       let actions = upper.isEmpty ? LessonKeys.actions(lesson, scene) : upper
       return held + guiding + keys.requests + step + actions
@@ -59,6 +59,23 @@ struct MessageKeys {
       scene.state.messageView?.showsExample == false
     else { return SandboxKeys(scene)?.rows ?? [] }
     return LessonKeys.actions(lesson, scene)
+  }
+
+  /// The key with which to begin in an empty diagram. In a puzzle, it gives nothing away.
+  static func firstKey(_ view: MessageViewState, _ scene: Scene) -> ScreenKey? {
+    guard case .key = view.query.subject, scene.state.home.story == nil,
+      scene.lesson?.isPaused != true
+    else { return nil }
+    let keys = MessageKeys(view: view, scene: scene)
+    guard let lesson = scene.lesson, let step = lesson.step, step.isGuided,
+      let first = step.act.first?.action
+    else { return keys.write }
+    if let offer = step.offers.firstIndex(where: { $0.action == first }) {
+      return LessonKeys.guiding(lesson, scene)[offer]
+    }
+    guard first.isOperation else { return LessonKeys.actions(lesson, scene).first }
+    if case .read = first { return keys.read }
+    return keys.write
   }
 
   private var network: NetworkKeys { NetworkKeys(view: view, scene: scene) }
