@@ -86,6 +86,10 @@ extension LessonProof {
           != nil
         {
           compare(runner, simulation, stepStart, what)
+          if act.isEmpty, press.heals, !step.isUnguided, !step.act.allSatisfy(\.action.endsFault) {
+            warnings.append(
+              "\(stepName): healing alone (U) reaches the goal; add a goal that rules it out")
+          }
         }
       }
     }

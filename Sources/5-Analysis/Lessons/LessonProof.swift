@@ -40,6 +40,8 @@ public struct LessonProof: Equatable, Sendable {
   public internal(set) var measures: [[Measure]]
   /// For each step, the longest time that its solution took to reach the goals in any trial.
   public internal(set) var lengths: [SimDuration]
+  /// The right answer to each step's question, by step index, as the first seed gives it.
+  public private(set) var answers: [Int: String] = [:]
   public internal(set) var trials = 0
   /// One line per problem found.
   public internal(set) var problems: [String] = []
@@ -108,6 +110,9 @@ public struct LessonProof: Equatable, Sendable {
         let name = "step \(runner.stepIndex + 1), seed \(seed)"
         if step.asksAboutReplay { checkReplay(runner, name) }
         if step.endsWithAnswer {
+          var answered = runner
+          answered.predict(.skipped)
+          noteAnswer(answered)
           try Self.answerCorrectly(&runner, &simulation)
           continue
         }
@@ -127,6 +132,7 @@ public struct LessonProof: Equatable, Sendable {
         }
         lengths[runner.stepIndex] = max(lengths[runner.stepIndex], elapsed)
         recordMeasurements(runner, simulation, name)
+        noteAnswer(runner)
         if seedIndex == 0 {
           stepStarts.append(
             StepStart(
@@ -163,6 +169,18 @@ public struct LessonProof: Equatable, Sendable {
       tryLateSettings(stepStart)
       tryOtherNodes(stepStart)
     }
+  }
+
+  /// Notes what a concluded step has graded as right, with its number if it is a choice.
+  private mutating func noteAnswer(_ runner: LessonRunner) {
+    guard answers[runner.stepIndex] == nil, var answer = runner.results.last?.score?.measured
+    else { return }
+    if case .choices(let choices)? = runner.step?.predict?.kind,
+      let index = choices.firstIndex(where: { $0.text == answer })
+    {
+      answer = "choice \(index + 1), \(answer)"
+    }
+    answers[runner.stepIndex] = answer
   }
 
   /// Finishes a step that only asks a question, and begins the next one.

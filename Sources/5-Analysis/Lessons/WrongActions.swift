@@ -7,6 +7,8 @@ enum WrongActions {
   struct Press: Equatable {
     public let name: String
     let actions: [Action]
+
+    var heals: Bool { if case .heal? = actions.first { true } else { false } }
   }
 
   static func all(_ step: Lesson.Step, _ simulation: Simulation) -> [Press] {

@@ -37,8 +37,8 @@ lesson:
       predict:
         ask: What do clients see 15 seconds later?
         choices:
-          all is well again: availability(recent) >= 90%
           many requests still fail: availability(recent) < 90%
+          all is well again: availability(recent) >= 90%
       goal:
         the cache was flushed: faults(step) >= 1
         the load is still 500 req/s: settings.workload.rate >= 500
@@ -62,6 +62,7 @@ lesson:
       goal:
         over 99% succeed at 500 req/s: availability(recent) > 99% and settings.workload.rate >= 500
         the same three nodes: nodes.up = 3 and settings.host.workers = 1
+        the database refills the cache: cache.misses(step) >= 100
       for: 5s
       hint: Admit no more than the database can serve, until the hit ratio is over 80%. Then admit all.
       conclude: >

@@ -6,6 +6,7 @@ import Sessions
 import TextSearch
 
 extension Option {
+  static let answers = Option("answers", "also print the right answer to each question")
   static let timings = Option(
     "timings", value: "N", "only play each lesson N times, with the keys pressed at other moments")
 }
@@ -14,12 +15,13 @@ extension Command {
   static let verifyLessons = Command(
     "verify-lessons", operands: "[ID|FILE|FOLDER|TOPIC...]", count: 0...1000,
     "Tests that lessons can be solved and that review statements match measurements",
-    options: [.timings],
+    options: [.answers, .timings],
     notes: """
       Without an ID, all built-in lessons and review statements are tested. Measurements over \
       several seeds are printed as median [lowest .. highest].
       In each lesson step, the solution must reach the goal and wrong actions must not. Each \
       shortcut in the dashboard's footer is pressed before the solution, and also instead of it.
+      A step gets a warning if healing alone reaches its goal, unless that is its solution.
       The solution is also tried after a 40s wait. A prediction question gets a warning if it is \
       trivial or can't be answered reliably.
       A kill, a read or a write is also tried on every other node, which must not change a graded \
@@ -31,6 +33,7 @@ extension Command {
       """,
     run: { arguments throws(Failure) in
       let timings = try arguments.integer(.timings, in: 1...10_000)
+      let showsAnswers = arguments.has(.answers)
       var scenarios: [(id: String, scenario: Scenario)] = []
       var statements: [Statement] = []
       var operands: [String] = []
@@ -75,7 +78,7 @@ extension Command {
         jobs.count + proved.count, threads: WorkerPool.cores,
         job: {
           $0 < jobs.count
-            ? report(jobs[$0], timings: timings)
+            ? report(jobs[$0], timings: timings, showsAnswers: showsAnswers)
             : report(proved[$0 - jobs.count])
         },
         idle: { done throws(Failure) in
@@ -118,15 +121,17 @@ extension Command {
     }
   }
 
-  private static func report(_ draw: Draw, timings: Int?) -> (holds: Bool, text: String) {
+  private static func report(_ draw: Draw, timings: Int?, showsAnswers: Bool) -> (
+    holds: Bool, text: String
+  ) {
     let (id, scenario) = (draw.name, draw.scenario)
     do {
       let timed = try LessonProof(scenario, timings: timings ?? LessonProof.sampleTimings)
-      if timings != nil, let timed { return lesson(id, timed, scenario) }
+      if timings != nil, let timed { return lesson(id, timed, scenario, answers: [:]) }
       if var proof = try LessonProof(scenario, seeds: draw.seeds) {
         proof.resolveDoubts(asWarnings: !draw.isBuiltIn)
         if let timed { proof.include(timed, onlyAsWarnings: !draw.isBuiltIn) }
-        return lesson(id, proof, scenario)
+        return lesson(id, proof, scenario, answers: showsAnswers ? proof.answers : [:])
       }
       if let proof = try OnCallProof(scenario) { return onCallShifts(id, proof) }
       return (false, "\(id): neither a lesson nor an on-call scenario\n")
@@ -161,7 +166,9 @@ extension Command {
   }
 
   /// Formats a lesson's result, one line per step.
-  private static func lesson(_ id: String, _ proof: LessonProof, _ scenario: Scenario) -> (
+  private static func lesson(
+    _ id: String, _ proof: LessonProof, _ scenario: Scenario, answers: [Int: String]
+  ) -> (
     holds: Bool, text: String
   ) {
     var text = "\(id): \(proof.holds ? "holds" : "DOES NOT HOLD"), \(proof.trials) trials\n"
@@ -172,6 +179,7 @@ extension Command {
       let parts = estimate.map { [$0] } ?? measures.map { "\($0.metric.text) \($0.text)" }
       let seconds = proof.lengths[step].seconds.rounded(.up)
       text += "  \(step + 1)  \(Int(seconds))s  \(parts.joined(separator: "; "))\n"
+      if let answer = answers[step] { text += "     answer: \(answer)\n" }
     }
     for problem in proof.problems { text += "  FAIL \(problem)\n" }
     for warning in proof.warnings { text += "  warning: \(warning)\n" }
