@@ -76,7 +76,7 @@ import Testing
     live.play("1 Enter U +3 Enter 3 Enter K +7 ^R")
     #expect(try runner(live).stepIndex == 0 && runner(live).stage == .asking)
     #expect(live.simulation.stateHash == start && live.state.messageView == nil)
-    live.play("3 Enter U +3 Enter 2 Enter K +7")
+    live.play("2 Enter U +3 Enter 2 Enter K +7")
     #expect(try runner(live).results.map(\.score?.grade) == [.right, .right])
     #expect(try runner(live).firstScores.mapValues(\.grade) == [0: .wrong, 1: .wrong])
   }

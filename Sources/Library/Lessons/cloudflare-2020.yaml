@@ -46,8 +46,8 @@ lesson:
       predict:
         ask: The network is whole again. What follows?
         choices:
-          n1 quietly rejoins: elections(step) = 0 and failed(step) = 0
           a spell without a leader: elections(step) > 0 or failed(step) > 0
+          n1 quietly rejoins: elections(step) = 0 and failed(step) = 0
       goal:
         the link is back: reachable(n1, n3)
       for: 2500ms

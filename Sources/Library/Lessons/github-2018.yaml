@@ -64,8 +64,8 @@ lesson:
       predict:
         ask: What does the partition cost now?
         choices:
-          lost writes: lost_writes(step) > 0
           errors while it lasts: lost_writes(step) = 0
+          lost writes: lost_writes(step) > 0
       goal:
         the west had errors: failed(step) > 100
         then the network is healed: failed(step) > 100 and reachable(n1, n4)

@@ -15,13 +15,13 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A node stamps a write with its own clock, and the latest stamp wins. n1's clock is an hour fast. Move ▸
-        to n1 with →, and write. Then write through n2, and then read.
+        A node stamps a write with its own clock, and the latest stamp wins. n1's clock is an hour fast. Move
+        ▸ to n1 with → and write, then write through n2, and then read.
       predict:
         ask: What does the read return?
         choices:
-          the second write: stale_reads(step) = 0
           the first write: stale_reads(step) > 0
+          the second write: stale_reads(step) = 0
       goal:
         a first write: writes.p50(step) > 0ms
         n2 writes after n1: writes_lost_to_clocks(step) > 0

@@ -40,8 +40,8 @@ lesson:
       predict:
         ask: What happens to the second of two concurrent buyers?
         choices:
-          it waits, then commits: tickets.retries(step) < 5
           it aborts and must retry: tickets.retries(step) >= 5
+          it waits, then commits: tickets.retries(step) < 5
       goal:
         the level is repeatable read: settings.path.tickets.isolation = repeatable_read
       for: 10s

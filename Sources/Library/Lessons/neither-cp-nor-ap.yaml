@@ -48,8 +48,8 @@ lesson:
       predict:
         ask: What does she get?
         choices:
-          an error: failed(step) > 0
           her own write: succeeded(step) > 0 and stale_reads(step) > 0
+          an error: failed(step) > 0
           bob's newer write: succeeded(step) > 0 and stale_reads(step) = 0
       offer:
         read as alice: read x as alice via n2
@@ -78,8 +78,8 @@ lesson:
         ask: What can go wrong for carol?
         choices:
           nothing, as she never wrote: causal
-          a value that she saw goes back: not monotonic_reads
           an answer without its question: monotonic_reads and read_your_writes and not causal
+          a value that she saw goes back: not monotonic_reads
       offer:
         read the answer: read answer as carol from n4
         read the question: read question as carol from n2

@@ -46,8 +46,8 @@ lesson:
       diagram: failure
       act: [{kill: n2}]
     - say: >
-        Leave both dead. Wait for only one replica (R=1 W=1), so that every request succeeds. A write is still
-        sent to all of its replicas.
+        Leave both dead. A write is always sent to all of its replicas. Wait for only one (R=1 W=1), so that
+        every request succeeds.
       predict:
         ask: How many reads will be stale?
         choices:
@@ -64,8 +64,8 @@ lesson:
         lunch, but it works only because the live replicas have missed nothing yet.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        The dead nodes have missed every write since they died. Clients now only read. Restart both, and keep
-        R=1. ↑ and ↓ select a node.
+        The dead nodes have missed every write since they died. Clients now only read. Keep R=1, and restart
+        both nodes, which ↑ and ↓ select.
       # Otherwise the restarted nodes would also overwrite writes, which is another lesson.
       setup: {storage: {r: 1, w: 1}}
       actions: [{at: 1s, kill: n1}, {at: 1s, kill: n2}, {at: 5s, set: workload.read_share 100%}]

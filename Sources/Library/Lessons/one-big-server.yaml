@@ -15,8 +15,8 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A shop runs on one big web server, web1, whose eight workers share one queue. Note its p99 and its
-        price, and kill it.
+        A shop runs on one big web server, web1, whose eight workers share one queue. Note the p99, and kill
+        web1.
       predict:
         ask: What share of requests succeeds then?
         number: {metric: availability(recent), tolerance: 5%}
@@ -31,8 +31,8 @@ lesson:
         standby can take over its address.
       act: [{kill: web1}]
     - say: >
-        Scale out: eight small servers cost less, but each has its own queue, and the p99 is higher. The load
-        balancer picks one at random. Let it pick the one with the fewest open requests.
+        Scale out: each of eight small servers has its own queue, so the p99 is higher. The load
+        balancer picks one at random. Let the balancer pick the one with the fewest open requests.
       setup: {path: {web: {servers: 8, workers: 1}}}
       control: {balancing policy: path.balancer.policy random least-connections}
       predict:

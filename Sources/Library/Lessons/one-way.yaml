@@ -15,7 +15,7 @@ lesson:
   steps:
     - say: >
         In basic Raft, a node that hears no leader calls an election, and its call deposes any leader. The
-        east has the leader and a majority. Block only its messages to the west.
+        east has the leader and a majority. Block only the east's messages to the west.
       predict:
         ask: What happens in the east?
         choices:

@@ -38,8 +38,8 @@ lesson:
       predict:
         ask: What happens in the west?
         choices:
-          it still fails: availability(west, recent) < 90%
           fresh but slow: availability(west, recent) >= 90% and stale_reads(step) = 0 and p50(west, recent) > 300ms
+          it still fails: availability(west, recent) < 90%
           fast but stale: availability(west, recent) >= 90% and stale_reads(step) > 0
       goal:
         the link is still slow: settings.network.between >= 250ms

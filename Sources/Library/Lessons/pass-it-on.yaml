@@ -23,9 +23,9 @@ lesson:
         ask: One gossips to the other. Which counters does the receiver keep?
         choices:
           its own: heartbeat(n1, n4) < 4 and heartbeat(n2, n3) < 4 and heartbeat(n1, n3) >= 4
-          the sender's, which came last: heartbeat(n1, n3) < 4 or heartbeat(n2, n4) < 4
           the larger of each: >
             heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4 and heartbeat(n2, n3) >= 4 and heartbeat(n2, n4) >= 4
+          the sender's, which came last: heartbeat(n1, n3) < 4 or heartbeat(n2, n4) < 4
       offer: {heal the partition: heal 1}
       goal:
         n3 and n4 stay dead: nodes.up = 2
@@ -64,8 +64,8 @@ lesson:
       predict:
         ask: All three nodes run. Who is suspected?
         choices:
-          nobody, as n2 reaches both: faults.detected = 0
           n1 or n3: faults.detected > 0
+          nobody, as n2 reaches both: faults.detected = 0
       offer: {cut the link: partition bridge n2}
       goal:
         only n1 and n3 are partitioned: not reachable(n1, n3) and reachable(n1, n2) and reachable(n2, n3)

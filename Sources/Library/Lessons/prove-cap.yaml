@@ -39,7 +39,7 @@ lesson:
         Both runs look the same from this side, so any protocol gives one answer in both. A value breaks C in
         one run. Waiting breaks A: the partition may never heal. That is Gilbert and Lynch's proof of CAP.
     - say: >
-        Now give up A instead: make every request need two of the three replicas, a quorum (R=2 W=2). Then
+        Now give up A instead: make every request need two of the three replicas, a quorum (R=2 W=2), and
         repeat the request that you sent from the west.
       predict:
         ask: The west has one replica. What happens to that request?

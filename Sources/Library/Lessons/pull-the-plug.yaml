@@ -16,7 +16,7 @@ lesson:
   steps:
     - say: >
         Fifty accounts hold 5,000 in total. A database makes 100 transfers a second between them, each a
-        debit and a credit in one transaction. Cut its power, then restart it.
+        debit and a credit in one transaction. Cut the database's power, then restart it.
       predict:
         ask: What is the total afterward?
         choices:

@@ -32,14 +32,14 @@ lesson:
         so it keeps acknowledging the west's writes. Writes that can't survive a heal already count as lost.
       act: [{partition: data-center east}]
     - say: >
-        Both masters have acknowledged writes that the other never saw. Heal the network. The Sentinels will
-        then make the master with the lower term a replica of the other.
+        Both masters have acknowledged writes that the other never saw. Once they can, the Sentinels will make
+        the master with the lower term a replica of the other. Heal the network.
       predict:
         ask: Whose writes are discarded?
         choices:
           the older one on each key: lost_writes.conflict > 0
-          the old master's: lost_writes.conflict = 0 and lost_writes.split_brain > 0
           the new master's: lost_writes.conflict = 0 and lost_writes.split_brain = 0
+          the old master's: lost_writes.conflict = 0 and lost_writes.split_brain > 0
       goal:
         healed: reachable(n1, n3)
       for: 5s

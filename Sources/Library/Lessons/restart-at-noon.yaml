@@ -33,7 +33,7 @@ lesson:
       act: [{kill: n1}, {at: 3s, restart: n1}]
     - say: >
         A crash leaves no time to drain. n2 has crashed, unnoticed. The client now retries on another node
-        after 400ms, and gives up after 1s. Leave ▸ on the client, and write. It tries n2 first.
+        after 400ms, and gives up after 1s. It tries n2 first. Leave ▸ on the client, and write.
       # The client doesn't notice the crash, however long the learner takes.
       setup:
         cluster: {nodes: {shop: 3}}

@@ -19,8 +19,8 @@ lesson:
       predict:
         ask: The read goes straight to the database. What does it get?
         choices:
-          the acknowledged value: stale_reads(step) = 0
           the value before it: stale_reads(step) > 0
+          the acknowledged value: stale_reads(step) = 0
       goal:
         the cache has acknowledged a write: cache.dirty > 0 or lost_writes(step) > 0
         the cache server is dead: faults(step) >= 1 and faults.active = 1 and nodes.up = 3

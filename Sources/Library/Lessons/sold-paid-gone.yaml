@@ -16,7 +16,7 @@ lesson:
   steps:
     - say: >
         The primary, n1, sells 270 tickets a second. It acknowledges each sale at once, and ships its log to two
-        replicas 100ms later. If it dies, one is promoted. Kill it.
+        replicas 100ms later. If it dies, one is promoted. Kill the primary.
       predict:
         ask: How many acknowledged sales are lost?
         number: {metric: lost_writes.failover(step), tolerance: 20, max: 100, start: 100}

@@ -29,8 +29,8 @@ lesson:
       expect: availability(east, recent) < 10%
       hint: K kills lb1.
       conclude: >
-        Half of all requests fail, and lb2 gets only the west's. The east's resolvers still hand out lb1's
-        address. DNS failover takes the time to detect the failure, plus up to one TTL.
+        Half of all requests fail, and lb2 gets only the west's. The east's clients still send to lb1, because
+        its address is cached. DNS failover takes the time to detect the failure, plus up to one TTL.
       act: [{kill: lb1}]
     - say: >
         Now the TTL is two seconds. DNS checks each load balancer once a second, and drops it after three
@@ -45,6 +45,6 @@ lesson:
       expect: availability(east, recent) > 90%
       hint: K kills lb1.
       conclude: >
-        Now lb2 gets every request. DNS dropped lb1 after three seconds, and within two more the east's
-        resolvers asked again. A crash gives no warning, so keep the TTL short. Some clients ignore it anyway.
+        Now lb2 gets every request. DNS dropped lb1 after three seconds, and within two more its cached
+        address expired. A crash gives no warning, so keep the TTL short. Some clients ignore it anyway.
       act: [{kill: lb1}]

@@ -13,7 +13,7 @@ lesson:
   steps:
     - say: >
         Five nodes run Raft: they elect a leader, and a write commits once a majority has it. Kill the leader,
-        n1. Then select another node, and kill it, too.
+        n1, and then select another node and kill it, too.
       predict:
         ask: What share of requests succeeds a few seconds later?
         number: {metric: availability(recent), tolerance: 10%}

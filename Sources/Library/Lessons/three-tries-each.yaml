@@ -18,7 +18,7 @@ lesson:
   steps:
     - say: >
         The web tier calls service1, which calls service2, which calls service3. Each caller makes up to
-        three attempts. Let service3 fail.
+        three attempts. Let service3 stay up, but answer every call with an error.
       control: {errors of service3: path.services.errors 0% 100%}
       predict:
         ask: 10 req/s now cause 30 calls a second. How many will they cause?
@@ -33,7 +33,7 @@ lesson:
       hint: + makes it fail.
       conclude: >
         Each request causes 3 + 9 + 27 = 39 calls. So each service is about three times as busy as the one
-        before, and the failing one is the busiest. Retries multiply along a chain: retry in one layer only.
+        before, and service3 is the busiest. Retries multiply along a chain: retry in one layer only.
       act: [{set: path.services.errors 100%}]
     - say: >
         service3 still fails. Let callers stop calling a service that keeps failing.

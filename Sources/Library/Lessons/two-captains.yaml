@@ -20,7 +20,7 @@ lesson:
     - say: >
         The primary, n1 in the west, acknowledges writes without waiting for its replicas. After three seconds
         without contact, they promote a new one, and can't tell n1. Partition the regions, and heal them after
-        that.
+        the promotion.
       predict:
         ask: How many acknowledged writes will be lost?
         choices:

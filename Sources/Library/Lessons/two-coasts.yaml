@@ -38,7 +38,7 @@ lesson:
         an eastern node is isolated: [{partition: isolate n1}]
     - say: >
         Maybe a smarter protocol helps. The same three nodes now run Raft, as etcd does: an elected leader
-        gets a majority to agree on each operation. Partition them again.
+        gets a majority to agree on each operation. Partition the regions again.
       setup: {storage: {engine: raft, shards: 1}}
       predict:
         ask: What share of the west's requests succeeds?

@@ -18,12 +18,12 @@ lesson:
   steps:
     - say: >
         Each leader acknowledges alone, then sends its log. Clients read the cart, and write it back with one
-        more item. The later timestamp wins. Add an item in each region. Then select and deliver both logs.
+        more item. The later timestamp wins. Add an item in each region, and then select and deliver both logs.
       predict:
         ask: What becomes of the first item?
         choices:
-          it stays in the cart: lost_writes.conflict(step) = 0
           it is acknowledged, then lost: lost_writes.conflict(step) > 0
+          it stays in the cart: lost_writes.conflict(step) = 0
       goal:
         an item added in the west: writes.p50(west, step) > 0ms
         one in the east: writes.p50(east, step) > 0ms

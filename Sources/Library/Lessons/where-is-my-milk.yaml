@@ -32,12 +32,12 @@ lesson:
         - {at: 2s, append: cart eggs via west}
       instead:
         no partition: [{at: 1s, append: cart milk via east}, {at: 2s, append: cart eggs via west}]
-    - say: Heal the network. The replicas will agree on one cart, by last-write-wins.
+    - say: Once they can, the replicas will agree on one cart, by last-write-wins. Heal the network.
       predict:
         ask: What will be in it?
         choices:
-          every item: lost_items = 0
           the items of only one side: lost_items > 0
+          every item: lost_items = 0
       goal:
         healed: reachable(n1, n3)
         the replicas agree: divergent_keys = 0

@@ -21,8 +21,8 @@ lesson:
       predict:
         ask: Which is etcd in this partition?
         choices:
-          AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
+          AP: not linearizable and availability(recent) > 99%
           neither: not linearizable and availability(recent) <= 99%
       goal:
         east and west are partitioned: reachable(n1, n2) and not reachable(n1, n3) and not reachable(n2, n3)
@@ -45,8 +45,8 @@ lesson:
       predict:
         ask: Which is LOCAL_QUORUM, then?
         choices:
-          AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
+          AP: not linearizable and availability(recent) > 99%
           neither: not linearizable and availability(recent) <= 99%
       goal:
         the partition lasts: not reachable(n1, n6)
@@ -68,8 +68,8 @@ lesson:
       predict:
         ask: Which is PostgreSQL with reads from the primary?
         choices:
-          AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
+          AP: not linearizable and availability(recent) > 99%
           neither: not linearizable and availability(recent) <= 99%
       goal:
         east and west are partitioned: reachable(n1, n2) and not reachable(n1, n3) and not reachable(n2, n3)
@@ -87,8 +87,8 @@ lesson:
       predict:
         ask: Which is PostgreSQL with reads from standbys?
         choices:
-          AP: not linearizable and availability(recent) > 99%
           CP: linearizable and availability(recent) <= 99%
+          AP: not linearizable and availability(recent) > 99%
           neither: not linearizable and availability(recent) <= 99%
       goal:
         the partition lasts: not reachable(n1, n3)

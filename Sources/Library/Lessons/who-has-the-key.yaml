@@ -24,9 +24,9 @@ lesson:
       predict:
         ask: Which nodes store it?
         choices:
+          A, B and C: nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0 and nodes.writes(C, step) > 0
           E, D and C: nodes.writes(E, step) > 0 and nodes.writes(D, step) > 0 and nodes.writes(C, step) > 0
           E, A and B: nodes.writes(E, step) > 0 and nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0
-          A, B and C: nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0 and nodes.writes(C, step) > 0
       offer: {write key 85: write 85}
       goal:
         three replicas have it: nodes.writes(step) >= 3

@@ -36,8 +36,8 @@ lesson:
           - {at: 1s, read: x as alice via n2 holding replicas}
           - {at: 2s, release: 2}
     - say: >
-        Now R=2. First n1 and n3 will acknowledge a write that n2 misses. Then read through n2. The read needs a
-        second reply, so deliver one of its two messages.
+        Now R=2. First n1 and n3 will acknowledge a write that n2 misses. A read needs a second reply, so read
+        through n2, and deliver one of its two messages.
       setup: {storage: {r: 2}}
       # The step begins at 6s, so these are drawn right after the prediction.
       actions:

@@ -61,6 +61,17 @@ struct LessonLines {
       + table(lesson.twinRuns.map(TwinTable.init(evidenceOf:)))
   }
 
+  /// The story, of which a learner who has just read it and made a prediction needs only the last sentence.
+  /// That says what to do. The hint brings the rest back.
+  var task: [Line] {
+    guard let step = lesson.step, step.predict != nil, !scene.state.lessonStep.showsHint else {
+      return story
+    }
+    let text = lesson.text(step.say, in: lesson.start)
+    let start = [". ", "? "].compactMap { text.ranges(of: $0).last?.upperBound }.max()
+    return lines(String(text[(start ?? text.startIndex)...]), .text)
+  }
+
   private func table(_ table: TwinTable?) -> [Line] {
     table?.lines(width: width).map { Line(text: $0) } ?? []
   }
@@ -154,9 +165,9 @@ struct LessonLines {
 
   private mutating func addTask() {
     guard let step = lesson.step else { return }
-    let task =
+    let heading =
       step.isUnguided ? "Find and fix the fault" : step.design == nil ? "Your task" : "Now watch"
-    first = lines(task, .strong) + [blank] + story
+    first = lines(heading, .strong) + [blank] + task
     if let control = step.control { first += [blank] + controlLines(control) }
     if !step.offers.isEmpty { first += [blank] + offerLines }
     first += shortcuts(step)
