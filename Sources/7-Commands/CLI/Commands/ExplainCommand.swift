@@ -7,10 +7,14 @@ import Formatting
 import ScenarioFiles
 import Sessions
 
+extension Option {
+  fileprivate static let all = Option("all", "print every related entry, not only the closest")
+}
+
 extension Command {
   static let explain = Command(
     "explain", operands: "[WORD...]", count: 0...12,
-    "Explains a system design term, a setting, a metric, an action or a scenario", options: [],
+    "Explains a system design term, a setting, a metric, an action or a scenario", options: [.all],
     run: { arguments throws(Failure) in
       let name = arguments.operands.joined(separator: " ")
       guard !name.isEmpty else {
@@ -37,8 +41,13 @@ extension Command {
         try Descriptor.print(text + "\n")
       } else {
         let isMissing = text == nil && found.isUndefined
+        let shown = arguments.has(.all) ? found : found.closest
         try Explanation.print(
-          found, with: isMissing ? "No entry for '\(Sanitized.line(name))'." : text)
+          shown, with: isMissing ? "No entry for '\(Sanitized.line(name))'." : text)
+        if case let rest = found.count - shown.count, rest > 0 {
+          let command = "clustertop explain --all " + Sanitized.line(name)
+          try Descriptor.print("\n\(counted(rest, "more entry", "more entries")): \(command)\n")
+        }
       }
       return ExitCode.success
     })
