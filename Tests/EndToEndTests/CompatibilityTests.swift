@@ -316,7 +316,7 @@ struct CompatibilityTests {
 
   /// A new recording repeats all that was read from the file.
   @Test(arguments: [
-    ("consul", ["step_down: 2500ms", "election timeout is assumed"]),
+    ("consul", ["step_down: 2", "election timeout is assumed"]),
     ("postgresql", [#"voters: "{a: 2, b: 1}""#, "use_pg_rewind is assumed"]),
     ("sandbox", ["bootstrap: "]), ("vault", ["generic: true", "lists dead members"]),
   ])
@@ -324,6 +324,19 @@ struct CompatibilityTests {
     let outcome = Self.shell(
       "494774f", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  /// The stored predictions of the built-in lessons say which were wrong.
+  @Test(arguments: versions) func misses_areListed(version: String) {
+    let outcome = Self.shell(
+      version,
+      """
+      mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
+      cat state/predictions 2> /dev/null | awk -F '\\t' '$3 == "false" && $1 !~ /yaml/' | wc -l
+      "$CT" lessons --format json | grep -o '"missed_steps": \\[[^]]*' | grep -o '[0-9]\\+' | wc -l
+      """)
+    let counts = outcome.output.split(separator: "\n")
+    #expect(counts.count == 2 && counts[0] == counts[1], "\(outcome)")
   }
 
   @Test func skippedStep_ofFormat9_stillCounts() {

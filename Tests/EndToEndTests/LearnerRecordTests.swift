@@ -31,6 +31,42 @@ struct LearnerRecordTests {
     #expect(output == Self.unplayed + Self.week5 + Self.week6 + "\"id\": \"homework.yaml\"\n")
   }
 
+  @Test func verifyLessons_printsTheKey_andWarnsIfHealingIsEnough() {
+    let output = Self.output(
+      """
+      "$CT" verify-lessons --answers two-captains | grep -E 'answer:|healing'
+      cat > heal.yaml <<END
+      cluster: {nodes: 3}
+      cache: {enabled: false}
+      workload: {rate: 50}
+      actions: [{at: 0s, kill: n1}, {at: 0s, kill: n2}]
+      lesson:
+        title: Heal
+        steps:
+          - say: Serve everybody.
+            goal: {served: availability(recent) > 99%}
+            hint: a
+            conclude: Done.
+            act: [{set: storage.r 1}, {set: storage.w 1}]
+      END
+      "$CT" verify-lessons ./heal.yaml | grep -o 'step 1: healing alone'
+      """)
+    let lines = output.split(separator: "\n").map { $0.drop { $0 == " " } }
+    #expect(
+      lines == [
+        "answer: choice 3, seconds' worth", "answer: choice 3, few lost, many refused",
+        "step 1: healing alone",
+      ])
+  }
+
+  @Test func explain_fitsTwoScreens_andSaysHowToGetTheRest() {
+    let (brief, all) = (
+      Program.run("explain stale").output, Program.run("explain --all stale").output
+    )
+    #expect(brief.count { $0 == "\n" } <= 48 && brief.hasSuffix("clustertop explain --all stale\n"))
+    #expect(all.count > 2 * brief.count && all.prefix(80) == brief.prefix(80))
+  }
+
   @Test func movedOrEditedLesson_keepsItsRecord_butACopyDoesNot() {
     let output = Self.output(
       """

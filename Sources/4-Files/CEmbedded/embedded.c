@@ -184,6 +184,7 @@ static const unsigned char review_topics[] = {
 #embed "../../Library/Review/on-call.yaml" suffix(, 0,)
 #embed "../../Library/Review/break-it.yaml" suffix(, 0,)
 #embed "../../Library/Review/classics.yaml" suffix(, 0,)
+#embed "../../Library/Review/ddia.yaml" suffix(, 0,)
 #embed "../../Library/Review/consistent-hashing.yaml" suffix(, 0,)
 #embed "../../Library/Review/gossip.yaml" suffix(, 0,)
 #embed "../../Library/Review/quorums.yaml" suffix(, 0,)

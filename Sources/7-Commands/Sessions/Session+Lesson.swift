@@ -46,6 +46,8 @@ struct ActiveLesson {
   var changes: [Int: StageSolution] = [:]
   /// The learner's answers in the steps that are being resumed, by step index.
   var earlierAnswers: [Int: [String]] = [:]
+  /// Whether the play began at a question that the learner had missed.
+  var isSecondTry = false
   /// The steps whose solution the learner has asked for.
   var skippedSteps: Set<Int> = []
   /// Whether the learner's own changes have been played as a solution.
@@ -234,7 +236,7 @@ struct LessonEndJob: BackgroundJob {
 // Runs the current lesson.
 extension Session {
   func perform(_ command: LessonCommand) {
-    if case .start(let id) = command { return startLesson(id) }
+    if case .start(let id, let step) = command { return startLesson(id, missedStep: step) }
     guard var activeLesson else { return }
     switch command {
     case .start: break
@@ -283,19 +285,24 @@ extension Session {
 
   /// Starts a lesson or resumes it, and keeps the user's cluster to return to. If the lesson can't
   /// be started, shows the error and changes nothing.
-  package func startLesson(_ id: String) {
+  package func startLesson(_ id: String, missedStep: Int? = nil) {
     let onPath = LessonStore.lesson(onPath: id, progress)
     if onPath != nil { state.learn.path = id }
     let id = onPath ?? Catalog.canonicalName(id)
     state.learn.lastLeft = nil
     if activeLesson != nil { state.overlays = [] }
-    if activeLesson?.id == id, workspace.hasUnfinishedLesson { return }
+    if activeLesson?.id == id, workspace.hasUnfinishedLesson, missedStep == nil { return }
     do throws(Failure) {
       let left = leftWorkspaces.workspaces.first { $0.lesson?.id == id && $0.hasUnfinishedLesson }
-      let next = if let left { left } else { try newWorkspace(id) }
-      leftWorkspaces.take { $0 === next }
+      let next =
+        if let left, missedStep == nil { left } else {
+          try newWorkspace(id, missedStep: missedStep)
+        }
+      leftWorkspaces.take { $0 === left }
       // A lesson is no cluster, so none has to make room for it.
       if activeLesson == nil { leftWorkspaces.push(workspace) } else { leave(workspace) }
+      // A second try takes the place of the play that was open.
+      leftWorkspaces.take { $0.lesson?.id == id && $0.hasUnfinishedLesson }
       (next.state.overlays, next.state.isPaused) = ([], false)
       let course = Course(menu.entries(progress), userTopics: state.learn.userTopics)
       let title = course.title(of: next.lesson?.id ?? id, on: state.learn.path)
@@ -311,15 +318,16 @@ extension Session {
     }
   }
 
-  private func newWorkspace(_ id: String) throws(Failure) -> Workspace {
+  private func newWorkspace(_ id: String, missedStep: Int?) throws(Failure) -> Workspace {
     // A picture keeps no progress, and must be the same every time.
     var lesson = try ActiveLesson(id, seed: seed, night: seed ?? (keepsProgress ? nil : 1))
     let count = lesson.runner.lesson.steps.count
     let key = progress.key(of: lesson.identity)
-    let done = progress.stepsDone(of: key, outOf: count)
-    let resumes = resumesLessons && done > 0 && done < count
-    let play = progress.plays(of: key) - (resumes ? 1 : 0)
+    let done = missedStep ?? progress.stepsDone(of: key, outOf: count)
+    let resumes = (resumesLessons || missedStep != nil) && done > 0 && done < count
+    let play = progress.plays(of: key) - (resumes || missedStep != nil ? 1 : 0)
     if play > 0 { lesson = try ActiveLesson(id, seed: seed, play: play) }
+    lesson.isSecondTry = missedStep != nil
     let workspace = Workspace(lesson)
     number(workspace)
     // To resume a lesson from an earlier session, replay the completed steps, which rebuilds the

@@ -37,6 +37,17 @@ extension Course {
       return ([("Cheat sheets", cheatSheets.map(Row.results))] + rest).filter { !$0.1.isEmpty }
     }
     public var isEmpty: Bool { groups.isEmpty }
+    public var count: Int { groups.reduce(0) { $0 + $1.rows.count } }
+
+    /// The definitions, and so few of the other entries that they print on a screen or two.
+    public var closest: SearchResults {
+      var closest = self
+      closest.lessons = Array(lessons.prefix(3))
+      closest.statements = Array(statements.prefix(2))
+      closest.questions = Array(questions.prefix(1))
+      closest.relatedTerms = Array(relatedTerms.prefix(3))
+      return closest
+    }
   }
 
   /// Searches for the query, without the words that make it a question: "what is a bloom filter"

@@ -1,3 +1,4 @@
+import Formatting
 import ScenarioFiles
 
 /// The whole course: all lessons, interview questions and statements. A statement is a claim about
@@ -13,10 +14,18 @@ public struct Course: Sendable {
     let first: Int
 
     var end: Int { first + rows.count }
+
+    /// The row in the whole course of the first lesson that is wanted.
+    func row(ofLesson isWanted: (LessonEntry) -> Bool) -> Int? {
+      rows.firstIndex { if case .lesson(let entry) = $0 { isWanted(entry) } else { false } }
+        .map { first + $0 }
+    }
   }
 
   enum Row: Equatable, Sendable {
     case lesson(LessonEntry)
+    /// A row that starts a lesson at the step whose question the learner got wrong.
+    case miss(LessonEntry, LessonEntry.Miss)
     /// A row that opens a learning path's cheat sheet.
     case results(ReviewTopic)
     case statement(Statement)
@@ -34,8 +43,8 @@ public struct Course: Sendable {
   }
 
   private(set) var sections: [Section] = []
-  /// The number of sections on which the menu opens: the learning paths, the figures, the user's own
-  /// cluster, and the list of topics. The sections of the topics follow them.
+  /// The number of sections on which the menu opens: the learning paths, the learner's misses, the
+  /// figures, the user's own cluster, and the list of topics. The sections of the topics follow them.
   private(set) var frontCount = 0
   let lessons: [LessonEntry]
   /// All topics, including those that have only glossary terms and therefore no section in the
@@ -52,6 +61,8 @@ public struct Course: Sendable {
       topics.filter { $0.path == nil } + unlisted.map { ReviewTopic(name: $0, about: "") }
     let contents = subjects.map(self.contents(of:)).filter { !$0.rows.isEmpty }
     for path in topics where path.path != nil { add(self.contents(of: path)) }
+    add(
+      (Self.missesTopic, [], lessons.flatMap { lesson in lesson.misses.map { .miss(lesson, $0) } }))
     add((Self.figuresTopic, [], Catalog.figureNames.map(Row.figure)))
     add((Self.userClusterTopic, [], [.userCluster]))
     let index = ReviewTopic(
@@ -66,6 +77,12 @@ public struct Course: Sendable {
   private func contents(of topic: ReviewTopic) -> Contents {
     let listed = Self.lessons(of: topic, among: lessons)
     var rows = listed.map(Row.lesson)
+    if topic.path == Self.ddiaPath {
+      rows = (rows + Catalog.figureNames.map(Row.figure)).filter { $0.ddiaChapter != nil }
+      rows = rows.compactMap(\.ddiaChapter).uniqued.sorted().flatMap { [rows] chapter in
+        rows.filter { $0.ddiaChapter == chapter }
+      }
+    }
     if topic.path != nil, !listed.isEmpty { rows.append(.results(topic)) }
     rows += topic.statements.map(Row.statement) + topic.questions.map(Row.question)
     return (topic, listed, rows)
@@ -94,6 +111,12 @@ public struct Course: Sendable {
   private static let userClusterTopic = ReviewTopic(
     name: "My own cluster", about: "What would break your cluster, and what would help?")
 
+  static let missesTopic = ReviewTopic(
+    name: "Your misses", about: "A right answer takes a question off this list.")
+
+  /// The path that also has figures, and a heading for each chapter.
+  static let ddiaPath = "ddia"
+
   private static let figuresTopic = ReviewTopic(
     name: "Textbook figures", about: "Each one runs, and you can break it.")
 
@@ -115,16 +138,10 @@ public struct Course: Sendable {
   /// the menu. The lesson `id` comes before all of these.
   func nextRow(on path: String? = nil, resuming id: String? = nil) -> Int {
     func first(in sections: [Section], where isWanted: (LessonEntry) -> Bool) -> Int? {
-      sections.compactMap { section in
-        section.lessons.firstIndex { !$0.isDone && isWanted($0) }.map { section.first + $0 }
-      }.first
+      sections.compactMap { $0.row { !$0.isDone && isWanted($0) } }.first
     }
     let current = sections.filter { path != nil && $0.topic.path == path }
-    for section in current + sections {
-      if let index = section.lessons.firstIndex(where: { $0.id == id }) {
-        return section.first + index
-      }
-    }
+    if let row = (current + sections).compactMap({ $0.row { $0.id == id } }).first { return row }
     return first(in: current) { _ in true } ?? first(in: sections) { $0.stepsDone > 0 }
       ?? first(in: sections) { _ in true } ?? 0
   }

@@ -23,10 +23,11 @@ extension LearnMenu {
     }
     var heading: String?
     for (offset, row) in section.rows.enumerated() {
-      if row.heading != heading {
-        heading = row.heading
+      let own = section.topic.path == Course.ddiaPath ? row.chapterHeading : row.heading
+      if own != heading {
+        heading = own
         lines.append(Line())
-        if !row.heading.isEmpty { lines.append(Line(text: .strong(row.heading))) }
+        if !own.isEmpty { lines.append(Line(text: .strong(own))) }
       }
       lines += self.lines(row, section.first + offset, width: width)
     }
@@ -63,6 +64,7 @@ extension LearnMenu {
         text: Phrase(entry.title, entry.isDone ? .text : .strong), row: index, isDone: entry.isDone,
         note: .soft(entry.minutes > 0 ? "\(entry.minutes) min" : ""))
       return [title] + (isWide ? wrapped(entry.about, .soft) : [])
+    case .miss(_, let miss): return wrapped(miss.question, .text)
     case .results(let path):
       return wrapped(found == nil ? row.title : "Cheat sheet: " + path.name, .text)
     case .userCluster: return wrapped(row.title, .strong)
@@ -117,6 +119,7 @@ extension Course.Row {
   var title: String {
     switch self {
     case .lesson(let entry): entry.title
+    case .miss(_, let miss): miss.question
     case .results: "Cheat sheet, with your results"
     case .statement(let statement): statement.sentence
     case .question(let question): question.text
@@ -133,14 +136,33 @@ extension Course.Row {
   fileprivate var heading: String {
     switch self {
     case .lesson, .results, .userCluster, .term, .figure, .topic, .noEntry: ""
+    case .miss(let entry, _): entry.title
     case .statement: "Pros, cons and limits"
     case .question: "Interview questions"
     }
   }
 
+  /// The chapter of DDIA's first edition that a lesson cites, or that a figure such as `ddia-5-3` is from.
+  var ddiaChapter: Int? {
+    switch self {
+    case .lesson(let entry): entry.ddiaChapter
+    case .figure(let name) where name.hasPrefix("ddia-"): Int(name.split(separator: "-")[1])
+    default: nil
+    }
+  }
+
+  fileprivate var chapterHeading: String {
+    let titles = [
+      5: "Replication", 6: "Partitioning", 7: "Transactions",
+      8: "The Trouble with Distributed Systems", 9: "Consistency and Consensus",
+    ]
+    return ddiaChapter.map { "\($0). " + (titles[$0] ?? "") } ?? ""
+  }
+
   var enterLabel: String {
     switch self {
     case .lesson: "play"
+    case .miss: "try again"
     case .results: "show"
     case .statement(let statement): statement.trial == nil ? "explanation" : "simulate"
     case .question: "model answer"

@@ -99,6 +99,8 @@ struct LearnMenu: PageDialog {
     reducer.state.learn.path = found == nil ? section.topic.path : nil
     switch chosen {
     case .lesson(let entry)?: reducer.startLesson(entry.id)
+    case .miss(let entry, let miss)?:
+      reducer.commands.append(.lesson(.start(id: entry.id, missedStep: miss.step)))
     case .results(let path)?: reducer.state.overlays.append(.results(path))
     case .question(let question)?: reducer.state.overlays.append(.answer(question))
     case .statement(let statement)?:
@@ -121,7 +123,7 @@ struct LearnMenu: PageDialog {
   /// finished, returns the section's first row.
   private func first(of sectionIndex: Int) -> Int {
     let section = course.sections[sectionIndex]
-    return section.first + (section.lessons.firstIndex { !$0.isDone } ?? 0)
+    return section.row { !$0.isDone } ?? section.first
   }
 
   /// Opens the page that demonstrates one claim about system design. Pressing Esc on that page
@@ -245,6 +247,9 @@ struct LearnMenu: PageDialog {
       part.phraseRight(
         part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft))
     }
+    if section.topic == Course.missesTopic {
+      part.textRight(part.width - 2, y, "\(section.rows.count)", Style(.stale))
+    }
     if isChosen { part.shade(Rect(x: 1, y: y, width: part.width - 2, height: 1), .chip) }
     if isChosen, overlay.isInLeftPane { part.pointer(0, y, "▶") }
   }
@@ -272,8 +277,10 @@ extension AppState {
   public mutating func selectInMenu(lesson id: String, among lessons: [LessonEntry]) {
     guard let menu = top, menu.kind == .lessons, menu.filter.text.isEmpty else { return }
     let course = menu.contents(lessons, learn.userTopics).course
-    let section = course.sections[course.sectionIndex(of: menu.row)]
-    guard let index = section.lessons.firstIndex(where: { $0.id == id }) else { return }
-    self[page: .lessons]?.row = section.first + index
+    let index = course.sectionIndex(of: menu.row)
+    guard course.sections[index].topic != Course.missesTopic else { return }
+    // A new miss has moved the rows below it, so the row may now lie in the section before.
+    let row = course.sections[index...].prefix(2).compactMap { $0.row { $0.id == id } }.first
+    if let row { self[page: .lessons]?.row = row }
   }
 }

@@ -88,22 +88,21 @@ struct LessonEnd: PageDialog {
       let lines = [point(width: width, isBrief: true), nextSteps(isBrief: true)]
       return draw(lines, from: y - 1, isSpaced: y + lines.joined().count + 2 < page.height, &page)
     }
-    func blocks(isBrief: Bool) -> [[Phrase]] {
-      [
-        point(width: width, isBrief: isBrief), comparison(lesson, width: width),
-        predictions(lesson, width: width), nextSteps(isBrief: isBrief),
-        sources(lesson, width: width),
-      ].filter { !$0.isEmpty }
-    }
-    // The text gives up its second thoughts and then its blank lines before the picture shrinks.
+    let blocks = [
+      point(width: width, isBrief: false), comparison(lesson, width: width),
+      predictions(lesson, width: width), nextSteps(isBrief: false), sources(lesson, width: width),
+    ].filter { !$0.isEmpty }
+    // The text gives up its blank lines before the picture shrinks, and never its words.
     let picture = ClosingPicture(scene)
-    let wanted = min(10, picture?.rows.upperBound ?? 0)
-    let layouts = [(false, true), (true, true), (true, false)].map { isBrief, isSpaced in
-      let blocks = blocks(isBrief: isBrief)
-      let rows = blocks.joined().count + (isSpaced ? blocks.count : 1)
-      return (blocks: blocks, isSpaced: isSpaced, free: page.height - rows)
+    let layouts = [true, false].map { isSpaced in
+      (
+        isSpaced: isSpaced,
+        free: page.height - blocks.joined().count - (isSpaced ? blocks.count : 1)
+      )
     }
-    let layout = layouts.first { $0.free >= wanted } ?? layouts[2]
+    let isPictured = picture.map { layouts[1].free >= $0.rows.lowerBound } ?? false
+    let wanted = isPictured ? min(10, picture?.rows.upperBound ?? 0) : 0
+    let layout = layouts.first { $0.free >= wanted } ?? layouts[1]
     var top = 0
     if let picture, layout.free >= picture.rows.lowerBound {
       top = min(layout.free, picture.rows.upperBound)
@@ -112,7 +111,7 @@ struct LessonEnd: PageDialog {
       // The picture is a record, and its rows and hosts can't be selected.
       page.clickable(page.bounds, .cover)
     }
-    draw(layout.blocks, from: top, isSpaced: layout.isSpaced, &page)
+    draw(blocks, from: top, isSpaced: layout.isSpaced, &page)
   }
 
   /// Draws blocks of text below an empty row.

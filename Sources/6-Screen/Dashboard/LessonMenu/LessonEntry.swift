@@ -5,6 +5,17 @@ import TextSearch
 
 /// An entry in the lesson list.
 public struct LessonEntry: Equatable, Sendable {
+  public struct Miss: Equatable, Sendable {
+    /// The index of the step that asks the question.
+    public let step: Int
+    public let question: String
+
+    public init(step: Int, question: String) {
+      self.step = step
+      self.question = question
+    }
+  }
+
   public var id: String
   public var title: String
   public var topic: String
@@ -30,6 +41,8 @@ public struct LessonEntry: Equatable, Sendable {
   public var firstPrediction = ""
   /// The learner's latest predictions, in the order of the steps.
   public var predictions: [PredictionRecord] = []
+  /// The predictions that were wrong, and that the learner has not got right since.
+  public var misses: [Miss] = []
   /// The topics of the system design review that this lesson covers, listed by heading.
   public var review: [String] = []
   public var sources: [String] = []
@@ -57,6 +70,10 @@ public struct LessonEntry: Equatable, Sendable {
       return stepsDone == 0 ? nil : skipped == 0 ? done : "\(done), \(skipped) skipped"
     }
     return skipped == 0 ? "done" : "done, \(skipped) of \(counted(steps, "step")) skipped"
+  }
+  /// The first chapter of DDIA that the lesson cites, as in `DDIA 5: Handling Node Outages`.
+  var ddiaChapter: Int? {
+    sources.first { $0.hasPrefix("DDIA ") }.flatMap { Int($0.dropFirst(5).prefix { $0 != ":" }) }
   }
   /// The IDs of the built-in learning paths that the lesson is on.
   public var paths: [String] {

@@ -55,7 +55,7 @@ private struct ShownText: Sendable {
     case .results(let path): titles = ["\(path.name) \(row.title)"]
     case .userCluster: titles.append("My own cluster")
     case .statement, .question: (titles, rest) = ([], row.title)
-    case .term, .topic, .noEntry: break
+    case .miss, .term, .topic, .noEntry: break
     }
     self.titles = titles.map { .text($0, 1) }
     all = [.text((titles + [rest]).joined(separator: " "), 1)]

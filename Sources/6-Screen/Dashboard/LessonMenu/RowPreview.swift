@@ -19,6 +19,8 @@ struct RowPreview {
         entry.minutes > 0 ? "\(entry.minutes) min" : "", [entry.about, entry.firstPrediction],
         entry.firstPrediction.isEmpty ? "play" : "make a prediction"
       )
+    case .miss(let entry, let miss)?:
+      ("Missed", entry.title, "step \(miss.step + 1)", [miss.question], "try again")
     case .statement(let statement)?:
       (
         statement.kind.rawValue, statement.sentence, "",

@@ -92,8 +92,9 @@ public indirect enum AppCommand: Equatable, Sendable {
 }
 
 public enum LessonCommand: Equatable, Sendable {
-  /// Start or resume the lesson. Esc there returns to the dialogs that are open now.
-  case start(id: String)
+  /// Start or resume the lesson. Esc there returns to the dialogs that are open now. With `missedStep`,
+  /// the lesson starts at that step, for a second try at its question.
+  case start(id: String, missedStep: Int? = nil)
   case predict(PredictionAnswer)
   /// Build and run a cluster from the learner's choices in a design exercise, with one value per
   /// design decision.

@@ -127,6 +127,7 @@ extension Command {
         ("steps", .integer(entry.steps)),
         ("steps_done", .integer(entry.stepsDone)),
         ("steps_skipped", entry.stepsSkipped.map(JSONValue.integer) ?? .null),
+        ("missed_steps", .array(entry.misses.map { .integer($0.step + 1) })),
         ("term", .string(entry.shownTerm)),
         ("paths", .array(entry.paths.map { .string($0) })),
         ("source", .array(entry.sources.map { .string($0) })),

@@ -19,6 +19,9 @@ package struct LessonProgress {
   /// The answer to each question from the latest play that answered it, by lesson ID and step
   /// number. The answers are stored as lines of tab-separated fields.
   private var predictions: [String: [Int: PredictionRecord]] = [:]
+  /// The steps whose wrong prediction the learner has since got right, by lesson ID. Stored as lines of
+  /// the form `ID STEP`.
+  private var cleared: [String: Set<Int>] = [:]
   /// The learner's changes in each step of a growth lesson, by lesson ID and step number. A line has
   /// these two fields, the help that the learner had if any, and then one field for each change: its
   /// time in nanoseconds and the action.
@@ -36,7 +39,7 @@ package struct LessonProgress {
   private var unsaved: [(play: PlayRecord, lesson: LessonIdentity)] = []
 
   private enum File: String {
-    case progress, finished, predictions, designs, plays
+    case progress, finished, predictions, cleared, designs, plays
     case files = "lesson-files"
     case stepRecords = "steps"
 
@@ -80,6 +83,9 @@ package struct LessonProgress {
       }
       progress.predictions[fields[0], default: [:]][step] = PredictionRecord(
         question: fields[3], predicted: fields[4], measured: fields[5], grade: grade)
+    }
+    for (id, step) in lines(.cleared).compactMap(count) {
+      progress.cleared[id, default: []].insert(step)
     }
     for line in lines(.designs) {
       let fields = line.split(separator: "\t")
@@ -139,12 +145,15 @@ package struct LessonProgress {
   private func write() throws(Failure) {
     func write(_ file: File, _ lines: [String]) throws(Failure) {
       let text = lines.sorted().map { $0 + "\n" }.joined()
-      if !lines.isEmpty, text != file.text { try StateFolder.write(file.rawValue, text) }
+      if !lines.isEmpty || file == .cleared, text != file.text {
+        try StateFolder.write(file.rawValue, text)
+      }
     }
     try write(.files, files.map { "\($0)\t\($1.path)\t\($1.title)\t\($1.fingerprint)" })
     try write(.plays, plays.map { "\($0) \($1)" })
     try write(.progress, steps.map { "\($0) \($1)" })
     try write(.finished, Array(finished))
+    try write(.cleared, cleared.flatMap { id, steps in steps.map { "\(id) \($0)" } })
     try write(
       .designs,
       designs.flatMap { id, steps in
@@ -188,7 +197,12 @@ package struct LessonProgress {
     entry.stepsDone = stepsDone(of: id, outOf: entry.steps)
     let records = (0..<entry.stepsDone).compactMap { stepRecords[id]?[$0] }
     entry.stepsSkipped = records.count == entry.stepsDone ? records.count(where: \.isSkipped) : nil
-    entry.predictions = predictions[id]?.sorted { $0.key < $1.key }.map(\.value) ?? []
+    let answers = predictions[id]?.sorted { $0.key < $1.key } ?? []
+    entry.predictions = answers.map(\.value)
+    entry.misses = answers.filter { step, record in
+      record.grade == .wrong && (0..<entry.steps).contains(step)
+        && cleared[id]?.contains(step) != true
+    }.map { LessonEntry.Miss(step: $0, question: $1.question) }
     return entry
   }
 
@@ -254,7 +268,14 @@ package struct LessonProgress {
     if play.plays > plays(of: id) { plays[id] = play.plays }
     // The steps of one design build on each other, so it replaces another only as a whole.
     if play.design.count >= max(1, changes(in: id).count) { designs[id] = play.design }
-    for (step, record) in play.predictions { predictions[id, default: [:]][step] = record }
+    for (step, record) in play.predictions {
+      if !play.isSecondTry || predictions[id]?[step] == nil {
+        predictions[id, default: [:]][step] = record
+        cleared[id]?.remove(step)
+      } else if record.grade == .right {
+        cleared[id, default: []].insert(step)
+      }
+    }
     for (step, var record) in play.stepRecords {
       // Who has once solved a step may look at its solution.
       if stepRecords[id]?[step]?.isSkipped == false { record.isSkipped = false }

@@ -16,6 +16,8 @@ struct PlayRecord: Equatable {
   var plays = 0
   /// The first answer to each step's question, by step index.
   var predictions: [Int: PredictionRecord] = [:]
+  /// Whether the play began at a missed question. Its predictions then don't replace the stored ones.
+  var isSecondTry = false
   /// The changes that solved the steps of a growth lesson, by step index.
   var design: [Int: StageSolution] = [:]
   /// By step index. The steps that were only repeated to resume the lesson are left out.
@@ -36,6 +38,7 @@ extension PlayRecord {
   init(_ lesson: ActiveLesson) {
     let runner = lesson.runner
     self.init(steps: runner.stepsDone, isFinished: runner.isComplete, design: lesson.changes)
+    isSecondTry = lesson.isSecondTry
     let hasGrown = LessonProgress.formerStepCounts[lesson.id] != nil
     if steps > 0, hasGrown || !runner.lesson.draws.isEmpty { plays = lesson.play + 1 }
     for (step, result) in runner.results.enumerated()

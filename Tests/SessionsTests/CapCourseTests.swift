@@ -1,0 +1,70 @@
+import CellUI
+import Lessons
+import ScenarioFiles
+import Testing
+
+@testable import Dashboard
+@testable import Sessions
+
+/// Plays the solutions of the CAP course at 80x24.
+@Suite struct CapCourseTests {
+  @Test func rightAnswers_areInEveryPlace_andSummariesAreWhole() throws {
+    func words(_ text: String) -> String {
+      text.split { $0.isWhitespace || $0 == "▌" }.joined(separator: " ")
+    }
+    let lessons = try #require(Course(LessonStore.entries(.init())).section(ofPath: "cap")).lessons
+    var places: [Int] = []
+    for entry in lessons {
+      var live = try LiveDashboard("sandbox")
+      live.session.startLesson(entry.id)
+      for _ in 0..<entry.steps {
+        live.session.perform([.lesson(.skip)])
+        live.session.finishPendingWork { true }
+        let runner = try #require(live.session.activeLesson?.runner)
+        if case .choices(let choices)? = runner.step?.predict?.kind {
+          places += choices.indices.filter {
+            choices[$0].text == runner.results.last?.score?.measured
+          }
+        }
+        live.session.perform([.lesson(.next)])
+      }
+      live.settle()
+      let card = try #require(entry.card)
+      let next = entry.id == lessons.last?.id ? nil : card.next
+      for text in [card.takeaway, card.advice, next].compactMap(\.self) {
+        #expect(words(live.text).contains(words(text)), "\(text)\n\(live.text)")
+      }
+    }
+    #expect((0..<3).allSatisfy { place in places.count { $0 == place } >= 2 }, "\(places)")
+  }
+
+  @Test func ddiaPath_hasEveryLessonAndFigureOfTheBook_byChapter() throws {
+    let entries = LessonStore.entries(.init())
+    let section = try #require(Course(entries).section(ofPath: "ddia"))
+    let citing = entries.filter { $0.sources.contains { $0.hasPrefix("DDIA ") } }
+    #expect(Set(section.lessons.map(\.id)) == Set(citing.map(\.id)))
+    let figures = Catalog.figureNames.filter {
+      Scenario.figure($0)?.source?.text.contains("DDIA") == true
+    }
+    #expect(figures.count == 8 && figures.allSatisfy { section.rows.contains(.figure($0)) })
+    let chapters = section.lessons.compactMap(\.ddiaChapter)
+    #expect(chapters == chapters.sorted() && chapters.count == citing.count)
+  }
+
+  @Test func task_afterAPrediction_hasOnlyWhatToDo_untilTheHint() throws {
+    var screen = try ScriptedScreen(lesson: "two-captains")
+    screen.expect("", says: ["The primary, n1 in the west"])
+    screen.expect("3 Enter", says: ["Partition the regions"], not: ["The primary, n1 in the west"])
+    screen.expect("i", says: ["The primary, n1 in the west"])
+  }
+
+  @Test func keys_doWhatTheirScreenSays() throws {
+    var quorum = try ScriptedScreen(lesson: "any-three")
+    quorum.expect("5 0 Enter 4 +", says: ["R=3"])
+    #expect(quorum.simulation.settings.storage.r == 3)
+    var timeout = try ScriptedScreen(lesson: "only-a-timeout")
+    let evidence = timeout.text(after: "0 Enter + +11")
+    timeout.expect("w", says: ["Why did requests fail"])
+    #expect(timeout.text(after: "Esc") == evidence)
+  }
+}
