@@ -208,7 +208,7 @@ extension Risk.Cost {
   }
 
   fileprivate func lastsLike(_ other: Risk.Cost) -> Bool {
-    (recoveryTime == nil) == (other.recoveryTime == nil)
+    (recoveryTime == nil) == (other.recoveryTime == nil) && isLasting == other.isLasting
       && settlement.staysDown == other.settlement.staysDown
       && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
       && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)

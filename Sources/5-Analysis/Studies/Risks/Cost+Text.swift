@@ -3,31 +3,68 @@ import Formatting
 
 // The words for what a failure costs, which the dashboard and `clustertop risks` share.
 extension Risk.Cost {
+  /// A harm that no share describes.
+  public enum Symptom: String, Sendable {
+    case nothingNew = "nothing-new"
+    case overloaded
+    /// A few requests were on their way to the failed host.
+    case fewFail = "failed"
+    /// Requests were disrupted, but their retries succeeded in time.
+    case retried
+  }
+
+  public typealias Cells = (worst: String, end: String)
+
+  /// If there is a symptom, it is the whole verdict. It lasts if `isLasting` is true.
+  public var symptom: Symptom? {
+    if hidesNewWrites, recoveryTime != nil { return .nothingNew }
+    guard worstHarm == nil, !endsOutage else { return nil }
+    if settlement.isCutShort { return .overloaded }
+    guard recoveryTime == .zero else { return clients.retries > 0 ? .retried : nil }
+    // So few failures are certain only if no request fails anyway.
+    return clients.failed > 0 && loss.failed == clients.failed ? .fewFail : nil
+  }
+
+  /// The clauses of any other verdict: failures and waits first, and then stale reads.
+  public var harms: [WorstHarm] { symptom == nil ? [worstHarm, staleReads].compactMap { $0 } : [] }
+
+  /// Whether the worst period has an end that packet loss decided by chance.
+  public var isNoisy: Bool { dropsPackets && harms.first?.until != nil }
+
   /// What clients get and when, such as `100% fail from 15s to 26s` or `54% fail from then on`.
   public var effect: String {
     let failsAnyway = clients.share(\.failed) >= Diagnosis.failingThreshold
-    return service(worstHarm?.text, unharmed: failsAnyway ? "no extra errors" : "no errors")
+    return service(isBrief: true, unharmed: failsAnyway ? "no extra errors" : "no errors")
   }
 
-  private func service(_ harm: String?, unharmed: String) -> String {
-    if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
-    if let harm {
-      let isNoisy = dropsPackets && worstHarm!.phases[0].until != nil
-      return harm + (endsOutage ? ", then service is back" : "")
-        + (staleReads.map { "; " + $0.clause } ?? "") + (isNoisy ? " (noisy)" : "")
+  /// `effect` as the columns "at worst" and "in the end", with a line for each clause.
+  public var cells: [Cells] {
+    var cells = harms.map(\.cells)
+    if cells.isEmpty { cells = [symptom != nil && isLasting ? ("", effect) : (effect, "")] }
+    if isNoisy { cells[0].worst += " (noisy)" }
+    if cells.allSatisfy(\.end.isEmpty) {
+      cells[cells.count - 1].end = isHarmedAnyway ? "as before" : "ok"
     }
-    if endsOutage { return "service is back" }
-    if settlement.isCutShort { return "the cluster is overloaded" }
-    guard recoveryTime != .zero else {
-      // A few requests were on their way to the host. They are certain only if none fails anyway.
-      let isCertain = clients.failed > 0 && loss.failed == clients.failed
-      return isCertain ? counted(loss.failed, "request fails", "requests fail") : unharmed
+    return cells
+  }
+
+  private func service(isBrief: Bool, unharmed: String) -> String {
+    switch symptom {
+    case .nothingNew: return "consumers get nothing new"
+    case .overloaded: return "the cluster is overloaded"
+    case .fewFail: return counted(loss.failed, "request fails", "requests fail")
+    case .retried:
+      let time = recoveryTime.map { "for " + NumberFormat.duration(seconds: $0.seconds) }
+      return "clients retry \(time ?? "from then on")"
+    case nil:
+      guard let worstHarm else {
+        // Where some requests fail anyway, those that the failure added may be chance.
+        return endsOutage
+          ? "service is back" : recoveryTime == .zero ? unharmed : "errors don't clearly rise"
+      }
+      return worstHarm.text(isBrief: isBrief) + (endsOutage ? ", then service is back" : "")
+        + (staleReads.map { "; " + $0.text(isBrief: false) } ?? "") + (isNoisy ? " (noisy)" : "")
     }
-    // Some requests fail anyway, and those that the failure added may be chance.
-    guard clients.retries > 0 else { return "errors don't clearly rise" }
-    // Requests were disrupted, but their retries succeeded in time.
-    let time = recoveryTime.map { "for " + NumberFormat.duration(seconds: $0.seconds) }
-    return "clients retry \(time ?? "from then on")"
   }
 
   /// The lost writes for a column: a count, or `all` if older data is gone too.
@@ -55,7 +92,7 @@ extension Risk.Cost {
 
   /// Warns of waits whose end was not simulated.
   public var openWaits: String? {
-    let count = worstHarm?.phases.map(\.stillWaiting).reduce(0, +) ?? 0
+    let count = worstHarm?.stillWaiting ?? 0
     guard count > 0 else { return nil }
     return counted(count, "request was", "requests were")
       + " still waiting at the end, and may time out"
@@ -73,7 +110,7 @@ extension Risk.Cost {
 
   /// What happens, as the end of a sentence such as `If the leader dies, …`.
   public var consequence: String {
-    let service = service(worstHarm?.clause, unharmed: "no request fails")
+    let service = service(isBrief: false, unharmed: "no request fails")
     return mayMissLoss ? service : "\(service), and \(lossText)"
   }
 
@@ -101,13 +138,18 @@ extension Risk.Cost {
   }
 
   /// Whether this is a repair after which a failing cluster serves its clients again.
-  public var endsOutage: Bool { repairsOutage && worstHarm?.lasting == nil && !isLasting }
+  public var endsOutage: Bool { repairsOutage && worstHarm?.end == nil && !isLasting }
 
-  /// Whether service never returns to normal.
-  public var isLasting: Bool { recoveryTime == nil || hidesNewWrites }
+  /// The share that still fails or waits at the end, of the reads or the writes if those fare worse.
+  public var endShare: Double { worstHarm?.end.flatMap { $0.kind.isOutage ? $0.harms[0].share : nil } ?? 0 }
+
+  /// Whether service never returns to normal. `recoveryTime` alone misses waits of one to two seconds.
+  public var isLasting: Bool {
+    recoveryTime == nil || hidesNewWrites || endShare >= Diagnosis.failingThreshold
+  }
 
   /// Whether clients lose anything but speed.
   public var isHarmful: Bool {
-    recoveryTime != .zero || hidesNewWrites || loss.writes > 0 || worstHarm?.kind == .stale
+    recoveryTime != .zero || isLasting || loss.writes > 0 || worstHarm?.kind == .stale
   }
 }

@@ -23,7 +23,7 @@ public struct Fix: Equatable, Sendable {
     if before.worstHarm?.kind == .stale, cost.worstHarm == nil { outcome += ", reads stay fresh" }
     let price = ([remedy.price] + drawbacks).filter { !$0.isEmpty }.joined(separator: "; ")
     return
-      "\(cost.bestRelief < .full ? "This helps only in part. " : "")Then: \(outcome)."
+      "\(cost.isLasting ? "This helps only in part. " : "")Then: \(outcome)."
       + (price.isEmpty ? "" : " Price: \(price).")
   }
 }
@@ -134,8 +134,7 @@ public struct FixSearch {
         "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
       return
     }
-    let relief = min(
-      cost.relief(from: before), cost.relief(from: control ?? before), cost.bestRelief)
+    let relief = min(cost.relief(from: before), cost.relief(from: control ?? before))
     if before.loss.writes > 0, !before.isLasting, cost.losesNoWrite, cost.isLasting, tradeoff == nil
     {
       tradeoff = "With '\(remedy.title)', no write is lost, but \(cost.effect)."
@@ -174,15 +173,6 @@ extension Simulation {
 extension Risk.Cost {
   public enum Relief: Comparable, Sendable { case none, partial, full }
 
-  /// A fix is partial at best if a share of the requests never recovers, even if those are only the few
-  /// writes.
-  fileprivate var bestRelief: Relief {
-    let keepsFailing = worstHarm?.lasting.map {
-      ![.stale, .slow].contains($0.kind) && $0.harms[0].share >= 0.05
-    }
-    return isLasting || keepsFailing == true ? .partial : .full
-  }
-
   /// The number of writes that a failover catches in flight varies by chance.
   fileprivate func differsInLostWrites(from other: Risk.Cost) -> Bool {
     let (own, others) = (max(0, loss.writes), max(0, other.loss.writes))
@@ -195,7 +185,10 @@ extension Risk.Cost {
     guard !isLasting else {
       // Paying with lost writes must buy most of the requests back.
       let factor: Double = loss.writes > max(0, before.loss.writes) ? 5 : 1.6
-      let isSmaller = factor * settlement.lastingShare < before.settlement.lastingShare
+      let isSmaller =
+        before.recoveryTime == nil
+        ? factor * settlement.lastingShare < before.settlement.lastingShare
+        : recoveryTime != nil && factor * endShare < before.endShare
       return isSmaller && !settlement.isCutShort && !hidesNewWrites ? .partial : .none
     }
     // Under packet loss, a late recovery is only a lull.
@@ -222,12 +215,12 @@ extension Risk {
   /// Says why no remedy helped against this failure of `cluster`, from the recorded causes of its harm.
   fileprivate func whyNothingHelps(_ cluster: Simulation) -> String {
     let (cost, diagnosis) = (cost!, cost!.diagnosis)
+    let all = cost.recoveryTime == .zero ? diagnosis.failuresAndDelays : diagnosis.failures
     let failures =
-      cost.worstHarm.map { $0.lasting ?? $0.worst }?.harms[0].requests == .write
-      ? diagnosis.failures.sorted { $0.count(with: .write) > $1.count(with: .write) }
-      : diagnosis.failures
+      cost.worstHarm.map { $0.end ?? $0.worst }?.harms[0].requests == .write
+      ? all.sorted { $0.count(with: .write) > $1.count(with: .write) } : all
     let reason: String? =
-      if cost.recoveryTime != .zero, cost.recoveryTime == nil || cost.loss.writes <= 0 {
+      if cost.isLasting || cost.recoveryTime != .zero && cost.loss.writes <= 0 {
         failures.first { $0.kind != .timeout }.map {
           why(requestsFailed: $0, cost, cluster)
         }
@@ -246,7 +239,7 @@ extension Risk {
       return "the cluster lacks the capacity, which `clustertop improve` can size"
     }
     let target = action.host.flatMap { cluster.hostID(named: $0) }.map(cluster.host)
-    guard cost.recoveryTime == nil else {
+    guard cost.recoveryTime == nil || cost.endShare > 0 else {
       return [.unresponsive, .unreachable].contains(finding.kind)
         ? "until a failure is noticed, requests go to servers that can't answer" : finding.summary
     }

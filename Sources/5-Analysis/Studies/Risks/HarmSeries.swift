@@ -6,68 +6,65 @@ struct HarmSeries {
   /// The outcomes without the failure.
   let usual: Outcomes
   let kind: Harm.Kind
-  /// Whether the share swings by chance, as under packet loss or with stale reads of popular keys.
-  var swings = false
 
   static let second = Diagnosis.slice(at: .second(1))
-  private static let largeChange = 0.1
 
-  /// The requests that have a share of their own. Nil stands for all together.
-  private var requests: [RequestKind?] { kind == .stale ? [.read] : [nil, .read, .write] }
+  /// The requests that the harm is a share of.
+  private var concerned: Self { kind == .stale ? of(.read) : self }
 
-  /// The times at which the harm is about even, in order. Reads and writes each have their own period,
-  /// so a new phase begins wherever either share changes.
-  var phases: [Range<Int>] {
-    let main = of(requests[0]).period
-    var cuts = Set([0, main.lowerBound, main.upperBound, slices.count])
-    func parts() -> [Range<Int>] { zip(cuts.sorted(), cuts.sorted().dropFirst()).map { $0..<$1 } }
-    // All requests together tell a moment best. Any further change must be large, and at another time.
-    func cut(_ part: Range<Int>) {
-      for series in requests.map(Self(slices: Array(slices[part]), usual: usual, kind: kind).of) {
-        let (period, all) = (series.period, series.sum(series.slices.indices))
-        let inside = series.sum(period)
-        guard inside.share(count) - (all - inside).share(count) >= Self.largeChange else {
-          continue
-        }
-        for bound in [period.lowerBound, period.upperBound].map({ $0 + part.lowerBound })
-        where cuts.allSatisfy({ abs($0 - bound) >= Self.second }) { cuts.insert(bound) }
-      }
+  /// By how much the harmed share of these slices is above the usual one.
+  func rise(in range: Range<Int>) -> Double { sum(range).share(count) - usual.share(count) }
+
+  /// Whether that rise is more than chance, as any is where no request is harmed anyway.
+  func isClear(in range: Range<Int>) -> Bool {
+    usual[keyPath: count] == 0 || sum(range).differs(from: usual, in: count)
+  }
+
+  /// The least rise that counts. Where distance slows many requests, their share drifts by a few points.
+  private var threshold: Double {
+    max(kind.threshold, kind == .slow ? min(usual.share(count), 1 - usual.share(count)) / 4 : 0)
+  }
+
+  /// Whether the harm counts in the first slices, or in all of them.
+  func isFrequent(_ early: Range<Int>) -> Bool {
+    let (ranges, writes) = ([early, slices.indices], of(.write))
+    // The few writes can fail while the many reads keep the share of all requests as it was.
+    return ranges.contains { concerned.rise(in: $0) >= threshold }
+      || ranges.allSatisfy { writes.rise(in: $0) >= 0.05 } && writes.isClear(in: slices.indices)
+  }
+
+  /// Whether all requests, or the writes alone, are clearly harmed in these slices.
+  func isNoticed(in range: Range<Int>) -> Bool {
+    [concerned, of(.write)].contains { $0.rise(in: range) >= threshold && $0.isClear(in: range) }
+  }
+
+  /// Whether the harmed share of two periods differs by more than chance and than `margin`, for all
+  /// requests, for reads or for writes.
+  func differ(_ one: Range<Int>, _ two: Range<Int>, by margin: Double = 0.1) -> Bool {
+    [nil, .read, .write].map { (sum(one).of($0), sum(two).of($0)) }.contains {
+      $0.differs(from: $1, in: count) && abs($0.share(count) - $1.share(count)) > margin
     }
-    cut(slices.indices)
-    // What comes before and after the worst may change too.
-    if case let outer = parts(), outer.count > 1, !swings { [outer[0], outer.last!].forEach(cut) }
-    return parts().reduce(into: []) { phases, part in
-      guard let last = phases.last, areAlike(last, part) else { return phases.append(part) }
-      phases[phases.count - 1] = last.lowerBound..<part.upperBound
-    }
   }
 
-  /// By how much the share of these slices is above the usual one, for the kind of request that fares
-  /// worst. It is 0 if that may be chance.
-  func rise(in range: Range<Int>) -> Double {
-    let outcomes = sum(range)
-    return requests.map { requests in
-      let (own, usual) = (outcomes.of(requests), usual.of(requests))
-      let isClear = usual.total == 0 || own.differs(from: usual, in: count)
-      return isClear ? max(0, own.share(count) - usual.share(count)) : 0
-    }.max()!
+  /// The slices in which the harm is at its worst. All requests together tell a moment best, but their
+  /// share hardly changes if only the few writes fail, or if only a few reads recover.
+  ///
+  /// - Parameter isSteady: False if the share swings by chance, as under packet loss.
+  func worstPeriod(isSteady: Bool) -> Range<Int> {
+    let isOfWrites = 2 * extra(in: slices.indices) < of(.write).extra(in: slices.indices)
+    let range = (kind.isOutage && isOfWrites ? of(.write) : concerned).period
+    guard isSteady, range.upperBound == slices.count else { return range }
+    let changed = RequestKind.allCases.map(of).first { $0.differ(range, end(after: range)) }
+    return changed.map(\.period).flatMap { $0.isEmpty ? nil : $0 } ?? range
   }
 
-  /// Whether neither reads nor writes differ by more than chance, and a fifth of the largest share
-  /// or a large change.
-  private func areAlike(_ one: Range<Int>, _ two: Range<Int>) -> Bool {
-    let (first, second) = (sum(one), sum(two))
-    let pairs = requests.map { (first.of($0), second.of($0)) }
-    let largest = pairs.map { max($0.share(count), $1.share(count)) }.max()!
-    let tolerance = min(largest / 5, Self.largeChange)
-    // A few requests that fail where none did are no chance, although a test can't tell.
-    return (first[keyPath: count] == 0) == (second[keyPath: count] == 0)
-      && pairs.allSatisfy {
-        !$0.differs(from: $1, in: count) || abs($0.share(count) - $1.share(count)) <= tolerance
-      }
+  /// The last five seconds, without any slices of a worst period that is over.
+  func end(after worst: Range<Int>) -> Range<Int> {
+    (worst.upperBound == slices.count ? slices.indices : worst.upperBound..<slices.count)
+      .suffix(5 * Self.second)
   }
 
-  /// The slices in which the harm is at its worst. They include the last one if it hasn't ended.
+  /// `worstInterval`, which includes the last slice if the harm has only paused.
   private var period: Range<Int> {
     let range = worstInterval
     guard !range.isEmpty else { return range }
@@ -91,11 +88,11 @@ struct HarmSeries {
   func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
 
   /// How many more requests of these slices are harmed than would be without the failure.
-  func extra(in range: Range<Int>) -> Double {
+  private func extra(in range: Range<Int>) -> Double {
     Double(sum(range)[keyPath: count]) - usual.share(count) * Double(sum(range).total)
   }
 
-  private func of(_ requests: RequestKind?) -> Self {
+  func of(_ requests: RequestKind?) -> Self {
     Self(slices: slices.map { $0.of(requests) }, usual: usual.of(requests), kind: kind)
   }
 

@@ -102,7 +102,7 @@ public struct Remedy: Equatable, Sendable {
           "A former primary rejoins", ["replication.rejoin_diverged": "true"],
           price: "its unreplicated writes are erased"), at: 0)
     }
-    if cost.recoveryTime != .zero {
+    if cost.recoveryTime != .zero || cost.endShare > 0 {
       all += [againstOverload(cost, cluster)] + againstPauses(settings)
       // Any replica can acknowledge a semi-synchronous write, so one more spares it the wait for a dead one.
       if settings.storage.engine == .primaryReplica, settings.replication.mode == .semiSync {

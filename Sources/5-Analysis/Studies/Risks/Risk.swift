@@ -85,8 +85,12 @@ public struct Risk: Equatable, Sendable {
     public let record: OutcomeRecord
     /// Nil if clients don't notice the failure.
     public internal(set) var worstHarm: WorstHarm?
-    /// The stale reads, if they are more than the requests that `worstHarm` is about.
+    /// The stale reads, if they outnumber or outlast the requests that `worstHarm` is about.
     public internal(set) var staleReads: WorstHarm?
+    /// The outcomes of the requests that began in each second of the trial.
+    public internal(set) var seconds: [Outcomes] = []
+    /// Whether requests fail or wait without the failure too.
+    var isHarmedAnyway = false
     /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.
     var canLoseWrites = false
     /// Whether the baseline overwrites writes too, so that a few more are not counted.

@@ -218,9 +218,8 @@ public struct RiskStudy {
       }
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
       trial.copySlices(until: Diagnosis.slice(at: trial.fork.simulation.now - Outcomes.stallAfter))
-      trial.cost!.worstHarm = worstHarm(in: trial, among: [.failedOrWaited, .stale])
+      measureHarm(in: &trial)
       trial.cost!.repairsOutage = trial.isJudgedAlone && risks[trial.index].isRepair
-      trial.cost!.staleReads = staleReads(in: trial)
       trial.cost!.canLoseWrites = Self.canLoseWrites(in: trial.fork)
       risks[trial.index].cost = trial.cost
       return true
@@ -287,7 +286,7 @@ public struct RiskStudy {
       || isPassing && harmed.share(Harm.Kind.failedOrWaited.count) >= Diagnosis.failingThreshold
   }
 
-  private func worstHarm(in trial: Trial, among kinds: [Harm.Kind]) -> WorstHarm? {
+  private func measureHarm(in trial: inout Trial) {
     let cost = trial.cost!
     var (slices, usual) = (trial.slices, Outcomes())
     let period = OutcomeRecord.slices(from: cost.start, to: end)
@@ -305,19 +304,23 @@ public struct RiskStudy {
         slices[index] = Outcomes()
       }
     }
-    return WorstHarm(
-      slices, span: cost.span, usual: usual, isDisrupted: cost.recoveryTime != .zero, among: kinds,
-      isRising: outage?.isRising == true, dropsPackets: cost.dropsPackets)
-  }
-
-  /// The stale reads beside the failures, if they outnumber or outlast them.
-  private func staleReads(in trial: Trial) -> WorstHarm? {
-    guard let worst = trial.cost!.worstHarm, worst.kind != .stale,
-      let harm = worstHarm(in: trial, among: [.stale]), harm.kind == .stale
-    else { return nil }
+    func worstHarm(among kinds: Harm.Kind...) -> WorstHarm? {
+      WorstHarm(
+        slices, span: cost.span, usual: usual, recoveryTime: cost.recoveryTime, among: kinds,
+        isRising: outage?.isRising == true, dropsPackets: cost.dropsPackets)
+    }
+    trial.cost!.seconds = stride(from: 0, to: slices.count, by: HarmSeries.second).map {
+      slices[$0...].prefix(HarmSeries.second).reduce(Outcomes(), +)
+    }
+    trial.cost!.isHarmedAnyway = usual.share(harm) >= Diagnosis.failingThreshold
+    trial.cost!.worstHarm = worstHarm(among: .failedOrWaited, .stale)
+    guard let first = trial.cost!.worstHarm, first.kind != .stale,
+      let stale = worstHarm(among: .stale), stale.kind == .stale
+    else { return }
     let all = trial.slices.reduce(Outcomes(), +)
-    let outlast = harm.worst.until == nil && worst.worst.until != nil
-    return outlast || all.stale > all.failed + all.waited ? harm : nil
+    if stale.end?.kind == .stale && first.until != nil || all.stale > all.failed + all.waited {
+      trial.cost!.staleReads = stale
+    }
   }
 
   /// The hazards of a failover count only if there was one, or if the cluster still needs one.

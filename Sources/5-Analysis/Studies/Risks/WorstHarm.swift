@@ -1,87 +1,67 @@
 import ClusterSim
 import Formatting
 
-/// The harm that clients get after a failure, and when.
+/// What clients get after a failure, in two facts: the worst, and the end.
 public struct WorstHarm: Equatable, Sendable {
-  /// A time in which the harm is about even.
-  struct Phase: Equatable, Sendable {
-    let kind: Harm.Kind
-    /// The shares among the requests that began in this time. If reads and writes fare differently,
-    /// the larger share is first, and the other follows unless it is minor.
-    let harms: [Harm]
-    /// The time since the failure. `until` is nil if the phase lasts as long as it was observed.
-    let from: SimDuration
-    let until: SimDuration?
-    /// The requests of a phase that has ended which had no response yet when the run did.
-    let stillWaiting: Int
-    /// Whether nearly all of the harmed requests are in `stillWaiting`.
-    let areWaitsOpen: Bool
-    /// Whether the requests of a lasting phase wait for several seconds before they fail.
-    let failsAfterWait: Bool
+  /// The requests that are harmed, among those that began in some period.
+  public struct Fact: Equatable, Sendable {
+    public let kind: Harm.Kind
+    /// If reads and writes fare differently, the larger share is first, and the other follows unless
+    /// it is minor.
+    public let harms: [Harm]
+    /// Whether the harm lasts, and its requests wait for several seconds before they fail.
+    public let failsAfterWait: Bool
   }
 
-  /// There is at least one. Between and after them, clients notice nothing.
-  let phases: [Phase]
+  public let worst: Fact
+  /// The period of `worst`, counted from the failure. `until` is nil if it lasts to the end.
+  public let from: SimDuration
+  public let until: SimDuration?
+  /// The harm in the last five seconds, or nil if clients notice none then. It is `worst` itself if
+  /// that lasts, and the two differ only by chance.
+  public let end: Fact?
   /// The time for which the requests were observed.
-  let observed: SimDuration
+  public let observed: SimDuration
   /// Whether a lasting share will go on changing after that time.
-  private let isUnsettled: Bool
+  public let isUnsettled: Bool
+  /// The requests of a period that is over which had no response yet when the run ended.
+  let stillWaiting: Int
 
-  /// The phase with the largest share.
-  var worst: Phase { phases.max { $0.harms[0].share < $1.harms[0].share }! }
-  /// The harm that is left at the end, if any is.
-  var lasting: Phase? { phases.last.flatMap { $0.until == nil ? $0 : nil } }
   public var kind: Harm.Kind { worst.kind }
-  /// For how long the largest share was observed.
-  public var duration: SimDuration { (worst.until ?? observed) - worst.from }
+  public var duration: SimDuration { (until ?? observed) - from }
+  private var isOneFact: Bool { until == nil && end == worst }
 
-  /// Such as `100% fail from 15s to 26s`, `89% of writes wait for 4.0s` or `55% fail from then on`.
-  public var text: String {
-    let first = phases[0].harms[0]
-    return first.requests == nil ? "\(NumberFormat.percent(first.share)) \(predicate)" : clause
+  /// Such as `55% fail from then on`, or `100% fail for 32s, and 100% of writes still fail at the end`.
+  ///
+  /// - Parameter isBrief: Whether `55%` may stand for `55% of requests`.
+  func text(isBrief: Bool) -> String {
+    let first = "\(worst.subject(isBrief)) \(kind.verb) \(period)"
+    guard let end, !isOneFact else { return first + worst.afterWait }
+    let verb = (end.kind.isOutage ? "still " : "") + end.kind.verb
+    return "\(first), and \(end.subject(worst.harms[0].requests == nil)) \(verb) at the end"
+      + end.afterWait
   }
 
-  /// Like `text`, as a clause of a sentence.
-  var clause: String { "\(phases[0].harms.map(\.subject).listed) \(predicate)" }
-
-  private var predicate: String {
-    opening + zip(phases.dropFirst(), phases).map { ", then " + Self.sequel($0, to: $1) }.joined()
+  /// The two facts as the cells of a table. Of a single fact, the first cell has only the period.
+  var cells: Risk.Cost.Cells {
+    (
+      isOneFact ? period : "\(worst.subject(true)) \(kind.verb) \(period)",
+      end.map { "\($0.subject(true)) \($0.kind.verb)\($0.afterWait)" } ?? ""
+    )
   }
 
-  private static func time(_ time: SimDuration) -> String {
-    NumberFormat.duration(seconds: time.seconds)
-  }
-
-  private var opening: String {
-    let (first, verb) = (phases[0], phases[0].kind.verb)
-    let start = first.from < .seconds(1) ? nil : Self.time(first.from)
-    let period = "\(verb) \(start.map { "from \($0) to" } ?? "for") "
-    guard let until = first.until else {
-      return isUnsettled
-        ? period + "at least " + Self.time(observed)
-        : "\(verb) from \(start ?? "then") on" + (first.failsAfterWait ? ", after a wait" : "")
+  private var period: String {
+    let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
+    let stop = NumberFormat.duration(seconds: (until ?? observed).seconds)
+    let opening = start.map { "from \($0) to" } ?? "for"
+    guard let until else {
+      return isUnsettled ? "\(opening) at least \(stop)" : "from \(start ?? "then") on"
     }
-    let end = Self.time(until)
     // "Wait for 500ms" would read like the length of a wait, which is over a second, or has no end yet.
-    if first.kind == .waited, start == nil, until < .seconds(2) || first.areWaitsOpen {
-      return "wait, in the first \(end)"
+    if kind == .waited, start == nil, until < .seconds(2) || stillWaiting > 0 {
+      return "if sent in the first \(stop)"
     }
-    return (start == end ? "\(verb) briefly at " : period) + end
-  }
-
-  /// Words what differs from the phase before, as in `33%`, `33% of all wait` or `8% until 40s`.
-  private static func sequel(_ phase: Phase, to earlier: Phase) -> String {
-    let (first, before) = (phase.harms[0], earlier.harms.map(\.requests))
-    let isSame = phase.harms.count == 1 && before == [first.requests]
-    let shares = phase.harms.map {
-      NumberFormat.percent($0.share) + (isSame ? "" : " of \($0.requests?.plural ?? "all")")
-    }
-    let start = phase.from == earlier.until ? nil : " from \(time(phase.from))"
-    let period =
-      phase.until.map { (start.map { $0 + " to " } ?? " until ") + time($0) }
-      ?? start.map { $0 + " on" }
-    return shares.listed + (phase.kind == earlier.kind ? "" : " " + phase.kind.verb)
-      + (period ?? "")
+    return "\(start == stop ? "briefly at" : opening) \(stop)"
   }
 }
 
@@ -96,20 +76,14 @@ extension Harm.Kind {
     }
   }
 
+  /// Whether the requests get no response in time, rather than a stale or a slow one.
+  public var isOutage: Bool { self != .stale && self != .slow }
+
   /// `failed` or `waited` in place of both, if that describes nearly all of the harmed requests.
   fileprivate func narrowed(to outcomes: Outcomes) -> Self {
     [.failed, .waited].first {
       self == .failedOrWaited && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: count]
     } ?? self
-  }
-}
-
-extension Outcomes {
-  /// Like `harms`, but without a second share that is under 10% and fewer requests than the first.
-  fileprivate func mainHarms(_ kind: Harm.Kind) -> [Harm] {
-    let shares = harms(kind)
-    let counts = shares.map { of($0.requests)[keyPath: kind.count] }
-    return counts.last! > counts[0] || shares.last!.share >= 0.1 ? shares : [shares[0]]
   }
 }
 
@@ -120,114 +94,86 @@ extension WorstHarm {
   ///   - slices: The outcomes of each time slice since the failure.
   ///   - span: The period after the failure over which a harm must be frequent enough to count.
   ///   - usual: The outcomes without the failure.
-  ///   - isDisrupted: Whether the failure is known to have disrupted requests, however few.
+  ///   - recoveryTime: For how long the failure is known to have disrupted requests, however few.
   ///   - kinds: The harms to look for, the gravest first. Slowness comes after all of them.
   ///   - isRising: Whether ever more requests fail even without the failure.
   init?(
-    _ slices: [Outcomes], span: SimDuration, usual: Outcomes, isDisrupted: Bool,
+    _ slices: [Outcomes], span: SimDuration, usual: Outcomes, recoveryTime: SimDuration?,
     among kinds: [Harm.Kind], isRising: Bool = false, dropsPackets: Bool = false
   ) {
-    func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
-    func extra(_ kind: Harm.Kind, of requests: RequestKind?, in outcomes: Outcomes) -> Double {
-      outcomes.of(requests).share(kind.count) - usual.of(requests).share(kind.count)
+    func series(_ kind: Harm.Kind) -> HarmSeries {
+      HarmSeries(slices: slices, usual: usual, kind: kind)
     }
-    let all = sum(slices.indices)
-    let early = sum(0..<min(slices.count, Diagnosis.slice(at: .zero + span)))
-    func isFrequent(_ kind: Harm.Kind) -> Bool {
-      // Where distance slows many requests anyway, their share drifts by a few points.
-      let drift = kind == .slow ? min(usual.share(\.slow), 1 - usual.share(\.slow)) / 4 : 0
-      // The few writes can fail while the many reads keep the share of all requests as it was.
-      return [early, all].contains {
-        extra(kind, of: kind == .stale ? .read : nil, in: $0) >= max(kind.threshold, drift)
-      }
-        || [early, all].allSatisfy { extra(kind, of: .write, in: $0) >= 0.05 }
-          && all[.write].differs(from: usual[.write], in: kind.count)
-    }
+    let early = slices.indices.prefix(Diagnosis.slice(at: .zero + span))
+    let (outage, slow) = (series(.failedOrWaited), series(.slow))
     // A few failures must not hide a slowness that a hundred times as many requests have.
     // And where some requests fail anyway, a few more may be chance.
-    let harmed = Harm.Kind.failedOrWaited.count
+    let isSlow = slow.isFrequent(early)
     let isBrief =
-      isDisrupted && (usual[keyPath: harmed] == 0 || all.differs(from: usual, in: harmed))
-      && extra(.failedOrWaited, of: nil, in: all)
-        > (isFrequent(.slow) ? extra(.slow, of: nil, in: all) / 100 : 0)
-    guard
-      let kind = kinds.first(where: isFrequent)
-        ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
-    else { return nil }
-    let series = HarmSeries(
-      slices: slices, usual: usual, kind: kind, swings: dropsPackets || kind == .stale)
-    var noticed = series.noticedPhases
-    guard let first = noticed.first, let last = noticed.last else { return nil }
-    // A share that goes on rising has no phases that would hold.
-    let rises =
-      isRising && last.upperBound == slices.count && series.sum(last).share(kind.count) < 0.95
-    if rises { noticed = [first.lowerBound..<last.upperBound] }
-    phases = noticed.map { Phase($0, of: series) }
+      recoveryTime != .zero && outage.isClear(in: slices.indices)
+      && outage.rise(in: slices.indices) > (isSlow ? slow.rise(in: slices.indices) / 100 : 0)
+    let frequent = kinds.map(series).first { $0.isFrequent(early) }
+    guard let series = frequent ?? (isBrief ? outage : isSlow ? slow : nil) else { return nil }
+
+    var period = series.worstPeriod(isSteady: !dropsPackets)
+    guard !period.isEmpty else { return nil }
+    let last = series.end(after: period)
+    let isLeft =
+      series.isNoticed(in: last)
+      || recoveryTime == nil && series.kind.isOutage && series.rise(in: last) > 0
+    if isLeft, !series.differ(period, last, by: 0) { period = period.lowerBound..<slices.count }
+    let lasts = period.upperBound == slices.count
+    worst = Fact(period, of: series)
+    if lasts {
+      // A harm that comes and goes, as under packet loss, has no share of its own in five seconds.
+      let grows = series.differ(period, last) && series.rise(in: last) > series.rise(in: period)
+      end = grows && !dropsPackets ? Fact(last, of: series, since: period.lowerBound) : worst
+    } else if isLeft {
+      end = Fact(last, of: series, since: period.upperBound)
+    } else {
+      end = usual.total > 0 && slow.isNoticed(in: last) ? Fact(last, of: slow) : nil
+    }
+    from = OutcomeRecord.slice * period.lowerBound
+    until = lasts ? nil : OutcomeRecord.slice * period.upperBound
     observed = OutcomeRecord.slice * slices.count
     // Replicas that can't reach each other differ on ever more keys, so a stale share doesn't hold.
-    isUnsettled = kind == .stale || rises
+    isUnsettled = series.kind == .stale || isRising && series.rise(in: last) < 0.95
+    stillWaiting = lasts ? 0 : series.sum(0..<period.upperBound).stalled
   }
 }
 
-extension HarmSeries {
-  /// A sentence has room for this many phases.
-  private static let maxPhases = 3
-
-  /// The phase that harms the most requests, and the others that matter beside it.
-  fileprivate var noticedPhases: [Range<Int>] {
-    let all = phases
-    func weight(_ range: Range<Int>) -> Double {
-      max(extra(in: range), Double(sum(range)[.write].total) * rise(in: range))
-    }
-    guard let main = all.max(by: { weight($0) < weight($1) }), weight(main) > 0 else { return [] }
-    var noticed = all.filter { range in
-      guard range != main, rise(in: range) <= rise(in: main) else { return true }
-      // Stale reads grow from none, which is one harm.
-      guard kind != .stale || range.lowerBound > main.lowerBound else { return false }
-      let lasts =
-        range.upperBound == slices.count
-        && rise(in: range.suffix(range.count / 2)) >= kind.threshold
-      return lasts
-        || range.count >= Self.second && rise(in: range) >= max(kind.threshold, rise(in: main) / 10)
-    }
-    while noticed.count > Self.maxPhases {
-      let joined = zip(noticed, noticed.dropFirst().dropLast()).map {
-        $0.lowerBound..<$1.upperBound
-      }
-      let index = joined.indices.min { joined[$0].count < joined[$1].count }!
-      noticed.replaceSubrange(index...index + 1, with: [joined[index]])
-    }
-    return noticed
-  }
-}
-
-extension WorstHarm.Phase {
-  fileprivate init(_ period: Range<Int>, of series: HarmSeries) {
+extension WorstHarm.Fact {
+  /// - Parameter start: The slice in which a lasting harm began, if that is before `period`.
+  fileprivate init(_ period: Range<Int>, of series: HarmSeries, since start: Int? = nil) {
     let (kind, second) = (series.kind, HarmSeries.second)
     // The text leaves out a start in the first second, which matters for the share of a brief harm.
     let isShort = period.upperBound <= 2 * second
     let range = isShort && period.lowerBound < second ? 0..<period.upperBound : period
+    let lasts = range.upperBound == series.slices.count
     // The harm begins and ends somewhere inside the outermost slices, which would dilute its share.
     // A brief harm has so few requests that the choice would exaggerate any but a total outage.
     let (whole, inner) = (series.sum(range), series.sum(range.dropFirst().dropLast()))
     let isDiluted = inner.share(kind.count) > max(whole.share(kind.count), isShort ? 0.95 : 0)
-    let outcomes = isDiluted ? inner : whole
-    let rises = RequestKind.allCases.filter {
-      outcomes[$0].share(kind.count) > series.usual[$0].share(kind.count)
-    }
-    harms = rises == [.write] ? [Harm(kind, of: .write, in: outcomes)] : outcomes.mainHarms(kind)
-    let isLasting = range.upperBound == series.slices.count
-    stillWaiting = isLasting ? 0 : whole.stalled
-    areWaitsOpen = 10 * stillWaiting > 9 * whole.waited
-    // "Wait for 16s" would say that these requests then succeed.
-    let mayFail = !areWaitsOpen && 2 * stillWaiting > whole.waited
+    let outcomes = isDiluted && start == nil ? inner : whole
+    let rises = RequestKind.allCases.filter { series.of($0).rise(in: range) > 0 }
+    let shares = rises == [.write] ? [Harm(kind, of: .write, in: outcomes)] : outcomes.harms(kind)
+    let isMinor = shares.last!.count <= shares[0].count && shares.last!.share < 0.1
+    harms = isMinor ? [shares[0]] : shares
     // The latest requests of a lasting harm are still waiting for the timeout that the earlier ones
     // have met.
-    let decided = isLasting ? series.sum(range.prefix((range.count + 1) / 2)) : outcomes
-    self.kind = mayFail ? kind : kind.narrowed(to: decided)
-    let latest = series.sum(range.suffix(6 * second))
-    failsAfterWait = isLasting && self.kind == .failed && latest.stalled > latest.failed
-    from = OutcomeRecord.slice * range.lowerBound
-    until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
+    let all = (start ?? range.lowerBound)..<range.upperBound
+    let decided = lasts && whole.stalled > 0 ? series.sum(all.prefix((all.count + 1) / 2)) : outcomes
+    // "Wait for 16s" would say that these requests then succeed.
+    let mayFail = !lasts && 2 * whole.stalled > whole.waited && 10 * whole.stalled <= 9 * whole.waited
+    self.kind = mayFail ? kind : kind.narrowed(to: decided[keyPath: kind.count] > 0 ? decided : whole)
+    let latest = series.sum(all.suffix(6 * second))
+    failsAfterWait = lasts && self.kind == .failed && latest.stalled > latest.failed
   }
+
+  fileprivate func subject(_ isBrief: Bool) -> String {
+    isBrief && harms[0].requests == nil
+      ? NumberFormat.percent(harms[0].share) : harms.map(\.subject).listed
+  }
+
+  fileprivate var afterWait: String { failsAfterWait ? ", after a wait" : "" }
 }
