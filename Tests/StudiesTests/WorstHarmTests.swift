@@ -16,9 +16,10 @@ import Testing
       return repeatElement(outcomes, count: Diagnosis.slice(at: .second(1)))
     }
     return WorstHarm(
-      slices, span: .seconds(20), usual: Outcomes(), isDisrupted: true, among: [.failedOrWaited],
+      slices, span: .seconds(20), usual: Outcomes(), recoveryTime: .seconds(1),
+      among: [.failedOrWaited],
       isRising: isRising
-    )?.text
+    )?.text(isBrief: true)
   }
 
   @Test func harmThatEndsJustBeforeTheObservation_hasAnEnd() {
@@ -38,9 +39,29 @@ import Testing
     #expect(Self.text("xxxxxxxx..xxxxxxxx..") == "80% fail from then on")
   }
 
-  @Test func smallerShareThatEnds_hasItsOwnEnd() {
-    #expect(Self.text("xxxxx33333..........") == "100% fail for 5.0s, then 30% until 10s")
-    #expect(Self.text("xx..........xxxxxxxx") == "100% fail for 2.0s, then 100% from 12s on")
+  @Test func verdict_hasOnlyTheWorstAndTheEnd() {
+    #expect(Self.text("xxxxx33333..........") == "100% fail for 5.0s (fewer at other times)")
+    #expect(Self.text("66666666xxxxxxxxxxxx") == "100% fail from 8.0s on (fewer at other times)")
+    #expect(Self.text("xx..........xxxxxxxx") == "100% fail from 12s on")
+    #expect(Self.text("xxxxx666333333333333") == "85% fail for 8.0s, and 30% still fail at the end")
+    #expect(
+      Self.text("xxxxx.........111111") == "100% fail for 5.0s, and 10% still fail at the end")
+  }
+
+  /// The share of all requests only falls from 100% to 90%.
+  @Test func fewReadsThatRecover_areNotSaidToStayDown() {
+    let slices = (0..<160).map { slice in
+      var outcomes = Outcomes()
+      outcomes.failedWrites = 90
+      outcomes.reads = slice < 80 ? 0 : 10
+      outcomes.fresh = outcomes.reads
+      outcomes.failed = 100 - outcomes.reads
+      return outcomes
+    }
+    let harm = WorstHarm(
+      slices, span: .seconds(20), usual: Outcomes(), recoveryTime: nil, among: [.failedOrWaited])
+    #expect(
+      harm?.text(isBrief: true) == "100% fail for 10s, and 100% of writes still fail at the end")
   }
 
   @Test func shareThatWillRise_isOnlyOfTheObservedTime() {
@@ -63,7 +84,7 @@ import Testing
     let harm = WorstHarm(
       Array(repeating: outcomes(failedReads: 90, failedWrites: 5), count: count),
       span: .seconds(20),
-      usual: usual.reduce(Outcomes(), +), isDisrupted: true, among: [.failedOrWaited])
-    #expect(harm?.text == "10% of writes fail from then on")
+      usual: usual.reduce(Outcomes(), +), recoveryTime: .seconds(1), among: [.failedOrWaited])
+    #expect(harm?.text(isBrief: true) == "10% of writes fail from then on")
   }
 }

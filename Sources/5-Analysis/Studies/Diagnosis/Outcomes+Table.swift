@@ -35,6 +35,19 @@ public struct Harm: Equatable, Sendable {
       }
     }
 
+    public var verb: String {
+      switch self {
+      case .failed: "fail"
+      case .waited: "wait"
+      case .failedOrWaited: "fail or wait"
+      case .stale: "are stale"
+      case .slow: "take over \(Outcomes.slowAfter)"
+      }
+    }
+
+    /// Whether the requests get no response in time, rather than a stale or a slow one.
+    public var isOutage: Bool { self != .stale && self != .slow }
+
     /// The share from which this harm is worth reporting.
     public var threshold: Double {
       self == .stale ? Diagnosis.staleThreshold : Diagnosis.failingThreshold

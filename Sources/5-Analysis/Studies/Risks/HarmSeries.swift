@@ -6,6 +6,8 @@ struct HarmSeries {
   /// The outcomes without the failure.
   let usual: Outcomes
   let kind: Harm.Kind
+  /// By how much the share can swing without any change in the cluster.
+  var swing = 0.05
 
   static let second = Diagnosis.slice(at: .second(1))
 
@@ -20,67 +22,54 @@ struct HarmSeries {
     usual[keyPath: count] == 0 || sum(range).differs(from: usual, in: count)
   }
 
-  /// The least rise that counts. Where distance slows many requests, their share drifts by a few points.
-  private var threshold: Double {
-    max(kind.threshold, kind == .slow ? min(usual.share(count), 1 - usual.share(count)) / 4 : 0)
-  }
-
-  /// Whether the harm counts in the first slices, or in all of them.
-  func isFrequent(_ early: Range<Int>) -> Bool {
-    let (ranges, writes) = ([early, slices.indices], of(.write))
+  /// Whether the rise is large enough to count. Only that of a short period must be clear as well.
+  func isNoticed(in range: Range<Int>, isShort: Bool = true) -> Bool {
+    // Where distance slows many requests anyway, their share drifts by a few points.
+    let drift = kind == .slow ? min(usual.share(count), 1 - usual.share(count)) / 4 : 0
     // The few writes can fail while the many reads keep the share of all requests as it was.
-    return ranges.contains { concerned.rise(in: $0) >= threshold }
-      || ranges.allSatisfy { writes.rise(in: $0) >= 0.05 } && writes.isClear(in: slices.indices)
+    return concerned.rise(in: range) >= max(kind.threshold, drift)
+      && (!isShort || concerned.isClear(in: range))
+      || of(.write).rise(in: range) >= 0.05 && of(.write).isClear(in: range)
   }
 
-  /// Whether all requests, or the writes alone, are clearly harmed in these slices.
-  func isNoticed(in range: Range<Int>) -> Bool {
-    [concerned, of(.write)].contains { $0.rise(in: range) >= threshold && $0.isClear(in: range) }
-  }
-
-  /// Whether the harmed share of two periods differs by more than chance and than `margin`, for all
-  /// requests, for reads or for writes.
-  func differ(_ one: Range<Int>, _ two: Range<Int>, by margin: Double = 0.1) -> Bool {
+  /// Whether two periods differ by more than chance, for all requests, for reads or for writes.
+  func differ(_ one: Range<Int>, _ two: Range<Int>) -> Bool {
     [nil, .read, .write].map { (sum(one).of($0), sum(two).of($0)) }.contains {
-      $0.differs(from: $1, in: count) && abs($0.share(count) - $1.share(count)) > margin
+      $0.differs(from: $1, in: count) && abs($0.share(count) - $1.share(count)) > swing
     }
-  }
-
-  /// The slices in which the harm is at its worst. All requests together tell a moment best, but their
-  /// share hardly changes if only the few writes fail, or if only a few reads recover.
-  ///
-  /// - Parameter isSteady: False if the share swings by chance, as under packet loss.
-  func worstPeriod(isSteady: Bool) -> Range<Int> {
-    let isOfWrites = 2 * extra(in: slices.indices) < of(.write).extra(in: slices.indices)
-    let range = (kind.isOutage && isOfWrites ? of(.write) : concerned).period
-    guard isSteady, range.upperBound == slices.count else { return range }
-    let changed = RequestKind.allCases.map(of).first { $0.differ(range, end(after: range)) }
-    return changed.map(\.period).flatMap { $0.isEmpty ? nil : $0 } ?? range
   }
 
   /// The last five seconds, without any slices of a worst period that is over.
   func end(after worst: Range<Int>) -> Range<Int> {
-    (worst.upperBound == slices.count ? slices.indices : worst.upperBound..<slices.count)
-      .suffix(5 * Self.second)
+    ((worst.upperBound < slices.count ? worst.upperBound : 0)..<slices.count).suffix(
+      5 * Self.second)
+  }
+
+  /// The slices in which the harm is at its worst. All requests together tell a moment best, but their
+  /// share hardly changes if only the few writes fail, or if only a few reads recover.
+  var worstPeriod: Range<Int> {
+    let isOfWrites = 2 * extra(in: slices.indices) < of(.write).extra(in: slices.indices)
+    let range = (kind.isOutage && isOfWrites ? of(.write) : concerned).period
+    guard range.upperBound == slices.count else { return range }
+    let before = 0..<range.lowerBound
+    if isNoticed(in: before), !differ(before, range) { return slices.indices }
+    let changed = RequestKind.allCases.map(of).first { $0.differ(range, end(after: range)) }
+    return changed.map(\.period).flatMap { $0.isEmpty ? nil : $0 } ?? range
   }
 
   /// `worstInterval`, which includes the last slice if the harm has only paused.
   private var period: Range<Int> {
     let range = worstInterval
-    guard !range.isEmpty else { return range }
+    guard !range.isEmpty, range.upperBound < slices.count else { return range }
     // Where the share swings widely, a late peak is a small part of a harm that is there all along.
-    if range.upperBound < slices.count, extra(in: 0..<range.lowerBound) > extra(in: range) {
-      return slices.indices
-    }
+    if extra(in: 0..<range.lowerBound) > extra(in: range) { return slices.indices }
     // A harm that comes and goes, as under packet loss, can pause just as the observation ends.
-    let isPause = slices.count - range.upperBound <= longestPause(in: range)
-    // Or it is back by the last second, as when a lossy node was suspected for a while.
-    let last = sum(slices.indices.suffix(Self.second))
-    let isBack =
-      last.differs(from: usual, in: count)
-      && last.share(count) - usual.share(count) > 0.8
-        * (sum(range).share(count) - usual.share(count))
-    return isPause || isBack ? range.lowerBound..<slices.count : range
+    let half = sum(range).share(count) / 2
+    let pauses = slices[range].split { $0.share(count) >= half }
+    let isPause = pauses.contains { $0.count >= slices.count - range.upperBound }
+    // One popular key can be stale for a second or two, which is no period of its own.
+    let isKey = kind == .stale && range.count <= 2 * Self.second && isNoticed(in: end(after: range))
+    return isPause || isKey ? range.lowerBound..<slices.count : range
   }
 
   private var count: KeyPath<Outcomes, Int> { kind.count }
@@ -88,12 +77,11 @@ struct HarmSeries {
   func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
 
   /// How many more requests of these slices are harmed than would be without the failure.
-  private func extra(in range: Range<Int>) -> Double {
-    Double(sum(range)[keyPath: count]) - usual.share(count) * Double(sum(range).total)
-  }
+  private func extra(in range: Range<Int>) -> Double { rise(in: range) * Double(sum(range).total) }
 
   func of(_ requests: RequestKind?) -> Self {
-    Self(slices: slices.map { $0.of(requests) }, usual: usual.of(requests), kind: kind)
+    Self(
+      slices: slices.map { $0.of(requests) }, usual: usual.of(requests), kind: kind, swing: swing)
   }
 
   /// The interval in which the share is above its `usual` value, and about even.
@@ -114,12 +102,6 @@ struct HarmSeries {
       }
     }
     return range
-  }
-
-  /// The most consecutive slices of a harm's interval that have less than half of its share.
-  private func longestPause(in range: Range<Int>) -> Int {
-    let half = sum(range).share(count) / 2
-    return slices[range].split { $0.share(count) >= half }.map(\.count).max() ?? 0
   }
 
   /// The interval whose slices are nearer to its own share than to `floor`. Its share isn't known

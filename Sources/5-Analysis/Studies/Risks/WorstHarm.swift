@@ -6,8 +6,7 @@ public struct WorstHarm: Equatable, Sendable {
   /// The requests that are harmed, among those that began in some period.
   public struct Fact: Equatable, Sendable {
     public let kind: Harm.Kind
-    /// If reads and writes fare differently, the larger share is first, and the other follows unless
-    /// it is minor.
+    /// If reads and writes fare differently, the larger share is first, and a minor one is left out.
     public let harms: [Harm]
     /// Whether the harm lasts, and its requests wait for several seconds before they fail.
     public let failsAfterWait: Bool
@@ -17,6 +16,8 @@ public struct WorstHarm: Equatable, Sendable {
   /// The period of `worst`, counted from the failure. `until` is nil if it lasts to the end.
   public let from: SimDuration
   public let until: SimDuration?
+  /// Whether a smaller share fails or waits for seconds before that period, or after it.
+  public let isPeak: Bool
   /// The harm in the last five seconds, or nil if clients notice none then. It is `worst` itself if
   /// that lasts, and the two differ only by chance.
   public let end: Fact?
@@ -32,22 +33,19 @@ public struct WorstHarm: Equatable, Sendable {
   private var isOneFact: Bool { until == nil && end == worst }
 
   /// Such as `55% fail from then on`, or `100% fail for 32s, and 100% of writes still fail at the end`.
-  ///
-  /// - Parameter isBrief: Whether `55%` may stand for `55% of requests`.
+  /// Unless it is brief, it begins with `55% of requests`.
   func text(isBrief: Bool) -> String {
-    let first = "\(worst.subject(isBrief)) \(kind.verb) \(period)"
+    let rest = isPeak ? " (fewer at other times)" : ""
+    let first = "\(worst.subject(isBrief)) \(kind.verb) \(period)\(rest)"
     guard let end, !isOneFact else { return first + worst.afterWait }
-    let verb = (end.kind.isOutage ? "still " : "") + end.kind.verb
-    return "\(first), and \(end.subject(worst.harms[0].requests == nil)) \(verb) at the end"
-      + end.afterWait
+    let subject = end.subject(worst.harms[0].requests == nil) + (end.kind.isOutage ? " still" : "")
+    return "\(first), and \(subject) \(end.kind.verb) at the end\(end.afterWait)"
   }
 
   /// The two facts as the cells of a table. Of a single fact, the first cell has only the period.
   var cells: Risk.Cost.Cells {
-    (
-      isOneFact ? period : "\(worst.subject(true)) \(kind.verb) \(period)",
-      end.map { "\($0.subject(true)) \($0.kind.verb)\($0.afterWait)" } ?? ""
-    )
+    let last = end.map { "\($0.subject(true)) \($0.kind.verb)\($0.afterWait)" }
+    return (isOneFact ? period : "\(worst.subject(true)) \(kind.verb) \(period)", last ?? "")
   }
 
   private var period: String {
@@ -58,43 +56,20 @@ public struct WorstHarm: Equatable, Sendable {
       return isUnsettled ? "\(opening) at least \(stop)" : "from \(start ?? "then") on"
     }
     // "Wait for 500ms" would read like the length of a wait, which is over a second, or has no end yet.
-    if kind == .waited, start == nil, until < .seconds(2) || stillWaiting > 0 {
+    if kind == .waited, start == nil, until < .seconds(2) || 2 * stillWaiting > worst.harms[0].count
+    {
       return "if sent in the first \(stop)"
     }
     return "\(start == stop ? "briefly at" : opening) \(stop)"
   }
 }
 
-extension Harm.Kind {
-  public var verb: String {
-    switch self {
-    case .failed: "fail"
-    case .waited: "wait"
-    case .failedOrWaited: "fail or wait"
-    case .stale: "are stale"
-    case .slow: "take over \(Outcomes.slowAfter)"
-    }
-  }
-
-  /// Whether the requests get no response in time, rather than a stale or a slow one.
-  public var isOutage: Bool { self != .stale && self != .slow }
-
-  /// `failed` or `waited` in place of both, if that describes nearly all of the harmed requests.
-  fileprivate func narrowed(to outcomes: Outcomes) -> Self {
-    [.failed, .waited].first {
-      self == .failedOrWaited && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: count]
-    } ?? self
-  }
-}
-
 extension WorstHarm {
-  /// Returns nil if clients don't notice the failure.
+  /// Returns nil if clients don't notice the failure. `slices` has the outcomes of each time slice since
+  /// the failure, and `usual` those without it.
   ///
   /// - Parameters:
-  ///   - slices: The outcomes of each time slice since the failure.
   ///   - span: The period after the failure over which a harm must be frequent enough to count.
-  ///   - usual: The outcomes without the failure.
-  ///   - recoveryTime: For how long the failure is known to have disrupted requests, however few.
   ///   - kinds: The harms to look for, the gravest first. Slowness comes after all of them.
   ///   - isRising: Whether ever more requests fail even without the failure.
   init?(
@@ -102,39 +77,43 @@ extension WorstHarm {
     among kinds: [Harm.Kind], isRising: Bool = false, dropsPackets: Bool = false
   ) {
     func series(_ kind: Harm.Kind) -> HarmSeries {
-      HarmSeries(slices: slices, usual: usual, kind: kind)
+      let swing = dropsPackets ? 0.25 : kind == .stale ? 0.1 : 0.05
+      return HarmSeries(slices: slices, usual: usual, kind: kind, swing: swing)
     }
-    let early = slices.indices.prefix(Diagnosis.slice(at: .zero + span))
-    let (outage, slow) = (series(.failedOrWaited), series(.slow))
+    let (all, outage, slow) = (slices.indices, series(.failedOrWaited), series(.slow))
+    let ranges = [all.prefix(Diagnosis.slice(at: .zero + span)), all]
+    let frequent = (kinds.map(series) + [slow]).first { series in
+      ranges.contains { series.isNoticed(in: $0, isShort: false) }
+    }
     // A few failures must not hide a slowness that a hundred times as many requests have.
-    // And where some requests fail anyway, a few more may be chance.
-    let isSlow = slow.isFrequent(early)
     let isBrief =
-      recoveryTime != .zero && outage.isClear(in: slices.indices)
-      && outage.rise(in: slices.indices) > (isSlow ? slow.rise(in: slices.indices) / 100 : 0)
-    let frequent = kinds.map(series).first { $0.isFrequent(early) }
-    guard let series = frequent ?? (isBrief ? outage : isSlow ? slow : nil) else { return nil }
-
-    var period = series.worstPeriod(isSteady: !dropsPackets)
-    guard !period.isEmpty else { return nil }
-    let last = series.end(after: period)
+      recoveryTime != .zero && [nil, .slow].contains(frequent?.kind) && outage.isClear(in: all)
+      && outage.rise(in: all) > (frequent?.rise(in: all) ?? 0) / 100
+    guard let series = isBrief ? outage : frequent, case var period = series.worstPeriod,
+      !period.isEmpty
+    else { return nil }
+    let (last, second) = (series.end(after: period), HarmSeries.second)
     let isLeft =
       series.isNoticed(in: last)
       || recoveryTime == nil && series.kind.isOutage && series.rise(in: last) > 0
-    if isLeft, !series.differ(period, last, by: 0) { period = period.lowerBound..<slices.count }
+    if isLeft, !series.differ(period, last) { period = period.lowerBound..<slices.count }
     let lasts = period.upperBound == slices.count
     worst = Fact(period, of: series)
     if lasts {
-      // A harm that comes and goes, as under packet loss, has no share of its own in five seconds.
+      // A smaller share at the end of a harm that lasts is only a pause.
       let grows = series.differ(period, last) && series.rise(in: last) > series.rise(in: period)
-      end = grows && !dropsPackets ? Fact(last, of: series, since: period.lowerBound) : worst
-    } else if isLeft {
-      end = Fact(last, of: series, since: period.upperBound)
+      end = grows ? Fact(last, of: series) : worst
     } else {
-      end = usual.total > 0 && slow.isNoticed(in: last) ? Fact(last, of: slow) : nil
+      let isSlow = usual.total > 0 && slow.rise(in: last) >= 0.2
+      end = isLeft || isSlow ? Fact(last, of: isLeft ? series : slow) : nil
     }
     from = OutcomeRecord.slice * period.lowerBound
     until = lasts ? nil : OutcomeRecord.slice * period.upperBound
+    let sides = [period.lowerBound - 3 * second, isLeft ? all.count : period.upperBound + second]
+    isPeak = sides.map { ($0..<$0 + 2 * second).clamped(to: all) }.contains {
+      series.kind.isOutage && series.isNoticed(in: $0)
+        && 10 * series.rise(in: $0) > series.rise(in: period)
+    }
     observed = OutcomeRecord.slice * slices.count
     // Replicas that can't reach each other differ on ever more keys, so a stale share doesn't hold.
     isUnsettled = series.kind == .stale || isRising && series.rise(in: last) < 0.95
@@ -143,31 +122,30 @@ extension WorstHarm {
 }
 
 extension WorstHarm.Fact {
-  /// - Parameter start: The slice in which a lasting harm began, if that is before `period`.
-  fileprivate init(_ period: Range<Int>, of series: HarmSeries, since start: Int? = nil) {
-    let (kind, second) = (series.kind, HarmSeries.second)
+  fileprivate init(_ period: Range<Int>, of series: HarmSeries) {
+    let (kind, slices, second) = (series.kind, series.slices, HarmSeries.second)
     // The text leaves out a start in the first second, which matters for the share of a brief harm.
     let isShort = period.upperBound <= 2 * second
     let range = isShort && period.lowerBound < second ? 0..<period.upperBound : period
-    let lasts = range.upperBound == series.slices.count
     // The harm begins and ends somewhere inside the outermost slices, which would dilute its share.
     // A brief harm has so few requests that the choice would exaggerate any but a total outage.
     let (whole, inner) = (series.sum(range), series.sum(range.dropFirst().dropLast()))
     let isDiluted = inner.share(kind.count) > max(whole.share(kind.count), isShort ? 0.95 : 0)
-    let outcomes = isDiluted && start == nil ? inner : whole
+    let outcomes = isDiluted ? inner : whole
     let rises = RequestKind.allCases.filter { series.of($0).rise(in: range) > 0 }
     let shares = rises == [.write] ? [Harm(kind, of: .write, in: outcomes)] : outcomes.harms(kind)
-    let isMinor = shares.last!.count <= shares[0].count && shares.last!.share < 0.1
-    harms = isMinor ? [shares[0]] : shares
-    // The latest requests of a lasting harm are still waiting for the timeout that the earlier ones
-    // have met.
-    let all = (start ?? range.lowerBound)..<range.upperBound
-    let decided = lasts && whole.stalled > 0 ? series.sum(all.prefix((all.count + 1) / 2)) : outcomes
-    // "Wait for 16s" would say that these requests then succeed.
-    let mayFail = !lasts && 2 * whole.stalled > whole.waited && 10 * whole.stalled <= 9 * whole.waited
-    self.kind = mayFail ? kind : kind.narrowed(to: decided[keyPath: kind.count] > 0 ? decided : whole)
-    let latest = series.sum(all.suffix(6 * second))
-    failsAfterWait = lasts && self.kind == .failed && latest.stalled > latest.failed
+    harms = shares.last!.count <= shares[0].count && shares.last!.share < 0.1 ? [shares[0]] : shares
+    // The latest requests of a lasting harm still wait for the timeout that the earlier ones have met.
+    let isOpen = range.upperBound == slices.count && whole.stalled > 0
+    let earlier = series.sum(slices.prefix { $0.stalled == 0 }.indices.suffix(5 * second))
+    let decided = isOpen && earlier[keyPath: kind.count] > 0 ? earlier : outcomes
+    // `failed` or `waited` stands for both, if it describes nearly all of the harmed requests.
+    let narrower = [Harm.Kind.failed, .waited].first {
+      kind == .failedOrWaited && decided.share($0.count) >= 0.95 * decided.share(kind.count)
+    }
+    self.kind = narrower ?? kind
+    let latest = series.sum(slices.indices.suffix(6 * second))
+    failsAfterWait = isOpen && narrower == .failed && latest.stalled > latest.failed
   }
 
   fileprivate func subject(_ isBrief: Bool) -> String {
