@@ -124,7 +124,10 @@ public struct Remedy: Equatable, Sendable {
     let (storage, replication) = (settings.storage, settings.replication)
     let hasPrimary = storage.engine == .primaryReplica
     let cause = cost.diagnosis.failures.first?.kind
-    let waitsForReplicas = cause == .syncReplica || cause == .tooFewInSync
+    let writesWait = cost.worstHarm?.end.map {
+      $0.kind == .waited && $0.harms[0].requests == .write
+    }
+    let waitsForReplicas = cause == .syncReplica || cause == .tooFewInSync || writesWait == true
     let fewestReplicas = replication.mode == .async ? 0 : 1
     // A local quorum promises fresh reads only to clients that stay in their data center.
     let isLocallyFresh = storage.readLevel == .localQuorum && storage.writeLevel == .localQuorum
