@@ -72,6 +72,7 @@ private struct RisksCommand {
     StopSignal.watch()
     let simulation = try start(tested.configuration)
     if let overload = simulation.overload { throw Failure("\(scenario.name): \(overload)") }
+    let refused = try removeRefused(from: &tested.configuration, asIn: simulation)
     var study = FailureStudy(try study(of: simulation), on: simulation, of: tested, span: span)
     let events = 100_000
     try finish("risks") { study.measure(events: events) ? study.risks.progress : nil }
@@ -85,17 +86,22 @@ private struct RisksCommand {
     let missed = missedObjectives(risks, inBaseline: study.risks.baselineMissedObjectives)
     let findings = arguments.has(.sequences) ? study.results.sequences : nil
     if arguments.text(.textOrJSON) == "json" {
-      let healthy = study.risks.baselineClients?.availability
-      try Descriptor.print(json(risks, study.results, findings, healthy: healthy))
+      try Descriptor.print(json(risks, study, findings, refused: refused))
     } else {
       for row in RisksText.rowsToFix(study.results) {
         while study.findFix(for: row, events: events) { try StopSignal.check() }
       }
       let text = RisksText(results: study.results, isOneFailure: arguments.has(.failure))
+      let refusals = refused.map {
+        Sanitized.line(
+          "The cluster refused \($0.action) at \($0.at - Instant.zero), so no run includes it: \($0.reason)"
+        )
+      }
       let lines =
-        text.lead + [""] + conditions(of: study) + [""] + text.table + [
+        refusals + text.lead + [""] + conditions(of: study) + [""] + text.table + [
           "",
-          "clients get: a share of the requests that begin in that time, with the fault still in place; to wait is to take over 1s",
+          "at worst: the largest share of the requests sent in one period; times count from the failure; to wait is to take over 1s",
+          "in the end: the share in the last 5s of the run, with the fault still in place",
           "lost writes: acknowledged by \(at + span), and gone once the cluster has settled, or overwritten at a heal",
         ] + missed + text.furtherFix + Assumption.lines(scenario.currentAssumptions)
         + SequenceFinding.lines(findings, scenario)
@@ -112,6 +118,22 @@ private struct RisksCommand {
     }
     while !simulation.run(until: .zero + at, maxEvents: 100_000) { try StopSignal.check() }
     return simulation
+  }
+
+  /// Takes the actions that the cluster refuses out of its plan, and returns them. A run records only
+  /// its first refusals, so the rest of the plan is run again.
+  private func removeRefused(from cluster: inout ClusterConfiguration, asIn run: Simulation)
+    throws(Failure) -> [RefusedAction]
+  {
+    let count = cluster.actions.count
+    for refused in run.refusedActions {
+      let index = cluster.actions.lastIndex {
+        $0.at == refused.at && $0.action.text == refused.action
+      }
+      if let index { cluster.actions.remove(at: index) }
+    }
+    guard cluster.actions.count < count else { return [] }
+    return try run.refusedActions + removeRefused(from: &cluster, asIn: start(cluster))
   }
 
   /// Repeats `step` behind a progress bar. It returns the progress, or nil when it is done.
@@ -155,15 +177,18 @@ private struct RisksCommand {
   }
 
   private func json(
-    _ risks: [Risk], _ results: FailureResults, _ findings: [SequenceFinding]?, healthy: Double?
+    _ risks: [Risk], _ study: FailureStudy, _ findings: [SequenceFinding]?, refused: [RefusedAction]
   ) -> String {
+    let (results, healthy) = (study.results, study.risks.baselineClients?.availability)
+    let applied = results.scenario.configuration.actions
     let sequences = findings.map { [("sequences", JSONValue.array($0.map(\.json)))] } ?? []
     let fields: [(String, JSONValue)] = [
       ("scenario", .string(scenario.name)), ("seed", .unsigned(scenario.configuration.seed)),
       ("at", .number(at.seconds)), ("for", .number(span.seconds)),
       ("answered_without_failure", .number(healthy ?? .nan)), ("sampled", .bool(results.isSampled)),
       ("already_down", results.outage?.json ?? .null),
-      ("actions_applied", .array(plannedActions(before: true).map { .string($0.action.text) })),
+      ("actions_applied", .array(applied.map { .string($0.action.text) })),
+      ("actions_refused", .array(refused.map { .string($0.action) })),
       ("actions_left_out", .array(plannedActions(before: false).map { .string($0.action.text) })),
       ("assumptions", .array(scenario.currentAssumptions.map { .string($0.note) })),
       ("risks", .array(risks.map { json($0, results) })),
@@ -190,6 +215,7 @@ private struct RisksCommand {
       ("noticed_s", number(scenario.modelsDetection ? cost.detectionTime?.seconds : nil)),
       ("recovered_s", number(cost.recoveryTime?.seconds)),
       ("recovered_s_by_location", .object(recoveries)),
+      ("worst", cost.worstJSON), ("end", cost.endJSON),
     ])
   }
 
@@ -209,11 +235,11 @@ private struct RisksCommand {
         "The cluster has more than \(RiskStudy.maxNodesTried) nodes, "
           + "so failures are tested on only a sample of its nodes and zones.")
     }
-    for (before, heading) in [(true, "Every run includes"), (false, "No run includes")] {
-      let actions = plannedActions(before: before).map {
-        "\($0.action.text) at \($0.at - Instant.zero)"
-      }
-      if !actions.isEmpty { lines.append("\(heading) the scenario's \(actions.listed(first: 3)).") }
+    let applied = study.results.scenario.configuration.actions
+    for (plan, runs) in [(applied, "Every"), (plannedActions(before: false), "No")]
+    where !plan.isEmpty {
+      let actions = plan.map { "\($0.action.text) at \($0.at - Instant.zero)" }
+      lines.append("\(runs) run includes the scenario's \(actions.listed(first: 3)).")
     }
     return lines
   }

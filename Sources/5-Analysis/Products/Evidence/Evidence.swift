@@ -28,6 +28,13 @@ public struct Evidence: Equatable, Sendable {
   let differences: [String]
 
   public var difference: String? { differences.isEmpty ? nil : differences.joined(separator: "; ") }
+
+  /// The evidence for a run that is not the one described, because the cluster refused an action.
+  var offPlan: Evidence {
+    Evidence(
+      basis: .generic, event: event, label: Basis.generic.rawValue,
+      sentence: "The cluster refused a planned action.", differences: differences)
+  }
 }
 
 extension Evidence {

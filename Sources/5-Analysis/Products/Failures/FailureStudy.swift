@@ -44,9 +44,10 @@ public struct FailureStudy {
     results.hasDeadNode = origin.storageViews.contains { $0.state == .killed }
     let product = results.product
     results.failures = indices.map {
-      KnownFailure(
+      let evidence = Evidence(for: all[$0].actions, in: origin, of: scenario)
+      return KnownFailure(
         risk: all[$0], kind: FailureKind(all[$0], in: origin, product: product),
-        evidence: Evidence(for: all[$0].actions, in: origin, of: scenario))
+        evidence: hasHistory || origin.refusedActions.isEmpty ? evidence : evidence?.offPlan)
     }
     collect()
   }
