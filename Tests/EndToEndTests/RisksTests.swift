@@ -9,6 +9,78 @@ struct RisksTests {
     #expect((1...4).contains(Double(seconds)!), "\(output)")
   }
 
+  /// Runs `risks` on a new cluster with these planned actions, first for the text and then for the JSON.
+  private static func risks(_ cluster: String, plan: String = "", _ options: String)
+    -> (lines: [Substring], json: Substring)
+  {
+    let command = #""$CT" risks c.yaml --set workload.rate=100 --at 6s \#(options)"#
+    let lines = Program.shell(
+      """
+      "$CT" new --kind \(cluster) > c.yaml
+      echo '\(plan.isEmpty ? "" : "actions: [\(plan)]")' >> c.yaml
+      \(command); \(command) --format json
+      """
+    ).output.split(separator: "\n")
+    return (lines.dropLast(), lines.last ?? "")
+  }
+
+  @Test(arguments: [
+    (
+      "postgresql --nodes 3", "delay n1 600ms", "100% wait from then on",
+      #""worst": {"harm": "waited", "share": 1, "of": "requests", "other_share": null, "from_s": 0, "until_s": null"#,
+      #""end": {"harm": "waited", "share": 1, "of": "requests""#
+    ),
+    (
+      "redis --nodes 3 --min-replicas 2", "kill n1", "and 100% of writes still fail at the end",
+      #""worst": {"harm": "failed", "share": 1, "of": "requests""#,
+      #""end": {"harm": "failed", "share": 1, "of": "writes""#
+    ),
+    ("postgresql --nodes 3", "kill n1", "100% fail for 2", #""until_s": 2"#, #""end": null"#),
+    ("etcd --nodes 3", "kill n3", "no errors", #""worst": null"#, #""end": null"#),
+    (
+      "kafka --nodes 3 --shards 1 --write 1 --min-insync 3", "kill n3", "consumers get nothing new",
+      #""worst": {"harm": "nothing-new", "share": null}"#, #""end": {"harm": "nothing-new""#
+    ),
+  ])
+  func textAndJSON_haveTheSameFacts(
+    cluster: String, failure: String, text: String, worst: String, end: String
+  ) {
+    let (lines, json) = Self.risks(cluster, "--fail '\(failure)'")
+    #expect(lines.first?.contains(text) == true, "\(lines)")
+    #expect(json.contains(worst) && json.contains(end), "\(json)")
+  }
+
+  @Test func refusedAction_comesFirst_andIsNotClaimed() {
+    let (lines, json) = Self.risks(
+      "etcd --nodes 3", plan: "{at: 5s, decommission: n3}", "--fail 'kill leader'")
+    #expect(lines.first?.hasPrefix("The cluster refused decommission n3 at 5s") == true, "\(lines)")
+    #expect(!lines.contains { $0.contains(/Every run includes|measured|documented/) }, "\(lines)")
+    #expect(json.contains(#""actions_applied": [], "actions_refused": ["decommission n3"]"#))
+    #expect(json.contains(#""basis": "generic""#), "\(json)")
+  }
+
+  /// A run records 256 refusals. Only the first of these kills finds n3 alive.
+  @Test func everyRefusedAction_isListed() {
+    let plan = Array(repeating: "{at: 1s, kill: n3}", count: 300).joined(separator: ", ")
+    let json = Self.risks("etcd --nodes 3", plan: plan, "--fail 'slow n2'").json
+    #expect(json.contains(#""actions_applied": ["kill n3"],"#), "\(json)")
+    #expect(json.ranges(of: #""kill n3""#).count == 300)
+  }
+
+  @Test(arguments: [
+    ("riak --nodes 5 --read one", #"answers "not found""#),
+    (
+      "postgresql --nodes 2",
+      "assuming dedicated voters (on the data nodes: 100% fail from then on)"
+    ),
+  ])
+  func whatReversesAVerdict_isInTheFirstLine(cluster: String, caveat: String) {
+    for options in ["--fail 'kill n1'", "--for 2s --set workload.rate=20"] {
+      let lines = Self.risks(cluster, options).lines
+      #expect(lines.first?.contains(caveat) == true, "\(lines)")
+    }
+  }
+
   @Test func sequences_areSearchedOnlyOnRequest() {
     let command = "risks default --fail 'kill n1' --for 1s --set workload.rate=20"
     #expect(Program.run(command).output.contains("Only single failures were tried"))

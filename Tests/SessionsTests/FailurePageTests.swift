@@ -45,6 +45,17 @@ import Testing
     }
   }
 
+  @Test func strips_shareOneScale_andEndWhereTheHarmDoes() throws {
+    var screen = try ScriptedScreen(product: "postgresql", nodes: "3", "workload.rate=30")
+    let page = screen.text(after: "+5 x +0")
+    let span = Double(try #require(page.firstMatch(of: /\ 0s +(\d+)s +at worst/)).1)!
+    let row = try #require(page.firstMatch(of: /primary dies[a-z, ]+ (\S+) +100% fail for (\d+)s/))
+    let cell = span / Double(row.1.count)
+    #expect(row.1.wholeMatch(of: /▇+[▁-▆]?·+/) != nil, "\(page)")
+    #expect(abs(cell * Double(row.1.count { $0 != "·" }) - Double(row.2)!) <= cell, "\(page)")
+    #expect(page.contains(try Regex("center goes down +▇{\(row.1.count)} +100% fail ")), "\(page)")
+  }
+
   @Test func page_announcesItsAdvice_untilItIsThere() throws {
     var live = try LiveDashboard("default", ["workload.rate=10", "workload.keys=20"])
     live.play("+1 x")
@@ -112,14 +123,14 @@ import Testing
     usual.run(until: .second(30))
     #expect(Diagnosis(wholeRun: usual).outcomes.failed > 0)
     for fault in ["clock skew", "is 10x slower", "50% of requests"] {
-      #expect(page.contains(try Regex(fault + " +errors don't clearly rise")), "\(page)")
+      #expect(page.contains(try Regex(fault + " +[·▁-▇]+ +errors don't clearly rise")), "\(page)")
     }
   }
 
   @Test func pageOfFailures_showsTheMasterWithTheMostRequests() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "6", "workload.rate=100")
     let page = screen.text(after: "+5 x +0")
-    let shares = page.matches(of: /master dies(?:,| or is wiped) +(\d+)%/).map { Int($0.1)! }
+    let shares = page.matches(of: /master dies(?:,| or is wiped[ ·▁-▇]+) (\d+)%/).map { Int($0.1)! }
     #expect(shares.count == 2 && shares[0] == shares[1] && shares[0] > 35, "\(page)")
   }
 }

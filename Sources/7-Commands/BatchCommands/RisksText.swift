@@ -37,6 +37,7 @@ struct RisksText {
     let model = row.evidence?.basis == .generic ? ", in the generic model" : ""
     let name = isOneFailure ? row.worst.text : row.title
     return "\(name): \(row.worst.cost?.summary() ?? "not possible")\(model)."
+      + results.caveats(of: row).map { " \($0.capitalizedFirst)." }.joined()
   }
 
   private func fixLines(_ row: FailureRow) -> [String] {
@@ -58,35 +59,35 @@ struct RisksText {
     let hasBasis = rows.contains { $0.evidence != nil }
     let counts = isOneFailure ? ["failed", "stale reads"] : []
     let names = isOneFailure ? ["failure"] : ["failure", "tried as"]
-    var cells = [
-      names + ["clients get"] + counts + ["lost writes", "detected"]
-        + (hasBasis ? ["basis"] : [])
-    ]
-    for row in rows {
+    let headings =
+      names + ["at worst", "in the end"] + counts + ["lost writes", "detected"]
+      + (hasBasis ? ["basis"] : [])
+    let cells = rows.map { row in
       let cost = row.worst.cost!
       // Random variation can make the difference from the baseline negative.
       let numbers = [cost.loss.failed, cost.loss.stale].map { NumberFormat.count(max(0, $0)) }
-      cells.append(
-        (isOneFailure ? [] : [row.title]) + [row.worst.text, cost.effect]
-          + (isOneFailure ? numbers : []) + [cost.lostWritesText, detection(cost)]
-          + (hasBasis ? [row.evidence?.label ?? ""] : []))
+      let first =
+        (isOneFailure ? [] : [row.title]) + [
+          row.worst.text, cost.cells[0].worst, cost.cells[0].end,
+        ]
+        + (isOneFailure ? numbers : []) + [cost.lostWritesText, detection(cost)]
+        + (hasBasis ? [row.evidence?.label ?? ""] : [])
+      return [first] + cost.cells.dropFirst().map { names.map { _ in "" } + [$0.worst, $0.end] }
     }
-    let widths = cells[0].indices.map { column in cells.map(\.[column].columns).max() ?? 0 }
-    let numeric = (names.count + 1)..<(cells[0].count - (hasBasis ? 1 : 0))
-    let lines = cells.map { row in
+    let widths = headings.indices.map { column in
+      ([headings] + cells.joined()).compactMap { $0.dropFirst(column).first?.columns }.max()!
+    }
+    let numeric = (names.count + 2)..<(headings.count - (hasBasis ? 1 : 0))
+    func line(_ row: [String]) -> String {
       row.indices.map {
         numeric.contains($0) ? row[$0].rightAligned(widths[$0]) : row[$0].leftAligned(widths[$0])
-      }.joined(separator: "  ").trimmed
+      }.joined(separator: "  ").replacing(/\ +$/, with: "")
     }
-    return [lines[0]]
-      + zip(rows, lines.dropFirst()).flatMap { row, line in
-        let cost = row.worst.cost!
-        let bound =
-          cost.areLostWritesExact ? nil : "more may be lost: there were too many writes to track"
-        let notes = [cost.earlierLoss, cost.openWaits, bound, row.evidence?.difference].compactMap {
-          $0
-        }
-        return [line] + (notes + results.conditions(of: row)).map { "  \($0)" }
+    return [line(headings)]
+      + zip(rows, cells).flatMap { row, cells in
+        // The first line has the caveats of a single failure.
+        let notes = row.worst.cost!.notes + (isOneFailure ? [] : results.caveats(of: row))
+        return cells.map(line) + notes.map { "  \($0)" }
       }
   }
 

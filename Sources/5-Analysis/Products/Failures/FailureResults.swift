@@ -60,6 +60,12 @@ public struct FailureResults: Equatable, Sendable {
     failures.first { $0.risk.actions == risk.actions }?.evidence
   }
 
+  /// All that could reverse the verdict of a row: its conditions, and how the real product differs.
+  public func caveats(of row: FailureRow) -> [String] {
+    conditions(of: row).map { "this holds " + $0 }
+      + row.allEvidence.compactMap(\.difference).uniqued
+  }
+
   /// The fix for a row, or why it has none. Nil until that is known.
   public func fix(for row: FailureRow) -> FixSearch.Result? {
     guard let cost = row.worst.cost else { return nil }

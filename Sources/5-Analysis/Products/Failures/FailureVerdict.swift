@@ -59,13 +59,15 @@ extension FailureVerdict {
     let peers = nodes.count { $0.kind == worst.kind }
     let name = peers == 1 ? "the \(worst.kind.noun)" : worst.risk.victim
     let subject = fatal.isEmpty && peers > 1 ? "a \(worst.kind.noun)" : name
-    let doubts = results.reversals.filter { reversal in
-      (fatal.isEmpty ? nodes : [worst]).contains { $0.risk.text == reversal.failure }
-    }
-    let isGeneric = (fatal.isEmpty ? nodes : [worst]).contains { $0.evidence?.basis == .generic }
+    let deciding = fatal.isEmpty ? nodes : [worst]
+    let doubts = results.reversals.filter { deciding.map(\.risk.text).contains($0.failure) }
+    let caveats =
+      doubts.uniqued(by: \.assuming).map { "this holds " + $0.text }
+      + deciding.compactMap(\.evidence?.difference).uniqued
+    let isGeneric = deciding.contains { $0.evidence?.basis == .generic }
     support =
       "\(isGeneric ? "In the generic model, if" : "If") \(subject) dies, \(cost.consequence)."
-      + (doubts.first.map { " This assumes \($0.assuming)." } ?? "")
+      + caveats.map { " \($0.capitalizedFirst)." }.joined()
       + Self.worstLoss(results, besides: worst) + results.lossCaveat.map { " " + $0 }.joined()
     let isBad = !fatal.isEmpty || cost.loss.writes > 0
     culprit = (isBad ? worst : losses.first { $0.risk.cost!.isLasting })?.risk.text

@@ -83,19 +83,21 @@ extension Risk.Cost {
   }
 
   /// Says what else is lost from the time before the run began.
-  public var earlierLoss: String? {
+  private var earlierLoss: String? {
     if losesAllData { return "and all older data is lost" }
     return laggingSuccessor.map {
       "and what \($0.name) missed in \($0.properties.lag.roughly) of lag is lost"
     }
   }
 
-  /// Warns of waits whose end was not simulated.
-  public var openWaits: String? {
-    let count = worstHarm?.stillWaiting ?? 0
-    guard count > 0 else { return nil }
-    return counted(count, "request was", "requests were")
-      + " still waiting at the end, and may time out"
+  /// What the counts leave out, such as waits whose end was not simulated.
+  public var notes: [String] {
+    let waiting = worstHarm?.stillWaiting ?? 0
+    let waits = "\(counted(waiting, "request was", "requests were")) still waiting at the end"
+    return [
+      earlierLoss, waiting > 0 ? waits + ", and may time out" : nil,
+      areLostWritesExact ? nil : "more may be lost: there were too many writes to track",
+    ].compactMap { $0 }
   }
 
   /// What clients get and any lost writes, such as `100% fail for 25s, 5 acknowledged writes lost`.
@@ -141,7 +143,9 @@ extension Risk.Cost {
   public var endsOutage: Bool { repairsOutage && worstHarm?.end == nil && !isLasting }
 
   /// The share that still fails or waits at the end, of the reads or the writes if those fare worse.
-  public var endShare: Double { worstHarm?.end.flatMap { $0.kind.isOutage ? $0.harms[0].share : nil } ?? 0 }
+  public var endShare: Double {
+    worstHarm?.end.flatMap { $0.kind.isOutage ? $0.harms[0].share : nil } ?? 0
+  }
 
   /// Whether service never returns to normal. `recoveryTime` alone misses waits of one to two seconds.
   public var isLasting: Bool {

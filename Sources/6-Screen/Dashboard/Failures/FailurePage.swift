@@ -158,7 +158,6 @@ struct FailurePage: Dialog {
       table.draw(&$0, chosen: chosenIndex)
     }
     var y = top + height + gap
-    if !table.namesBasis { drawLegend(results, &canvas, top) }
     if let row = chosen {
       Page.rule("What would help if \(results.event(of: row))?", "", &canvas, y: y)
     } else {
@@ -180,15 +179,6 @@ struct FailurePage: Dialog {
         past: isProposal ? nil : scene.counterfactuals.past.outcomes
       ).draw(&$0, label: .soft(row.worst.action.verb))
     }
-  }
-
-  private func drawLegend(_ results: FailureResults, _ canvas: inout Canvas, _ y: Int) {
-    var legend = Phrase(" ")
-    for basis in Basis.allCases.reversed()
-    where results.rows.contains(where: { $0.evidence?.basis == basis }) {
-      legend += .mark(basis) + .soft(" \(basis.rawValue) ")
-    }
-    if canvas.width >= 78, legend.columns > 1 { canvas.phrase(2, y, legend) }
   }
 
   private func verdictLines(width: Int) -> [Phrase] {
@@ -227,15 +217,12 @@ struct FailurePage: Dialog {
       let wait = results.isMeasured ? "the fixes" : "all \(results.progress.total) failures"
       lines = [Phrase("Advice will follow once \(wait) have been tried.")]
     }
-    let notes =
-      (row.foldedTitles.isEmpty ? [] : ["Tried: " + row.foldedTitles.listed(first: 4)])
-      + [row.evidence?.difference, row.worst.cost?.earlierLoss, row.worst.cost?.openWaits]
-      .compactMap { $0 }
-    for note in notes { lines += wrapped(note.capitalizedFirst + ".", .soft) }
-    guard !results.conditions(of: row).isEmpty else { return lines }
-    return lines + [
-      .soft("This outcome rests on an assumption: ") + .key("3") + .soft(" says which.")
-    ]
+    let tried = row.foldedTitles.isEmpty ? [] : ["Tried: " + row.foldedTitles.listed(first: 4)]
+    let notes = tried + results.caveats(of: row) + (row.worst.cost?.notes ?? [])
+    // The verdict above may have said it already.
+    return lines
+      + notes.map(\.capitalizedFirst).filter { results.verdict?.support.contains($0) != true }
+      .flatMap { wrapped($0 + ".", .soft) }
   }
 
   private func story(of finding: SequenceFinding, _ results: FailureResults) -> String {

@@ -7,45 +7,46 @@ import Studies
 struct FailureTable {
   private struct Row {
     let title: String
-    let outcome: String
+    let facts: [Risk.Cost.Cells]
     let style: Style
-    var lost: Phrase = ""
+    var cost: Risk.Cost?
     var evidence: Evidence?
   }
 
   private var rows: [Row]
   private let width: Int
-  /// The columns at which the title and the lost writes end.
-  private let ends: (title: Int, lost: Int)
+  private let strip: HarmStrip
+  /// The columns at which the title, the two facts and the lost writes end.
+  private let ends: (title: Int, facts: Int, lost: Int)
+  private let gap: Int
+  private var factsStart: Int { ends.title + strip.width + 2 * gap }
   /// Whether each mark has its word beside it, so that no legend is needed.
-  let namesBasis: Bool
+  private let namesBasis: Bool
 
   private static let left = 3
-  private static let gap = 2
 
   init(_ results: FailureResults, width: Int) {
-    let single = results.rows.map(Self.row)
-    let rows = single + results.sequences.map { Self.row($0, results) }
-    func widest(_ columns: (Row) -> Int) -> Int { single.map(columns).max() ?? 0 }
-    let first = max(36, widest(\.title.columns))
-    let second = max(30, widest { $0.outcome.columns + Self.gap + $0.lost.columns })
-    let label = widest { $0.evidence.map { $0.label.columns + 2 + Self.gap } ?? 0 }
-    let room = width - Self.left - Self.gap - 1
-    namesBasis = first + second + label <= room
-    let free = room - (namesBasis ? label : label > 0 ? 2 : 1)
-    let outcome = min(second, max(free - first, free / 2))
-    let title = Self.left + max(1, min(first + 4, free - outcome))
-    (self.rows, self.width, ends) = (rows, width, (title, title + Self.gap + outcome))
-  }
-
-  private static func row(_ row: FailureRow) -> Row {
-    guard let cost = row.worst.cost else {
-      return Row(title: row.title, outcome: "simulating", style: .soft, evidence: row.evidence)
+    let single = results.rows.map {
+      Row(
+        title: $0.title, facts: $0.worst.cost?.cells ?? [("simulating", "")],
+        style: $0.worst.cost.map(Style.outcome) ?? .soft, cost: $0.worst.cost, evidence: $0.evidence
+      )
     }
-    let lost = cost.lostWritesText
-    return Row(
-      title: row.title, outcome: cost.effect, style: .outcome(cost),
-      lost: cost.loss.writes > 0 ? .bold(lost, .failed) : .soft(lost), evidence: row.evidence)
+    func widest(_ columns: (Row) -> Int?) -> Int { single.compactMap(columns).max() ?? 0 }
+    self.width = width
+    rows = single + results.sequences.map { Self.row($0, results) }
+    gap = width < 100 ? 1 : 2
+    strip = HarmStrip(single.compactMap(\.cost), width: width < 100 ? 7 : width < 140 ? 10 : 20)
+    let lost = max(4, widest { $0.cost?.lostWritesText.columns }) + gap
+    let titles = max(33, widest(\.title.columns))
+    let facts = max(30, widest { $0.facts.map { $0.worst.columns + 3 + $0.end.columns }.max() })
+    let label = widest { $0.evidence.map { $0.label.columns + 4 } }
+    let room = width - Self.left - strip.width - 2 * gap - lost - 1
+    namesBasis = titles + facts + label <= room
+    let free = room - (namesBasis ? label : label > 0 ? 2 : 0)
+    let title = max(1, min(titles, max(free - facts, min(free * 6 / 11, max(31, free - 30)))))
+    let end = Self.left + title + strip.width + 2 * gap + max(1, min(facts, free - title))
+    ends = (Self.left + title, end, end + lost)
   }
 
   private static func row(_ finding: SequenceFinding, _ results: FailureResults) -> Row {
@@ -55,28 +56,37 @@ struct FailureTable {
       let isStarted = finding.tries > 0 || results.scenario.product != nil
       return Row(
         title: title,
-        outcome: isOpen ? isStarted ? "searching" : "select to search" : finding.summary(),
+        facts: [(isOpen ? isStarted ? "searching" : "select to search" : finding.summary(), "")],
         style: .soft)
     }
     let isMild = [.nothing, .crashesOrPartitions].contains(example.need)
     return Row(
-      title: title, outcome: example.need.text,
+      title: title, facts: [(example.need.text, "")],
       style: isMild ? Style(finding.harm == .lostWrites ? .failed : .stale, .bold) : .text)
   }
 
-  private func cells(_ row: Row) -> (title: [String], outcome: [String]) {
-    let lost = row.lost.isEmpty ? 0 : row.lost.columns + 1
-    return (
-      TextWrap.lines(row.title, width: ends.title - Self.left, hanging: 2),
-      TextWrap.lines(row.outcome, width: max(1, ends.lost - ends.title - Self.gap - lost))
-    )
+  /// The two facts share their columns: the worst begins at the left, and the end is at the right. If
+  /// they don't fit side by side, the end goes on the next line.
+  private func cells(_ row: Row) -> (title: [String], facts: [Risk.Cost.Cells]) {
+    let room = ends.facts - factsStart
+    let facts = row.facts.flatMap { worst, end -> [Risk.Cost.Cells] in
+      // "ok" gets no line of its own, and the strip says "from then on" as well.
+      let space = end == "ok" ? 1 : 3
+      let shown = worst == "from then on" ? "" : worst
+      var left = TextWrap.lines(shown, width: room - (end == "ok" ? 3 : 0)).filter { !$0.isEmpty }
+      let right = TextWrap.lines(end, width: room)
+      let fits = left.last.map { end.isEmpty || $0.columns + space + right[0].columns <= room }
+      let shared = (fits == true ? left.removeLast() : "", right[0])
+      return left.map { ($0, "") } + [shared] + right.dropFirst().map { ("", $0) }
+    }
+    return (TextWrap.lines(row.title, width: ends.title - Self.left, hanging: 2), facts)
   }
 
   /// For each line of the table, its row and its number within that row.
   private var lines: [(row: Int, line: Int)] {
     rows.indices.flatMap { index in
       let cells = cells(rows[index])
-      return (0..<max(cells.title.count, cells.outcome.count)).map { (index, $0) }
+      return (0..<max(cells.title.count, cells.facts.count)).map { (index, $0) }
     }
   }
 
@@ -85,13 +95,16 @@ struct FailureTable {
 
   func draw(_ canvas: inout Canvas, chosen: Int) {
     canvas.hline(0, 0, canvas.width)
-    // Otherwise the legend of the marks stands here.
-    if namesBasis || rows.allSatisfy({ $0.evidence == nil }) {
-      let heading = Phrase.soft(" worst case of each failure ")
-      canvas.phrase(2, 0, .longest([heading, ""], within: ends.title - 2))
-    }
-    canvas.phrase(ends.title + Self.gap - 1, 0, .soft(" clients get "))
-    canvas.phraseRight(ends.lost + 1, 0, .soft(" writes lost "))
+    let marks = Basis.allCases.reversed().filter(rows.map(\.evidence?.basis).contains)
+    let legend = marks.reduce(Phrase(" ")) { $0 + .mark($1) + .soft(" \($1.rawValue) ") }
+    let heading = namesBasis || marks.isEmpty ? .soft(" worst case of each failure ") : legend
+    let spare = ends.title + gap - heading.columns
+    if spare >= 0 { canvas.phrase(min(2, spare), 0, heading) }
+    let scale = " 0s" + "\(strip.span)s ".rightAligned(strip.width - 1)
+    canvas.phrase(ends.title + gap - 1, 0, .soft(scale))
+    canvas.phrase(factsStart - 1, 0, .soft(" at worst "))
+    canvas.phraseRight(ends.facts + 1, 0, .soft(" in the end "))
+    canvas.phraseRight(ends.lost + 1, 0, .soft(" lost "))
     let (lines, height) = (lines, canvas.height - 1)
     let offset = Scroll.offset(
       0, selected: lines.lastIndex { $0.row == chosen }, rows: height, count: lines.count)
@@ -109,18 +122,26 @@ struct FailureTable {
       if line < cells.title.count {
         canvas.text(Self.left, y, cells.title[line], Style.text.on(background))
       }
-      if line < cells.outcome.count {
-        canvas.text(ends.title + Self.gap, y, cells.outcome[line], row.style.on(background))
+      if line < cells.facts.count {
+        let (worst, end) = cells.facts[line]
+        let lasts = row.cost.map { $0.isLasting || $0.harms.contains { $0.end != nil } } == true
+        canvas.text(factsStart, y, worst, (lasts ? .text : row.style).on(background))
+        let style = end.hasSuffix(Harm.Kind.stale.verb) ? Style(.stale) : lasts ? row.style : .soft
+        canvas.textRight(ends.facts, y, end, style.on(background))
       }
       guard line == 0 else { continue }
       if isChosen {
         canvas.put(1, y, "▶", Style(.strong, .bold, on: .chip))
         canvas.placeCursor(1, y)
       }
-      canvas.phraseRight(ends.lost, y, row.lost, on: background)
+      if let cost = row.cost {
+        canvas.phrase(ends.title + gap, y, strip.phrase(cost, canvas.glyphs), on: background)
+        let style = cost.loss.writes > 0 ? Style(.failed, .bold) : .soft
+        canvas.textRight(ends.lost, y, cost.lostWritesText, style.on(background))
+      }
       guard let evidence = row.evidence else { continue }
       let mark = Phrase.mark(evidence.basis) + .soft(namesBasis ? " \(evidence.label)" : "")
-      canvas.phrase(ends.lost + (namesBasis ? Self.gap : 1), y, mark, on: background)
+      canvas.phrase(ends.lost + (namesBasis ? 2 : 1), y, mark, on: background)
     }
     Scroll.drawBar(&canvas, x: width - 1, y: 1, rows: height, offset: first, count: lines.count)
   }
@@ -131,7 +152,8 @@ extension Style {
   fileprivate static func outcome(_ cost: Risk.Cost) -> Style {
     if cost.settlement.staysDown || cost.hidesNewWrites { return Style(.failed, .bold) }
     if cost.worstHarm?.kind == .stale { return Style(.stale) }
-    return cost.recoveryTime != .zero ? .strong : cost.worstHarm == nil ? .soft : .text
+    return cost.recoveryTime != .zero || cost.isLasting
+      ? .strong : cost.worstHarm == nil ? .soft : .text
   }
 }
 
