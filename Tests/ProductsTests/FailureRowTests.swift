@@ -37,7 +37,9 @@ import Testing
   @Test func outageThatBeginsLate_hasItsInterval_andItsLossIsInTheVerdict() throws {
     let results = try Self.results("--kind postgresql --nodes 3")
     let cost = try #require(results.risks.first { $0.text == "partition peers n1" }?.cost)
-    #expect(cost.effect.contains(/^100% fail from 1\ds to [23]\ds$/), "\(cost.effect)")
+    #expect(
+      cost.effect.contains(/^100% fail from 1\ds to [23]\ds; \d+% of reads are stale/),
+      "\(cost.effect)")
     #expect(results.verdict?.support.contains("Worst for data: \(cost.lossText)") == true)
   }
 

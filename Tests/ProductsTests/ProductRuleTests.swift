@@ -86,7 +86,9 @@ import Testing
   @Test func kafka_belowItsMinimum_servesOnlyReads() throws {
     let simulation = try ProductFailure.simulation("--kind kafka --nodes 3 --min-insync 2")
     let effect = try ProductFailure.cost(simulation, of: "kill n1,kill n2").effect
-    #expect(effect.hasSuffix(", then 100% of writes fail"), "\(effect)")
+    let pattern =
+      /% of reads [a-z ]+ [\d.]+s, and 100% of writes still fail at the end, after a wait$/
+    #expect(effect.contains(pattern), "\(effect)")
   }
 
   @Test func dataCenterWithoutReplicas_failsLocalReadsWhileHealthy() throws {

@@ -236,6 +236,6 @@ import Testing
       return
     }
     #expect(fix.effect.hasPrefix("This helps only in part."))
-    #expect(fix.effect.contains("then 100% of writes."), "\(fix.effect)")
+    #expect(fix.effect.contains("100% of writes still fail at the end."), "\(fix.effect)")
   }
 }
