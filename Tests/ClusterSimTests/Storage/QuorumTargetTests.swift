@@ -50,6 +50,23 @@ import Testing
     }
   }
 
+  /// A read takes the client's request, its reply, and two messages for each replica that is asked.
+  @Test(arguments: [("local_one", 1), ("local_quorum", 2), ("each_quorum", 3)])
+  func readTargets_quorum_holdsAtLocalLevels(_ level: String, _ asked: Int) throws {
+    var sim = try Clusters.two(
+      east: 4, west: 0,
+      [
+        ("cache.enabled", "false"), ("workload.rate", "0"), ("storage.read_targets", "quorum"),
+        ("storage.read_repair", "false"), ("storage.read_level", level),
+      ])
+    var idle = sim
+    for key in 1...50 { try sim.inject(.read(key: "user:\(key)", via: "n1")) }
+    sim.run(seconds: 1)
+    idle.run(seconds: 1)
+    #expect(sim.metrics.total.ok == 50)
+    #expect(sim.messageCounts.sent - idle.messageCounts.sent == 50 * (2 + 2 * asked))
+  }
+
   /// Contacting only R replicas takes fewer messages, and reads are still never stale if R + W > N.
   @Test func readTargets_quorum_asksOnlyR() throws {
     func metrics(_ targets: String) throws -> (messages: Int, stale: Int) {

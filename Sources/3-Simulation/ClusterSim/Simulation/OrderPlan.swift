@@ -144,16 +144,14 @@ public struct OrderPlan: Equatable, Sendable {
 
   /// Whether the seed chooses the replicas of some request, so that other choices go untried.
   var drawsReplicas: Bool {
-    let storage = configuration.settings.storage
-    return requests.contains { request in
+    requests.contains { request in
       let reads = request.verb != "write" && request.script!.replicas.isEmpty
-      return reads && draws(.read, storage.readTargets)
-        || request.verb != "read" && draws(.write, storage.writeTargets)
+      return reads && draws(.read) || request.verb != "read" && draws(.write)
     }
   }
 
-  private func draws(_ kind: Coordination.Kind, _ targets: Settings.Targets) -> Bool {
+  private func draws(_ kind: Coordination.Kind) -> Bool {
     let storage = configuration.settings.storage
-    return targets == .quorum && storage.requiredResponses(kind).map { $0 < storage.n } == true
+    return storage.targets(kind) == .quorum && storage.requiredResponses(kind) ?? 1 < storage.n
   }
 }

@@ -9,6 +9,15 @@ extension Settings.Storage {
     }
   }
 
+  /// Which replicas a request goes to. A write at a per-location level must reach the other
+  /// locations too, and `each_quorum` needs replicas of every location, so those go to all.
+  func targets(_ kind: Coordination.Kind) -> Settings.Targets {
+    switch kind {
+    case .read: readLevel == .eachQuorum ? .all : readTargets
+    case .write: writeLevel.isLocationAware ? .all : writeTargets
+    }
+  }
+
   /// How many responses a request waits for, or nil if its consistency level counts responses per
   /// location.
   @inline(__always)

@@ -55,14 +55,8 @@ extension QuorumStore {
     let skipped =
       isWrite && world.settings.storage.hints && Int(coordination.targetCount) != replicaCount
       ? skippedReplicas(coordination, of: replicaCount, &world) : SlotSet()
-    switch isWrite ? world.settings.storage.writeTargets : world.settings.storage.readTargets {
-    case .all: break
-    case .quorum:
-      // With a location-aware consistency level, the coordinator contacts every replica that counts
-      // toward the level, rather than a random subset.
-      if !level.isLocationAware, chosenCount == nil {
-        coordination.narrow(to: quorum, &targetStream)
-      }
+    if world.settings.storage.targets(kind) == .quorum, chosenCount == nil {
+      coordination.narrow(to: quorum, &targetStream)
     }
     if world.pendingPlacement != nil, isWrite || world.settings.storage.writeBackQuorum != nil {
       addPendingReplicas(&coordination, &world)

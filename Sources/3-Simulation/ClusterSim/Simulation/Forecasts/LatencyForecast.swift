@@ -64,13 +64,12 @@ extension ForecastSampler {
       return localTimes.isEmpty ? nil : localTimes[localTimes.count / 2]
     }
     switch storage.level(kind) {
-    case .localOne:
-      let localTimes = answers.filter { locationOf($0.replica) == locationOf(node) }.map(\.at)
-      guard let at = localTimes.min() else { return nil }
-      return (location, clientRoundTrip + at, nil)
-    case .localQuorum:
-      guard let at = majority(in: locationOf(node)) else { return nil }
-      return (location, clientRoundTrip + at, nil)
+    case .localOne, .localQuorum:
+      let local = answers.filter { locationOf($0.replica) == locationOf(node) }.map(\.at)
+      guard !local.isEmpty else { return nil }
+      let needed = storage.level(kind) == .localOne ? 1 : local.count / 2 + 1
+      let times = sampleTargets(storage.targets(kind), needed, of: local.count).map { local[$0] }
+      return (location, clientRoundTrip + times.sorted()[needed - 1], nil)
     case .eachQuorum:
       guard let at = (0..<simulation.world.clients.count).compactMap(majority).max() else {
         return nil
@@ -79,9 +78,8 @@ extension ForecastSampler {
     case .count, .one, .two, .three, .quorum, .all: break
     }
     let needed = storage.requiredResponses(kind)!
-    let targets = reads ? storage.readTargets : storage.writeTargets
     let quorum = reads ? max(needed, storage.writeBackQuorum ?? 0) : needed
-    answers = sampleTargets(targets, quorum, of: answers.count).map { answers[$0] }
+    answers = sampleTargets(storage.targets(kind), quorum, of: answers.count).map { answers[$0] }
     guard needed <= answers.count else { return nil }
     answers.sort { $0.at < $1.at }
     let first = clientRoundTrip + answers[needed - 1].at
