@@ -62,9 +62,10 @@ extension Simulation.State {
     try checkCanLeave(node)
     var planner = LayoutPlanner(groups.servers.layout, world)
     for group in planner.groups(of: node)
-    where !planner.replace(node, in: group, from: world.stayingNodes) {
+    where !replace(node, in: group, from: world.stayingNodes, &planner) {
       let needed = counted(groups.servers.layout[group].count, "different node")
-      throw ActionError("a replica group needs \(needed); add a node first")
+      throw ActionError(
+        "a replica group needs \(needed); add a node first, or shrink it with `remove \(name)`")
     }
     try setMembers(planner.layout, removing: [node], by: .rebalance)
   }

@@ -155,7 +155,9 @@ extension Simulation.State {
     guard world.hasGroups else { return try setMembers(removing: [node], by: .scale) }
     var layout = groups.servers.layout
     let own = layout.indices.filter { layout[$0].contains(node) }
-    if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil {
+    if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil,
+      own[0] == layout.count - 1 || obstacle(in: own[0], becoming: layout.last!) == nil
+    {
       // Only the highest-numbered replica group can be removed. So give its machines to this node's
       // group, and then remove the highest-numbered group.
       layout.swapAt(own[0], layout.count - 1)
@@ -222,13 +224,24 @@ extension Simulation.State {
       for group in own {
         if !isReplaced, planner.layout[group].count > 1 {
           planner.layout[group].removeAll { $0 == node }
-        } else if !planner.replace(node, in: group, from: others) {
+        } else if !replace(node, in: group, from: others, &planner) {
           throw ActionError(
             "\(world.name(node)) has the only replica of its keys; run `add replica` first")
         }
       }
     }
     layout = planner.layout
+  }
+
+  /// Puts one of `nodes` in a leaver's place, if possible one with which the change can end. Returns
+  /// false if all of them are in the group already.
+  func replace(
+    _ leaver: NodeID, in group: Int, from nodes: [NodeID], _ planner: inout LayoutPlanner
+  ) -> Bool {
+    let rest = planner.layout[group].filter { $0 != leaver }
+    let fit = nodes.filter { obstacle(in: group, becoming: rest + [$0]) == nil }
+    return planner.replace(leaver, in: group, from: fit)
+      || planner.replace(leaver, in: group, from: nodes)
   }
 
   /// The reason why keys can't move between replica groups right now, which prevents adding or

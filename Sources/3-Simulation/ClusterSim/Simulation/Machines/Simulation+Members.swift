@@ -108,10 +108,7 @@ extension Simulation.State {
         return "can't remove a member of replica group \(group + 1) while \(world.name(node)) is "
           + "down; recover that node"
       }
-      if let primary = primaryWithoutSuccessor(in: group, among: wanted) {
-        return "no other member of replica group \(group + 1) may take over from "
-          + "\(world.name(primary)); `promote` one or add a replica"
-      }
+      if let obstacle = obstacle(in: group, becoming: wanted) { return obstacle }
       let minimum = settings.replication.options.minInSync
       if settings.storage.engine == .primaryReplica, settings.replication.mode == .sync,
         !wanted.isEmpty, wanted.count < min(minimum, before.count)
@@ -122,16 +119,34 @@ extension Simulation.State {
     return nil
   }
 
-  /// The group's primary, if it is not among the `wanted` hosts and may hand over to none of them.
-  private func primaryWithoutSuccessor(in group: Int, among wanted: [NodeID]) -> NodeID? {
+  /// Why the members' properties would keep a group from ever consisting of the `wanted` hosts.
+  func obstacle(in group: Int, becoming wanted: [NodeID]) -> String? {
     guard let engine = groups.primaryReplica, group < groups.servers.groups.count,
       !wanted.isEmpty
     else { return nil }
     let primary = groups.servers[engine.leading(group, groups.servers)].host
-    let hasSuccessor = wanted.contains {
-      $0 == primary || groups.servers.server(of: group, on: $0).map(engine.maySucceed) != false
+    func members(_ hosts: [NodeID]) -> [ReplicationTerms.Member] {
+      hosts.map {
+        .init($0, world.configuration.properties(of: $0, inGroup: group), world.settings)
+      }
     }
-    return hasSuccessor ? nil : primary
+    guard members(wanted).contains(where: { $0.host == primary || $0.isPromotable && !$0.lags })
+    else {
+      return "no other member of replica group \(group + 1) may take over from "
+        + "\(world.name(primary)); `promote` one or add a replica"
+    }
+    guard world.settings.replication.mode == .majority else { return nil }
+    func canCommit(_ hosts: [NodeID]) -> Bool {
+      let electors = members(hosts).filter(\.votes)
+      let majority = (electors.count + world.settings.replication.options.arbiters) / 2 + 1
+      let acknowledging = electors.count { $0.acknowledges || $0.host == primary }
+      return max(1, acknowledging) >= min(electors.count, majority)
+    }
+    // The new members join before the old ones leave.
+    let present = groups.servers.hosts(ofGroup: group)
+    let steps = [present + wanted.filter { !present.contains($0) }, wanted]
+    guard canCommit(present), !steps.allSatisfy(canCommit) else { return nil }
+    return "too few members of replica group \(group + 1) would acknowledge writes; add a replica"
   }
 
   private mutating func report(_ risk: String?, isRefused: Bool) throws(ActionError) {
