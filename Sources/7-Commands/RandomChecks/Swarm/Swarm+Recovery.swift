@@ -121,7 +121,13 @@ extension Swarm {
   /// Corrects timers that contradict each other. A cluster can live with them until its first fault, but
   /// then never elects a leader or trusts a node again.
   private mutating func repairTimers() {
-    let (raft, membership) = (simulation.settings.raft, simulation.settings.membership)
+    var raft = simulation.settings.raft
+    if simulation.settings.storage.engine == .raft,
+      raft.heartbeat >= raft.electionMin || raft.ticks && raft.options.shortestTicks == 1
+    {
+      set(["raft.heartbeat": "\(max(.milliseconds(1), raft.electionMin / 4))"])
+      raft = simulation.settings.raft
+    }
     if simulation.settings.storage.engine == .raft, raft.options.hasFixedTimeout {
       set(["raft.election_max": "\(raft.electionMin + max(raft.electionMin, raft.heartbeat))"])
     }
@@ -131,6 +137,7 @@ extension Swarm {
     {
       set(["replication.heartbeat": "\(SimDuration.microseconds(options.leaseHeld / 4000))"])
     }
+    let membership = simulation.settings.membership
     if membership.detector == .phi, membership.gossipInterval > membership.phiFirst {
       let interval = SimDuration.microseconds(membership.phiFirst.nanoseconds / 2000)
       set(["membership.gossip_interval": "\(interval)"])
