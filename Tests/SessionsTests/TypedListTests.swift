@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import ScenarioFiles
 import Testing
 
@@ -18,6 +19,14 @@ import Testing
     #expect(
       try live.simulation.actionLog.map(\.action) == items.map { try ActionGrammar.parse($0) })
     #expect((live.state.line?.error != nil) == items.isEmpty)
+  }
+
+  @Test(arguments: [(400, 2), (401, 0), (2000, 0)])
+  func textPastTheLimit_isRefusedWhole(_ length: Int, _ actions: Int) throws {
+    var live = try LiveDashboard("default", ["workload.rate=0"])
+    live.command("kill n1,".leftAligned(length - 2) + "n2")
+    #expect(live.simulation.actionLog.count == actions)
+    #expect((live.state.line?.error?.contains("400") == true) == (actions == 0))
   }
 
   @Test(arguments: ["kill n2, n3", "kill n2, n2", "wipe n2, n3"])

@@ -84,7 +84,7 @@ extension AppReducer {
   fileprivate mutating func type(_ key: Key, into line: LineEntry) {
     var line = line
     guard line.input.handle(key) else { return }
-    (line.choice, line.error, line.offer) = (nil, nil, nil)
+    (line.choice, line.error, line.offer) = (nil, line.lengthError, nil)
     if line.purpose == .filter { state.nodeFilter = line.input.text }
     state.line = line
   }
@@ -98,7 +98,7 @@ extension AppReducer {
       let index = line.historyIndex + (key == .up ? 1 : -1)
       guard (0...state.profile.history.count).contains(index) else { return }
       line.historyIndex = index
-      line.input = InputLine(state.profile.history.suffix(index).first ?? "")
+      line.input = LineEntry.input(state.profile.history.suffix(index).first ?? "")
       return
     }
     let choices = Self.choices(line.input.text, simulation, context.lessons)
@@ -106,7 +106,7 @@ extension AppReducer {
     switch key {
     case .tab:
       let chosen = choices[min(line.choice ?? 0, choices.count - 1)]
-      line.input = InputLine(chosen.line + " ")
+      line.input = LineEntry.input(chosen.line + " ")
       line.choice = nil
       line.error = nil
     case .down: line.choice = min((line.choice ?? -1) + 1, choices.count - 1)
@@ -119,13 +119,19 @@ extension AppReducer {
     var line = line
     if line.purpose == .command, let choice = line.choice {
       let choices = Self.choices(line.input.text, simulation, context.lessons)
-      if choices.indices.contains(choice) { line.input = InputLine(choices[choice].line + " ") }
+      if choices.indices.contains(choice) {
+        line.input = LineEntry.input(choices[choice].line + " ")
+      }
       line.choice = nil
       // Keep the prompt open if the command is still incomplete after autocompletion.
       if !isCompleteCommand(line.input.text.trimmed) {
         state.line = line
         return
       }
+    }
+    if let error = line.lengthError {
+      state.line?.error = error
+      return
     }
     let text = line.input.text.trimmed
     state.line = nil

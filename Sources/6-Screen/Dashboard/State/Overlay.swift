@@ -136,7 +136,19 @@ public struct LineEntry: Equatable, Sendable {
 
   public init(_ purpose: Purpose, _ text: String = "") {
     self.purpose = purpose
-    input = InputLine(text)
+    input = Self.input(text)
+  }
+
+  /// The most characters that Enter accepts.
+  static let limit = 400
+
+  /// The field holds more than the limit, so that a text which it had to cut is still too long.
+  static func input(_ text: String) -> InputLine { InputLine(text, limit: 2 * limit) }
+
+  /// Why Enter refuses the text, if it does.
+  var lengthError: String? {
+    input.scalars.count > Self.limit
+      ? "too long: the limit is \(Self.limit) characters; split it into shorter commands" : nil
   }
 
   /// What stands before the text, what Enter does, and what the empty line shows.
