@@ -160,8 +160,8 @@ import Testing
       ("join n9 weight 99", "16: '99' is not a weight from 1 to 64"),
       (
         "join 9n",
-        "6: '9n' is not a valid name for a node; a name has 1 to 24 letters, digits, '-', '_' or "
-          + "'.', and starts with a letter"
+        "6: '9n' is not a valid name for a node; a name has 1 to 24 ASCII letters, digits, "
+          + "'-', '_' or '.', and starts with a letter"
       ),
       ("set storage.rr 1", "5: unknown setting 'storage.rr'; did you mean 'storage.r'?"),
       ("set storage.r", "14: storage.r needs a value: 1 to 16"),
@@ -187,8 +187,8 @@ import Testing
       ),
       (
         "kill \u{1b}[2J",
-        "6: '␛[2J' is not a valid name for a host; a name has 1 to 24 letters, digits, '-', '_' or "
-          + "'.', and starts with a letter"
+        "6: '␛[2J' is not a valid name for a host; a name has 1 to 24 ASCII letters, digits, "
+          + "'-', '_' or '.', and starts with a letter"
       ),
     ]
     for (text, expected) in cases { #expect(errorMessage(text) == expected) }

@@ -186,7 +186,7 @@ import Testing
       ),
       (
         "cluster: {nodes: {\"a\\e[b\": 1}}",
-        "s.yaml:1:19: 'a␛[b' is not a valid name for a location; a name has 1 to 24 letters, "
+        "s.yaml:1:19: 'a␛[b' is not a valid name for a location; a name has 1 to 24 ASCII letters, "
           + "digits, '-', '_' or '.', and starts with a letter"
       ),
       (

@@ -1,7 +1,7 @@
 /// Valid names of nodes and locations: short words that are safe on any screen and in any file.
 public enum Name {
   public static let rule =
-    "a name has 1 to 24 letters, digits, '-', '_' or '.', and starts with a letter"
+    "a name has 1 to 24 ASCII letters, digits, '-', '_' or '.', and starts with a letter"
 
   public static func isName(_ text: String) -> Bool {
     guard (1...24).contains(text.utf8.count), let first = text.utf8.first, isLetter(first) else {
