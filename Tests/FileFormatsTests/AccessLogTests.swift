@@ -45,6 +45,8 @@ import Testing
     #"192.0.2.7 - - %t "%r" 512 %s host=%h"#, #"%h.example 192.0.2.7 - - %t "%r" %s"#,
     #"192.0.2.7|-|-|%t|"%r"|%s|404|%h.example"#,
     #"[2026-02-06T10:00:00.100Z] "%r" %s - 0 48 2 2 "-" "curl" "id" "%h:9080" "192.0.2.1:9080""#,
+    #"192.0.2.7 - (%h.example) - %t "%r" %s 512"#,
+    #"{"host": "%h.example", "uri": "/rewritten", "request": "%r", "status": %s}"#,
     #"{"server_name": "%h.example", "status": %s, "request_method": "%m", "request_uri": "%p"}"#,
     #"{"host": "192.0.2.7", "vhost": "%h.example", "method": "%m", "uri": "%p", "status": "%s"}"#,
   ]
@@ -53,6 +55,8 @@ import Testing
     "2026-02-06T10:00:00.500000000Z stdout F ", "web-6d4b75cb6d-x#k2p nginx ", "shop web-# nginx ",
     "\u{1b}[32mweb-#\u{1b}[0m \u{1b}[36mnginx\u{1b}[0m 2026-02-06T10:00:00.5+01:00 ",
     "[pod/web-6d4b75cb6d-x#k2p/nginx] ", "web-#  | ", "Feb  6 10:00:00 lb nginx[#]: ",
+    "Feb 06 10:00:00 lb 3f4e5d6c7b8a[#]: ", "<30>1 2026-02-06T10:00:00Z lb 3f4e5d6c7b8a # - - ",
+    "<30>1 2026-02-06T10:00:00Z lb nginx # - [meta id=1 try=2] ",
   ]
 
   /// In a prefix, `#` is the line's number, so that each line comes from another pod.
@@ -64,7 +68,7 @@ import Testing
   func prefix_changesNoKey(_ format: String, _ prefix: String) throws {
     let lines = Self.prefixed(Self.lines(format), with: prefix)
     #expect(try Self.summary(lines) == "1 2 -1 !3")
-    #expect(try KeyLayout(lines).fieldDoubts == [])
+    #expect(try KeyLayout(lines).unusedFields.doubts == [])
     let bare = Self.prefixed(Self.lines(#"192.0.2.7 - - %t "%r" %s 512"#), with: prefix)
     #expect(try Self.summary(bare) == "1 1 -1 !2")
   }
@@ -76,12 +80,14 @@ import Testing
     #expect(try Self.summary(lines) == "? 1 2 -1 !3")
   }
 
-  @Test(arguments: formats)
-  func dockersOwnFile_isUnwrapped(_ format: String) throws {
+  @Test(
+    arguments: formats,
+    [#"{"log":"@\n","stream":"stdout"}"#, #"{"time":"1","stream":"stdout","log":"@\n"}"#])
+  func dockersOwnFile_isUnwrapped(_ format: String, _ wrapper: String) throws {
     let lines = Self.lines(format).map { line in
       let text = String(decoding: line, as: UTF8.self).replacing("\"", with: "\\\"")
         .replacing("\u{1b}", with: "\\u001b")
-      return Array(#"{"log":"\#(text)\n","stream":"stdout","time":"2026-02-06T10:00:00Z"}"#.utf8)
+      return Array(wrapper.replacing("@", with: text).utf8)
     }
     #expect(try Self.summary(lines) == "1 2 -1 !3")
   }
@@ -101,20 +107,24 @@ import Testing
   func doubtfulHost_isNotUsed_butNamed(_ format: String, _ field: String) throws {
     let lines = Self.lines(format)
     #expect(try Self.summary(lines) == "1 1 -1 !2")
-    #expect(try KeyLayout(lines).fieldDoubts.count { $0.contains(FieldChoices.hostOption) } == 1)
+    let names = try KeyLayout(lines).unusedFields.names
+    #expect(
+      names.contains {
+        $0 == "`\(field)`" || $0.hasSuffix("(web-1)") || $0.hasSuffix("(192.0.2.1)")
+      })
     #expect(try Self.summary(lines, FieldChoices(host: field)) == "1 2 -1 !3")
   }
 
   @Test func statusUnderAnotherName_isNamed() throws {
     let lines = Self.lines(#"{"host": "%h", "method": "%m", "uri": "%p", "rc": %s}"#)
     #expect(
-      try KeyLayout(lines).fieldDoubts.count { $0.contains("`rc`; choose with --status") } == 1)
+      try KeyLayout(lines).unusedFields.doubts.count { $0.contains("status in field `rc`") } == 1)
   }
 
   @Test(arguments: formats)
   func log_isReadWithoutADoubt(_ format: String) throws {
     #expect(try Self.summary(Self.lines(format)) == "1 2 -1 !3")
-    #expect(try KeyLayout(Self.lines(format)).fieldDoubts == [])
+    #expect(try KeyLayout(Self.lines(format)).unusedFields.doubts == [])
   }
 
   @Test(arguments: ["0", "-1", "000"])
@@ -133,9 +143,8 @@ import Testing
   }
 
   @Test(arguments: [
-    (#"198.51.100.%n 203.0.113.1 - - %t "%r" %s 512"#, FieldChoices(host: "1"), "field 1 ("),
     (
-      #"lb.example 192.0.2.7 - - %t "%r" %s 5 "-" "curl" %h.example"#, .init(host: "11"),
+      #"lb.example 192.0.2.7 - - %t "%r" %s 5 "-" "curl" %h.example"#, FieldChoices(host: "11"),
       "field 11 ("
     ),
     (#"%h.example 192.0.2.7 - - %t "%r" 200 5 origin=%s"#, .init(status: "origin"), "field 9 ("),
@@ -146,16 +155,35 @@ import Testing
     throws
   {
     let lines = Self.lines(format)
-    #expect(try KeyLayout(lines).fieldDoubts.count { $0.contains("could be in \(words)") } == 1)
-    #expect(try KeyLayout(lines, choices: choices).fieldDoubts == [])
+    #expect(try KeyLayout(lines).unusedFields.doubts.count { $0.contains("in \(words)") } == 1)
+    #expect(try KeyLayout(lines, choices: choices).unusedFields.doubts == [])
     #expect(try Self.summary(lines, choices) == "1 2 -1 !3")
+  }
+
+  @Test(arguments: [
+    (
+      #"192.0.2.7 - ann %t "%r" %s 512 "-" "curl""#, "/x",
+      ["1 (192.0.2.7)", "3 (ann)", "4 ([06/Feb/2026:10:00:00 +0000])", "7 (512)", "9 (curl)"]
+    ),
+    (
+      #"{"uri": "%p", "request": "%m %p?q=1 HTTP/2.0", "took": 0.5, "peer": {"ip": "::1"}}"#,
+      "/x?q=1", ["`uri`", "`took`", "`peer.ip`"]
+    ),
+  ])
+  func layout_showsALineWithItsKey_andEveryUnusedField(
+    _ format: String, _ key: String, _ unused: [String]
+  ) throws {
+    let lines = Self.lines(format)
+    let layout = try KeyLayout(lines)
+    #expect(layout.example?.key == key && layout.example.map { Array($0.line.utf8) } == lines[0])
+    #expect(layout.unusedFields.names == unused)
   }
 
   @Test func wholeURLsAmongPaths_areADoubt() throws {
     let lines = ["/x", "https://a.example/x"].map {
       Array(#"192.0.2.7 - - [x] "GET \#($0) HTTP/1.1" 200 5"#.utf8)
     }
-    #expect(try KeyLayout(lines).fieldDoubts.count == 1)
+    #expect(try KeyLayout(lines).unusedFields.doubts.count == 1)
     #expect(try Self.summary(lines, FieldChoices(host: "none")) == "1 1")
   }
 

@@ -146,9 +146,10 @@ import Traces
       .replacing(" R", with: #" "GET /a HTTP/1.1""#)
     #expect(
       try KeyLayout([Array(line.utf8)]).description?.replacing(
-        #/ in field \d+|, after a prefix .*/#, with: "")
+        #/ in field \d+/#, with: "")
         == "an access log with \(hasHost ? "the" : "no") host and "
-        + "\(hasStatus ? "the" : "no") status: keys such as \(hasHost ? "a.example" : "")/a")
+        + "\(hasStatus ? "the" : "no") status")
+    #expect(try KeyLayout([Array(line.utf8)]).example?.key == (hasHost ? "a.example/a" : "/a"))
     #expect(try Self.marks([line, line]) == (hasStatus ? "MM" : "MH"))
   }
 
@@ -169,6 +170,12 @@ import Traces
     #expect(try Self.marks(clock) == "HM")
   }
 
+  @Test func partialResponses_areCounted() throws {
+    let log = [206, 200, 206].map { #"10.0.0.1 - - [x] "GET /a HTTP/1.1" \#($0) 5"# + "\n" }
+    #expect(try Self.workload(Array(log.joined().utf8)).partialNote?.hasPrefix("2 partial") == true)
+    #expect(try Self.workload(Array(log[1].utf8)).partialNote == nil)
+  }
+
   @Test func guessesAndIgnoredFields_areNamed() throws {
     func layout(_ lines: String..., column: String? = nil) throws -> KeyLayout {
       try KeyLayout(lines.map { Array($0.utf8) }, column: column)
@@ -176,9 +183,8 @@ import Traces
     #expect(try layout("<28 get a", ">28 END").doubtfulKey == "<28 get a")
     #expect(try layout("<28 get a", ">28 END", column: "0").doubtfulKey == nil)
     #expect(try layout("a", "b c", "d").doubtfulKey == nil)
-    #expect(
-      try layout("key,size,ttl", "a,1,60").ignoredNote?.hasPrefix("Ignored: column `ttl`.") == true)
-    #expect(try layout("host,path", "a,/", column: "path").ignoredNote?.contains("`host`") == true)
+    #expect(try layout("key,size,ttl", "a,1,60").unusedFields.names == ["`size`", "`ttl`"])
+    #expect(try layout("host,path", "a,/", column: "path").unusedFields.names == ["`host`"])
     let error = #expect(throws: KeyLayout.ColumnError.self) {
       try layout(#"{"request": {"uri": "/a"}}"#, column: "request")
     }

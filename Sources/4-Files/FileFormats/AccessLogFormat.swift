@@ -2,20 +2,17 @@ import Formatting
 
 /// Which fields of an access log hold the host and the status, as learned from its first lines.
 struct AccessLogFormat: Equatable, Sendable {
-  /// The indices of the two fields, and of the other fields that could be meant.
+  /// The indices of the two fields.
   private struct Reading: Equatable, Sendable {
     var host: Int?
     var status: Int?
-    var otherHosts: [Int] = []
-    var otherStatuses: [Int] = []
   }
 
   private let choices: FieldChoices
   /// One file can mix formats, so there is a reading for each place that the request has in a line.
   private let readings: [Int: Reading]
   private(set) var description = ""
-  /// Says where the log could be read in another way, and which option decides that.
-  private(set) var doubts: [String] = []
+  private(set) var unused = UnusedFields()
 
   /// Throws if `choices` names a field that the lines don't have.
   init(_ lines: [AccessLogLine], _ choices: FieldChoices) throws(KeyLayout.ColumnError) {
@@ -67,36 +64,24 @@ struct AccessLogFormat: Equatable, Sendable {
       }.first
     }
     var reading = Reading(host: index(choices.host), status: index(choices.status))
-    if choices.host == .detected { (reading.host, reading.otherHosts) = hostFields(lines) }
-    if choices.status == .detected { (reading.status, reading.otherStatuses) = statusFields(lines) }
+    if choices.host == .detected { reading.host = hostField(lines) }
+    if choices.status == .detected { reading.status = statusField(lines) }
     return reading
   }
 
-  /// The indices that occur at least `count` times, the most frequent first.
-  private static func frequent(_ indices: [Int], atLeast count: Int) -> [Int] {
+  /// The most frequent index, if it occurs at least `count` times.
+  private static func usual(_ indices: [Int], atLeast count: Int) -> Int? {
     let counts = indices.reduce(into: [:]) { $0[$1, default: 0] += 1 }
-    return counts.keys.filter { counts[$0]! >= count }.sorted {
-      (counts[$1]!, $0) < (counts[$0]!, $1)
-    }
+    return counts.keys.filter { counts[$0]! >= count }.min { (counts[$1]!, $0) < (counts[$0]!, $1) }
   }
 
   /// Some lines show which field has the host. It has that of the others too, even if it is an address.
-  private static func hostFields(_ lines: [AccessLogLine]) -> (Int?, others: [Int]) {
-    let found = lines.map(\.hostFields)
-    let likely = frequent(found.compactMap(\.likely), atLeast: 1 + lines.count / 10).first
-    let possible = frequent(found.flatMap(\.possible), atLeast: 1 + lines.count / 20)
-    let others = possible.filter { other in
-      lines.contains { line in
-        guard line.authority.isEmpty, let text = line.host(in: other) else { return false }
-        return line.host(in: likely).map { !text.starts(with: $0) && !$0.starts(with: text) }
-          ?? true
-      }
-    }
-    return (likely, others)
+  private static func hostField(_ lines: [AccessLogLine]) -> Int? {
+    usual(lines.compactMap(\.usualHostField), atLeast: 1 + lines.count / 10)
   }
 
-  private static func statusFields(_ lines: [AccessLogLine]) -> (Int?, others: [Int]) {
-    let usual = frequent(lines.compactMap(\.usualStatusField), atLeast: 1).first
+  private static func statusField(_ lines: [AccessLogLine]) -> Int? {
+    let usual = usual(lines.compactMap(\.usualStatusField), atLeast: 1)
     let candidates = (0..<lines.map(\.fields.count).max()!).filter { index in
       let values = lines.compactMap { $0[index] }
       let (statuses, missing) = (
@@ -108,22 +93,14 @@ struct AccessLogFormat: Equatable, Sendable {
             || !lines[0].fields.dropFirst(index + 1).contains(where: \.text.isStatus))
         : 2 * statuses > lines.count && statuses + missing == values.count
     }
-    // Nearly every log has a 200, whereas a size or a duration looks like a status only by chance.
-    func hasOK(_ index: Int?) -> Bool {
-      lines.contains { $0[index]?.elementsEqual("200".utf8) == true }
-    }
-    var status = candidates.first { $0 == usual } ?? candidates.first
-    // A lone number after the request is often the size.
-    if status == lines[0].request + 1, lines.allSatisfy({ $0.fields.count == $0.request + 2 }),
-      !hasOK(status)
-    {
-      status = nil
-    }
-    let others = candidates.filter { other in
-      (hasOK(other) || !hasOK(status))
-        && lines.contains { $0[other]?.isStatus == true && $0[other] != $0[status] }
-    }
-    return (status, others)
+    let status = candidates.first { $0 == usual } ?? candidates.first
+    // A lone number after the request is often the size, whereas nearly every log has a 200.
+    let isSize =
+      status == lines[0].request + 1
+      && lines.allSatisfy {
+        $0.fields.count == $0.request + 2 && $0[status]?.isOne(of: "200") != true
+      }
+    return isSize ? nil : status
   }
 
   // MARK: Telling the user
@@ -139,24 +116,21 @@ struct AccessLogFormat: Equatable, Sendable {
     description =
       "an access log with \(hostPlace.map { "the host in \($0)" } ?? "no host") and "
       + (reading.status.map { "the status in \(place($0))" } ?? "no status")
-      + ": keys such as \(Self.shown(entry(example).keys[0][...], limit: 60))"
-    if !example.prefix.isEmpty {
-      let prefix = Array(example.prefix.joined(separator: [0x20]))
-      description += ", after a prefix such as `\(Self.shown(prefix[...], limit: 60))`"
+    let groups = Dictionary(grouping: lines, by: \.request).sorted { $0.key < $1.key }
+    let fields = groups.flatMap { request, lines in
+      let used = [request, readings[request]!.host, readings[request]!.status]
+      return lines.max { $0.fields.count < $1.fields.count }!.indices
+        .filter { index in !used.contains(index) && lines.contains { $0[index] != nil } }
+        .map { index in (Self.list([index], in: lines), lines.compactMap { $0.host(in: index) }) }
     }
-    for (noun, taken, others, option) in [
-      ("host", reading.host, reading.otherHosts, FieldChoices.hostOption),
-      ("status", reading.status, reading.otherStatuses, FieldChoices.statusOption),
-    ] where !others.isEmpty {
-      doubts.append(
-        FieldChoices.doubt(
-          noun, option, taken: taken.map { "field \(Self.list([$0], in: usual))" },
-          others: "\(plural(others.count, "field")) \(Self.list(others.prefix(6), in: usual))",
-          choice: "NUMBER"))
-    }
+    // S3's bucket is always in one place, and its objects' names can look like domains.
+    let isOpen = choices.host == .detected && !example.fields.contains(where: \.text.isS3Operation)
+    unused = UnusedFields(
+      fields, hosts: isOpen ? hosts.compactMap { $0 } : nil,
+      statuses: choices.status == .detected ? usual.compactMap { $0[reading.status] } : nil)
     let (bare, named) = (hosts.count { $0 == nil }, hosts.count { $0 != nil })
     if choices.host == .detected, 20 * min(bare, named) > lines.count {
-      doubts.append(
+      unused.doubts.append(
         "has a host in only \(NumberFormat.count(named)) of its first "
           + "\(counted(lines.count, "request")), so one URL can be two keys; "
           + "choose with \(FieldChoices.hostOption) NUMBER or none")
@@ -167,11 +141,7 @@ struct AccessLogFormat: Equatable, Sendable {
   private static func list(_ indices: some Sequence<Int>, in lines: [AccessLogLine]) -> String {
     indices.map { index in
       let value = lines.lazy.compactMap { $0[index] }.first
-      return "\(lines[0].number(of: index)) (\(value.map { shown($0, limit: 30) } ?? "-"))"
+      return "\(lines[0].number(of: index)) (\(value?.shown(limit: 30) ?? "-"))"
     }.joined(separator: ", ")
-  }
-
-  private static func shown(_ text: ArraySlice<UInt8>, limit: Int) -> String {
-    Sanitized.line(String(decoding: text.prefix(limit), as: UTF8.self))
   }
 }

@@ -1,5 +1,3 @@
-import Formatting
-
 /// A request in the access log of a web server or a load balancer, split into fields. The line
 /// `192.0.2.7 - - [06/Feb/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 512` has seven.
 struct AccessLogLine {
@@ -26,13 +24,9 @@ struct AccessLogLine {
     let line = LogLine(line)
     let fields = Self.fields(Self.withBlanks(line.message))
     for index in fields.indices where fields[index].isQuoted {
-      let words = fields[index].text.split(separator: 0x20)
-      guard words.count == 3, words[2].starts(with: "HTTP/".utf8) else { continue }
-      let (target, scheme) = (words[1], words[1].prefix(while: \.isLetter).count)
-      let isURL = target.dropFirst(scheme).starts(with: "://".utf8)
-      (prefix, self.fields, request, method) = (line.prefix, fields, index, words[0])
-      authority = isURL ? target.dropFirst(scheme + 3).prefix { $0 != UInt8(ascii: "/") } : []
-      path = isURL ? target.dropFirst(scheme + 3 + authority.count) : target
+      guard let parts = fields[index].text.request else { continue }
+      (prefix, self.fields, request) = (line.prefix, fields, index)
+      (method, authority, path) = parts
       return
     }
     return nil
@@ -90,7 +84,11 @@ struct AccessLogLine {
         ? rest.indices.first { line[$0] == quote && line[$0 - 1] != UInt8(ascii: "\\") }
           ?? rest.endIndex
         : endOfWord(rest)
-      fields.append(Field(label: label, text: rest[..<end], isQuoted: isQuoted))
+      var text = rest[..<end]
+      if text.first == UInt8(ascii: "("), text.last == UInt8(ascii: ")") {
+        text = text.dropFirst().dropLast()
+      }
+      fields.append(Field(label: label, text: text, isQuoted: isQuoted))
       rest = rest[end...].dropFirst(isQuoted ? 1 : 0).drop(while: KeyLayout.isBlank)
     }
     return fields
@@ -143,24 +141,18 @@ extension AccessLogLine {
     }
   }
 
-  /// The field that most likely holds the host, and all that could.
-  var hostFields: (likely: Int?, possible: [Int]) {
-    func domains(in indices: some Sequence<Int>) -> [Int] {
+  var usualHostField: Int? {
+    func domains(in indices: Range<Int>) -> [Int] {
       indices.filter { host(in: $0)?.isDomain == true }
     }
-    if let timers = endOfTimers {
-      let captured = domains(in: timers..<request)
-      return (captured.first, captured + (authority.isEmpty ? domains(in: after) : []))
-    }
+    if let timers = endOfTimers { return domains(in: timers..<request).first }
     // Envoy begins with `[TIME] "REQUEST"`, and its last quoted fields are `"AUTHORITY" "UPSTREAM"`.
     let quoted = after.filter { fields[$0].isQuoted }
-    if request == 1, time == 0, quoted.count >= 5 { return (quoted[quoted.count - 2], []) }
+    if request == 1, time == 0, quoted.count >= 5 { return quoted[quoted.count - 2] }
     // S3 has `BUCKET [TIME] CLIENT REQUESTER ID OPERATION KEY "REQUEST"`.
     if let time, time > 0, request == time + 6, fields[time + 4].text.isS3Operation {
-      return (time - 1, [])
+      return time - 1
     }
-    let early =
-      time.map(hostFields(beforeTime:)) ?? (likely: nil, possible: domains(in: 0..<request))
     let middle = domains(in: (time ?? request)..<request)
     let vague = field(labeled: "host")
     let named = field(labeled: "vhost", "http_host", "authority", "server_name")
@@ -168,28 +160,25 @@ extension AccessLogLine {
     // The combined format has the referrer and the user agent in quotes after the status.
     let status = after.first { fields[$0].text.isStatus } ?? request
     let headers = quoted.filter { $0 > status }
-    let late = domains(in: after)
     let likely =
-      early.likely ?? middle.first ?? labeled
-      ?? late.first { headers.count < 2 || !headers.prefix(2).contains($0) }
-    let all = domains(in: indices.lowerBound..<0) + early.possible + middle + late
+      time.flatMap(hostField(beforeTime:)) ?? middle.first ?? labeled
+      ?? domains(in: after).first { headers.count < 2 || !headers.prefix(2).contains($0) }
     // An address before the client's may be a proxy's, unless it has the port of a server.
     let isClient = likely != named && self[likely]?.isClientOrPod == true
-    return (isClient ? nil : likely, (all + [vague, named].compactMap { $0 }).uniqued)
+    return isClient ? nil : likely
   }
 
   /// Finds the host among the words of `CLIENT IDENTITY USER`, as in `HOST CLIENT - -` or `CLIENT HOST
   /// -`. A client without an address and a user can have a name with dots too.
-  private func hostFields(beforeTime time: Int) -> (likely: Int?, possible: [Int]) {
+  private func hostField(beforeTime time: Int) -> Int? {
     var words = Array(0..<time)
-    guard words.count >= 3 else { return (nil, words.filter { fields[$0].text.isDomain }) }
+    guard words.count >= 3 else { return nil }
     let (client, isLong) = (words.count - 3, words.count > 3)
     let hasAddress = words.contains { fields[$0].text.isAddress }
     if fields[words[client]].text.count > 1 { words.removeLast() }
     if !hasAddress { words.remove(at: client) }
-    let domains = words.filter { fields[$0].text.isDomain }
     let first = fields[words[0]].text
-    guard isLong, first.isName || first.isAddress else { return (domains.first, domains) }
-    return (domains.first ?? words[0], domains.isEmpty ? [words[0]] : domains)
+    return words.first { fields[$0].text.isDomain }
+      ?? (isLong && (first.isName || first.isAddress) ? words[0] : nil)
   }
 }

@@ -24,14 +24,6 @@ public struct FieldChoices: Equatable, Sendable {
     (self.host, self.status) = (Choice(host), Choice(status))
   }
 
-  /// Says that the host or the status could be in other fields than the one that it is `taken` from.
-  static func doubt(
-    _ noun: String, _ option: String, taken: String?, others: String, choice: String
-  ) -> String {
-    (taken.map { "takes the \(noun) from \($0)" } ?? "is read without a \(noun)")
-      + ", but it could be in \(others); choose with \(option) \(choice) or none"
-  }
-
   /// The first of the options that names a field.
   var namingOption: String? {
     if case .field = host { return Self.hostOption }

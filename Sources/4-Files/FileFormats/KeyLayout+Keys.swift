@@ -76,7 +76,7 @@ extension KeyLayout {
 
   /// Splits a line into fields, and strips whitespace and quotes from around each field. If the
   /// separator is a space, consecutive spaces count as one separator.
-  static func fields(_ line: ArraySlice<UInt8>, _ separator: UInt8) -> [[UInt8]] {
+  package static func fields(_ line: ArraySlice<UInt8>, _ separator: UInt8) -> [[UInt8]] {
     let quote = UInt8(ascii: "\"")
     var fields: [[UInt8]] = []
     var field: [UInt8] = []

@@ -35,6 +35,9 @@ public struct KeyLayout: Sendable {
   /// most of them have spaces.
   public private(set) var doubtfulKey: String?
 
+  /// The first line that has a key, and that key. Nil if each line is simply a key.
+  public private(set) var example: (number: Int, line: String, key: String)?
+
   /// Whether the lines say what is done to their keys.
   public var hasOperations: Bool {
     switch form {
@@ -56,12 +59,12 @@ public struct KeyLayout: Sendable {
     }
   }
 
-  /// Names what the file has that may decide hits but is not used. Nil if there is nothing.
-  public var ignoredNote: String? {
+  /// Every field or column that has no part in a request.
+  public var unusedFields: UnusedFields {
     switch form {
-    case .table(let columns, _): columns.ignoredNote("column")
-    case .json(let columns): columns.ignoredNote("field")
-    case .lines, .redisReply, .redisMonitor, .accessLog, .blockRuns: nil
+    case .table(let columns, _), .json(let columns): columns.unused
+    case .accessLog(let format): format.unused
+    case .lines, .redisReply, .redisMonitor, .blockRuns: UnusedFields()
     }
   }
 
@@ -74,16 +77,6 @@ public struct KeyLayout: Sendable {
     }
   }
 
-  /// Says where a log's hosts or statuses could be in other fields than those that are used.
-  public var fieldDoubts: [String] {
-    switch form {
-    case .table(let columns, _): columns.doubts("column")
-    case .json(let columns): columns.doubts("field")
-    case .accessLog(let format): format.doubts
-    case .lines, .redisReply, .redisMonitor, .blockRuns: []
-    }
-  }
-
   /// - Parameters:
   ///   - start: The first lines of the file, up to about a thousand.
   ///   - column: The column's name or number, `0` for whole lines, or nil to detect it.
@@ -91,6 +84,10 @@ public struct KeyLayout: Sendable {
     _ start: [[UInt8]], column: String? = nil, choices: FieldChoices = FieldChoices()
   ) throws(ColumnError) {
     try self.init(detecting: start, column: column, choices)
+    for (number, line) in zip(1..., start) where example == nil && description != nil {
+      guard let key = entry(in: line[...], number: number)?.keys.first else { continue }
+      example = (number, Self.trimmed(line[...]).shown(limit: 500), key[...].shown(limit: 200))
+    }
     switch form {
     case .table, .json, .accessLog: break
     case .lines, .redisMonitor, .redisReply, .blockRuns:

@@ -6,6 +6,7 @@
 ///     web-0 nginx MESSAGE                         stern
 ///     web-1  | MESSAGE                            Compose
 ///     Feb 6 10:00:00 lb nginx: MESSAGE            syslog
+///     <30>1 TIME lb nginx 812 - - MESSAGE         syslog, as in RFC 5424
 struct LogLine {
   /// The words of all prefixes.
   private(set) var prefix: [ArraySlice<UInt8>] = []
@@ -14,16 +15,17 @@ struct LogLine {
 
   init(_ line: ArraySlice<UInt8>) {
     message = line
-    if line.first == UInt8(ascii: "{"), line.starts(with: #"{"log":"#.utf8),
+    if line.first == UInt8(ascii: "{"), line.firstRange(of: #""stream""#.utf8) != nil,
       let fields = KeyLayout.jsonFields(line),
-      fields.contains(where: { $0.name == "stream" }), let text = fields[0].value
+      fields.contains(where: { $0.name == "stream" }),
+      let text = fields.first(where: { $0.name == "log" })?.value
     {
       message = text.prefix { $0 != UInt8(ascii: "\n") }
     }
     message = KeyLayout.trimmed(Self.withoutColors(message))
     // Prefixes add up, as when stern shows timestamps.
     for _ in 0..<4 where mayHavePrefix {
-      let words = message.split(maxSplits: 8, whereSeparator: { $0 == 0x20 }).prefix(8)
+      let words = message.split(maxSplits: 16, whereSeparator: { $0 == 0x20 }).prefix(16)
       let count = prefixLength(Array(words))
       guard count > 0 else { break }
       prefix += words[..<count]
@@ -34,7 +36,7 @@ struct LogLine {
   /// Spares most lines of a plain log the cost of being split into words.
   private var mayHavePrefix: Bool {
     let first = message.prefix { $0 != 0x20 }
-    if first.isTimestamp || first.isKubernetesName || first.first == UInt8(ascii: "[") {
+    if first.isTimestamp || first.isKubernetesName || "[<".utf8.contains(first.first ?? 0) {
       return true
     }
     let head = message.prefix { $0 != UInt8(ascii: "\"") }
@@ -51,6 +53,12 @@ struct LogLine {
       return word(2).isOne(of: "F", "P") ? 3 : 2
     }
     if word(0).starts(with: "[pod/".utf8) { return 1 }
+    // Six words precede the structured data, which is `-` or in brackets.
+    if word(0).first == UInt8(ascii: "<"), word(1).isTimestamp, words.count > 6,
+      let end = words[6...].firstIndex(where: { $0.isOne(of: "-") || $0.last == UInt8(ascii: "]") })
+    {
+      return end + 1
+    }
     // Stern names the namespace too if it follows several.
     let names = words.prefix(3).prefix(while: \.isKubernetesName).count
     if names == 3, word(1).isPod { return 3 }
@@ -64,13 +72,13 @@ struct LogLine {
         return names
       }
     }
-    let bare = words.prefix { !"[{\"#".utf8.contains($0.first!) }
+    let bare = words.prefix(8).prefix { !"[{\"#".utf8.contains($0.first!) }
     if let bar = bare.prefix(2).firstIndex(where: { $0.last == UInt8(ascii: "|") }),
       message[words[bar].endIndex...].firstRange(of: " | ".utf8) == nil
     {
       return bar + 1
     }
-    return bare.lastIndex { $0.last == UInt8(ascii: ":") && $0.first!.isLetter }.map { $0 + 1 } ?? 0
+    return bare.lastIndex(where: \.isSyslogTag).map { $0 + 1 } ?? 0
   }
 
   /// Removes sequences such as `ESC [ 3 6 m`, which a development server writes even to a file.

@@ -56,6 +56,28 @@ extension ArraySlice<UInt8> {
       && allSatisfy { $0.isDigit || "-:.+TZ".utf8.contains($0) }
   }
 
+  /// Whether this names the program that wrote a line, as `nginx:` or a container's ID in
+  /// `3f4e5d6c7b8a[812]:` does. An address such as `2001:db8::` doesn't.
+  var isSyslogTag: Bool {
+    last == UInt8(ascii: ":") && (first!.isLetter || !dropLast().isAddress && count > 6)
+  }
+
+  /// The method and the target of a request line, such as `GET /a?b=1 HTTP/1.1`. The target has an
+  /// authority if it is a whole URL, as proxies log it.
+  var request: (method: Self, authority: Self, path: Self)? {
+    let words = split(separator: 0x20)
+    guard words.count == 3, words[2].starts(with: "HTTP/".utf8) else { return nil }
+    let rest = words[1].drop(while: \.isLetter)
+    guard rest.starts(with: "://".utf8) else { return (words[0], [], words[1]) }
+    let authority = rest.dropFirst(3).prefix { $0 != UInt8(ascii: "/") }
+    return (words[0], authority, rest[authority.endIndex...])
+  }
+
+  /// The text for a report, in at most `limit` bytes and an ellipsis.
+  func shown(limit: Int) -> String {
+    Sanitized.line(String(decoding: prefix(limit), as: UTF8.self)) + (count > limit ? "…" : "")
+  }
+
   /// Whether a namespace, a pod or a container can have this name.
   var isKubernetesName: Bool {
     first?.isLetter == true && count < 64

@@ -6,6 +6,8 @@ struct TraceColumns: Equatable, Sendable {
   /// The name of every column. Empty if the table has no header.
   let names: [String]
   private let key: Int
+  /// Whether the key's column holds whole request lines, such as `GET /a?b=1 HTTP/1.1`.
+  private let hasRequestLines: Bool
   /// The columns that complete a path to a URL.
   private var host: Int?
   private var query: Int?
@@ -14,13 +16,9 @@ struct TraceColumns: Equatable, Sendable {
   private var status: Int?
   /// The column that says how many requests a row stands for.
   private var repeats: Int?
-  /// The columns that are not used although they may decide what is a hit.
-  private var ignored: [Int] = []
+  private(set) var unused = UnusedFields()
   /// The other columns whose names suggest keys, if the key's column was detected.
   private var rivals: [Int] = []
-  /// The unused columns that look like a host or a status, by their names or their values.
-  private var otherHosts: [Int] = []
-  private var otherStatuses: [Int] = []
 
   /// Column names that usually hold the keys, most likely first.
   static let keyNames = [
@@ -38,11 +36,6 @@ struct TraceColumns: Equatable, Sendable {
     "status", "sc-status", "status_code", "statuscode", "response_code", "downstreamstatus",
   ]
   private static let repeatNames = ["op_count", "repeat", "repeats", "repeat_count"]
-  private static let decisiveNames =
-    hostNames + queryNames + statusNames + repeatNames + [
-      "ttl", "expiry", "expires", "exptime", "max_age", "max-age", "cache_control", "cache-control",
-      "count", "hits", "requests", "namespace", "tenant", "db",
-    ]
   /// The most requests that one row may stand for.
   private static let maxRepeats = 1 << 20
   private static let operationNames = [
@@ -58,8 +51,13 @@ struct TraceColumns: Equatable, Sendable {
     rows: some Collection<[String]>
   ) throws(KeyLayout.ColumnError) {
     let lower = names.map(Self.lastPart)
-    let key = try Self.keyColumn(wanted, names, count: count, rows)
-    (self.names, self.key) = (names, key)
+    let requests = (0..<count).filter { column in
+      2 * rows.count { Array($0[column].utf8)[...].request != nil } > rows.count
+    }
+    let request = wanted == nil && !lower.contains("key") ? requests.first : nil
+    let key =
+      if let request { request } else { try Self.keyColumn(wanted, names, count: count, rows) }
+    (self.names, self.key, hasRequestLines) = (names, key, requests.contains(key))
     // A column holds operations if nearly all its values are known ones. One known value is enough
     // under a telling name, and single letters such as R and W count only under some name.
     func isNamed(_ column: Int) -> Bool {
@@ -71,8 +69,8 @@ struct TraceColumns: Equatable, Sendable {
       }
       return column != key && known > 0 && (isNamed(column) || 10 * known >= 9 * rows.count)
     }
-    operation = columns.first(where: isNamed) ?? columns.first
-    let isPath = !lower.isEmpty && Self.pathNames.contains(lower[key])
+    operation = hasRequestLines ? key : columns.first(where: isNamed) ?? columns.first
+    let isPath = hasRequestLines || !lower.isEmpty && Self.pathNames.contains(lower[key])
     if isPath, let operation {
       isHTTP = !rows.contains {
         ["SET", "READ", "WRITE", "R", "W"].contains($0[operation].uppercased())
@@ -92,7 +90,7 @@ struct TraceColumns: Equatable, Sendable {
     }
     let namedHosts = Self.hostNames.flatMap { name in lower.indices.filter { lower[$0] == name } }
     if wanted == nil, isPath {
-      query = find(Self.queryNames)
+      if request == nil { query = find(Self.queryNames) }
       // A plain `host` may also be the client, or the machine that wrote the log.
       host = namedHosts.first { column in
         !values(column).isEmpty && !(lower[column] == "host" && most(column, are: \.isClientOrPod))
@@ -109,7 +107,7 @@ struct TraceColumns: Equatable, Sendable {
     host = try chosen(choices.host, FieldChoices.hostOption, else: host)
     status = try chosen(choices.status, FieldChoices.statusOption, else: status)
     if status != nil { isHTTP = true }
-    if wanted == nil {
+    if wanted == nil, request == nil {
       rivals = lower.indices.filter { column in
         let isNestedID = lower[column] == "id" && names[column].contains(".")
         return column != key && !isNestedID && Self.keyNames.joined().contains(lower[column])
@@ -117,35 +115,15 @@ struct TraceColumns: Equatable, Sendable {
       }
     }
     let used = [key, operation, host, query, status, repeats]
-    func others(than taken: Int?, where fits: (Int) -> Bool) -> [Int] {
-      guard isPath || most(key, are: { $0.first == UInt8(ascii: "/") }) else { return [] }
-      return (0..<count).filter { column in
-        !used.contains(column) && !values(column).isEmpty && fits(column)
-          && taken.map { values($0) != values(column) } != false
-      }
+    let hasURLs = isPath || most(key, are: { $0.first == UInt8(ascii: "/") })
+    // A nested object is no field of its own.
+    let others = (0..<count).filter { column in
+      !used.contains(column) && !names.contains { $0.hasPrefix(names[column] + ".") }
     }
-    if choices.host == .detected {
-      otherHosts = others(than: host) { column in
-        let isNamed =
-          !lower.isEmpty && ["host", "domain", "site"].contains(where: lower[column].contains)
-        return namedHosts.contains(column) && host == nil
-          || most(column) { ($0.isDomain || isNamed && $0.isName) && !$0.isClientOrPod }
-      }
-    }
-    if choices.status == .detected {
-      otherStatuses = others(than: status) { column in
-        // A size or a duration looks like a status only by chance, and is rarely 200.
-        let isNamed = !lower.isEmpty && ["status", "code"].contains(where: lower[column].contains)
-        let all = values(column)
-        return isNamed
-          ? all.contains(where: \.isStatus)
-          : all.allSatisfy(\.isStatus) && all.contains { $0.isOne(of: "200") }
-      }
-    }
-    // Without a header, any column could be a TTL.
-    ignored = (0..<count).filter {
-      !used.contains($0) && (lower.isEmpty || Self.decisiveNames.contains(lower[$0]))
-    }
+    unused = UnusedFields(
+      others.map { (name($0), values($0)) },
+      hosts: hasURLs && choices.host == .detected ? host.map(values) ?? [] : nil,
+      statuses: hasURLs && choices.status == .detected ? status.map(values) ?? [] : nil)
   }
 
   /// A name in lower case, with underscores for spaces and without the objects that it is nested in.
@@ -198,7 +176,14 @@ struct TraceColumns: Equatable, Sendable {
   /// Returns the request of the row whose cells `cell` returns, or nil if it has no key.
   func entry(_ cell: (Int) -> [UInt8]?) -> TraceEntry? {
     guard var key = cell(key) else { return nil }
-    if let host = host.flatMap(cell),
+    var method = operation.map { cell($0) ?? [UInt8(ascii: "-")] }
+    var host = host.flatMap(cell)
+    if hasRequestLines {
+      guard let request = key[...].request else { return nil }
+      (method, key) = (Array(request.method), Array(request.path))
+      if !request.authority.isEmpty { host = Array(request.authority) }
+    }
+    if let host,
       key.first == UInt8(ascii: "/") || key.firstRange(of: "://".utf8) == nil
     {
       key = host + key
@@ -210,7 +195,7 @@ struct TraceColumns: Equatable, Sendable {
     }
     var entry = TraceEntry.keys([key])
     if operation != nil || status != nil {
-      let word = operation.map { cell($0) ?? [UInt8(ascii: "-")] } ?? Array("GET".utf8)
+      let word = method ?? Array("GET".utf8)
       entry = .request(
         isHTTP || operation == nil
           ? TraceOperation(method: word, status: status.flatMap(cell)) : TraceOperation(word),
@@ -225,29 +210,6 @@ struct TraceColumns: Equatable, Sendable {
 
   private func name(_ column: Int) -> String {
     names.isEmpty ? "\(column + 1)" : "`\(Sanitized.line(names[column]))`"
-  }
-
-  /// Names the columns that may decide what is a hit but are not used. Nil if there are none.
-  func ignoredNote(_ noun: String) -> String? {
-    guard !ignored.isEmpty else { return nil }
-    let list = ignored.prefix(12).map(name).joined(separator: ", ")
-    return "Ignored: \(plural(ignored.count, noun)) \(list). "
-      + (names.isEmpty
-        ? "A TTL, host, status or count there would change the hit ratio."
-        : "The real hit ratio may depend on \(plural(ignored.count, "it", "them")).")
-  }
-
-  /// Says where the hosts or the statuses could be, other than in the columns that are used.
-  func doubts(_ noun: String) -> [String] {
-    [
-      ("host", host, otherHosts, FieldChoices.hostOption),
-      ("status", status, otherStatuses, FieldChoices.statusOption),
-    ].filter { !$0.2.isEmpty }.map { what, taken, others, option in
-      FieldChoices.doubt(
-        what, option, taken: taken.map { "\(noun) \(name($0))" },
-        others: "\(noun) \(others.prefix(6).map(name).listed(with: "or"))",
-        choice: names.isEmpty ? "NUMBER" : "NAME")
-    }
   }
 
   /// Says that the key's column was chosen among several. Nil if it was the only candidate.

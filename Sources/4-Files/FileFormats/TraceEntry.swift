@@ -28,6 +28,8 @@ public struct TraceOperation: Sendable {
   /// The name as the trace spells it, in upper case.
   public let name: String
   public let effect: Effect
+  /// Whether the response had only a range of the object's bytes.
+  public private(set) var isPartial = false
 
   /// The operations of memcached, Redis and key-value benchmarks that a table may name.
   private static let effects: [String: Effect] = [
@@ -64,6 +66,7 @@ public struct TraceOperation: Sendable {
       case "POST", "PUT", "PATCH", "DELETE", "PURGE": code >= 400 ? .nothing : .delete
       default: .nothing
       }
+    isPartial = code == 206 && effect == .read
   }
 
   /// Whether this is what a proxy logs as the status of a request that got no response.

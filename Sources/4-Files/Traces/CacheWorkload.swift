@@ -17,6 +17,7 @@ package struct CacheWorkload {
   private var assumption: String?
   /// The number of reads whose responses can't be cached.
   private var uncacheable = 0
+  private var partial = 0
 
   /// The most operation names to keep for one role. A wrongly detected column could have millions.
   private static let maxNames = 200
@@ -68,6 +69,7 @@ package struct CacheWorkload {
         }
         trace.append(request, of: number)
       }
+      if operation.isPartial { partial += 1 }
       count(operation.name, as: role)
     case .repeated(let entry, let count): for _ in 0..<count { append(entry) }
     case .redis(let command):
@@ -115,6 +117,14 @@ package struct CacheWorkload {
     }
   }
 
+  /// Says how partial responses were counted. Nil if there were none.
+  package var partialNote: String? {
+    partial == 0
+      ? nil
+      : "\(counted(partial, "partial response")) (status 206) \(plural(partial, "counts", "count")) "
+        + "as the whole object, so a read of another byte range is a hit here."
+  }
+
   /// Sentences on what was assumed. Empty if the trace has no operations.
-  package var assumptions: [String] { assumption.map { [$0] } ?? [] }
+  package var assumptions: [String] { [assumption, partialNote].compactMap { $0 } }
 }

@@ -126,18 +126,18 @@ private struct CacheCommand {
     workload.finish(fills: fills)
     let warnings = file.warnings + file.fieldWarnings
     for warning in warnings { Descriptor.note(warning) }
+    let report = CacheReport(workload: workload, layout: file.layout, warnings: warnings)
     if wantsBits {
-      if let note = file.ignoredNote { Descriptor.note(note) }
+      for note in report.omissions + [workload.partialNote].compactMap({ $0 }) {
+        Descriptor.note(note)
+      }
       let ignored = workload.operations(.ignored).prefix(6).map(\.name)
       if !ignored.isEmpty {
         Descriptor.note("ignored operations: \(ignored.joined(separator: ", "))")
       }
       try printBits(workload.trace)
     } else {
-      try compare(
-        CacheReport(
-          workload: workload, source: file.layoutDescription, ignored: file.ignoredNote,
-          warnings: warnings))
+      try compare(report)
     }
     return ExitCode.success
   }

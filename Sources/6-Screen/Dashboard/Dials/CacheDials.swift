@@ -137,7 +137,9 @@ struct CacheDials {
       gains: [.init(Self.hitRatio, "raises the hit ratio")],
       costs: [.init(.staleReads, "keeps stale ones too")], compared: ("FIFO", "LFU"))
     let values = policies.map {
-      Dial.Value($0.rawValue.uppercased(), setting: [("cache.policy", $0.rawValue)])
+      var value = Dial.Value($0.rawValue.uppercased(), setting: [("cache.policy", $0.rawValue)])
+      if $0 == .lfu { value.about = "This LFU never forgets a request, unlike Redis's." }
+      return value
     }
     let keys = simulation.settings.workload.keys
     return dial("Policy", trade, values, rows: [evictions, .p99]).pointless(

@@ -72,11 +72,8 @@ struct KeyFile: ~Copyable {
     try workload(usesOperations: false).trace
   }
 
-  /// Tells the user how the file was read. Nil if each line is simply a key.
-  var layoutDescription: String? { reader.layout?.description }
-
-  /// Names the fields that may decide hits but are not used.
-  var ignoredNote: String? { reader.layout?.ignoredNote }
+  /// How the file was read.
+  var layout: KeyLayout? { reader.layout }
 
   /// Warnings that the keys may not be the ones that the user means. Ask after reading the file.
   var warnings: [String] {
@@ -91,7 +88,7 @@ struct KeyFile: ~Copyable {
   }
 
   /// Warnings that the hosts or the statuses may be in other fields.
-  var fieldWarnings: [String] { reader.layout?.fieldDoubts.map { "\(name) \($0)" } ?? [] }
+  var fieldWarnings: [String] { layout?.unusedFields.doubts.map { "\(name) \($0)" } ?? [] }
 
   /// Like `trace`, but with the operations that the file names.
   mutating func workload(usesOperations: Bool = true) throws(Failure) -> CacheWorkload {

@@ -15,15 +15,28 @@ struct CacheReport {
   }
 
   let workload: CacheWorkload
-  /// How the file was read, or nil if each line is a key.
-  let source: String?
-  /// Names the fields that may decide hits but are not used.
-  let ignored: String?
+  let layout: KeyLayout?
   /// Why the keys may not be the right ones.
   let warnings: [String]
   var rows: [Row] = []
 
-  private var assumptions: [String] { workload.assumptions + [ignored].compactMap { $0 } }
+  private var source: String? { layout?.description }
+
+  /// Names the fields that were not used, if there are any.
+  var omissions: [String] {
+    guard let fields = layout?.unusedFields.names, !fields.isEmpty else { return [] }
+    let isURL = layout?.example?.key.contains("/") == true
+    return [
+      "Ignored: \(plural(fields.count, "field")) \(fields.joined(separator: ", "))."
+        + (isURL ? " --host-field or --status-field can choose one." : "")
+    ]
+  }
+
+  private var assumptions: [String] {
+    let hasLFU = rows.contains { $0.policy == Settings.Policy.lfu.rawValue }
+    let lfu = "lfu never forgets a request, unlike Redis's LFU."
+    return workload.assumptions + omissions + (hasLFU ? [lfu] : [])
+  }
 
   /// The number of reads. No other request is a hit or a miss.
   private var requests: Int { workload.trace.readCount }
@@ -52,9 +65,11 @@ struct CacheReport {
     }
     let operations = CacheWorkload.Role.allCases.compactMap(line)
     let count = counted(requests, operations.isEmpty ? "request" : "read")
-    let lines =
-      ["\(count) for \(counted(keys, "key"))" + (source.map { ", in \($0)" } ?? "")] + operations
-      + assumptions
+    var lines = ["\(count) for \(counted(keys, "key"))" + (source.map { ", in \($0)" } ?? "")]
+    if let example = layout?.example {
+      lines.append("  key \(example.key) is from line \(example.number): \(example.line)")
+    }
+    lines += operations + assumptions
     return lines.joined(separator: "\n") + "\n\n" + table.text
   }
 
@@ -84,6 +99,11 @@ struct CacheReport {
     return .object([
       ("requests", .integer(requests)), ("keys", .integer(keys)),
       ("source", source.map { .string($0) } ?? .null),
+      (
+        "example",
+        layout?.example.map { .object([("line", .string($0.line)), ("key", .string($0.key))]) }
+          ?? .null
+      ),
       (
         "operations",
         .object(
