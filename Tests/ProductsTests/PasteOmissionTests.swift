@@ -16,14 +16,16 @@ import Testing
   ]
 
   @Test(arguments: samples)
-  func quotingAndRemarks_changeNothing(_ name: String) throws {
+  func quotingAndRemarks_changeNothing_butRemarksAreShown(_ name: String) throws {
     let text = try PastedClusterTests.text(name)
     let (lines, expected) = (text.split(whereSeparator: \.isNewline), try PastedCluster.read(text))
     for (prefix, suffix) in [
       ("    > ", ""), ("> > ", ""), ("# ", ""), ("", "   # just added"), ("", " <- this one"),
     ] {
       let edited = lines.map { prefix + $0 + suffix }.joined(separator: "\n")
-      #expect(try PastedCluster.read(edited) == expected, "\(prefix)\(suffix)")
+      var read = try PastedCluster.read(edited)
+      if !suffix.isEmpty { #expect(read?.notes.popLast()?.contains(suffix.suffix(11)) == true) }
+      #expect(read == expected, "\(prefix)\(suffix)")
     }
     let cluster = try UserCluster(pasting: text)
     #expect(cluster.notes.count { $0.assumption.note == expected?.omission } == 1)
@@ -61,7 +63,8 @@ import Testing
   @Test(arguments: ["|--$ docker exec db1 \\\n  patronictl list", "|-[me@db]-[~]", "| me $ ls"])
   func promptThatBeginsWithABar_isNoRow(_ prompt: String) throws {
     let text = try PastedClusterTests.text("patroni-pair")
-    #expect(try PastedCluster.read(prompt + "\n" + text) == PastedCluster.read(text))
+    #expect(
+      try PastedCluster.read(prompt + "\n" + text)?.layout == PastedCluster.read(text)?.layout)
   }
 
   @Test func nodeWithoutTokens_holdsNoData() throws {
@@ -73,7 +76,7 @@ import Testing
   @Test func damagedRowOfEtcd_isLeftOutWithANote() throws {
     let text = try PastedClusterTests.text("etcd-member-list").replacing("etcd-2", with: "a, b, c")
     let cluster = try UserCluster(pasting: text)
-    #expect(cluster.nodeCount == 2 && cluster.remarksOnPaste.contains { $0.contains("unreadable") })
+    #expect(cluster.nodeCount == 2 && cluster.remarksOnPaste.contains { $0.contains("a, b, c") })
   }
 
   @Test func filteredOutput_saysSo() throws {
@@ -123,7 +126,7 @@ import Testing
       configuration.nodes.map(\.tokens) == [[.min, 9_000_000_000_000_000_000], [-300], [17]])
     #expect(cluster.replicationFactor == 2 && cluster.downHosts == ["n2"])
     #expect(configuration.warnings.isEmpty && !cluster.file.contains("invented"))
-    #expect(try cluster.simulation().tokenCaveat(for: [.kill(host: "n1")]) == nil)
+    #expect(configuration.inventedPlacement(assuming: []) == nil)
     try cluster.apply(nodes: "4")
     #expect(try !cluster.scenario().configuration.hasTokens && cluster.file.contains("invented"))
   }

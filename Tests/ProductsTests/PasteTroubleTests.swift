@@ -23,6 +23,7 @@ import Testing
       "MongoServerError: node is recovering", "UNREACHABLE: [10.0.0.3]",
       "| https://10.0.0.3:2379 | false | 5s | context deadline exceeded |",
       "# db3 is down", "db3 -> unreachable", "ERROR> no route to db3", "Error: peer disconnected",
+      "$ Error: connection refused", "me@db:~# nodetool: Failed to connect", "db> no route to host",
     ])
   func lineThatTellsOfTrouble_isQuoted(_ name: String, _ line: String) throws {
     let text = try PastedClusterTests.text(name)
@@ -32,11 +33,13 @@ import Testing
   }
 
   @Test(arguments: samples, ["$", "me@mac ~ %", "(venv) [me@db ~]$", "db=#"])
-  func outputOfTheNextCommand_changesNothing(_ name: String, _ prompt: String) throws {
+  func outputOfTheNextCommand_isShown_andChangesNothing(_ name: String, _ prompt: String) throws {
     let text = try PastedClusterTests.text(name)
     for output in ["6", "state | idle", "| 1 | 2 | 3 | 4 | 5 | 6 |", "Unreachable: 0"] {
-      let longer = "\(text)\n\(prompt) count failed\n\(output)\n"
-      #expect(try PastedCluster.read(longer) == PastedCluster.read(text), "\(output)")
+      let longer = "\(text)\n\(prompt) count --failed\n\(output)\n"
+      var read = try PastedCluster.read(longer)
+      #expect(read?.notes.popLast()?.contains(output) == true)
+      #expect(try read == PastedCluster.read(text), "\(output)")
     }
   }
 

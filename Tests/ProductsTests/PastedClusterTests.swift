@@ -93,7 +93,8 @@ import Testing
       let text = try Self.text(name)
       let remarked = text.replacing("|\n", with: "|  <- look\n")
       #expect(remarked != text)
-      #expect(try PastedCluster.read(remarked) == PastedCluster.read(text), "\(name)")
+      #expect(
+        try PastedCluster.read(remarked)?.layout == PastedCluster.read(text)?.layout, "\(name)")
     }
   }
 
@@ -163,10 +164,11 @@ import Testing
   @Test func standbys_areFoundAfterARemarkAndBetweenTabs_andARowOfUnitsIsNotOne() throws {
     let text = try Self.text("postgres-csv")
     let expected = try PastedCluster.read(text)
-    #expect(try PastedCluster.read("Here is sync_state, thanks\n" + text) == expected)
+    #expect(
+      try PastedCluster.read("Here is sync_state, thanks\n" + text)?.layout == expected?.layout)
     #expect(try PastedCluster.read(text.replacing(",", with: "\t")) == expected)
     let cluster = try UserCluster(pasting: text + "id" + String(repeating: ",ms", count: 19))
-    #expect(cluster.nodeCount == 4 && cluster.remarksOnPaste.contains { $0.contains("unreadable") })
+    #expect(cluster.nodeCount == 4 && cluster.remarksOnPaste.contains { $0.contains("id,ms") })
   }
 
   @Test func tokensAndSettings_reachTheScenario() throws {
@@ -203,9 +205,8 @@ import Testing
   @Test func etcdMembers_areReadFromEveryFormInOnePaste() throws {
     let old = "00000000000000b1: name=d peerURLs=http://d:2380 clientURLs=http://d:2379\n"
     let cluster = try UserCluster(
-      pasting:
-        Self.text("etcd-three") + "\n" + Self.text("etcd-member-list") + old)
-    #expect(cluster.nodeCount == 7)
+      pasting: Self.text("etcd-status-plain") + Self.text("etcd-member-list") + old)
+    #expect(cluster.nodeNames == ["etcd-1", "etcd-2", "etcd-3", "d"])
   }
 
   @Test func secondPatroniCluster_isLeftOutWithANote() throws {

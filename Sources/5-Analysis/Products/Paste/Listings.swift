@@ -1,58 +1,103 @@
-import Formatting
-
-/// The rows that count, of a pasted text that may list the same members several times.
+/// The rows that count, of a pasted text that may list members several times, and what became of the
+/// others.
 struct Listings<Row> {
-  /// - `listing` is the same for the rows of one table or command.
-  /// - `identity` is the same for the rows about one member, and nil if the user masked it.
-  typealias Entry = (listing: Int, identity: String?, row: Row)
+  struct Entry {
+    /// The same for all rows about one member.
+    let identity: String
+    /// Tells apart the members of one listing that share an identity, as masked ones do.
+    var distinction = ""
+    /// The row as it was pasted.
+    let text: Substring
+    let row: Row
+  }
 
-  let rows: [Row]
-  /// Tells the user that only the last listing is used. Nil if no member is listed twice.
-  let note: String?
+  private(set) var rows: [Row] = []
+  /// The index of the last listing that is used.
+  private(set) var latest = 0
+  private(set) var overlap = Overlap()
 
   /// A later row replaces an earlier one about the same member. A member that a later listing lacks
-  /// is gone, unless that listing is so short that it looks filtered.
+  /// is gone, unless that listing is so short that it looks filtered. A listing that shares no member
+  /// with the earlier ones is another cluster's, and is left out.
   ///
-  /// - Parameter omitsTheDead: whether the product shows a failure by no longer listing the member.
-  ///   Even a short listing is then complete.
-  init(_ entries: [Entry], omitsTheDead: Bool = false) {
-    var (kept, indices) = ([Entry?](), [String: Int]())
-    var (repeated, gone) = (0, 0)
-    let listings = Dictionary(grouping: entries, by: \.listing)
-    for listing in listings.keys.sorted().map({ listings[$0]! }) {
-      let identities = Set(listing.compactMap(\.identity))
-      let earlier = Set(identities.compactMap { indices[$0].flatMap { kept[$0]?.listing } })
-      let old =
-        earlier.isEmpty ? [] : kept.indices.filter { earlier.contains(kept[$0]?.listing ?? -1) }
-      let isComplete = omitsTheDead || 2 * listing.count > old.count
-      for index in old where isComplete && kept[index]!.identity.map(identities.contains) != true {
-        if let identity = kept[index]!.identity { indices[identity] = nil }
-        kept[index] = nil
-        gone += 1
+  /// - Parameters:
+  ///   - omitsTheDead: whether the product shows a failure by no longer listing the member. Even a
+  ///     short listing is then complete.
+  ///   - joinsSingleRows: whether a command can show one member at a time.
+  ///   - areAlike: whether two rows show a member in the same state.
+  init(
+    _ listings: [[Entry]], omitsTheDead: Bool = false, joinsSingleRows: Bool = false,
+    areAlike: (Row, Row) -> Bool
+  ) {
+    var (order, kept) = ([String](), [String: Entry]())
+    var (isFirst, hasOnlySingleRows) = (true, joinsSingleRows)
+    for (number, listing) in listings.enumerated() where omitsTheDead || !listing.isEmpty {
+      let keys = Self.keys(of: listing)
+      let (own, isDisjoint) = (Set(keys), keys.allSatisfy { kept[$0] == nil })
+      if isDisjoint, !kept.isEmpty, !keys.isEmpty, !hasOnlySingleRows {
+        overlap.foreign += listing.map(\.text)
+        continue
       }
-      for entry in listing {
-        if let index = entry.identity.flatMap({ indices[$0] }) {
-          kept[index] = (
-            isComplete ? entry.listing : kept[index]!.listing, entry.identity, entry.row
-          )
-          repeated += 1
+      if omitsTheDead || !isDisjoint && 2 * own.count > kept.count {
+        overlap.replaced += order.filter { !own.contains($0) }.map {
+          kept.removeValue(forKey: $0)!.text
+        }
+        order.removeAll { !own.contains($0) }
+      }
+      var texts: Set<Substring> = []
+      for (key, entry) in zip(keys, listing) {
+        let isRepeated = !texts.insert(entry.text).inserted
+        if let old = kept.updateValue(entry, forKey: key) {
+          overlap.hasRepeats = true
+          if !areAlike(old.row, entry.row) { overlap.replaced.append(old.text) }
         } else {
-          if let identity = entry.identity { indices[identity] = kept.count }
-          kept.append(entry)
+          order.append(key)
+          if !isFirst || isRepeated && !entry.distinction.isEmpty {
+            overlap.added.append(entry.text)
+          }
         }
       }
+      (latest, isFirst) = (number, false)
+      hasOnlySingleRows = hasOnlySingleRows && own.count == 1
     }
-    rows = kept.compactMap { $0?.row }
-    note =
-      repeated == 0
-      ? nil
-      : PastedCluster.lastListingNote
-        + (gone == 0 ? "" : ", which no longer has \(counted(gone, "member"))")
+    rows = order.map { kept[$0]!.row }
+  }
+
+  /// Groups entries by the number of their listing.
+  static func grouped(_ entries: [(listing: Int, entry: Entry)]) -> [[Entry]] {
+    Dictionary(grouping: entries, by: \.listing).sorted { $0.key < $1.key }.map { $1.map(\.entry) }
+  }
+
+  /// Numbers the members that share an identity, so that they match those of another listing in order.
+  private static func keys(of listing: [Entry]) -> [String] {
+    var numbers: [String: [String: Int]] = [:]
+    return listing.map { entry in
+      let number =
+        numbers[entry.identity]?[entry.distinction] ?? numbers[entry.identity]?.count ?? 0
+      numbers[entry.identity, default: [:]][entry.distinction] = number
+      return "\(entry.identity) \(number)"
+    }
   }
 }
 
-extension PastedCluster {
-  static let lastListingNote = "members are listed more than once, so the last listing is used"
+/// What became of the rows of a paste that don't simply stand for one member each.
+struct Overlap: Equatable, Sendable {
+  /// Whether some member is listed more than once.
+  var hasRepeats = false
+  /// The rows that another row or listing contradicts.
+  var replaced: [Substring] = []
+  /// The rows that count as members of their own, although the first listing lacks them or they repeat
+  /// another row.
+  var added: [Substring] = []
+  /// The rows of a list that shares no member with the first.
+  var foreign: [Substring] = []
+
+  static func += (all: inout Overlap, more: Overlap) {
+    all.hasRepeats = all.hasRepeats || more.hasRepeats
+    all.replaced += more.replaced
+    all.added += more.added
+    all.foreign += more.foreign
+  }
 }
 
 extension PastedLines {

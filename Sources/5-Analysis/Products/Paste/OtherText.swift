@@ -130,22 +130,14 @@ struct OtherText {
       ["--replicas n in the [cluster] section"]),
   ]
 
-  private static func kind(of text: String) -> OtherText? {
-    all.first { $0.markers.contains { text.contains($0) } }
-  }
-
-  /// Says what the text is apart from its prompts and the lines with these indices, if that is known.
-  static func title(of pasted: PastedLines, without used: Set<Int>) -> String? {
-    let rest = pasted.lines.enumerated().filter { !used.contains($0) && !$1.isPrompt }
-    return kind(of: rest.map { $1.prefix { $0 != "#" } }.joined(separator: "\n"))?.title
-  }
-
   /// Returns an error that says what the text is and which options take its values, or nil if the
   /// text is of no known kind.
   static func identify(_ pasted: PastedLines) -> PasteError? {
     let lines = pasted.lines.map { $0.prefix { $0 != "#" } }
     let text = lines.joined(separator: "\n")
-    guard let kind = kind(of: text) else { return nil }
+    guard let kind = all.first(where: { $0.markers.contains { text.contains($0) } }) else {
+      return nil
+    }
     let product = kind.product.flatMap(Product.find) ?? product(namedIn: text)
     var parts = ["--kind \(product?.id ?? "DATABASE")"]
     if !kind.options.contains(where: { $0.name == "--nodes" }) { parts.append("--nodes") }

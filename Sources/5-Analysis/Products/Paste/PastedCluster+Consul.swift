@@ -20,10 +20,14 @@ extension PastedCluster {
   static func readConsul(_ lines: PastedLines, kind: Product?) throws(PasteError) -> PastedCluster?
   {
     typealias Server = (member: PastedMember, dataCenter: Substring)
-    var (servers, peers) = ([Listings<Server>.Entry](), [Listings<PastedMember>.Entry]())
+    var servers: [(listing: Int, entry: Listings<Server>.Entry)] = []
+    var peers: [(listing: Int, entry: Listings<PastedMember>.Entry)] = []
     var (agents, isRecognized) = (Set<String>(), false)
-    let listings = lines.listingNumbers { $0.words.first == "Node" }
-    var rowLines: Set<Int> = []
+    func isHeader(_ line: Substring) -> Bool {
+      line.words.first == "Node" && line.contains("Address")
+    }
+    let listings = lines.listingNumbers(isHeader: isHeader)
+    var (understood, startsWithPeers) = (lines.indices(where: isHeader), false)
     for (number, listing) in listings.enumerated() {
       let words = lines.lines[number].words
       guard
@@ -32,7 +36,8 @@ extension PastedCluster {
       let (address, state, role) = (String(words[index]), words[index + 1], words[index + 2])
       guard address.last?.isNumber == true, state != "|" else { continue }
       var member = PastedMember(name: String(words[0]), address: address)
-      let identity = "\(words[0]) \(address)"
+      let (identity, text) = ("\(words[0]) \(address)", lines.lines[number])
+      let distinction = isMasked(String(words[0])) ? "\(number)" : ""
       if let votes = Bool(String(role)) {
         isRecognized = isRecognized || Consul.state[state] != .unknown
         member.read(state, Consul.state)
@@ -44,24 +49,42 @@ extension PastedCluster {
         {
           member.add(.suspect, "a lag of \(counted(lag, "commit"))")
         }
-        rowLines.insert(number)
-        peers.append((listing, identity, member))
+        understood.insert(number)
+        startsWithPeers = startsWithPeers || servers.isEmpty
+        peers.append(
+          (listing, .init(identity: identity, distinction: distinction, text: text, row: member)))
       } else if role == "client" || role == "server" {
         isRecognized = isRecognized || Consul.status[state] != .unknown
         member.read(state, Consul.status)
-        rowLines.insert(number)
+        understood.insert(number)
         if role == "client" {
           agents.insert(identity)
         } else {
-          servers.append((listing, identity, (member, words.dropFirst(index + 5).first ?? "")))
+          let server = (member, words.dropFirst(index + 5).first ?? "")
+          servers.append(
+            (listing, .init(identity: identity, distinction: distinction, text: text, row: server)))
         }
       }
     }
     guard isRecognized else { return nil }
-    let (gossip, raft) = (Listings(servers), Listings(peers))
     var cluster = PastedCluster(product: "consul")
-    cluster.understoodLines = rowLines
-    cluster.note(gossip.note ?? raft.note)
+    // `consul members -wan` adds the data center to each name.
+    let names = Set(peers.map(\.entry.row.name))
+    if !peers.isEmpty, !servers.isEmpty,
+      !servers.contains(where: { server in
+        let name = server.entry.row.member.name
+        return names.contains(name) || names.contains(String(name.prefix { $0 != "." }))
+      })
+    {
+      cluster.overlap.foreign =
+        startsWithPeers ? servers.map(\.entry.text) : peers.map(\.entry.text)
+      if startsWithPeers { servers = [] } else { peers = [] }
+    }
+    let gossip = Listings(Listings.grouped(servers)) { $0.member.isAlike($1.member) }
+    let raft = Listings(Listings.grouped(peers)) { $0.isAlike($1) }
+    cluster.understoodLines = understood
+    cluster.overlap += gossip.overlap
+    cluster.overlap += raft.overlap
     let dataCenter = gossip.rows.first(where: \.member.isMember)?.dataCenter
     var members = raft.rows
     for (server, place) in gossip.rows {

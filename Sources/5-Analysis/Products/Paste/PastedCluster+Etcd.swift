@@ -18,8 +18,15 @@ extension PastedCluster {
     var clientAddresses: [String] = []
     /// The last log index that the member has applied, or else received.
     var index: Int?
+    var line = 0
 
     var hasID: Bool { (8...16).contains(id.count) && id.allSatisfy(\.isHexDigit) }
+
+    func isAbout(_ other: EtcdRow) -> Bool {
+      hasID && other.hasID
+        ? id == other.id
+        : clientAddresses.contains { !isMasked($0) && other.clientAddresses.contains($0) }
+    }
 
     /// A gRPC proxy answers `member list` with the proxies that it knows, and not with the members.
     var isProxy: Bool { !isStatus && id == "0" && member.address.isEmpty }
@@ -58,32 +65,29 @@ extension PastedCluster {
     let tables = [["endpoint", "is leader"], ["id", "peer addrs"]].compactMap {
       PastedTable(lines, with: $0)
     }
-    var entries: [Listings<EtcdRow>.Entry] = []
-    for table in tables {
-      for (cells, listing) in zip(table.rows, table.repetitions) {
-        guard let row = EtcdRow(cells), !row.id.isEmpty else { continue }
-        entries.append((listing, row.hasID ? row.id : nil, row))
-      }
+    let headers = Set(tables.flatMap(\.headerLines))
+    let listings = lines.listingNumbers { $0.contains("ENDPOINT") || $0.contains("PEER ADDRS") }
+    var (all, understood) = ([EtcdRow](), headers)
+    for tableRow in tables.flatMap(\.rows) {
+      guard var row = EtcdRow(tableRow.cells), !row.id.isEmpty else { continue }
+      row.line = tableRow.firstLine
+      all.append(row)
+      understood.formUnion(tableRow.lines)
     }
-    let listings = lines.listingNumbers()
-    var unreadable = tables.count == 1 ? tables[0].unreadableRows : 0
-    var rowLines = Set(tables.flatMap(\.rowLines))
-    for (number, listing) in listings.enumerated() {
+    for number in lines.lines.indices {
       let cells = etcdCells(lines.lines[number])
       guard var row = EtcdRow(cells), row.isProxy || row.hasID && row.member.address.contains(":"),
         // A wrapped line of JSON can begin with a long number too.
         !row.member.address.contains("\"")
-      else {
-        if cells.count > 1, Etcd.status[cells[1]] != .unknown { unreadable += 1 }
-        continue
-      }
+      else { continue }
       if lines.lines[number].words.contains("isLeader=true") { row.member.add(.leader) }
-      rowLines.insert(number)
-      entries.append((lines.lines.count + listing, row.id, row))
+      row.line = number
+      all.append(row)
+      understood.insert(number)
     }
-    let proxies = entries.count(where: \.row.isProxy)
-    entries.removeAll(where: \.row.isProxy)
-    guard proxies == 0 || !entries.isEmpty else {
+    let proxies = all.count(where: \.isProxy)
+    all.removeAll(where: \.isProxy)
+    guard proxies == 0 || !all.isEmpty else {
       throw PasteError(
         message: "this lists gRPC proxies, not members; run `etcdctl member list` against a member",
         product: "etcd")
@@ -92,7 +96,7 @@ extension PastedCluster {
     let failures = lines.lines.indices.compactMap { index in
       unreachableEndpoint(lines.lines[index]).map { (line: index, address: $0) }
     }
-    guard !entries.isEmpty else {
+    guard !all.isEmpty else {
       // Other products have a path `/health` too.
       let asksHealth = lines.lines.contains { line in
         line.contains("/health") && !line.contains("/healthy")
@@ -107,29 +111,23 @@ extension PastedCluster {
         message: "no endpoint responded; paste the output of `etcdctl member list`", product: "etcd"
       )
     }
-    let statuses = Listings(entries.filter(\.row.isStatus))
-    let listed = Listings(entries.filter { !$0.row.isStatus })
-    var rows = statuses.rows
-    for row in listed.rows {
-      if let index = rows.firstIndex(where: { $0.hasID && $0.id == row.id }) {
-        rows[index].member.name = row.member.name
-      } else {
-        rows.append(row)
-      }
-    }
+    var cluster = PastedCluster(product: "etcd")
+    let (rows, statuses, listed) = cluster.merged(all, in: lines, listings: listings)
     var members = rows.map(\.member)
     let newest = rows.compactMap(\.index).max() ?? 0
     for (number, row) in rows.enumerated() {
       guard let index = row.index, index >= 0, newest - index > Etcd.maxLag else { continue }
       members[number].add(.suspect, "a lag of \(counted(newest - index, "entry", "entries"))")
     }
-    func lastLine(of row: EtcdRow) -> Int { lines.lines.lastIndex { $0.contains(row.id) } ?? 0 }
     var seen: Set<String> = []
     for (line, address) in failures.reversed() where seen.insert(address).inserted {
       let bare = address.split(separator: "://").last ?? ""
       if let index = rows.firstIndex(where: { $0.clientAddresses.contains { $0.hasSuffix(bare) } })
       {
-        if !rows[index].isStatus || lastLine(of: rows[index]) < line { members[index].add(.down) }
+        if !rows[index].isStatus || rows[index].line < line { members[index].add(.down) }
+        if rows[index].isStatus {
+          cluster.overlap.replaced.append(lines.lines[min(line, rows[index].line)])
+        }
       } else {
         var member = PastedMember(address: address)
         member.add(.down)
@@ -137,47 +135,95 @@ extension PastedCluster {
       }
     }
     let voting = members.count { !$0.has(.nonVoting) }
-    guard voting > (statuses.rows.isEmpty ? 0 : 1) else {
+    guard voting > (statuses == 0 ? 0 : 1) else {
       throw PasteError(
         message: "only one endpoint is listed; paste the output of "
           + "`etcdctl endpoint status --cluster`, or give the number of nodes with --nodes",
         product: "etcd")
     }
-    var cluster = PastedCluster(product: "etcd")
     // The client logs each attempt to reach such a member, and sums them up at the end.
     let echoes = lines.indices { line in
       ["retrying of unary invoker failed", "Error: unhealthy cluster"].contains {
         line.contains($0)
       }
     }
-    cluster.understoodLines = rowLines.union(failures.map(\.line))
-      .union(failures.isEmpty ? [] : echoes)
-    cluster.note(statuses.note ?? listed.note)
+    let health = PastedTable(lines, with: ["endpoint", "health"])
+    let healthy =
+      lines.indices { $0.contains(" is healthy") }
+      .union(health?.rows.filter { $0["health"] == "true" }.flatMap(\.lines) ?? [])
+    cluster.understoodLines = understood.union(failures.map(\.line)).union(healthy)
+      .union(failures.isEmpty ? [] : echoes).union(health?.headerLines ?? [])
     // `endpoint status` names dead members only on standard error, which a pipe leaves out.
-    cluster.omitsDeadMembers = listed.rows.isEmpty && failures.isEmpty
+    cluster.omitsDeadMembers = listed == 0 && failures.isEmpty
     cluster.setGroup(
       members,
       showsLeader: members.contains(where: \.isLeader)
         || zip(rows, members).allSatisfy { $0.isStatus || $1.isDown })
-    let healthy = lines.lines.filter { $0.contains(" is healthy") }
     cluster.doubtThatMembersAreUp(
       rows.indices.filter { index in
         !rows[index].isStatus && !members[index].isLeader
-          && !healthy.contains { line in rows[index].clientAddresses.contains { line.contains($0) }
+          && !healthy.contains { line in
+            rows[index].clientAddresses.contains { lines.lines[line].contains($0) }
           }
       }, listedBy: "etcdctl member list")
     // An alarm concerns the whole cluster, and a table wraps it onto a row of its own.
-    let current = statuses.rows.isEmpty ? 0 : listings[statuses.rows.map(lastLine).max()!]
+    let current = rows.filter(\.isStatus).map { listings[$0.line] }.max() ?? 0
     var whole = PastedMember()
     whole.add(.leader)
-    for (line, listing) in zip(lines.lines, listings) where listing >= current {
+    for (number, line) in lines.lines.enumerated() where listings[number] >= current {
       guard let range = line.firstRange(of: "alarm:") else { continue }
+      cluster.understoodLines.insert(number)
       whole.read(line[range.upperBound...].prefix(while: \.isLetter), Etcd.alarm)
     }
     cluster.account(for: [whole], names: ["the cluster"])
     cluster.note(proxies, "row", "about a gRPC proxy; left out")
-    cluster.note(unreadable, "row", "unreadable; left out")
     return cluster
+  }
+
+  /// Returns one row for each member, and how many come from each of the two commands.
+  private mutating func merged(_ all: [EtcdRow], in lines: PastedLines, listings: [Int]) -> (
+    rows: [EtcdRow], statuses: Int, listed: Int
+  ) {
+    func rows(ofStatus: Bool) -> [EtcdRow] {
+      let entries = all.filter { $0.isStatus == ofStatus }.map { row in
+        (
+          listings[row.line],
+          Listings<EtcdRow>.Entry(
+            identity: row.id, distinction: row.hasID ? "" : "\(row.line)",
+            text: lines.lines[row.line], row: row)
+        )
+      }
+      let listings = Listings(Listings.grouped(entries), joinsSingleRows: ofStatus) {
+        $0.member.isAlike($1.member)
+      }
+      overlap += listings.overlap
+      return listings.rows
+    }
+    var (statuses, listed) = (rows(ofStatus: true), rows(ofStatus: false))
+    func texts(_ rows: [EtcdRow]) -> [Substring] { rows.map { lines.lines[$0.line] } }
+    if let status = statuses.first, let member = listed.first,
+      !statuses.contains(where: { listed.contains(where: $0.isAbout) })
+    {
+      // One status alone describes no cluster.
+      let keepsStatuses = status.line < member.line && statuses.count > 1
+      overlap.foreign += texts(keepsStatuses ? listed : statuses)
+      if keepsStatuses { listed = [] } else { statuses = [] }
+    }
+    if !listed.isEmpty {
+      overlap.added += texts(statuses.filter { !listed.contains(where: $0.isAbout) })
+    }
+    var merged = statuses
+    for row in listed {
+      guard let index = statuses.firstIndex(where: row.isAbout) else {
+        merged.append(row)
+        continue
+      }
+      merged[index].member.name = row.member.name
+      if !row.member.findings.allSatisfy({ merged[index].member.has($0.sign) }) {
+        overlap.replaced += texts([row])
+      }
+    }
+    return (merged, statuses.count, listed.count)
   }
 
   /// The address in an error of `endpoint status` or `endpoint health`, or nil for any other line.

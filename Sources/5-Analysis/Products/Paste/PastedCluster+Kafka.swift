@@ -18,6 +18,7 @@ extension PastedCluster {
 
   private struct TopicLine {
     private let words: [Substring]
+    var text: Substring { words.joined(separator: " ")[...] }
 
     /// Splits a line into words. Old versions of Kafka print `Leader:1` for `Leader: 1`, and the space
     /// before a field is lost if a terminal wraps the line there.
@@ -83,13 +84,18 @@ extension PastedCluster {
     let name: Substring
     private let headers: [TopicLine]
     let partitions: [Partition]
-    let listingNote: String?
+    let overlap: Overlap
 
     init(_ name: Substring, _ lines: [TopicLine]) {
       let listed = lines.filter { !$0.brokers("Replicas").isEmpty }
-      let listings = Listings<TopicLine>(listed.map { (0, $0["Partition"].map(String.init), $0) })
+      let entries = listed.map {
+        Listings.Entry(identity: String($0["Partition"] ?? ""), text: $0.text, row: $0)
+      }
+      let listings = Listings([entries]) { one, two in
+        ["Leader", "Replicas", "Isr"].allSatisfy { Set(one.brokers($0)) == Set(two.brokers($0)) }
+      }
       partitions = listings.rows.map(Partition.init)
-      (self.name, listingNote) = (name, listings.note)
+      (self.name, overlap) = (name, listings.overlap)
       headers = lines.filter { $0.has("PartitionCount") }.suffix(1)
     }
 
@@ -117,10 +123,30 @@ extension PastedCluster {
   }
 
   static func readKafkaTopics(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
-    let all = kafkaRecords(lines).map(TopicLine.init).filter {
-      $0["Topic"] != nil && ($0["Partition"] != nil || $0["PartitionCount"] != nil)
+    var cluster = PastedCluster(product: "kafka")
+    let outputs = lines.listingNumbers()
+    var entries: [(listing: Int, entry: TopicLine)] = []
+    for record in kafkaRecords(lines) {
+      let line = TopicLine(record.text)
+      let isPartition = line["Partition"] != nil && !line.brokers("Replicas").isEmpty
+      guard line["Topic"] != nil, line["Partition"] != nil || line["PartitionCount"] != nil else {
+        continue
+      }
+      entries.append((outputs[record.lines[0]], line))
+      if isPartition || line["Partition"] == nil { cluster.understoodLines.formUnion(record.lines) }
     }
-    if all.isEmpty { return nil }
+    if entries.isEmpty { return nil }
+    var (all, known) = ([TopicLine](), Set<Int>())
+    for (_, output) in Dictionary(grouping: entries, by: \.listing).sorted(by: { $0.key < $1.key })
+    {
+      let brokers = Set(output.flatMap { $0.entry.brokers("Replicas") })
+      if known.isEmpty || brokers.isEmpty || !known.isDisjoint(with: brokers) {
+        all += output.map(\.entry)
+        known.formUnion(brokers)
+      } else {
+        cluster.overlap.foreign += output.map(\.entry.text)
+      }
+    }
     var groups = Dictionary(grouping: all) { $0["Topic"]! }
     let topics = all.compactMap { line in
       groups.removeValue(forKey: line["Topic"]!).map { Topic(line["Topic"]!, $0) }
@@ -133,13 +159,7 @@ extension PastedCluster {
     }
     let weakest = zip(topics, strengths).filter { $1 == least }.map(\.0)
     let topic = weakest.first { !$0.name.hasPrefix("_") } ?? weakest[0]
-    var cluster = PastedCluster(product: "kafka")
-    cluster.understoodLines = lines.indices { line in
-      ["Partition:", "PartitionCount:", "Offline:", "Configs:"].contains { line.contains($0) }
-    }
-    if topic.minInSync != nil {
-      cluster.understoodLines.formUnion(lines.indices { $0.contains("min.insync.replicas=") })
-    }
+    for topic in topics { cluster.overlap += topic.overlap }
     if topics.count > 1 {
       let peers = weakest.map(\.name).filter { $0 != topic.name }.map(String.init)
       cluster.notes.append(
@@ -149,7 +169,6 @@ extension PastedCluster {
           + (peers.isEmpty ? "" : "; as weak: \(UserCluster.list(peers))"))
     }
     cluster.addBrokers(topics.flatMap(\.partitions), simulating: topic)
-    cluster.note(topic.listingNote)
     cluster.note(
       topic.statedPartitions - topic.partitions.count, "partition", "missing from the pasted output"
     )
@@ -167,25 +186,36 @@ extension PastedCluster {
     return cluster
   }
 
-  /// Rejoins the lines that a terminal wrapped. Once a record has its `Isr` field, only the rest of
-  /// a list of brokers is added to it, so that a remark never is.
-  private static func kafkaRecords(_ lines: PastedLines) -> [String] {
-    var records: [String] = []
+  /// Rejoins the lines that a terminal wrapped. Once a record has its `Isr` field, only lists of
+  /// brokers are added to it, so that a remark never is.
+  private static func kafkaRecords(_ lines: PastedLines) -> [(text: String, lines: [Int])] {
+    var records: [(text: String, lines: [Int])] = []
+    let titles = "Offline: LastKnownElr: Elr: Adding Removing Replicas: Observers: N/A"[...].words
+    func isList(_ word: Substring) -> Bool { word.allSatisfy { $0.isNumber || $0 == "," } }
     var isOpen = false
     for (index, line) in lines.lines.enumerated() {
       if line.contains("Topic:") {
-        records.append(String(line))
+        records.append((String(line), [index]))
         isOpen = true
       } else if line.isPrompt {
         isOpen = false
-      } else if isOpen, let last = records.last {
+      } else if isOpen, let last = records.last?.text {
         let isFull = lines.lines[index - 1].count == lines.width
-        let words = line.words
-        let isRestOfList =
-          (isFull || last.last == ",") && words[0].allSatisfy { $0.isNumber || $0 == "," }
-          && words.dropFirst().first.map { $0.last == ":" || $0 == "Adding" } != false
-        guard isRestOfList || !last.contains("Isr: ") else { continue }
-        records[records.count - 1] += (isFull || isRestOfList && last.last == "," ? "" : " ") + line
+        let isRestOfList = isList(line.words[0]) && (isFull || last.last == ",")
+        let hasOnlyLists = line.words.allSatisfy { word in
+          isList(word) || titles.contains { $0.hasSuffix(word) || $0.hasPrefix(word) }
+        }
+        let hasFields = ["=", "Configs:", "Count:", "Factor:", "Isr:"].contains {
+          line.contains($0)
+        }
+        guard
+          last.contains("Isr: ")
+            ? hasOnlyLists && (isRestOfList || !isList(line.words[0]))
+            : hasOnlyLists || hasFields || line.contains("Replicas:") || isFull && lines.isWrapped
+        else { continue }
+        records[records.count - 1].text +=
+          (isFull || isRestOfList && last.last == "," ? "" : " ") + line
+        records[records.count - 1].lines.append(index)
       }
     }
     return records

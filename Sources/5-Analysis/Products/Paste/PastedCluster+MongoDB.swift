@@ -15,6 +15,16 @@ extension PastedCluster {
     /// An idle primary writes every 10s, and heartbeats carry an optime every 2s, so a smaller
     /// difference of optimes is no lag.
     static let maxLag = 15.0
+    /// The fields of `rs.status()` and `rs.conf()`, in lower case, and parts of the names of the others.
+    static let fields =
+      "_id name ip authenticated health set self ok ts t i hash keyid signature host hidden tags settings w"[
+        ...
+      ]
+      .words
+    static let stems = """
+      $ state time date term elect heartbeat sync count member ping version vote priority arbiter \
+      delay catchup message index chaining horizon getlasterror replicaset majority
+      """[...].words
   }
 
   /// The fields of one object in the output whose values are single words or strings.
@@ -24,13 +34,23 @@ extension PastedCluster {
     guard lines.lines.contains(where: { $0.contains("stateStr") }) else { return nil }
     let objects = objects(in: lines)
     // An echoed command has these fields too, with an expression or a 1 as their values.
-    let listings = Listings<Object>(
-      objects.compactMap { listing, object in
-        guard let state = object["stateStr"], let name = object["name"], !name.isEmpty,
-          !state.contains("stateStr"), Int(state) == nil, Bool(state) == nil
-        else { return nil }
-        return (listing, object["_id"].map { "\($0) \(name)" } ?? name, object)
-      })
+    var nameless: [Substring] = []
+    let entries = objects.compactMap { listing, object -> (Int, Listings<Object>.Entry)? in
+      guard let state = object["stateStr"], !state.contains("stateStr"), Int(state) == nil,
+        Bool(state) == nil
+      else { return nil }
+      guard let name = object["name"], !name.isEmpty else {
+        nameless.append("stateStr: \(state)")
+        return nil
+      }
+      let text = "name: \(name), stateStr: \(state)"[...]
+      return (
+        listing, .init(identity: name, distinction: object["_id"] ?? "", text: text, row: object)
+      )
+    }
+    let listings = Listings(Listings.grouped(entries)) { one, two in
+      ["stateStr", "health"].allSatisfy { one[$0] == two[$0] }
+    }
     let rows = listings.rows
     guard !rows.isEmpty else {
       throw PasteError(
@@ -60,7 +80,8 @@ extension PastedCluster {
 
     var cluster = PastedCluster(product: "mongodb")
     cluster.understoodLines = linesOfStatus(lines)
-    cluster.note(listings.note)
+    cluster.overlap = listings.overlap
+    cluster.overlap.replaced += nameless
     cluster.setGroup(all.filter(\.holdsData))
     cluster.layout.arbiters = all.indices.filter { !all[$0].holdsData }.map {
       .init(position: $0, isDown: all[$0].isDown)
@@ -90,13 +111,19 @@ extension PastedCluster {
     return cluster
   }
 
-  /// The lines inside an object, however they are wrapped, except for the error of a failed command.
+  /// The lines that begin with a known field, and the rest of those that a terminal has wrapped.
   private static func linesOfStatus(_ pasted: PastedLines) -> Set<Int> {
-    var depth = 0
+    var mayBeWrapped = false
     return pasted.indices { line in
-      if line.isPrompt { depth = 0 }
-      defer { depth = max(0, depth + line.count { $0 == "{" } - line.count { $0 == "}" }) }
-      return (depth > 0 || line.contains("stateStr")) && !line.contains("errmsg")
+      let rest = line.drop { " {[\"'".contains($0) }
+      let field = rest.prefix { $0 != ":" }.filter { !" \"'".contains($0) }.lowercased()[...]
+      let isField =
+        rest.contains(":") && rest.prefix(while: { $0 != ":" }).words.count == 1
+        && (MongoDB.fields.contains(field) || MongoDB.stems.contains { field.contains($0) })
+      let isUsed = isField || mayBeWrapped && (pasted.isWrapped || line.contains("\""))
+      mayBeWrapped = isUsed && line.count >= pasted.width - 3
+      return (isUsed || line.contains("stateStr") || rest.hasPrefix("rs."))
+        && !line.contains("errmsg")
     }
   }
 
@@ -170,7 +197,16 @@ extension PastedCluster {
     var quote: Character?
     let width = lines.withQuotes.map(\.count).max() ?? 0
     func endValue() {
-      if let field, !word.isEmpty { open[open.count - 1][field] = word }
+      if let field, !word.isEmpty {
+        // Where the braces were cut out, the next member begins with a field that the last one had.
+        if ["_id", "name", "health", "stateStr"].contains(field),
+          ![nil, "", word].contains(open.last![field])
+        {
+          done.append((listing, open.removeLast()))
+          open.append([:])
+        }
+        open[open.count - 1][field] = word
+      }
       if !word.isEmpty { field = nil }
       word = ""
     }
@@ -188,7 +224,7 @@ extension PastedCluster {
         case ":":
           if word == "members" { listing += 1 }
           (field, word) = (word, "")
-          open[open.count - 1][field!] = ""
+          if open.last![field!] == nil { open[open.count - 1][field!] = "" }
         // In `Long('10000')`, the value is what the parentheses hold.
         case "(": word = ""
         case "{":
@@ -212,7 +248,7 @@ extension PastedCluster {
         }
       }
       // A string continues on the next line only if the terminal wrapped it, perhaps after a space.
-      if line.count < width - 1 {
+      if line.count < width - 1 || !lines.isWrapped && !line.contains(where: "{\"'".contains) {
         quote = nil
         endValue()
       }

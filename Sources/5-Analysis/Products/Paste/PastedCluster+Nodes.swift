@@ -34,7 +34,8 @@ extension PastedCluster {
     } else if leaders > 1 {
       assume(
         "\(leaders) members claim to be the \(role); only the first is simulated as one",
-        Doubt(assuming: "the split brain ends", otherwise: "writes to the loser may be lost"))
+        Doubt(assuming: "the split brain ends", otherwise: "writes to the loser may be lost"),
+        isGeneric: true)
     }
   }
 

@@ -67,6 +67,8 @@ extension PastedCluster {
       return member
     }
 
+    func isAlike(_ other: NodetoolRow) -> Bool { state == other.state && rack == other.rack }
+
     /// Whether the word has the form of a node's status and state, such as `UN`.
     private static func isState(_ word: Substring) -> Bool {
       word.count == 2 && word.allSatisfy { $0.isUppercase || $0 == "?" }
@@ -85,32 +87,29 @@ extension PastedCluster {
     -> PastedCluster?
   {
     let lines = unwrapRows(pasted)
-    var tables: [(name: Substring, entries: [Listings<NodetoolRow>.Entry])] = []
-    var (current, listing, occurrences) = (0, 0, [String: Int]())
-    for line in lines {
-      if let name = dataCenterName(line) {
-        if !tables.contains(where: { $0.name == name }) { tables.append((name, [])) }
-        current = tables.firstIndex { $0.name == name }!
-      }
-      guard let row = NodetoolRow(line),
-        !tables.isEmpty || row.rack != nil && !row.member.has(.unknown)
-      else {
-        if dataCenterName(line) != nil || line.contains("Address") {
-          (listing, occurrences) = (listing + 1, [:])
-        }
-        continue
-      }
-      if tables.isEmpty { tables.append(("here", [])) }
-      // Different nodes of one table look identical if their addresses were masked.
-      let identity = "\(row.address) \(row.hostID)"
-      occurrences[identity, default: 0] += 1
-      tables[current].entries.append((listing, "\(identity) \(occurrences[identity]!)", row))
+    let hasNames = lines.contains { dataCenterName($0) != nil }
+    let (listings, rowLines) = nodetoolListings(lines, alike: { $0.isAlike($1) }) {
+      index -> Listings<NodetoolRow>.Entry? in
+      guard let row = NodetoolRow(lines[index]),
+        hasNames || row.rack != nil && !row.member.has(.unknown)
+      else { return nil }
+      // Different nodes look identical if their addresses were masked, or are cut off before the ID.
+      let isAmbiguous = isMasked(String(row.address)) && row.hostID.count != 36
+      return .init(
+        identity: "\(row.address) \(row.hostID)", distinction: isAmbiguous ? "\(index)" : "",
+        text: lines[index], row: row)
     }
-    let listings = tables.map { Listings($0.entries) }
-    var dataCenters: [DataCenter] = zip(tables, listings).map { ($0.name, $1.rows) }
+    let names =
+      (listings.rows.map(\.dataCenter)
+      + (listings.overlap == Overlap() ? lines.compactMap(dataCenterName) : [])).uniqued
+    var dataCenters: [DataCenter] = names.map { name in
+      (name, listings.rows.filter { $0.dataCenter == name }.map(\.row))
+    }
     if dataCenters.isEmpty { return nil }
     var cluster = PastedCluster(printedByNodetool: lines, kind: kind)
-    cluster.understoodLines = pasted.indices { NodetoolRow($0) != nil }
+    cluster.understoodLines = rowLines.union(pasted.indices(where: isNodetoolLegend))
+      .union(lines.indices.filter { lines[$0].isEmpty })
+    cluster.overlap = listings.overlap
     cluster.note(dataCenters.count { $0.rows.isEmpty }, "data center", "without rows; left out")
     cluster.note(
       dataCenters.flatMap(\.rows).count { $0.tokens == 0 }, "node",
@@ -123,7 +122,6 @@ extension PastedCluster {
         product: cluster.product)
     }
     let rows = dataCenters.flatMap(\.rows)
-    cluster.note(listings.lazy.compactMap(\.note).first)
     cluster.note(
       rows.count - Set(rows.map(\.address)).count, "node",
       "listed with a duplicate address; each row is simulated as its own node")
@@ -133,6 +131,45 @@ extension PastedCluster {
       lines.contains { $0.contains("Owns") } && !lines.contains { $0.contains("(effective)") }
     cluster.addReplicationFactor(dataCenters, isEffective: !isRaw)
     return cluster
+  }
+
+  /// Reads the rows of each output, with their data centers. A data center's second table begins
+  /// another output.
+  static func nodetoolListings<Row>(
+    _ lines: [Substring], alike: (Row, Row) -> Bool, entry: (Int) -> Listings<Row>.Entry?
+  ) -> (Listings<(dataCenter: Substring, row: Row)>, lines: Set<Int>) {
+    var listings: [[Listings<(dataCenter: Substring, row: Row)>.Entry]] = [[]]
+    var (name, listed, rowLines) = ("here" as Substring, Set<Substring>(), Set<Int>())
+    for (index, line) in lines.enumerated() {
+      name = dataCenterName(line) ?? name
+      if let own = entry(index) {
+        listings[listings.count - 1].append(
+          .init(
+            identity: own.identity, distinction: own.distinction, text: line, row: (name, own.row)))
+        listed.insert(name)
+        rowLines.insert(index)
+      } else if line.isPrompt
+        || listed.contains(name) && (dataCenterName(line) != nil || line.contains("Address"))
+      {
+        listings.append([])
+        listed = []
+      }
+    }
+    return (
+      Listings(listings) { $0.dataCenter == $1.dataCenter && alike($0.row, $1.row) }, rowLines
+    )
+  }
+
+  /// Whether `nodetool` prints this line around the rows of any cluster. A header may be wrapped.
+  static func isNodetoolLegend(_ line: Substring) -> Bool {
+    let titles = "-- Address Load Tokens Token Owns (effective) Host ID Rack Status State"[...]
+      .words
+    return dataCenterName(line) != nil || line.words.allSatisfy(titles.contains)
+      || [
+        "Status=Up/Down", "State=Normal/", " Host ID", "Note: Non-system keyspaces",
+        "Note: Ownership information", "as the config file", "Warning: \"nodetool ring\"",
+        "To view status related info",
+      ].contains { line.contains($0) }
   }
 
   /// Starts a cluster of the product whose `nodetool` printed these lines.
@@ -164,7 +201,11 @@ extension PastedCluster {
     var joined = lines
     for index in rows {
       joined[index] += (lines[index].count == pasted.width ? "" : " ") + lines[index + 1]
-      joined[index + 1] = ""
+      // If more lines follow, one of them may be the true rest of the row, so all are left over.
+      let next = lines.dropFirst(index + 2).first ?? ""
+      if NodetoolRow(next) != nil || isNodetoolLegend(next) || next.isPrompt {
+        joined[index + 1] = ""
+      }
     }
     return joined
   }

@@ -1,3 +1,5 @@
+import Formatting
+
 // Parses the output of `nodetool ring` (Cassandra and ScyllaDB), which has a row for each token.
 extension PastedCluster {
   private struct TokenRow {
@@ -26,53 +28,37 @@ extension PastedCluster {
     }
   }
 
-  private struct TokenTable {
-    let name: Substring
-    /// The table's highest token, which `nodetool` repeats on a line of its own above the rows.
-    var last: Substring?
-    var rows: [TokenRow] = []
-
-    /// The first row of each node.
-    var nodes: [NodetoolRow] {
-      var seen: Set<Substring> = []
-      return rows.map(\.node).filter { seen.insert($0.address).inserted }
-    }
-  }
-
   static func readNodetoolRing(_ pasted: PastedLines, kind: Product?) throws(PasteError)
     -> PastedCluster?
   {
     let lines = pasted.lines
-    var (tables, isRepeated, hasGap) = ([TokenTable(name: "here")], false, false)
-    var (rowLines, isInTable) = (Set<Int>(), false)
-    for (number, line) in lines.enumerated() {
-      if let name = dataCenterName(line) {
-        isRepeated = isRepeated || tables.contains { $0.name == name && !$0.rows.isEmpty }
-        tables.removeAll { $0.name == name }
-        tables.append(TokenTable(name: name))
-      } else if let row = TokenRow(line) {
-        tables[tables.count - 1].rows.append(row)
-        rowLines.insert(number)
-        isInTable = true
-      } else if line.isPrompt {
-        isInTable = false
-      } else if line.words.count == 1, Int64(line.words[0]) != nil, tables.last!.rows.isEmpty {
-        tables[tables.count - 1].last = line.words[0]
-      } else if isInTable, line.contains("...") || line.contains("…") {
-        hasGap = true
+    let (listings, rowLines) = nodetoolListings(lines, alike: { $0.node.isAlike($1.node) }) {
+      index in
+      TokenRow(lines[index]).map {
+        Listings<TokenRow>.Entry(
+          identity: "\($0.node.address) \($0.token)", text: lines[index], row: $0)
       }
     }
-    tables.removeAll { $0.rows.isEmpty }
-    if tables.isEmpty { return nil }
+    guard let first = rowLines.min() else { return nil }
+    // Each table's highest token is repeated on a line of its own above the rows.
+    let highest = lines.indices.dropLast().filter {
+      lines[$0].words.count == 1 && Int64(lines[$0].words[0]) != nil && rowLines.contains($0 + 1)
+        && !rowLines.contains($0 - 1)
+    }
+    let listed = Set(rowLines.compactMap { TokenRow(lines[$0])?.token })
+    let hasGap = lines[first...].prefix { !$0.isPrompt }.contains {
+      $0.contains("...") || $0.contains("…")
+    }
     var cluster = PastedCluster(printedByNodetool: lines, kind: kind)
-    cluster.understoodLines = rowLines
-    let rows = tables.flatMap(\.rows)
+    cluster.understoodLines = rowLines.union(highest).union(pasted.indices(where: isNodetoolLegend))
+    cluster.overlap = listings.overlap
+    let rows = listings.rows.map(\.row)
     let tokens = rows.compactMap { Int64($0.token) }
     let problem: String? =
       if rows.contains(where: { $0.token.count > 20 }) {
         "these tokens are not Murmur3Partitioner's"
       } else if hasGap || pasted.filter != nil || tokens.count < rows.count
-        || tables.contains(where: { $0.last != nil && $0.last != $0.rows.last!.token })
+        || highest.contains(where: { !listed.contains(lines[$0].words[0]) })
       {
         "some tokens are missing, cut off or wrapped"
       } else if Set(tokens).count < tokens.count {
@@ -85,12 +71,13 @@ extension PastedCluster {
         message: "\(problem); paste the unchanged output of `nodetool ring`, or `nodetool status`",
         product: cluster.product)
     }
-    if isRepeated { cluster.notes.append(lastListingNote) }
-    let dataCenters: [DataCenter] = tables.map { ($0.name, $0.nodes) }
+    let dataCenters: [DataCenter] = listings.rows.map(\.dataCenter).uniqued.map { name in
+      (name, listings.rows.filter { $0.dataCenter == name }.map(\.row.node).uniqued(by: \.address))
+    }
     cluster.addNodes(dataCenters)
-    let owned = tables.flatMap { table in
-      let byAddress = Dictionary(grouping: table.rows, by: \.node.address)
-      return table.nodes.map { byAddress[$0.address]!.compactMap { Int64($0.token) } }
+    let byAddress = Dictionary(grouping: rows, by: \.node.address)
+    let owned = dataCenters.flatMap(\.rows).map {
+      byAddress[$0.address]!.compactMap { Int64($0.token) }
     }
     for (index, tokens) in owned.enumerated() { cluster.layout.nodes[index].tokens = tokens }
     // Without a keyspace, the shares may ignore replication, and then add up to 100%.

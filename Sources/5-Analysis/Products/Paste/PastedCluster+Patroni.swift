@@ -31,8 +31,8 @@ extension PastedCluster {
         "failover_priority|sync_priority": .remark("simulated with equal priorities"),
         "clonefrom|noloadbalance": .harmless,
       ])
-    /// The default of `maximum_lag_on_failover`, in MB.
-    static let maxLag = 1.0
+    /// The default of `maximum_lag_on_failover`, in bytes.
+    static let maxLag = 1 << 20
   }
 
   static func readPatroni(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
@@ -57,14 +57,46 @@ extension PastedCluster {
         product: "postgresql")
     }
     let own = zip(all, groups).filter { $1 == first }.map(\.0)
-    // Patroni stops listing a member that has died, so only the last table counts.
-    let rows = own.filter { $0.repetition == own.last!.repetition }
+    let listings = Listings<PastedTable.Row>(
+      Listings.grouped(
+        own.map {
+          (
+            $0.repetition,
+            .init(
+              identity: name(of: $0),
+              distinction: isMasked(name(of: $0)) ? "\($0.firstLine)" : $0["host"], text: $0.text,
+              row: $0)
+          )
+        }),
+      omitsTheDead: true
+    ) { one, two in
+      let members = [one, two].map {
+        patroniMember($0, leadersTimeline: nil, maxLag: Patroni.maxLag)
+      }
+      return members[0].isAlike(members[1])
+    }
+    let rows = listings.rows
     func role(_ row: PastedTable.Row) -> String { row["role"].lowercased() }
     let timeline = rows.first { Patroni.role[role($0)] == .leader }.flatMap { Int($0["tl"]) }
     var cluster = PastedCluster(product: "postgresql")
-    cluster.understoodLines = table.rowLines
-    if rows.count < own.count { cluster.notes.append(lastListingNote) }
-    let members = rows.map { patroniMember($0, leadersTimeline: timeline) }
+    cluster.overlap = listings.overlap
+    cluster.understoodLines = table.headerLines.union(all.flatMap(\.lines))
+      .union(lines.indices { $0.contains("+ Cluster: ") || $0.contains("+ Citus cluster: ") })
+    let maxLag = cluster.configured("maximum_lag_on_failover", in: lines) {
+      Int($0).flatMap { (1...1 << 40).contains($0) ? $0 : nil }
+    }
+    if let maxLag {
+      cluster.settings.append(
+        .init(path: "replication.max_lag", value: "\(maxLag)", meaning: "maximum_lag_on_failover"))
+    }
+    cluster.timeout = cluster.configured("ttl", in: lines) {
+      UInt16($0).map { .seconds(Double($0)) }.flatMap {
+        FailoverTimer.range.contains($0) ? $0 : nil
+      }
+    }
+    let members = rows.map {
+      patroniMember($0, leadersTimeline: timeline, maxLag: maxLag ?? Patroni.maxLag)
+    }
     cluster.setGroup(members)
     if members.contains(where: { $0.has(.olderTimeline) && !$0.isDown }) {
       cluster.settings.append(
@@ -77,15 +109,22 @@ extension PastedCluster {
       hasCandidate: zip(rows, members).contains {
         $0["state"] == "streaming" && $1.properties.isOrdinary && !$1.isLeader
       })
-    let lastRow = lines.lines.lastIndex { $0.contains(rows.last!["member"]) && $0.contains("|") }
-    if lines.lines[(lastRow ?? 0)...].contains(where: { $0.contains("Maintenance mode: on") }) {
-      cluster.settings.append(
-        .init(path: "replication.failover", value: "manual", meaning: "Patroni is paused"))
-      cluster.notes.append("Patroni is paused, so automatic failover is off")
+    let pauses = lines.indices { $0.contains("Maintenance mode: on") }
+    let (start, end) = (rows.map(\.firstLine).min()!, rows.map(\.firstLine).max()!)
+    let next = table.headerLines.filter { $0 > end }.min() ?? .max
+    if case let current = pauses.filter({ (start..<next).contains($0) }), !current.isEmpty {
+      cluster.understoodLines.formUnion(current)
+      cluster.settings += [
+        .init(path: "replication.failover", value: "manual", meaning: "Patroni is paused"),
+        .init(
+          path: "replication.fencing", value: "false", meaning: "a paused Patroni never demotes"),
+      ]
+      cluster.notes.append(
+        "Patroni is paused, so automatic failover is off, and the primary keeps running without etcd"
+      )
     }
     cluster.note(
       all.count - own.count, "member", "in another cluster or Citus group and not simulated")
-    cluster.note(table.unreadableRows, "row", "unreadable; left out")
     if rows.contains(where: { role($0) == "standby leader" }) {
       cluster.assume(
         "this is a standby cluster; simulated as if its leader accepted writes", isGeneric: true)
@@ -93,10 +132,15 @@ extension PastedCluster {
     return cluster
   }
 
-  private static func patroniMember(_ row: PastedTable.Row, leadersTimeline: Int?) -> PastedMember {
-    // `patronictl topology` draws a tree in front of the names.
-    let name = row["member"].drop { $0 == "+" || $0 == " " }
-    var member = PastedMember(name: String(name), address: row["host"])
+  /// `patronictl topology` draws a tree in front of the names.
+  private static func name(of row: PastedTable.Row) -> String {
+    String(row["member"].drop { $0 == "+" || $0 == " " })
+  }
+
+  private static func patroniMember(_ row: PastedTable.Row, leadersTimeline: Int?, maxLag: Int)
+    -> PastedMember
+  {
+    var member = PastedMember(name: name(of: row), address: row["host"])
     member.read(row["role"].lowercased(), Patroni.role)
     member.read(row["state"].lowercased(), Patroni.state)
     // Tags are printed as YAML, or by old versions as JSON.
@@ -121,7 +165,7 @@ extension PastedCluster {
     let isUnknown =
       lags.contains { !$0.isEmpty } || row.all(["receive lsn", "replay lsn"]).contains("unknown")
     if let lag = lags.compactMap({ Double($0.filter { $0 != "," }) }).filter(\.isFinite).min() {
-      if lag > Patroni.maxLag {
+      if lag > Double(maxLag) / Double(1 << 20) {
         member.add(.barredByLag, "a lag of \(NumberFormat.count(Int(min(lag, 1e12)))) MB")
       }
     } else if isUnknown {

@@ -9,9 +9,9 @@ extension PastedCluster {
   mutating func setPatroniWrite(
     synchronous count: Int, quorum: Int, in lines: PastedLines, hasCandidate: Bool
   ) {
-    let (mode, strict) = (
-      flag("synchronous_mode", in: lines), flag("synchronous_mode_strict", in: lines)
-    )
+    func isOn(_ value: String) -> Bool { ["true", "on", "yes", "quorum"].contains(value) }
+    let mode = configured("synchronous_mode", in: lines, as: isOn)
+    let strict = configured("synchronous_mode_strict", in: lines, as: isOn)
     if count > 0 || mode != nil {
       setWrite(count == 0 && mode == false ? "async" : strict == true ? "strict" : "sync")
     }
@@ -57,13 +57,16 @@ extension PastedCluster {
       while: ("replication.mode", "sync"))
   }
 
-  /// The last value of a switch in Patroni's configuration, if that was pasted too.
-  private mutating func flag(_ name: String, in lines: PastedLines) -> Bool? {
+  /// The last value of a setting in Patroni's configuration, if that was pasted too.
+  mutating func configured<Value>(
+    _ name: String, in lines: PastedLines, as parse: (String) -> Value?
+  ) -> Value? {
     guard let index = lines.indices(where: { $0.words.first == "\(name):" }).max(),
-      let value = lines.lines[index].words.dropFirst().first?.lowercased().filter(\.isLetter)
+      let word = lines.lines[index].words.dropFirst().first,
+      let value = parse(word.lowercased().filter { !"'\",".contains($0) })
     else { return nil }
     understoodLines.insert(index)
-    return ["true", "on", "yes", "quorum"].contains(value)
+    return value
   }
 
   /// Takes the voters from the output of the etcd or Consul that was pasted beside Patroni's.
@@ -76,6 +79,7 @@ extension PastedCluster {
     let start =
       "the pasted \(Product.find(store.product)!.name) is assumed to be Patroni's, with \(count)"
     understoodLines.formUnion(store.understoodLines)
+    overlap += store.overlap
     // A simulated voter has a host of its own, or else every node has one that dies with it. A real one
     // keeps running beside a database that has stopped.
     if hosts.count == members.count, hosts.sorted() == Array(layout.nodes.indices),

@@ -1,4 +1,5 @@
 import ClusterSim
+import FileFormats
 import Formatting
 import ScenarioFiles
 
@@ -28,7 +29,15 @@ extension PastedCluster {
   }
 
   private typealias Standby = [String: String]
-  private typealias Listing = (titles: [String], rows: [Standby?])
+
+  private struct Listing {
+    let titles: [String]
+    /// The rows that fit the titles, each with the indices of its lines.
+    var rows: [(standby: Standby, lines: [Int])]
+    /// The indices of the header's lines, and of a footer that agrees with the rows.
+    var frame: [Int] = []
+    var hasUnreadableRows = false
+  }
 
   static func readReplicationStatistics(
     _ lines: PastedLines, kind: Product?
@@ -36,28 +45,46 @@ extension PastedCluster {
     let product = kind?.id == "postgresql" ? "postgresql" : "postgresql-plain"
     let expanded = expandedListings(lines)
     let listings = expanded.isEmpty ? tableListings(lines) : expanded
-    guard let (titles, listed) = listings.last else { return nil }
-    let everyRow = listings.flatMap(\.rows).compactMap { $0 }.filter(isStandby)
-    guard titles.contains("sync_state") || everyRow.contains(where: { $0["state"] == "streaming" })
+    guard let last = listings.last else { return nil }
+    let everyRow = listings.flatMap(\.rows)
+    guard
+      last.titles.contains("sync_state")
+        || everyRow.contains(where: { $0.standby["state"] == "streaming" })
     else { return nil }
-    let readable = listed.compactMap { $0 }.filter(isStandby)
-    let unreadable = listed.count - readable.count
     guard !everyRow.isEmpty else {
       throw PasteError(
-        message: unreadable > 0
+        message: last.hasUnreadableRows
           ? "no row of pg_stat_replication fits its header; paste psql's output unchanged"
           : "no standby is listed; query pg_stat_replication on the primary", product: product)
     }
-    let distinct = Listings<Standby>(readable.map { (0, $0["pid"], $0) })
+    let entries = listings.map { listing in
+      listing.rows.map { row, own in
+        // Without their process IDs, standbys that have the default name can look identical.
+        let (name, address) = (row["application_name"] ?? "walreceiver", row["client_addr"] ?? "")
+        return Listings.Entry(
+          identity: "\(name) \(address)",
+          distinction: row["pid"] ?? (name == "walreceiver" || address.isEmpty ? "\(own[0])" : ""),
+          text: own.map { lines.lines[$0] }.joined(separator: " ")[...], row: row)
+      }
+    }
+    let distinct = Listings(entries, omitsTheDead: true) { one, two in
+      ["state", "sync_state"].allSatisfy { one[$0] == two[$0] }
+    }
     let all = distinct.rows.map { standby($0, among: distinct.rows) }
     let rows = zip(distinct.rows, all).filter { $1.isMember }.map(\.0)
     var cluster = PastedCluster(product: product)
-    cluster.note(listings.count > 1 ? lastListingNote : distinct.note)
+    cluster.overlap = distinct.overlap
+    cluster.understoodLines = Set(listings.flatMap(\.frame) + everyRow.flatMap(\.lines)).union(
+      lines.indices { line in
+        ["select ", "expanded display is ", "could not change directory"].contains {
+          line.lowercased().hasPrefix($0)
+        }
+      })
     var members = cluster.members(among: all)
     func count(_ states: String...) -> Int {
       rows.count { states.contains($0["sync_state"] ?? "") }
     }
-    let stated = synchronousCount(lines)
+    let stated = cluster.synchronousCount(lines)
     let needed = stated ?? (count("sync", "potential", "quorum") > 0 ? max(1, count("sync")) : 0)
     for (index, row) in rows.enumerated()
     where needed > 0 && product != "postgresql" && row["sync_state"] == "async" {
@@ -68,10 +95,6 @@ extension PastedCluster {
     var primary = PastedMember(name: "primary", address: address)
     primary.add(.leader)
     cluster.setGroup([primary] + members)
-    cluster.note(unreadable, "row", "unreadable; left out")
-    if stated != nil {
-      cluster.understoodLines = lines.indices { $0.contains("synchronous_standby_names") }
-    }
     if product == "postgresql" {
       cluster.setPatroniWrite(
         synchronous: needed, quorum: count("quorum"), in: lines,
@@ -166,12 +189,15 @@ extension PastedCluster {
   }
 
   /// The number in the last value of `synchronous_standby_names`, such as `ANY 2 (a, b, c)`.
-  private static func synchronousCount(_ lines: PastedLines) -> Int? {
-    for line in lines.lines.reversed() where line.contains("(") {
+  private mutating func synchronousCount(_ lines: PastedLines) -> Int? {
+    for (index, line) in lines.lines.enumerated().reversed() where line.contains("(") {
       let words = line.prefix { $0 != "(" }.uppercased().split { " '\"=|".contains($0) }
       guard let count = words.last.flatMap({ UInt8($0) }), count > 0 else { continue }
       let before = words.dropLast().last ?? "FIRST"
-      if ["ANY", "FIRST", "SYNCHRONOUS_STANDBY_NAMES"].contains(before) { return Int(count) }
+      guard ["ANY", "FIRST", "SYNCHRONOUS_STANDBY_NAMES"].contains(before) else { continue }
+      let frame = lines.indices { $0.words == ["synchronous_standby_names"] || $0 == "(1 row)" }
+      understoodLines.formUnion(frame.filter { abs($0 - index) <= 2 } + [index])
+      return Int(count)
     }
     return nil
   }
@@ -200,7 +226,12 @@ extension PastedCluster {
   }
 
   private static func cells(_ line: some StringProtocol, _ separator: Character) -> [String] {
-    String(line).split(separator: separator, omittingEmptySubsequences: false).map {
+    guard separator == "|" else {
+      return KeyLayout.fields(Array(line.utf8)[...], separator.asciiValue!).map {
+        String(decoding: $0, as: UTF8.self)
+      }
+    }
+    return String(line).split(separator: separator, omittingEmptySubsequences: false).map {
       $0.words.joined(separator: " ").filter { $0 != "\"" }
     }
   }
@@ -222,22 +253,33 @@ extension PastedCluster {
 
   /// Parses psql's expanded format, which has a line for each field.
   private static func expandedListings(_ lines: PastedLines) -> [Listing] {
-    var listings: [[Standby]] = []
+    var listings: [[(standby: Standby, lines: [Int])]] = []
     var isOpen = false
-    for line in lines.lines {
+    for (index, line) in lines.lines.enumerated() {
       let parts = cells(line.drop { $0 == "|" }, "|")
       if line.contains("[ RECORD ") {
         if listings.isEmpty || line.contains("[ RECORD 1 ") { listings.append([]) }
-        listings[listings.count - 1].append([:])
+        listings[listings.count - 1].append(([:], [index]))
         isOpen = true
       } else if line.isPrompt {
         isOpen = false
-      } else if isOpen, let count = listings.last?.count, parts.count > 1 {
-        listings[listings.count - 1][count - 1][parts[0]] = parts[1]
+      } else if isOpen, let count = listings.last?.count,
+        parts.count == 2 || parts.count == 3 && parts[2].isEmpty
+      {
+        // A second value of a field is left over, and so is a field that is unlike those of the view.
+        let row = listings[listings.count - 1][count - 1].standby
+        guard row[parts[0], default: parts[1]] == parts[1] else { continue }
+        listings[listings.count - 1][count - 1].standby[parts[0]] = parts[1]
+        guard parts[0].contains("_") || ["pid", "usesysid", "usename", "state"].contains(parts[0])
+        else { continue }
+        listings[listings.count - 1][count - 1].lines.append(index)
       }
     }
-    return listings.map { rows -> Listing in
-      (rows[0].keys.sorted(), rows.filter { $0["state"] != nil || $0["sync_state"] != nil })
+    return listings.map { rows in
+      let standbys = rows.filter { row in
+        isStandby(row.standby) && (row.standby["state"] ?? row.standby["sync_state"]) != nil
+      }
+      return Listing(titles: rows.flatMap(\.standby.keys).uniqued, rows: standbys)
     }.filter { isStandbyTable($0.titles) }
   }
 
@@ -245,24 +287,25 @@ extension PastedCluster {
     line.allSatisfy { "-+=| :".contains($0) } && line.contains("-")
   }
 
-  private static func isTitles(_ line: Substring) -> Bool {
-    line.allSatisfy { $0.isLetter || "_|,; \"".contains($0) }
-      && !line.lowercased().contains("select ")
+  /// The separator with which the line has one of the view's titles, if there is one.
+  private static func separator(ofHeader line: Substring) -> Character? {
+    guard !line.lowercased().contains("select ") else { return nil }
+    let titles = ["pid", "application_name", "client_addr", "state", "sync_state"]
+    return "|,;".first { separator in
+      line.contains(separator)
+        && cells(line, separator).contains { titles.contains($0.lowercased()) }
+    }
   }
 
   /// Parses the formats that have a row for each standby. A remark, the query or the rest of a wrapped
   /// header may look like a header too, so of tables that overlap, the most readable one is taken.
   private static func tableListings(_ pasted: PastedLines) -> [Listing] {
     let lines = pasted.lines
-    let headers = lines.indices.filter { index in
-      let line = lines[index]
-      return isTitles(line) && line.contains { "|,;".contains($0) }
-        && (line.contains("_") || line.contains("pid"))
-    }
-    func readable(_ listing: Listing) -> Int { listing.rows.count { $0.map(isStandby) == true } }
+    let headers = lines.indices.filter { separator(ofHeader: lines[$0]) != nil }
+    func readable(_ listing: Listing) -> Int { listing.rows.count }
     var tables: [(listing: Listing, end: Int)] = []
     for header in headers.prefix(10) + headers.dropFirst(10).suffix(10) {
-      guard let table = table(lines, headerAt: header) else { continue }
+      guard let table = table(pasted, headerAt: header) else { continue }
       if let last = tables.last, header < last.end {
         if readable(table.listing) > readable(last.listing) { tables[tables.count - 1] = table }
       } else if tables.isEmpty || readable(table.listing) > 0
@@ -275,40 +318,54 @@ extension PastedCluster {
     return tables.map(\.listing)
   }
 
-  /// Returns a table's titles and rows, with nil for a row that doesn't fit the titles. The full view
-  /// is wider than most terminals, so the header and each row may be wrapped.
-  private static func table(_ lines: [Substring], headerAt first: Int) -> (
+  /// The full view is wider than most terminals, so the header and each row may be wrapped.
+  private static func table(_ pasted: PastedLines, headerAt first: Int) -> (
     listing: Listing, end: Int
   )? {
-    let separator = lines[first].first { "|,;".contains($0) }!
-    let rest = lines[first...].drop(while: isTitles)
-    // Without a rule below it, the header is one line, because a row may have only letters too.
-    let isRuled = rest.first.map(isRule) == true
-    let header = isRuled ? lines[first..<rest.startIndex] : lines[first...first]
-    let titles = cells(header.joined(separator: ""), separator).map { $0.lowercased() }
+    let separator = separator(ofHeader: pasted.lines[first])!
+    let lines = separator == "|" ? pasted.lines : pasted.withQuotes
+    let rest = lines[first...].prefix(20).drop { line in
+      !isRule(line) && !line.isPrompt && !line.contains("streaming")
+    }
+    // Without a rule below it, the header is one line.
+    let end = rest.first.map(isRule) == true ? rest.startIndex : first + 1
+    let rule = lines[end...].prefix(while: isRule)
+    let isWrapped = rule.count > 1 || rule.first?.count ?? 0 > lines[first].count + 20
+    let header = (first..<end).filter {
+      $0 == first || isWrapped && (lines[$0].contains(separator) || lines[$0].words.count == 1)
+    }
+    let titles = cells(header.map { lines[$0] }.joined(), separator).map { $0.lowercased() }
     guard isStandbyTable(titles) else { return nil }
-    var records: [String] = []
-    var separators = 0
-    let body = lines[header.endIndex...].prefix {
-      $0.first != "(" && !$0.isPrompt && $0 != lines[first]
+    var records: [(text: String, lines: [Int])] = []
+    let body = lines[end...].prefix {
+      $0.words.first?.first != "(" && !$0.isPrompt && $0 != lines[first]
     }
-    for line in body where !isRule(line) {
-      let isComplete = separators + 1 >= titles.count
-      let isTail = !line.contains(separator) && line.words.count <= 2 && records.last?.last != "|"
-      if !records.isEmpty, !isComplete || isTail && header.count > 1 {
-        records[records.count - 1] += line
+    for (index, line) in zip(body.indices, body) where !isRule(line) {
+      let last = records.last?.text ?? ""
+      let isTail = !line.contains(separator) && line.words.count <= 2 && last.last != "|"
+      let isOpen =
+        cells(last, separator).count < titles.count
+        && cells(last + line, separator).count <= titles.count
+      if !records.isEmpty, isOpen || isTail && header.count > 1 {
+        records[records.count - 1].text += line
+        records[records.count - 1].lines.append(index)
       } else if line.contains(separator) {
-        records.append(String(line))
-        separators = 0
+        records.append((String(line), [index]))
       }
-      separators += line.count { $0 == separator }
     }
-    let rows = records.map { cells($0, separator) }.filter {
-      $0 != titles && !$0.allSatisfy(\.isEmpty)
+    var listing = Listing(titles: titles, rows: [], frame: header)
+    for record in records {
+      let row = cells(record.text, separator)
+      let standby = Standby(zip(titles, row)) { first, _ in first }
+      if row.count == titles.count, isStandby(standby) {
+        listing.rows.append((standby, record.lines))
+      } else if row != titles, !row.allSatisfy(\.isEmpty) {
+        listing.hasUnreadableRows = true
+      }
     }
-    let standbys = rows.map {
-      $0.count == titles.count ? Standby(zip(titles, $0)) { first, _ in first } : nil
+    if lines.dropFirst(body.endIndex).first?.contains("(\(listing.rows.count) row") == true {
+      listing.frame.append(body.endIndex)
     }
-    return ((titles, standbys), body.endIndex)
+    return (listing, body.endIndex)
   }
 }

@@ -54,24 +54,39 @@ extension PastedCluster {
     var servesSlots: Bool { flags.contains("master") && slots > 0 }
   }
 
+  /// Whether the line can be the rest of a row that a terminal has wrapped, even within a word.
+  private static func isRestOfRow(_ line: Substring) -> Bool {
+    let known = Array(RedisCluster.flag.signs.keys) + RedisCluster.link.signs.keys
+    return !line.contains(", ") && !line.contains("@")
+      && line.split(whereSeparator: " ,".contains).allSatisfy { word in
+        word.allSatisfy { $0.isHexDigit || "-<>[]\"".contains($0) }
+          || known.contains { $0.contains(word) }
+      }
+  }
+
   static func readRedisNodes(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     func isRow(_ line: Substring) -> Bool { RedisNode.start(in: line.words) != nil }
-    let all: [Listings<RedisNode>.Entry] = lines.records(isRow).compactMap { record in
-      RedisNode(record.text).map { (record.output, "\($0.id) \($0.address)", $0) }
+    let records = lines.records(isRow).compactMap { record in
+      RedisNode(record.text).map { (record: record, node: $0) }
     }
-    if all.isEmpty { return nil }
-    let listings = Listings(all)
+    if records.isEmpty { return nil }
+    let entries = records.map { record, node in
+      let text = lines.lines[record.lines.lowerBound]
+      return (
+        record.output, Listings.Entry(identity: "\(node.id) \(node.address)", text: text, row: node)
+      )
+    }
+    let listings = Listings(Listings.grouped(entries)) {
+      $0.member.isAlike($1.member) && $0.masterID == $1.masterID && $0.slots == $1.slots
+    }
     var nodes = listings.rows
     var cluster = PastedCluster(product: "redis-cluster")
-    cluster.note(listings.note)
-    // The link's state is in every row, even in the second line of one that is wrapped.
-    let ends = lines.indices { line in
-      zip(["0"] + line.words, line.words).contains {
-        Int($0) != nil && RedisCluster.link[$1.filter { $0 != "\"" }] != .unknown
-      }
+    cluster.overlap = listings.overlap
+    cluster.understoodLines = lines.indices { $0.hasPrefix("vars currentEpoch ") }
+    for (record, _) in records {
+      cluster.understoodLines.formUnion(
+        record.lines.filter { $0 == record.lines.lowerBound || isRestOfRow(lines.lines[$0]) })
     }
-    cluster.understoodLines = ends.union(lines.indices(where: isRow))
-    cluster.note(ends.count - all.count, "row", "unreadable; left out")
     let masters = nodes.filter(\.servesSlots)
     guard !masters.isEmpty, masters.count <= UserCluster.maxShards else {
       throw PasteError(

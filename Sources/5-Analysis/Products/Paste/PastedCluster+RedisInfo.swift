@@ -19,6 +19,10 @@ extension PastedCluster {
           with: "save points and stop-writes-on-bgsave-error"),
         "aof_enabled:0": .remark("a restart loses every write since the last snapshot"),
       ])
+    /// How the other fields of the section on replication begin.
+    static let fields = """
+      role: connected_slaves: slave replica master_ min_slaves_ second_repl_ repl_ total_disconnect_
+      """[...].words
     /// The default of `min-replicas-max-lag`, in seconds since a replica's last acknowledgment.
     static let maxLag = 10.0
     /// The default size of the replication backlog, and the soft limit of a replica's output buffer.
@@ -30,13 +34,25 @@ extension PastedCluster {
 
   static func readRedisInfo(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     let words = lines.lines.flatMap(\.words)
-    guard let start = words.lastIndex(of: "role:master") else {
+    let starts = words.indices.filter { words[$0] == "role:master" }
+    guard !starts.isEmpty else {
       guard words.contains("role:slave") else { return nil }
       throw PasteError(
         message: "this output is from a replica; run `redis-cli info replication` on its master",
         product: "redis")
     }
-    let section = words[(start + 1)...].prefix { !$0.hasPrefix("role:") }
+    let sections = starts.map { words[($0 + 1)...].prefix { !$0.hasPrefix("role:") } }
+    let listings = Listings<Substring>(
+      sections.map { section in
+        section.filter { $0.hasPrefix("slave") && $0.contains(":ip=") }.map { link in
+          let address = redisReplica(link, mastersOffset: nil).address
+          return .init(
+            identity: address, distinction: String(link.prefix { $0 != ":" }), text: link, row: link
+          )
+        }
+      }, omitsTheDead: true
+    ) { redisReplica($0, mastersOffset: nil).isAlike(redisReplica($1, mastersOffset: nil)) }
+    let (start, section) = (starts[listings.latest], sections[listings.latest])
     func number(_ name: String) -> Int? {
       section.first { $0.hasPrefix("\(name):") }.flatMap { Int($0.dropFirst(name.count + 1)) }
         .flatMap { $0 >= 0 ? $0 : nil }
@@ -49,15 +65,15 @@ extension PastedCluster {
     // The section on persistence comes before the one on replication.
     let earlier = words[..<start].reversed().prefix { !$0.hasPrefix("role:") }
     for word in earlier where RedisInfo.line[word] != .unknown { master.read(word, RedisInfo.line) }
-    let links = section.filter { $0.hasPrefix("slave") && $0.contains(":ip=") }
+    let links = listings.rows
     // Valkey lists a replica a second time while it gets a snapshot over a channel of its own.
     let listed = links.filter { !$0.contains("type=rdb-channel") }.map {
       redisReplica($0, mastersOffset: number("master_repl_offset"))
     }
     var cluster = PastedCluster(product: "redis")
-    cluster.understoodLines = lines.indices { line in
-      line.words.contains { RedisInfo.line[$0] != .unknown || $0 == "master_link_status:down" }
-    }
+    cluster.understoodLines = linesOfInfo(lines)
+    cluster.overlap = listings.overlap
+    if starts.count > 1, listings.overlap.foreign.isEmpty { cluster.overlap.hasRepeats = true }
     var replicas = cluster.members(among: listed)
     // A replica's own section doesn't have its address, so only their number can be matched.
     let barred = words.count { $0 == "slave_priority:0" || $0 == "replica_priority:0" }
@@ -70,9 +86,6 @@ extension PastedCluster {
     for index in counting.dropFirst(good ?? .max) {
       replicas[index].add(.neverSynchronous, "no place among min_slaves_good_slaves")
     }
-    if words.count(where: { $0 == "role:master" }) > 1 {
-      cluster.notes.append("several masters are listed, so the last listing is used")
-    }
     cluster.setNodes([master] + replicas)
     cluster.findSharedMachines(["master"] + replicas.map { host(of: $0.address) })
     cluster.note(
@@ -81,7 +94,7 @@ extension PastedCluster {
     cluster.note(
       words.count { $0 == "master_link_status:down" }, "replica",
       "without a link to the master, and not simulated")
-    if let good { cluster.setMinReplicasToWrite(words, goodReplicas: good) }
+    if let good { cluster.setMinReplicasToWrite(lines, goodReplicas: good) }
     if earlier.contains("aof_enabled:0") {
       cluster.settings += [
         .init(path: "storage.page_cache", value: "false", meaning: "appendonly is off"),
@@ -100,6 +113,27 @@ extension PastedCluster {
         doubtOfSentinel)
     }
     return cluster
+  }
+
+  /// The headings, the known fields about replication, and the statistics of the other sections.
+  private static func linesOfInfo(_ pasted: PastedLines) -> Set<Int> {
+    var isAboutReplication = true
+    return pasted.indices { line in
+      let words = line.words
+      if words.count == 2, words[0] == "#", words[1].first!.isUppercase, Trouble(line) == nil {
+        isAboutReplication = words[1] == "Replication"
+        return true
+      }
+      if line.isPrompt { isAboutReplication = true }
+      let isField =
+        words[0].first!.isLowercase
+        && (words.count == 1 ? words[0] : words[0].dropLast()).contains(":")
+      return isField && !isAboutReplication
+        || words.contains { word in
+          RedisInfo.line[word] != .unknown
+            || word.dropLast().contains(":") && RedisInfo.fields.contains { word.hasPrefix($0) }
+        }
+    }
   }
 
   /// Parses a word such as `slave0:ip=10.0.0.2,port=6379,state=online,offset=10,lag=0`.
@@ -126,7 +160,8 @@ extension PastedCluster {
   }
 
   /// Redis counts its good replicas only if `min-replicas-to-write` is set, but doesn't show its value.
-  private mutating func setMinReplicasToWrite(_ words: [Substring], goodReplicas: Int) {
+  private mutating func setMinReplicasToWrite(_ lines: PastedLines, goodReplicas: Int) {
+    let words = lines.lines.flatMap(\.words)
     let stated = words.lastIndex {
       $0.contains("min-replicas-to-write") || $0.contains("min-slaves-to-write")
     }
@@ -137,7 +172,12 @@ extension PastedCluster {
       .init(
         path: "replication.min_replicas", value: "\(min(15, stated ?? 1))",
         meaning: "min-replicas-to-write"))
-    guard stated == nil else { return }
+    if let stated {
+      let named = lines.indices { $0.contains("-to-write") }
+      let values = lines.indices { $0.words.last?.filter(\.isNumber) == "\(stated)" }
+      understoodLines.formUnion(named.union(values.filter { named.contains($0 - 1) }))
+      return
+    }
     let other = min(15, max(2, goodReplicas))
     assumptions.append(
       Assumption(

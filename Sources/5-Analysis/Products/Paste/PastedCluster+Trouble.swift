@@ -1,7 +1,3 @@
-import Formatting
-import ScenarioFiles
-
-// Finds the lines of a paste that tell of trouble, but that the reader of its rows didn't understand.
 extension PastedCluster {
   /// What a line says about the cluster, to judge by its words alone.
   enum Trouble {
@@ -52,36 +48,5 @@ extension PastedCluster {
         return nil
       }
     }
-  }
-
-  /// Quotes the first of those lines in notes, which also follow the verdicts.
-  mutating func reportOtherTrouble(in pasted: PastedLines) {
-    let (lines, outputs) = (pasted.lines, pasted.listingNumbers())
-    // A command that is given again replaces its earlier output.
-    let prompts = lines.indices.filter { lines[$0].isPrompt }
-    let latest = Dictionary(prompts.map { (lines[$0], $0) }) { $1 }
-    let replaced = Set(prompts.filter { latest[lines[$0]] != $0 }.map { outputs[$0] })
-    let found = lines.indices.filter {
-      !understoodLines.contains($0) && !replaced.contains(outputs[$0]) && !lines[$0].isPrompt
-    }.compactMap { index in Trouble(lines[index]).map { (kind: $0, text: lines[index]) } }
-    understoodLines = []
-    if let outage = found.first(where: { $0.kind == .outage }) {
-      reportOutage(
-        "the pasted output says \(Self.quote(outage.text)), so the cluster is already down",
-        until: "the outage has ended")
-    }
-    let others = found.filter { $0.kind == .other }.map { Self.quote($0.text) }.uniqued
-    guard !others.isEmpty else { return }
-    assume(
-      "the pasted output also says \(others.listed(first: 2)), which is not simulated",
-      Doubt(
-        assuming: "the pasted error has passed", otherwise: "a member may be down already",
-        verbs: ["kill|wipe|freeze|outage|partition|remove"]))
-  }
-
-  /// A long line loses its middle, because an error's cause comes at its end.
-  static func quote(_ line: Substring) -> String {
-    let text = line.words.joined(separator: " ")
-    return "'\(text.count > 160 ? text.prefix(70) + "…" + text.suffix(89) : text[...])'"
   }
 }

@@ -29,8 +29,9 @@ public struct PastedCluster: Equatable, Sendable {
   var omission: String?
   /// Whether a dead member would simply be missing from the output.
   var omitsDeadMembers = false
-  /// The indices of the lines whose signs of trouble the reader has taken into account.
+  /// The indices of the lines that the reader has used, or knows to be a harmless part of its format.
   var understoodLines: Set<Int> = []
+  var overlap = Overlap()
 
   /// The status commands whose output this parser understands.
   public static let commands = [
@@ -112,24 +113,27 @@ public struct PastedCluster: Equatable, Sendable {
       return nil
     }
     var cluster = found.remove(at: found.firstIndex { $0.product == kind?.id } ?? 0)
-    let otherRows = Set(found.flatMap(\.understoodLines))
     if cluster.product == "postgresql",
       let index = found.firstIndex(where: { ["etcd", "consul"].contains($0.product) })
     {
       cluster.useAsLeaseStore(found.remove(at: index))
     }
-    var unused = found.map { "output of \(Product.find($0.product)!.name)" }
-    unused += errors.filter { $0.product != cluster.product }.compactMap {
-      $0.product.flatMap(Product.find)
+    for other in found {
+      let isContradicted =
+        other.product == cluster.product && other.downMachines != cluster.downMachines
+      // The lines of an output that disagrees are left over, and so get quoted.
+      if !isContradicted { cluster.understoodLines.formUnion(other.understoodLines) }
     }
-    .map { "incomplete output of \($0.name)" }
-    if let title = OtherText.title(of: lines, without: otherRows.union(cluster.understoodLines)) {
-      cluster.notes.append("some pasted lines seem to be \(title), and are not used")
-    }
-    cluster.reportOtherTrouble(in: lines)
+    let unused = found.map { "output of \(Product.find($0.product)!.name)" }
+    cluster.accountForLines(in: lines)
     cluster.note(lines.filter.map { "the output went through `\($0)`, so members may be missing" })
     cluster.notes += unused.uniqued.map { "the pasted text also contains \($0), which is not used" }
     return cluster
+  }
+
+  /// For each node's machine, whether the node is down.
+  private var downMachines: [Set<String>: Bool] {
+    Dictionary(zip(machines, layout.nodes.map(\.isDown))) { $0 || $1 }
   }
 
   /// Overwrites the product and the nodes in `cluster` with those from the pasted output.

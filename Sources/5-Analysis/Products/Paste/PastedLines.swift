@@ -1,11 +1,15 @@
 /// The lines of pasted text, with quoting, indentation, remarks and color codes removed.
 struct PastedLines {
-  var lines: [Substring] = []
-  /// The lines as they were pasted, for formats in which a line may begin with a quote of its own.
-  let withQuotes: [Substring]
+  private(set) var lines: [Substring] = []
+  /// The same lines as they were pasted, for formats in which a line may begin with a quote of its own.
+  private(set) var withQuotes: [Substring] = []
+  /// What the user has typed after rows, each with the index of its line.
+  private(set) var remarks: [(line: Int, text: Substring)] = []
   /// The length of the longest line. If the terminal wrapped any lines, this equals the terminal's
   /// width.
   let width: Int
+  /// Whether several lines have that length, as they do if a terminal has wrapped them.
+  let isWrapped: Bool
   /// The program that an echoed command pipes its output through, if that can drop rows.
   let filter: Substring?
 
@@ -36,17 +40,20 @@ struct PastedLines {
     }
     let unquoted = Self.unquoted(plain.split(separator: "\n"))
     filter = unquoted.lazy.compactMap(Self.filter(in:)).first
-    withQuotes = unquoted.map(Self.withoutRemark)
-    lines = withQuotes.map { line in
-      var line = line
+    for whole in unquoted {
+      let row = Self.withoutRemark(whole)
       // Strip the opening quote of a quoted string.
-      while let first = line.first, first == ">" || first == "\"" { line.removeFirst() }
+      var line = row.drop { $0 == ">" || $0 == "\"" }
       while line.last == " " { line.removeLast() }
-      return line
-    }.filter { !$0.isEmpty }
+      guard !line.isEmpty else { continue }
+      if row.endIndex < whole.endIndex { remarks.append((lines.count, whole[row.endIndex...])) }
+      lines.append(line)
+      withQuotes.append(row)
+    }
     let indent = lines.reduce(Int.max) { min($0, $1.prefix { $0 == " " }.count) }
     lines = lines.map { $0.dropFirst(indent) }
-    width = lines.reduce(0) { max($0, $1.count) }
+    let width = lines.reduce(0) { max($0, $1.count) }
+    (self.width, isWrapped) = (width, lines.count { $0.count == width } > 1)
   }
 
   /// Strips email quoting at any depth, and a comment marker that every line begins with.
@@ -65,12 +72,11 @@ struct PastedLines {
   /// Cuts off what the user has typed after a row, such as `# just added` or `<- the leader`.
   private static func withoutRemark(_ line: Substring) -> Substring {
     let starts = [" # ", " // ", " <-", " <=", " <<", " ←"].compactMap {
-      line.firstRange(of: $0)?.lowerBound
+      line.drop { $0 == " " }.firstRange(of: $0)?.lowerBound
     }
-    let isRootPrompt = line.isPrompt && line.words[0].contains("@")
-    guard let start = starts.min(), !isRootPrompt, !line[start...].contains("|") else {
-      return line
-    }
+    guard let start = starts.min(), !line[start...].contains("|"),
+      !line.isPrompt || !line.words[0].contains("@")
+    else { return line }
     return line[..<start]
   }
 
@@ -124,10 +130,36 @@ struct PastedLines {
 extension Substring {
   var words: [Substring] { split(separator: " ") }
 
+  /// Whether the line is a command, with or without its prompt. A line that reports an error is none,
+  /// but a command's options and filters may name one, as in `status --failed | grep error`.
+  var isPrompt: Bool {
+    guard startsWithPrompt || isBareCommand else { return false }
+    let command = firstRange(of: "| grep").map { self[..<$0.lowerBound] } ?? self
+    return PastedCluster.Trouble(
+      command.words.filter { $0.first != "-" }.joined(separator: " ")[...])
+      == nil
+  }
+
+  private static let programs =
+    PastedCluster.commands.map { $0[...].words[0] } + [
+      "sudo", "docker", "kubectl", "vault", "nomad",
+    ]
+
+  /// A node may be named like a program, but its address or its ID would follow.
+  private var isBareCommand: Bool {
+    let start = split(separator: " ", maxSplits: 5).drop { $0.contains("=") }.prefix(2).map { $0 }
+    guard start.count > 1, start[1].first == "-" || start[1].allSatisfy(\.isLetter) else {
+      return false
+    }
+    let name = start[0].split(separator: "/").last ?? ""
+    return Self.programs.contains(name.hasSuffix(".sh") ? name.dropLast(3) : name)
+      && !contains(" true") && !contains(" false")
+  }
+
   /// Whether the line starts with a shell's prompt, such as `me@db:~$`, `[root@db bin]#`, `me@mac ~ %`
   /// or `(venv) [me@db ~]$`. A masked value such as `<ip>`, an arrow, a log level such as `ERROR>` and
   /// a comment such as `# db2 is down` are none.
-  var isPrompt: Bool {
+  private var startsWithPrompt: Bool {
     let start = split(separator: " ", maxSplits: 4).prefix(4)
     guard start.first != "|" || !dropFirst().contains("|") else { return false }
     if start.first?.allSatisfy({ $0 == "#" }) == true { return drop { $0 == "#" }.isCommand }
@@ -135,24 +167,22 @@ extension Substring {
       if start.prefix(2).contains(where: { $0.contains("@") }), "$#%".contains(word.last!) {
         return true
       }
-      guard place < 2, word.first != "<" else { return false }
+      // mongosh's prompt is `rs0 [direct: primary] test>`.
+      guard place < 2 || start[place - 1].last == "]" && word.last == ">", word.first != "<" else {
+        return false
+      }
       guard word.last == ">" else {
         return "$#❯➜".contains(word.last!) || word == "%" && Double(start[0]) == nil
       }
       // The clients' prompts are `db=>`, `10.0.0.1:6379>`, `rs0:PRIMARY>` and `PS C:\>`.
       return word.contains { $0.isLowercase || $0 == ":" }
-        && PastedCluster.Trouble(start[...place].joined(separator: " ")[...]) == nil
     }
   }
 
   /// Whether this begins with a program that shows a status, or has an option or a path.
   private var isCommand: Bool {
-    let programs =
-      PastedCluster.commands.map { $0[...].words[0] } + [
-        "sudo", "docker", "kubectl", "vault", "nomad",
-      ]
     guard let first = words.first else { return true }
-    return programs.contains { first.contains($0) } || "./".contains(first.first!)
+    return Self.programs.contains { first.contains($0) } || "./".contains(first.first!)
       || first.first!.isLowercase
         && words.contains { $0.count > 1 && $0.first == "-" && $0 != "->" }
   }

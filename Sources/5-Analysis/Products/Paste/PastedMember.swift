@@ -32,6 +32,10 @@ struct PastedMember {
 
   func has(_ sign: Sign) -> Bool { findings.contains { $0.sign == sign } }
 
+  func isAlike(_ other: PastedMember) -> Bool {
+    Set(findings.map(\.sign)) == Set(other.findings.map(\.sign))
+  }
+
   var isLeader: Bool { has(.leader) }
   var holdsData: Bool { !has(.arbiter) }
   /// A leader with an unknown sign stays up, because a failover would be a guess too.

@@ -3,9 +3,14 @@ struct PastedTable {
   /// A row with the titles of its own header, since a later listing may have other columns.
   struct Row {
     fileprivate let titles: [String]
-    fileprivate var cells: [String]
+    fileprivate(set) var cells: [String]
+    /// The indices of the pasted lines that the row was read from.
+    fileprivate(set) var lines: [Int]
+    let firstLine: Int
     /// The number of repeated header lines above the row.
     let repetition: Int
+
+    var text: Substring { cells.joined(separator: " | ")[...] }
 
     subscript(title: String) -> String { all([title]).first ?? "" }
 
@@ -18,13 +23,8 @@ struct PastedTable {
   /// A header with one of these begins another table, even if no prompt comes before it.
   private static let tellingTitles = ["member", "endpoint", "peer addrs", "sync_state"]
 
-  private let all: [Row]
-  var rows: [[String]] { all.map(\.cells) }
-  var repetitions: [Int] { all.map(\.repetition) }
-  /// The number of rows whose cell count differs from the number of column titles.
-  let unreadableRows: Int
-  /// The indices of the pasted lines that the rows were read from.
-  let rowLines: Set<Int>
+  let rows: [Row]
+  let headerLines: Set<Int>
 
   /// Parses a table from pasted lines. Returns nil unless a header row has all the `wanted` column
   /// titles.
@@ -37,25 +37,28 @@ struct PastedTable {
       }
     ).filter { $0.text.first == "|" }
     var (titles, repetition, output) = ([String](), -1, -1)
-    var (all, unreadable, rowLines) = ([Row](), 0, Set<Int>())
+    var (all, headerLines) = ([Row](), Set<Int>())
     for record in records {
-      // Text after the last `|` is not part of the table.
+      // Text after the last `|` is not part of the table, so its line is left over.
       let row = record.text.split(separator: "|", omittingEmptySubsequences: false).dropFirst()
         .dropLast().map { $0.words.joined(separator: " ") }
       let lower = row.map { $0.lowercased() }
+      let used = record.lines.filter { lines.lines[$0].contains("|") }
+      let isWhole = lines.lines[used.last!].last == "|"
       if wanted.allSatisfy(lower.contains) {
+        headerLines.formUnion(used)
         (titles, repetition, output) = (lower, repetition + 1, record.output)
       } else if lower.contains(where: Self.tellingTitles.contains) {
         output = -1
       } else if record.output == output, row.count == titles.count {
-        all.append(Row(titles: titles, cells: row, repetition: repetition))
-        rowLines.formUnion(record.lines.filter { lines.lines[$0].contains("|") })
-      } else if record.output == output {
-        unreadable += 1
+        all.append(
+          Row(
+            titles: titles, cells: row, lines: used.dropLast(isWhole ? 0 : 1), firstLine: used[0],
+            repetition: repetition))
       }
     }
     guard repetition >= 0 else { return nil }
-    (self.all, unreadableRows, self.rowLines) = (all, unreadable, rowLines)
+    (rows, self.headerLines) = (all, headerLines)
   }
 
   /// A shell's prompt, such as `|--$`, may begin with a bar too. A row has more bars or, if it was
@@ -82,10 +85,11 @@ struct PastedTable {
 
   /// The rows, where one whose cell under `title` is empty continues the cells of the row above.
   func joinedRows(startingWith title: String) -> [Row] {
-    all.reduce(into: []) { rows, row in
+    self.rows.reduce(into: []) { rows, row in
       if !row[title].isEmpty {
         rows.append(row)
       } else if rows.last?.repetition == row.repetition {
+        rows[rows.count - 1].lines += row.lines
         for (index, cell) in row.cells.enumerated() where !cell.isEmpty {
           rows[rows.count - 1].cells[index] += " " + cell
         }
