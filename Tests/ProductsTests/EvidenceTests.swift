@@ -372,14 +372,25 @@ import Testing
     #expect(caveats.count == 2 && caveats[1].contains("\(later.hintsDropped) hints"))
   }
 
-  /// By counting, two of six nodes hold a quorum of a fifth of the keys on average.
-  @Test func outageOnInventedTokens_hasARange() throws {
-    let options = "--kind cassandra --nodes 6 --read quorum --write quorum"
-    let simulation = try Self.start(ProductFailure.cluster(options).scenario())
-    let pair = ["n1", "n2"].map { simulation.hostID(named: $0)! }
-    let shares = simulation.unavailableShares(losingNodesLike: pair)
-    #expect(shares.lowerBound < 0.2 && shares.upperBound > 0.2 && shares.upperBound < 0.7)
-    #expect(simulation.tokenCaveat(for: try ProductFailure.actions("kill n1,kill n2")) != nil)
-    #expect(simulation.tokenCaveat(for: [.kill(host: "n1")]) == nil)
+  @Test(arguments: [
+    ("--kind cockroachdb --nodes 9", "kill n2,kill n5", true),
+    ("--kind cockroachdb --nodes 9", "kill n2", false),
+    ("--kind cockroachdb --nodes 3", "kill n1,kill n2", false),
+    ("--kind cockroachdb --nodes a=3,b=3,c=3", "outage a", false),
+    ("--kind kafka --nodes 6", "kill n1,kill n2", true),
+    ("--kind kafka --nodes 6 --shards n1+n2+n3,n4+n5+n6", "kill n1,kill n2", false),
+    ("--kind redis-cluster --nodes 6", "kill n1,kill n2", true),
+    ("--kind cassandra --nodes 6", "kill n1,kill n2", true),
+    ("--kind cassandra --nodes 6 --racks 3", "outage rack1", false),
+  ])
+  func lossOfSeveralNodes_isGeneric_ifItsOutcomeIsInvented(
+    _ options: String, _ failure: String, _ isInvented: Bool
+  ) throws {
+    let scenario = try ProductFailure.scenario(options)
+    let evidence = try #require(
+      Evidence(for: ProductFailure.actions(failure), in: Self.start(scenario), of: scenario))
+    #expect((evidence.basis == .generic) == isInvented)
+    #expect((evidence.placementCaveat != nil) == isInvented)
+    #expect(scenario.currentAssumptions.contains { $0.note.contains("invented") } || !isInvented)
   }
 }

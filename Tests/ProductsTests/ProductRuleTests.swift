@@ -7,6 +7,22 @@ import Testing
 
 /// Rules that the products' documentation states, for cases that no real server has recorded.
 @Suite struct ProductRuleTests {
+  @Test(arguments: [("sloppy", false), ("strict", true)])
+  func riak_refusesWritesOnlyWithPW(_ quorum: String, _ refuses: Bool) throws {
+    let riak = try ProductFailure.simulation(
+      "--kind riak --nodes 3", overrides: ["storage.quorum=\(quorum)"])
+    #expect(try ProductFailure.cost(riak, of: "kill n1,kill n2").isLasting == refuses)
+  }
+
+  @Test(arguments: [("etcd", "50s", false), ("etcd", "60s", true), ("consul", "60s", true)])
+  func timeoutAboveTheProductsLimit_getsANote(_ kind: String, _ timeout: String, _ warns: Bool)
+    throws
+  {
+    let cluster = try ProductFailure.cluster(
+      "--kind \(kind) --nodes 3 --failover-timeout \(timeout)")
+    #expect(cluster.remarksOnPaste.contains { $0.contains("can't be more than") } == warns)
+  }
+
   @Test(arguments: [
     ("--kind cassandra --nodes 3 --replicas 2 --read quorum --write quorum", "kill n1", false),
     ("--kind cassandra --nodes 6 --read quorum --write quorum", "kill n1,kill n2", false),

@@ -48,7 +48,7 @@ import Testing
     ("--kind etcd --nodes a=2,b=2", "outage b", "Take the vote from n4 (etcdctl member remove)"),
     ("--kind patroni --nodes 2 --never-promote n2", "kill n1", "(remove the tag nofailover)"),
     ("--kind mysql --nodes 2 --write semi-sync", "kill n2", "3 nodes instead of 2"),
-    ("--kind kafka --nodes 3 --shards 1", "kill n2", "Lower broker.session.timeout.ms to 3000"),
+    ("--kind kafka --nodes 3 --shards 1", "kill n2", "Lower broker.session.timeout.ms to 4000"),
     ("--kind mysql --nodes 2", "kill n1", "only an operator"),
     ("--kind postgresql --nodes 2", "kill v1,kill v2,kill v3", "could not renew its lease"),
     ("--kind redis --nodes 3", "gray n1", "n1 still answers heartbeats"),

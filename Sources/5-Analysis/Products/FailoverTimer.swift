@@ -6,8 +6,9 @@ struct FailoverTimer: Sendable {
   /// What the product calls the timer.
   let name: String
   let defaultValue: SimDuration
-  /// The smallest value that the product accepts, if it has one.
+  /// The smallest and the largest value that the product accepts, if it has such limits.
   let least: SimDuration?
+  let most: SimDuration?
   /// The setting in which an operator gives the timer, as a whole number of `unit`. Nil if there is none.
   private let setting: (name: String, unit: SimDuration)?
   /// Another setting of the product that has to follow the timer, in the same unit. It is the timeout
@@ -30,7 +31,8 @@ struct FailoverTimer: Sendable {
     let fields = try reader.fields(
       node, "`timeout`",
       known: [
-        "name", "default", "least", "floor", "setting", "companion", "round_trips", "shifts",
+        "name", "default", "least", "most", "floor", "setting", "companion", "round_trips",
+        "shifts",
         "half_shifts", "scales",
       ])
     func words(_ name: String) throws(ScenarioError) -> [String] {
@@ -43,6 +45,7 @@ struct FailoverTimer: Sendable {
       word.flatMap { try? SimDuration.parse($0).get() }
     }
     (least, floor) = (duration(try words("least").first), duration(try words("floor").first))
+    most = duration(try words("most").first)
     let (own, other) = (try words("setting"), try words("companion"))
     setting = duration(own.last).map { (own[0], $0) }
     companion = other.count < 2 ? nil : (other[0], other[1], duration(other.last) ?? .zero)
@@ -69,7 +72,8 @@ struct FailoverTimer: Sendable {
   {
     guard let (name, unit) = setting else { return nil }
     let step = max(unit.milliseconds, present >= .seconds(6) ? 1000 : 100)
-    let third = (present.milliseconds / 3 / step).rounded() * step
+    let third = min(
+      (present.milliseconds / 3 / step).rounded() * step, (most ?? present).milliseconds)
     let lowest = max(least(in: cluster), floor ?? unit).milliseconds
     let count = Int((max(third, lowest) / unit.milliseconds).rounded(.up))
     let value = unit * count

@@ -82,6 +82,9 @@ extension UserCluster {
       remarks.append(
         "\(timer.name) can't be less than \(least), so a real failover takes longer than shown")
     }
+    if let timer = product.timeout, let most = timer.most, let chosenTimeout, chosenTimeout > most {
+      remarks.append("\(timer.name) can't be more than \(most) in \(product.name)")
+    }
     guard product.engine != .leaderless, problem == nil else { return remarks }
     let used = shards.isEmpty ? shardCount * replicationFactor : Set(shards.joined()).count
     if used < nodeCount, !product.isFullyReplicated {
@@ -157,14 +160,32 @@ extension UserCluster {
     notes.append(
       assumed(
         .ping, "network.between", "a round trip between data centers is assumed to take \(ping)"))
-    let inventsTokens = product.engine == .leaderless && !hasTokens && replicationFactor < nodeCount
-    let tokens = "The tokens are invented, so which nodes share keys may differ."
+    let machines = Assumption("Each node is assumed to have a machine of its own.")
     let gaps = [
-      inventsTokens ? Assumption(tokens) : nil, pasteOmission, Assumption(product.differences),
+      inventedPlacement, isPasted || nodeCount == 1 ? nil : machines, pasteOmission,
+      Assumption(product.differences),
     ]
     return notes.compactMap { $0 }
       + (product.assumptions.filter { $0.setting.flatMap(setting)?.value == $0.value }
       + gaps.compactMap { $0 }).map { Note(assumption: $0, isRoutine: true) }
+  }
+
+  private var inventedPlacement: Assumption? {
+    let consequence = "so which nodes share keys may differ."
+    if product.engine == .leaderless {
+      let isInvented = !hasTokens && replicationFactor < nodeCount
+      return isInvented ? Assumption("The tokens are invented, \(consequence)") : nil
+    }
+    guard !product.isFullyReplicated, layout.shards.isEmpty, nodeCount > 1 else { return nil }
+    let what =
+      chosenShardCount == nil
+      ? "The number of shards (\(shardCount)) and their placement are"
+      : "The placement of the shards is"
+    let names = nodeNames
+    let first = shards.first?.map { names[$0] }.joined(separator: "+")
+    return Assumption(
+      "\(what) invented, \(replicationFactor < nodeCount ? consequence : "so other nodes may lead them.")",
+      setting: first.map { _ in Assumption.shards }, value: first)
   }
 
   var voterAssumption: String? {

@@ -6,8 +6,8 @@
 #   replicas   where its replication factor is shown; without it, every node stores all keys
 #   racks      its `ring.spread` if the nodes have racks; by default `zone`
 #   voters     how many voters on hosts of their own are assumed, then what it calls one
-#   timeout    the timer that --failover-timeout sets: its name, default and least value, also in
-#              round_trips, the settings that change by the same amount (shifts) or by half of it
+#   timeout    the timer that --failover-timeout sets: its name, default, most and least value, the
+#              last also in round_trips, the settings that change by the same amount (shifts) or by half of it
 #              (half_shifts), and those that change in proportion (scales). A fix lowers it only if it has
 #              a `setting`: `NAME UNIT`, of which it proposes a whole number, and no less than `floor`.
 #              A `companion` follows in the same unit: `NAME PATH [OFFSET]` is that timeout minus OFFSET
@@ -75,11 +75,13 @@ cassandra:
     - events: clock-skew
       differs: the clients' clocks order the writes, and they are not modeled
   differs:
-    Drivers set the timestamps, and the clocks of clients are not modeled. A read takes the fastest
-    replicas, which stands in for speculative retries and the dynamic snitch. Logins, which need the
+    Drivers set the timestamps, and the clocks of clients are not modeled. A read loads every replica and
+    takes the fastest; Cassandra asks only as many as the level needs, as storage.read_targets quorum does.
+    Random tokens make a ring less even than Cassandra's allocated ones. Logins, which need the
     keyspace system_auth, are not modeled.
   tunable:
     storage.sync_interval storage.hints storage.hint_window storage.hint_limit membership.phi_threshold
+    storage.read_targets
   settings:
     membership.detector: phi, phi_convict_threshold 8
     membership.gossip_interval: 1s, every node gossips once a second
@@ -100,7 +102,7 @@ cassandra:
     client.idempotent: false, basic.request.default-idempotence
     client.remote_failover: false, dc-failover.max-nodes-per-remote-dc is 0
   terms:
-    storage.fsync=true: commitlog_sync batch
+    storage.fsync=true: commitlog_sync batch, without commitlog_sync_period
     storage.n: replication_factor
 
 scylladb:
@@ -147,9 +149,11 @@ scylladb:
   differs:
     Modeled as Cassandra with vnodes and its Java driver; tablets are not modeled.
     Drivers set the timestamps. The clocks of clients are not modeled, and neither are logins, or that
-    one replica forwards a write within its site.
+    one replica forwards a write within its site. A read loads every replica, unless
+    storage.read_targets is quorum.
   tunable:
     storage.sync_interval storage.hints storage.hint_window storage.hint_limit membership.suspect_after
+    storage.read_targets
   settings:
     membership.gossip_interval: 1s, every node gossips once a second
     membership.suspect_after: 19s, with dead_after, the 20s of failure_detector_timeout_in_ms
@@ -195,11 +199,11 @@ riak:
       needs: storage.fill_new_replicas
       differs: real Riak's active anti-entropy also refills keys that nobody reads
   differs:
-    An untyped bucket. Not modeled are pr, pw and dw, active anti-entropy, Riak's failure detector,
+    An untyped bucket. A strict quorum stands for pr and pw together. Not modeled are dw, active anti-entropy, Riak's failure detector,
     and that a write which carries its context wins whatever the clocks say.
   settings:
     storage.quorum: sloppy, r and w count any healthy node, unless pr and pw are set
-    storage.partial_quorum: true, quorums count virtual nodes, and one machine can stand in for several
+    storage.shared_fallbacks: true, quorums count virtual nodes, and one machine can stand in for several
     storage.versions: last-write-wins, allow_mult is false; with siblings, write vector
     storage.fsync: false, bitcask.sync.strategy is none
     storage.sync_interval: 30s, assumed, as on Linux by default
@@ -345,7 +349,7 @@ mysql:
   terms:
     replication.min_replicas: rpl_semi_sync_source_wait_for_replica_count
     write.async: rpl_semi_sync_source_enabled off
-    write.semi-sync: rpl_semi_sync_source_enabled
+    write.semi-sync: rpl_semi_sync_source_enabled and rpl_semi_sync_replica_enabled
 
 mongodb:
   name: MongoDB
@@ -430,7 +434,7 @@ kafka:
   replicas: ReplicationFactor of the topic
   voters: 3, controller
   timeout:
-    {name: broker.session.timeout.ms, default: 9s, setting: broker.session.timeout.ms 1ms, floor: 3s,
+    {name: broker.session.timeout.ms, default: 9s, setting: broker.session.timeout.ms 1ms, floor: 4s,
      shifts: replication.lease}
   reads:
     leader: the leader; replication.reads=primary
@@ -672,6 +676,7 @@ etcd:
   timeout:
     name: election-timeout
     default: 1s
+    most: 50s
     setting: election-timeout 1ms
     companion: heartbeat-interval raft.heartbeat
     round_trips: 10
@@ -753,7 +758,7 @@ consul:
   kind: raft
   nodes: consul operator raft list-peers
   timeout:
-    {name: the base election timeout, default: 5s, setting: raft_multiplier 1s,
+    {name: the base election timeout, default: 5s, most: 10s, setting: raft_multiplier 1s,
      scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
   sources:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server

@@ -19,6 +19,8 @@ public struct Assumption: Equatable, Sendable {
   public static let racks = (setting: "cluster.zones", value: "round-robin")
   /// The `setting` of the assumption that the node named by `value` starts as the leader.
   public static let leader = "cluster.leader"
+  /// The `setting` of the assumption that the listed shards are made up. `value` is the first of them.
+  public static let shards = "cluster.shards"
   public static let maxCount = 64
   public static let maxNoteLength = 1000
 
@@ -37,6 +39,7 @@ public struct Assumption: Equatable, Sendable {
       return !configuration.zones.isEmpty && dealt.nodes == configuration.nodes
     }
     if setting == Self.leader { return configuration.firstGroup.first == value }
+    if setting == Self.shards { return configuration.shards.first?.joined(separator: "+") == value }
     var assumed = configuration.settings
     return (try? assumed.set(setting, to: value)) != nil && assumed == configuration.settings
   }
@@ -91,7 +94,9 @@ public struct Assumption: Equatable, Sendable {
       let text = try SettingFields.text(of: value, setting, reader)
       var settings = Settings()
       do throws(SettingError) {
-        if setting != racks.setting, setting != leader { try settings.set(setting, to: text) }
+        if ![racks.setting, leader, shards].contains(setting) {
+          try settings.set(setting, to: text)
+        }
       } catch {
         throw reader.fail(
           (SettingCatalog.find(setting) == nil ? path : value).position, error.message)

@@ -80,6 +80,8 @@ public struct ClusterEvent: Equatable, Sendable {
   /// the database has no leaders.
   let roles: [Role]
   let forms: Set<Form>
+  /// Whether several nodes are lost, and no rule of placement keeps a key's replicas off all of them.
+  var losesSeveralNodes = false
 
   init(_ kind: Kind, roles: [Role] = [], forms: Set<Form> = []) {
     (self.kind, self.roles, self.forms) = (kind, roles, forms)

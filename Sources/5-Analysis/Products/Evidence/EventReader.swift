@@ -86,6 +86,7 @@ struct EventReader {
     var forms = [form, isLoss ? extent(ofLosing: hosts, at: time) : nil].compactMap { $0 }
     if readsOnlyFallbacks(after: kind, form, on: hosts) { forms.append(.fallbacksOnly) }
     events.append(ClusterEvent(kind, roles: roles(of: hosts, at: time), forms: Set(forms)))
+    events[events.count - 1].losesSeveralNodes = isLoss && areSeveralNodesLost(with: hosts)
     latest = (time, hosts)
   }
 
@@ -222,6 +223,20 @@ struct EventReader {
       self.hosts(named: $0).allSatisfy(lost.contains)
     }
     return losesShard ? .wholeShard : nil
+  }
+
+  private func areSeveralNodesLost(with hosts: [NodeID]) -> Bool {
+    let lost = Set(hosts + absences.map(\.host)).intersection(simulation.storageNodes)
+    guard hosts.contains(where: lost.contains), lost.count > 1,
+      lost.count < simulation.storageNodes.count
+    else { return false }
+    let settings = simulation.settings
+    let isSpread = settings.ring.spread != .none || !settings.storage.replicasPerLocation.isEmpty
+    let zones = [.zone, .rack].contains(settings.ring.spread) ? simulation.zoneNames : []
+    let domains = (isSpread ? simulation.locationNames : []) + zones
+    return !domains.contains {
+      lost == Set(self.hosts(in: $0)).intersection(simulation.storageNodes)
+    }
   }
 
   /// Whether a node that clients reach lacks as many others as a read of a sloppy quorum waits for.

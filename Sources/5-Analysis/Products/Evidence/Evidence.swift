@@ -26,6 +26,8 @@ public struct Evidence: Equatable, Sendable {
   public let sentence: String
   /// How the real product is known to differ, or what the file lacks, as clauses.
   let differences: [String]
+  /// Words that follow the verdict if it depends on a placement of replicas that we made up.
+  private(set) var placementCaveat: String?
 
   public var difference: String? { differences.isEmpty ? nil : differences.joined(separator: "; ") }
 
@@ -110,6 +112,10 @@ extension Evidence {
     let lacking = needs.compactMap(product.setting).first {
       SettingCatalog.find($0.path)?.text(in: settings) != $0.value
     }
+    let invented =
+      events[recent...].contains(where: \.losesSeveralNodes)
+      ? cluster.inventedPlacement(assuming: assumptions) : nil
+    placementCaveat = invented.map { "with \($0)" }
     let isStandIn = assumptions.contains(where: \.isGeneric)
     let isModeled = lacking == nil && !isStandIn && settings.storage.engine == product.engine
     let covering = entries.filter { isModeled && $0.covers(events) }
@@ -120,7 +126,9 @@ extension Evidence {
         product.undocumentedSetting(of: cluster)
       }
     }
-    let source = objections.firstIndex { $0 == nil }.flatMap { covering[$0].source }
+    let source = objections.firstIndex { $0 == nil && invented == nil }.flatMap {
+      covering[$0].source
+    }
     let objection = objections.compactMap { $0 }.last.map {
       "\($0.standardPath) \($0.text(in: settings))"
     }
@@ -135,7 +143,8 @@ extension Evidence {
       (basis, sentence) = (.documented, "Documented, but not measured: \(event.noun) (\(address)).")
     case nil:
       let owner = isStandIn ? "your cluster" : product.sources.isEmpty ? "products" : product.name
-      (basis, sentence) = (.generic, "Generic model of \(event.noun): \(owner) may differ.")
+      let reason = invented == nil ? owner : "your placement"
+      (basis, sentence) = (.generic, "Generic model of \(event.noun): \(reason) may differ.")
     }
     label = basis == .generic && product.engine == .raft ? "generic Raft" : basis.rawValue
   }

@@ -98,6 +98,8 @@ extension Product {
     var choices = Self.openPaths + tunable + knowledge.flatMap(\.needs)
     choices += terms.keys.map { String($0.prefix { $0 != "=" }) }
     choices += ownLevels.flatMap(levels).flatMap(\.settings).map(\.path)
+    // A paused Patroni neither fails over nor steps down.
+    if decider == .leaseStore, !replication.failsOverByItself { choices += ["replication.fencing"] }
     if isTimerSound { choices += timeout?.paths ?? [] }
     return differences(of: cluster, from: Self.newSettings[id]!).first {
       $0.isAmong(Self.databasePaths) && !$0.isAmong(choices)

@@ -25,8 +25,6 @@ public struct FailureResults: Equatable, Sendable {
   public internal(set) var outage: Outage?
   /// The failures whose outcome depends on an assumption.
   public internal(set) var reversals: [AssumptionStudy.Reversal] = []
-  /// For the text of a failure, how its outcome depends on tokens that were made up.
-  var tokenCaveats: [String: String] = [:]
   /// For the text of a failure, what the search for a fix found.
   var fixes: [String: FixSearch.Result] = [:]
   /// What the search for sequences of faults has found so far.
@@ -82,7 +80,7 @@ public struct FailureResults: Equatable, Sendable {
   /// The clauses on which the outcome of a failure depends, such as `assuming dedicated voters (on
   /// the data nodes: 100% fail from then on)`.
   public func conditions(of risk: Risk) -> [String] {
-    reversals.texts(for: risk.text) + [tokenCaveats[risk.text]].compactMap { $0 }
+    reversals.texts(for: risk.text) + [evidence(for: risk)?.placementCaveat].compactMap { $0 }
   }
 
   /// The conditions of all failures in a row.
@@ -91,6 +89,6 @@ public struct FailureResults: Equatable, Sendable {
       reversals.filter { $0.failure == failure.risk.text }
     }
     return assumed.uniqued(by: \.assuming).map(\.text)
-      + [tokenCaveats[row.worst.text]].compactMap { $0 }
+      + row.allEvidence.compactMap(\.placementCaveat).uniqued
   }
 }

@@ -79,12 +79,6 @@ public struct FailureStudy {
     }
     results.healthyFailedShare = 1 - (risks.baselineClients?.availability ?? 1)
     results.outage = risks.outage
-    if results.isMeasured {
-      for risk in results.failures.map(\.risk) where risk.cost?.settlement.staysDown == true {
-        results.tokenCaveats[risk.text] = results.scenario.tokenCaveat(
-          for: risk.actions, in: origin)
-      }
-    }
     publish()
   }
 

@@ -21,6 +21,11 @@ extension Product {
       }
       var named = remedy
       named.title += " (\(own.joined(separator: ", ")))"
+      // A Patroni that is no longer paused also steps down again without its lease.
+      if path == "replication.failover", decider == .leaseStore, !settings.replication.fencing {
+        let changes = remedy.changes.map { ($0.path, $0.value) } + [("replication.fencing", "true")]
+        return [Remedy(named.title, changes: changes, price: remedy.price)]
+      }
       return [named]
     }
     let losesWrites = risk.cost.map { !$0.isLasting && $0.loss.writes > 0 } == true
@@ -40,10 +45,17 @@ extension Product {
     guard let timer = timeout, let present = ClusterTimer(cluster.settings)?.value,
       let (shorter, words) = timer.shortened(from: present, of: self, in: cluster)
     else { return nil }
+    let changes = timer.settings(of: self, for: shorter)
+    // A leader can lose its role as soon as the first of these runs out.
+    let paths = [
+      "replication.lease", "replication.step_down", "raft.election_min", "raft.step_down",
+    ]
+    let stall = changes.filter { paths.contains($0.path) }.compactMap {
+      try? SimDuration.parse($0.value).get()
+    }.min()
     return Remedy(
-      "Lower \(words)",
-      changes: timer.settings(of: self, for: shorter).map { ($0.path, $0.value) },
-      price: "a stall of \(shorter) causes a failover")
+      "Lower \(words)", changes: changes.map { ($0.path, $0.value) },
+      price: "a stall of \(stall ?? shorter) can cause a failover")
   }
 
   /// The write levels that wait for replicas if the remedy does, or the first that doesn't.

@@ -70,10 +70,12 @@ public enum SettingCatalog {
         + "sloppy: other nodes can stand in for unavailable replicas"),
     choice(
       "storage.read_targets", \.storage.readTargets,
-      "all: a read goes to every replica; quorum: a read goes to R randomly chosen replicas"),
+      "all: a read goes to every replica; quorum: a read goes to R randomly chosen replicas, "
+        + "except at each_quorum"),
     choice(
       "storage.write_targets", \.storage.writeTargets,
-      "all: a write goes to every replica; quorum: a write goes to W randomly chosen replicas"),
+      "all: a write goes to every replica; quorum: a write goes to W randomly chosen replicas, "
+        + "except at per-location levels"),
     flag(
       "storage.read_write_back", \.storage.readWriteBack,
       "a read writes its result back to W replicas before it returns; "
@@ -83,9 +85,12 @@ public enum SettingCatalog {
       "a read whose replicas disagree first writes the latest version to as many replicas as it "
         + "read, as in Cassandra"),
     flag(
-      "storage.partial_quorum", \.storage.partialQuorum,
+      "storage.partial_quorum", \.storage.shrinksQuorums,
       "if fewer than R or W replicas are believed alive, a request succeeds with those, "
         + "as in CouchDB"),
+    flag(
+      "storage.shared_fallbacks", \.storage.sharesFallbacks,
+      "with a sloppy quorum, one node can stand in for several replicas, as in Riak"),
     flag(
       "storage.client_timestamps", \.storage.clientTimestamps,
       "clients set the timestamps of writes, so a node's clock doesn't matter", live: false),

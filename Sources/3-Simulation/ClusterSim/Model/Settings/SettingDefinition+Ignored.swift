@@ -202,7 +202,7 @@ extension Settings.Engine {
     "storage.fsync", "storage.sync_interval", "storage.page_cache", "ring.move_rate",
     "storage.blocking_read_repair", "storage.partial_quorum", "storage.client_timestamps",
     "ring.size", "ring.hash", "ring.bootstrap",
-    "storage.fill_new_replicas", "storage.hint_window_keeps",
+    "storage.fill_new_replicas", "storage.hint_window_keeps", "storage.shared_fallbacks",
   ]
 }
 

@@ -50,7 +50,11 @@ public struct Settings: Equatable, Sendable {
     /// Whether a read first repairs as many replicas as it had to wait for, as in Cassandra.
     public var blockingReadRepair = false
     /// Whether R and W shrink to the number of replicas that are believed alive, as in CouchDB.
-    public var partialQuorum = false
+    var shrinksQuorums = false
+    /// Whether one node can stand in for several replicas of a sloppy quorum, as in Riak.
+    var sharesFallbacks = false
+    /// Whether a request settles for fewer than R or W nodes, for either of those reasons.
+    public var partialQuorum: Bool { shrinksQuorums || sharesFallbacks && quorum == .sloppy }
     /// Whether the sender of a write sets its timestamp, rather than its coordinator.
     public var clientTimestamps = false
     public var versions = Versions.lastWriteWins
