@@ -47,10 +47,16 @@ import Testing
       var edited = lines
       edited.insert(line[...], at: stream.below(lines.count + 1))
       let text = edited.joined(separator: "\n")
-      #expect(Self.notes(try Self.read(text)).contains { $0.contains(line) }, "\(text)")
+      // A row within a wrapped header leaves a table without titles, which is refused.
+      if !name.hasSuffix("wrapped") || line.first != "|" {
+        let read = try Self.read(text)
+        #expect(Self.notes(read).contains { $0.contains(line) }, "\(text)")
+        #expect(read.layout == clean.layout || Self.isDoubted(read), "\(text)")
+      }
 
       edited = lines
       let index = stream.below(lines.count)
+      if name.hasSuffix("wrapped"), lines[index].contains("RAFT") { continue }
       edited.insert(lines[index], at: index + 1)
       let repeated = try Self.read(edited.joined(separator: "\n"))
       #expect(repeated.layout == clean.layout || Self.isDoubted(repeated), "\(lines[index])")

@@ -160,7 +160,7 @@ extension UserCluster {
     notes.append(
       assumed(
         .ping, "network.between", "a round trip between data centers is assumed to take \(ping)"))
-    let machines = Assumption("Each node is assumed to have a machine of its own.")
+    let machines = Assumption("Each node is simulated on a machine of its own.")
     let gaps = [
       inventedPlacement, isPasted || nodeCount == 1 ? nil : machines, pasteOmission,
       Assumption(product.differences),

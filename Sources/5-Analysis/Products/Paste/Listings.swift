@@ -39,7 +39,7 @@ struct Listings<Row> {
         continue
       }
       if omitsTheDead || !isDisjoint && 2 * own.count > kept.count {
-        overlap.replaced += order.filter { !own.contains($0) }.map {
+        overlap.disputed += order.filter { !own.contains($0) }.map {
           kept.removeValue(forKey: $0)!.text
         }
         order.removeAll { !own.contains($0) }
@@ -49,11 +49,11 @@ struct Listings<Row> {
         let isRepeated = !texts.insert(entry.text).inserted
         if let old = kept.updateValue(entry, forKey: key) {
           overlap.hasRepeats = true
-          if !areAlike(old.row, entry.row) { overlap.replaced.append(old.text) }
+          if !areAlike(old.row, entry.row) { overlap.disputed.append(old.text) }
         } else {
           order.append(key)
           if !isFirst || isRepeated && !entry.distinction.isEmpty {
-            overlap.added.append(entry.text)
+            overlap.disputed.append(entry.text)
           }
         }
       }
@@ -84,18 +84,14 @@ struct Listings<Row> {
 struct Overlap: Equatable, Sendable {
   /// Whether some member is listed more than once.
   var hasRepeats = false
-  /// The rows that another row or listing contradicts.
-  var replaced: [Substring] = []
-  /// The rows that count as members of their own, although the first listing lacks them or they repeat
-  /// another row.
-  var added: [Substring] = []
+  /// The rows that another row or listing contradicts or lacks, and identical ones that each count.
+  var disputed: [Substring] = []
   /// The rows of a list that shares no member with the first.
   var foreign: [Substring] = []
 
   static func += (all: inout Overlap, more: Overlap) {
     all.hasRepeats = all.hasRepeats || more.hasRepeats
-    all.replaced += more.replaced
-    all.added += more.added
+    all.disputed += more.disputed
     all.foreign += more.foreign
   }
 }

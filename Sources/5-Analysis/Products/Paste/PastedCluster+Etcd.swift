@@ -126,7 +126,7 @@ extension PastedCluster {
       {
         if !rows[index].isStatus || rows[index].line < line { members[index].add(.down) }
         if rows[index].isStatus {
-          cluster.overlap.replaced.append(lines.lines[min(line, rows[index].line)])
+          cluster.overlap.disputed.append(lines.lines[min(line, rows[index].line)])
         }
       } else {
         var member = PastedMember(address: address)
@@ -210,7 +210,7 @@ extension PastedCluster {
       if keepsStatuses { listed = [] } else { statuses = [] }
     }
     if !listed.isEmpty {
-      overlap.added += texts(statuses.filter { !listed.contains(where: $0.isAbout) })
+      overlap.disputed += texts(statuses.filter { !listed.contains(where: $0.isAbout) })
     }
     var merged = statuses
     for row in listed {
@@ -220,7 +220,7 @@ extension PastedCluster {
       }
       merged[index].member.name = row.member.name
       if !row.member.findings.allSatisfy({ merged[index].member.has($0.sign) }) {
-        overlap.replaced += texts([row])
+        overlap.disputed += texts([row])
       }
     }
     return (merged, statuses.count, listed.count)

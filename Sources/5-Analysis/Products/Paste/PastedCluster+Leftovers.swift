@@ -45,15 +45,12 @@ extension PastedCluster {
   }
 
   private mutating func reportOverlap() {
-    let lastListing = "members are listed more than once, so the last listing is used"
-    let changes = (overlap.replaced + overlap.added).count
-    if overlap.hasRepeats, changes == 0 { notes.append(lastListing) }
+    if overlap.hasRepeats, overlap.disputed.isEmpty {
+      notes.append("members are listed more than once, so the last listing is used")
+    }
     doubtMembers(
-      "\(lastListing), and it contradicts", overlap.replaced,
-      assuming: "the last listing is true", otherwise: "the pasted rows disagree")
-    doubtMembers(
-      "these rows count as further members, although they repeat a row or only the last listing has them",
-      overlap.added, assuming: "every row is a member", otherwise: "the pasted rows disagree")
+      "the pasted rows disagree about the members, and the last listing of each is used; in doubt",
+      overlap.disputed, assuming: "the last listing is true", otherwise: "the pasted rows disagree")
     doubtMembers(
       "the pasted lists share no member, so only the first is used, without", overlap.foreign,
       assuming: "the first list is the cluster", otherwise: "another list has other members")
@@ -101,9 +98,10 @@ extension PastedLines {
 }
 
 extension Substring {
-  /// Whether the line has cells or an address, or is the ellipsis of a shortened output.
+  /// Whether the line has cells, an address or a long number, or is the ellipsis of a shortened output.
   fileprivate var mayBeRow: Bool {
-    contains("|") || count { $0 == "," } > 1 || contains("Partition:") || hasSuffix(" rows)")
+    contains("|") || count { $0.isNumber } > 12 || count { $0 == "," } > 1 || contains("Partition:")
+      || hasSuffix(" rows)")
       || allSatisfy { " .…".contains($0) }
       || words.contains { $0.count { $0 == "." } == 3 && $0.contains(where: \.isNumber) }
       || words.contains { $0.dropFirst().contains(":") && $0.suffix(4).allSatisfy(\.isNumber) }

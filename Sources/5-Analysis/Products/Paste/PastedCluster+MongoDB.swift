@@ -81,7 +81,7 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "mongodb")
     cluster.understoodLines = linesOfStatus(lines)
     cluster.overlap = listings.overlap
-    cluster.overlap.replaced += nameless
+    cluster.overlap.disputed += nameless
     cluster.setGroup(all.filter(\.holdsData))
     cluster.layout.arbiters = all.indices.filter { !all[$0].holdsData }.map {
       .init(position: $0, isDown: all[$0].isDown)

@@ -67,7 +67,9 @@ extension PastedCluster {
       return member
     }
 
-    func isAlike(_ other: NodetoolRow) -> Bool { state == other.state && rack == other.rack }
+    static func areAlike(_ one: Self, _ two: Self) -> Bool {
+      one.state == two.state && one.rack == two.rack
+    }
 
     /// Whether the word has the form of a node's status and state, such as `UN`.
     private static func isState(_ word: Substring) -> Bool {
@@ -88,7 +90,7 @@ extension PastedCluster {
   {
     let lines = unwrapRows(pasted)
     let hasNames = lines.contains { dataCenterName($0) != nil }
-    let (listings, rowLines) = nodetoolListings(lines, alike: { $0.isAlike($1) }) {
+    let (listings, rowLines) = nodetoolListings(lines, alike: NodetoolRow.areAlike) {
       index -> Listings<NodetoolRow>.Entry? in
       guard let row = NodetoolRow(lines[index]),
         hasNames || row.rack != nil && !row.member.has(.unknown)

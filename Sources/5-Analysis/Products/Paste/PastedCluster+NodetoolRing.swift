@@ -32,7 +32,10 @@ extension PastedCluster {
     -> PastedCluster?
   {
     let lines = pasted.lines
-    let (listings, rowLines) = nodetoolListings(lines, alike: { $0.node.isAlike($1.node) }) {
+    func areAlike(_ one: TokenRow, _ two: TokenRow) -> Bool {
+      NodetoolRow.areAlike(one.node, two.node)
+    }
+    let (listings, rowLines) = nodetoolListings(lines, alike: areAlike) {
       index in
       TokenRow(lines[index]).map {
         Listings<TokenRow>.Entry(

@@ -338,7 +338,7 @@ extension PastedCluster {
     guard isStandbyTable(titles) else { return nil }
     var records: [(text: String, lines: [Int])] = []
     let body = lines[end...].prefix {
-      $0.words.first?.first != "(" && !$0.isPrompt && $0 != lines[first]
+      !$0.hasSuffix(" rows)") && !$0.hasSuffix(" row)") && !$0.isPrompt && $0 != lines[first]
     }
     for (index, line) in zip(body.indices, body) where !isRule(line) {
       let last = records.last?.text ?? ""

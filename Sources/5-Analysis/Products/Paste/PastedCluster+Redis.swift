@@ -54,39 +54,40 @@ extension PastedCluster {
     var servesSlots: Bool { flags.contains("master") && slots > 0 }
   }
 
-  /// Whether the line can be the rest of a row that a terminal has wrapped, even within a word.
-  private static func isRestOfRow(_ line: Substring) -> Bool {
-    let known = Array(RedisCluster.flag.signs.keys) + RedisCluster.link.signs.keys
-    return !line.contains(", ") && !line.contains("@")
-      && line.split(whereSeparator: " ,".contains).allSatisfy { word in
-        word.allSatisfy { $0.isHexDigit || "-<>[]\"".contains($0) }
-          || known.contains { $0.contains(word) }
-      }
+  /// Whether the line can be the rest of a wrapped row, even of a word. Only slots follow the link's state.
+  private static func continues(_ row: String, _ line: Substring, _ isAtEdge: Bool) -> Bool {
+    let hasOnlyNumbers = line.allSatisfy { $0.isHexDigit || " -<>[]\"".contains($0) }
+    let isRestOfState =
+      line.count(where: \.isNumber) > 12 || line.contains("connected")
+      || "disconnected".hasSuffix(line.words[0])
+    guard row.contains("connected") else { return hasOnlyNumbers || isRestOfState }
+    return hasOnlyNumbers && (isAtEdge || line.contains("-"))
   }
 
   static func readRedisNodes(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     func isRow(_ line: Substring) -> Bool { RedisNode.start(in: line.words) != nil }
-    let records = lines.records(isRow).compactMap { record in
+    let records = lines.records(isRow, continues: continues).compactMap { record in
       RedisNode(record.text).map { (record: record, node: $0) }
     }
     if records.isEmpty { return nil }
     let entries = records.map { record, node in
-      let text = lines.lines[record.lines.lowerBound]
+      let text = lines.lines[record.lines[0]]
       return (
         record.output, Listings.Entry(identity: "\(node.id) \(node.address)", text: text, row: node)
       )
     }
-    let listings = Listings(Listings.grouped(entries)) {
+    // A node that has yet to join lists only itself, which is no cluster.
+    let outputs = Listings.grouped(entries)
+    let first = outputs.firstIndex { $0.contains(where: \.row.servesSlots) } ?? 0
+    let listings = Listings(Array(outputs[first...])) {
       $0.member.isAlike($1.member) && $0.masterID == $1.masterID && $0.slots == $1.slots
     }
     var nodes = listings.rows
     var cluster = PastedCluster(product: "redis-cluster")
     cluster.overlap = listings.overlap
+    cluster.overlap.disputed += outputs[..<first].joined().map(\.text)
     cluster.understoodLines = lines.indices { $0.hasPrefix("vars currentEpoch ") }
-    for (record, _) in records {
-      cluster.understoodLines.formUnion(
-        record.lines.filter { $0 == record.lines.lowerBound || isRestOfRow(lines.lines[$0]) })
-    }
+      .union(records.flatMap(\.record.lines))
     let masters = nodes.filter(\.servesSlots)
     guard !masters.isEmpty, masters.count <= UserCluster.maxShards else {
       throw PasteError(

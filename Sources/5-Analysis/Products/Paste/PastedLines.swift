@@ -94,17 +94,18 @@ struct PastedLines {
 
   struct Record {
     var text: String
-    var lines: ClosedRange<Int>
+    var lines: [Int]
     /// How many prompts come before the record.
     let output: Int
   }
 
   /// Rejoins records that a terminal or a mail program has wrapped. Each record is a line for which
-  /// `begins` is true, plus the lines that follow it up to the next record or prompt.
+  /// `begins` is true, plus the lines up to the next record or prompt for which `continues` is.
   ///
   /// - Parameter isComplete: whether the given text is a whole record, so that a new one may begin.
   func records(
-    _ begins: (Substring) -> Bool, isComplete: (String) -> Bool = { _ in true }
+    _ begins: (Substring) -> Bool, isComplete: (String) -> Bool = { _ in true },
+    continues: (_ record: String, _ line: Substring, _ isAtEdge: Bool) -> Bool
   ) -> [Record] {
     var records: [Record] = []
     var (output, isFull) = (0, false)
@@ -112,14 +113,16 @@ struct PastedLines {
       let open = records.last.flatMap { $0.output == output ? $0 : nil }
       if begins(line.drop { $0 == " " }), open.map({ isComplete($0.text) }) ?? true {
         records.append(
-          Record(text: String(line.drop { $0 == " " }), lines: index...index, output: output))
+          Record(text: String(line.drop { $0 == " " }), lines: [index], output: output))
       } else if line.isPrompt {
         output += 1
-      } else if let open {
+      } else if let open, continues(open.text, line, isFull) {
         // If the terminal wrapped the line at its last column, rejoin the parts without a space,
         // because the break may be in the middle of a word.
         records[records.count - 1].text += (isFull ? "" : " ") + line
-        records[records.count - 1].lines = open.lines.lowerBound...index
+        records[records.count - 1].lines.append(index)
+      } else {
+        continue
       }
       isFull = line.count == width
     }

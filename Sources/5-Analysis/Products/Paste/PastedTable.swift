@@ -34,7 +34,7 @@ struct PastedTable {
       { Self.beginsRow($0) || $0.first == "+" || $0.first == "-" },
       isComplete: { row in
         row.first != "|" || row.last == "|" || bars > 0 && row.count { $0 == "|" } >= bars
-      }
+      }, continues: { _, line, _ in line.contains("|") }
     ).filter { $0.text.first == "|" }
     var (titles, repetition, output) = ([String](), -1, -1)
     var (all, headerLines) = ([Row](), Set<Int>())
@@ -43,8 +43,7 @@ struct PastedTable {
       let row = record.text.split(separator: "|", omittingEmptySubsequences: false).dropFirst()
         .dropLast().map { $0.words.joined(separator: " ") }
       let lower = row.map { $0.lowercased() }
-      let used = record.lines.filter { lines.lines[$0].contains("|") }
-      let isWhole = lines.lines[used.last!].last == "|"
+      let used = record.lines.dropLast(record.text.last == "|" ? 0 : 1)
       if wanted.allSatisfy(lower.contains) {
         headerLines.formUnion(used)
         (titles, repetition, output) = (lower, repetition + 1, record.output)
@@ -53,7 +52,7 @@ struct PastedTable {
       } else if record.output == output, row.count == titles.count {
         all.append(
           Row(
-            titles: titles, cells: row, lines: used.dropLast(isWhole ? 0 : 1), firstLine: used[0],
+            titles: titles, cells: row, lines: Array(used), firstLine: record.lines[0],
             repetition: repetition))
       }
     }
