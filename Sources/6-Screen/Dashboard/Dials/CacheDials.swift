@@ -142,7 +142,9 @@ struct CacheDials {
       return value
     }
     let keys = simulation.settings.workload.keys
-    return dial("Policy", trade, values, rows: [evictions, .p99]).pointless(
+    var dial = dial("Policy", trade, values, rows: [evictions, .p99])
+    dial.scope = "LFU never forgets, unlike Redis's"
+    return dial.pointless(
       if: simulation.cacheServers.indices.allSatisfy { simulation.cache($0).capacity >= keys },
       "Every key fits in this cache, so the policy has nothing to evict.")
   }
