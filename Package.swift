@@ -285,8 +285,8 @@ let package = Package(
     .testTarget(
       name: "ProductsTests",
       dependencies: [
-        "ClusterSim", "Consistency", "FileFormats", "Products", "Reports", "ScenarioFiles",
-        "Studies", "TestSupport",
+        "ClusterSim", "Consistency", "FileFormats", "Platform", "Products", "Reports",
+        "ScenarioFiles", "Studies", "TestSupport",
       ], exclude: ["Pasted"], swiftSettings: tests),
     .testTarget(
       name: "ReportsTests",
