@@ -42,13 +42,13 @@ struct ExportedHistory {
       try? run.inject(timed.action)
     }
     run.run(until: end)
-    var newest: [String: Int64] = [:]
-    // For each process, its request, and the newest acknowledged version of the key when that began.
-    var open: [Int64: (index: Int, due: Int64)] = [:]
+    var writes: [String: [Write]] = [:]
+    // For each process, its request, and how many writes of the key had been acknowledged when that began.
+    var open: [Int64: (index: Int, due: Int)] = [:]
     for line in run.drainHistory() {
       let time = Double(line.time!) / 1e9
       guard line.kind != .invoke else {
-        open[line.process] = (requests.count, newest[line.key] ?? 0)
+        open[line.process] = (requests.count, writes[line.key]?.count ?? 0)
         requests.append(Request(isRead: line.function == .read, key: line.key, began: time))
         continue
       }
@@ -58,10 +58,24 @@ struct ExportedHistory {
       requests[index].path = line.path
       guard let version = line.version else { continue }
       if line.function == .read {
-        requests[index].isStale = version < due
+        requests[index].isStale = Self.isStale(
+          version, after: writes[line.key, default: []][..<due])
       } else {
-        newest[line.key] = max(version, newest[line.key] ?? 0)
+        writes[line.key, default: []].append((version, requests[index].began, time))
       }
+    }
+  }
+
+  private typealias Write = (version: Int64, began: Double, acknowledged: Double)
+
+  /// Of two writes, the one that began after the other was acknowledged is the later. If they overlap, it is
+  /// the one with the newer version. A read is stale if a later write than its own had been acknowledged.
+  private static func isStale(_ version: Int64, after writes: ArraySlice<Write>) -> Bool {
+    guard let own = writes.last(where: { $0.version == version }) else {
+      return writes.contains { $0.version > version }
+    }
+    return writes.contains {
+      $0.began > own.acknowledged || $0.version > version && $0.acknowledged >= own.began
     }
   }
 

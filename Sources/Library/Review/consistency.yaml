@@ -81,8 +81,8 @@ review:
     Stale read:
       means: >
         A read that returns a value which an acknowledged write had already replaced when the read
-        began; any other read is fresh. In a split brain, the new primary's writes replace the deposed
-        one's, even its later ones.
+        began; any other read is fresh. In a split brain, a later write replaces an earlier one, whichever
+        primary acknowledged it.
       synonyms: [stale]
       related: [fresh, staleness]
       see: why-quorums-overlap

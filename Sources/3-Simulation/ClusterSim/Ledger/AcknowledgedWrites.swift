@@ -31,6 +31,8 @@ package struct AcknowledgedWrites {
   private var counts: ContiguousArray<UInt32> = []
   private var older = OlderAdvances()
   private var hasOvertaken = false
+  /// The version of each key's last acknowledged write, for the keys where that is not the `frontier`.
+  private var outranked: [UInt32: Version] = [:]
 
   /// The newest acknowledged version of a key.
   @inline(__always)
@@ -38,6 +40,13 @@ package struct AcknowledgedWrites {
     let index = Int(key)
     guard index < counts.count, counts[index] > 0 else { return .initial }
     return advances[slot(index, counts[index] - 1)].version
+  }
+
+  /// The version of the key's last acknowledged write, if a write that was acknowledged before that one
+  /// began has a newer version. Otherwise `.none`. A deposed primary acknowledges such writes.
+  @inline(__always)
+  func lastOutranked(_ key: UInt32) -> Version {
+    outranked.isEmpty ? .none : outranked[key] ?? .none
   }
 
   /// The write with the key's newest acknowledged version, or nil if the key was never written.
@@ -84,8 +93,10 @@ package struct AcknowledgedWrites {
         hasOvertaken = true
         advances[latest].overtakenAt = min(advances[latest].overtakenAt, now)
       }
+      outranked[key] = version
       return .lost(winner: advances[latest].write)
     }
+    if !outranked.isEmpty { outranked[key] = nil }
     if counts[index] >= UInt32(Self.kept) {
       older.append(advances[slot(index, counts[index])], key: index)
     }

@@ -146,6 +146,7 @@ extension Clients {
       acknowledgedSet: kind == .read ? world.vector.acknowledged(key) : 0,
       value: kind == .write ? nextWrite : 0, server: 0)
     (operation.client, operation.holds) = (sender.client, sender.holds)
+    if kind == .read { operation.outranked = world.ledger.acknowledged.lastOutranked(key) }
     if kind == .write { operation.context = world.vector.context(operation.contextOwner, key) }
     operation.isGreedy = isGreedy
     operation.isStatic = isStatic
@@ -280,7 +281,7 @@ extension Clients {
       if !world.queuedWrites.isEmpty, noteMissedQueuedWrites(operation, message.entry, &world) {
         return
       }
-      if version < operation.frontier {
+      if operation.hasMissedWrite(returning: version) {
         noteStale(operation, message, &world)
       } else if let since = world.ledger.acknowledged.overtaken(version, key: operation.key),
         since < operation.invoked

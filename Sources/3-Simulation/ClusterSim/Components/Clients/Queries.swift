@@ -165,6 +165,7 @@ extension Clients {
       kind: .read, location: UInt8(location), phase: world.metrics.currentPhase, process: process,
       key: key, invoked: world.now.nanoseconds, frontier: world.ledger.acknowledged.frontier(key),
       acknowledgedSet: world.vector.acknowledged(key), value: 0, server: coordinator ?? 0)
+    operation.outranked = world.ledger.acknowledged.lastOutranked(key)
     operation.query = query
     world.metrics.began(
       operation, servable: isAvailable(.read, key: key, location: location, &groups, &world))

@@ -11,6 +11,8 @@ package struct Operation: BitwiseCopyable {
   let invoked: Int64
   /// For a read, the newest version that had been acknowledged when the read began.
   let frontier: Version
+  /// For a read, `AcknowledgedWrites.lastOutranked` when the read began.
+  var outranked = Version.none
   /// With vector clocks, the set of versions that had been acknowledged when the read was invoked.
   let acknowledgedSet: UInt32
   /// The value that a write stores. Writes are numbered in sequence, and each stores its own
@@ -66,6 +68,15 @@ package struct Operation: BitwiseCopyable {
   var isSampled = false
   /// Why the operation stalled. The cause is found at the first metrics sample after that.
   var stallCause: Cause?
+
+  /// Whether a read of this version has missed a newer one, and not a write that came later in real time.
+  /// If the new primary acknowledges x=1 and then the deposed one x=2, a read of 2 has missed nothing.
+  /// Nor has a read of what the deposed primary stores after that.
+  @inline(__always)
+  func hasMissedWrite(returning version: Version) -> Bool {
+    version < frontier
+      && (outranked == .none || version < outranked || version.node != outranked.node)
+  }
 
   /// Whose causal context the operation uses. The anonymous clients of a location share one.
   var contextOwner: Int { client == 0 ? Int(location) : Int(UInt8.max) + Int(client) }
