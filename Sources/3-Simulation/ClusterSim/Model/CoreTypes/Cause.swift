@@ -74,9 +74,9 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
 
   /// What else is known about the request, or about how the cause came about.
   public struct Traits: OptionSet, Hashable, Sendable, BitwiseCopyable {
-    public let rawValue: UInt8
+    public let rawValue: UInt16
 
-    public init(rawValue: UInt8) { self.rawValue = rawValue }
+    public init(rawValue: UInt16) { self.rawValue = rawValue }
 
     /// The request has not failed, but is still waiting for a response.
     public static let stalled = Traits(rawValue: 1)
@@ -95,6 +95,13 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     public static let moving = Traits(rawValue: 64)
     /// A circuit breaker kept a server on the request's path from calling a service.
     public static let breaker = Traits(rawValue: 128)
+    /// A partition separated the request from the cause's host, or a stale read from the write that it
+    /// missed.
+    public static let partitioned = Traits(rawValue: 256)
+    /// The key's own primary was working, but refused because the cause's host, another primary, wasn't.
+    public static let coverage = Traits(rawValue: 512)
+    /// The write that the read missed was still waiting in a write-back cache.
+    public static let unflushed = Traits(rawValue: 1024)
   }
 
   public private(set) var kind: Kind
@@ -116,10 +123,16 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   func with(_ kind: Kind) -> Cause {
     var cause = self
     cause.kind = kind
+    return cause.adding(.partitioned, if: self.kind == .unreachable)
+  }
+
+  func adding(_ trait: Traits, if condition: Bool = true) -> Cause {
+    var cause = self
+    if condition { cause.traits.insert(trait) }
     return cause
   }
 
-  fileprivate var sortKey: (Int, UInt16, Int16, UInt8) {
+  fileprivate var sortKey: (Int, UInt16, Int16, UInt16) {
     (kind.index, hostNumber, faultNumber, traits.rawValue)
   }
 }

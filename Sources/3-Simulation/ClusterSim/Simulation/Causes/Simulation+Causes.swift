@@ -57,8 +57,7 @@ extension Simulation.State {
         if cause.kind == .timeout || cause.kind == .noLeader,
           isTooFarToLead(for: operation.key)
         {
-          cause = Cause(.distance, fault: cause.fault)
-          cause.traits.insert(.leadership)
+          cause = Cause(.distance, fault: cause.fault).adding(.leadership)
         } else if cause.kind == .timeout, isTooFar(operation, reason, at: site) {
           cause = Cause(.distance)
         } else if cause.kind == .timeout, let silent = silentReplica(of: operation) {
@@ -317,9 +316,8 @@ extension Simulation.State {
     if let cause = causes.first(where: \.isBlocking) ?? inquiry.pick(causes) { return cause }
     guard let services, let hops else { return nil }
     guard !areTooFar(hops) else { return Cause(.distance) }
-    var cause = Cause(.serviceError, host: host)
-    if services.hasOpenBreaker(at: hops.map(\.caller)) { cause.traits.insert(.breaker) }
-    return cause
+    return Cause(.serviceError, host: host)
+      .adding(.breaker, if: services.hasOpenBreaker(at: hops.map(\.caller)))
   }
 
   /// Finds why health checks have marked all of these servers as unhealthy.

@@ -91,12 +91,11 @@ extension Simulation.State {
     let incoming = self.troubles(from: coordinator, to: next, inquiry)
     // A replica that is leaving no longer makes up for a missing one.
     let isMoving = inquiry.kind == .write && world.pendingPlacement != nil
-    if var cause = inquiry.pick(incoming.filter(\.isBlocking))
+    if let cause = inquiry.pick(incoming.filter(\.isBlocking))
       ?? (isMoving ? inquiry.pick(missing) : nil),
       !world.isAvailableOnRing(.write, key: inquiry.key, location: Int(location))
     {
-      cause.traits.insert(.moving)
-      return cause
+      return cause.adding(.moving)
     }
     guard reason != nil || troubles.count > spare else { return nil }
     let delayed = likeliest(of: troubles.filter { !$0.isBlocking }, inquiry)
@@ -179,9 +178,7 @@ extension Simulation.State {
     if leader != nil, let successor = replayingPrimary(of: world.shardGroup(of: inquiry.key)),
       !missing.contains(where: { $0.host == successor })
     {
-      var cause = Cause(.noLeader, host: successor, fault: missing.first?.fault)
-      cause.traits.insert(.replaying)
-      return cause
+      return Cause(.noLeader, host: successor, fault: missing.first?.fault).adding(.replaying)
     }
     // Across a partition, a coordinator never learns who has replaced a dead leader. The crash then
     // adds nothing, because the request couldn't have reached the successor either.
@@ -235,12 +232,15 @@ extension Simulation.State {
     let ownTrouble = trouble(from: coordinator, to: leader, inquiry)
     if let ownTrouble, ownTrouble.isBlocking { return ownTrouble.with(.noLeader) }
     if world.settings.replication.fullCoverage, reason == .notEnoughReplicas,
-      let primaries = groups.primaryReplica?.voterState?.primaries
+      let engine = groups.primaryReplica, let primaries = engine.voterState?.primaries
     {
       // Every shard refuses requests while another one has no primary.
       let hosts = primaries.map { groups.servers[$0].host }
       let absent = self.troubles(from: leader, to: hosts, inquiry).filter(\.isBlocking)
-      if let cause = inquiry.pick(absent) { return cause.with(.noLeader) }
+      let own = engine.nodes[primaries[world.shardGroup(of: inquiry.key)]]
+      if let cause = inquiry.pick(absent) {
+        return cause.with(.noLeader).adding(.coverage, if: own.isFenced)
+      }
     }
     let followers = servers.filter { $0 != leader }
     let replication = replicationCause(inquiry, from: leader, to: followers)

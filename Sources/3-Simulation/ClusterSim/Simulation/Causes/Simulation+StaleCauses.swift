@@ -17,6 +17,7 @@ extension Simulation.State {
   mutating func staleCause(of operation: Operation, _ read: StaleRead) -> Cause {
     let faults = faults(since: read.since)
     let cause = staleCause(of: operation, read, faults)
+      .adding(.partitioned, if: isPartitioned(operation, from: read.writer, faults))
     guard cause.fault == nil else { return cause }
     // A burst or a hot key makes a read more likely to race with a recent write, so either can be
     // blamed for such a race. A hot key can also be blamed for a stale CDN hit, because frequent
@@ -31,7 +32,21 @@ extension Simulation.State {
       default: break
       }
     }
-    return Cause(cause.kind, host: cause.host, fault: hotKey ?? burst)
+    return Cause(cause.kind, host: cause.host, fault: hotKey ?? burst).adding(cause.traits)
+  }
+
+  /// Whether a partition separated a host from the read's client or server when the read began.
+  private mutating func isPartitioned(_ read: Operation, from host: NodeID, _ faults: [ActiveFault])
+    -> Bool
+  {
+    let client = world.clients[Int(read.location)].host
+    let server = read.route.hosts.last ?? NodeID(read.server)
+    return faults.contains { fault in
+      fault.timeline.at.nanoseconds <= read.invoked
+        && read.invoked < fault.timeline.endedAt?.nanoseconds ?? .max
+        && (fault.obstacle(from: host, to: client) == .unreachable
+          || fault.obstacle(from: host, to: server) == .unreachable)
+    }
   }
 
   /// Whether a deposed primary can be serving now. A dead one can't.
@@ -91,7 +106,8 @@ extension Simulation.State {
     let isUnflushed =
       world.hosts[read.writer.index].kind == .cache
       && operation.invoked - read.since < world.settings.cache.flushInterval.nanoseconds
-    guard !faults.isEmpty, !isUnflushed else { return Cause(kind) }
+    if isUnflushed { return Cause(kind).adding(.unflushed) }
+    guard !faults.isEmpty else { return Cause(kind) }
     if isStaleInDatabase(operation, read) {
       let cause = replicaCause(of: operation, read, faults)
       if cause.fault != nil { return cause }
