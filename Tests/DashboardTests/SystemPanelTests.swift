@@ -42,6 +42,24 @@ import Testing
     #expect(!draw(simulation).contains("web2 ✗"))
   }
 
+  /// With one web server dead, the database's requests still succeed. Without a quorum, all arrows carry
+  /// requests that fail.
+  @Test(arguments: [(["web2"], false), (["n1", "n2", "n3", "n6"], true)])
+  func arrows_areGreen_onlyIfTheirRequestsSucceed(killed: [String], reachesDatabase: Bool) throws {
+    func arrows(_ simulation: Simulation) -> [Role] {
+      var state = AppState()
+      state.focus = .path
+      let grid = Fixture.draw(simulation, state, width: 120, height: 40).grid
+      return (0..<grid.height).flatMap { y in
+        (1..<grid.width).filter { grid[$0, y].scalar == "▶" && grid[$0 - 1, y].scalar == "━" }
+          .map { grid[$0, y].style.role }
+      }
+    }
+    #expect(arrows(try Self.cluster(seconds: 2)) == [.fresh, .fresh, .fresh])
+    let simulation = try Self.cluster(seconds: 4, actions: killed.map { (2, .kill(host: $0)) })
+    #expect(arrows(simulation) == [.failed, .failed, reachesDatabase ? .failed : .fresh])
+  }
+
   @Test func faultKeys_actOnTheSelectedMachine() throws {
     var bench = ReducerBench(try Self.cluster(seconds: 1))
     bench.press("9", .down)

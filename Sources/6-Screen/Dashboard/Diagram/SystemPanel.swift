@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// Draws the system as on a whiteboard: a box for each tier, arrows with their request rates, and
 /// dotted boxes for what could be added.
@@ -48,7 +49,10 @@ enum SystemPanel: Panel {
         let glyph = connector.box.isDotted ? part.glyphs.dottedVertical : "│"
         part.fill(connector.frame, glyph, connector.box.edgeStyle)
       }
-      for arrow in layout.arrows { draw(arrow, &part) }
+      let failing = failingArrows(layout.arrows, scene)
+      for (index, arrow) in layout.arrows.enumerated() {
+        draw(arrow, isFailing: index < failing, &part)
+      }
       for item in layout.items {
         part.inside(item.frame) { item.box.draw(&$0, showsRate: layout.isList) }
         part.clickable(item.frame, .box(DiagramSelection(box: item.box.id)))
@@ -61,13 +65,31 @@ enum SystemPanel: Panel {
     }
   }
 
-  private static func draw(_ arrow: DiagramLayout.Arrow, _ canvas: inout Canvas) {
+  /// How many arrows, from the left, carry requests that fail or wait. Those are the ones up to the
+  /// farthest host that such requests recorded. The web servers call whatever is beside the path.
+  private static func failingArrows(_ arrows: [DiagramLayout.Arrow], _ scene: Scene) -> Int {
+    let diagnosis = scene.diagnosis
+    guard diagnosis.isDisrupted, !scene.isMeasuring else { return 0 }
+    let causes = diagnosis.failures.enumerated().filter { rank, finding in
+      rank == 0 || diagnosis.share(of: finding) ?? 0 >= Diagnosis.failingThreshold
+    }
+    return causes.map { _, finding in
+      guard !finding.hosts.isEmpty else { return arrows.count }
+      let last = arrows.lastIndex { $0.target.machines.contains { finding.hosts.contains($0.id) } }
+      return last.map { $0 + 1 } ?? max(1, arrows.count - 1)
+    }.max() ?? 0
+  }
+
+  private static func draw(_ arrow: DiagramLayout.Arrow, isFailing: Bool, _ canvas: inout Canvas) {
     let frame = arrow.frame
     let isDown =
       !arrow.target.isDotted
       && arrow.target.machines.allSatisfy { $0.condition?.style.role == .failed }
-    let style = Style(isDown ? .failed : arrow.target.rate ?? 0 > 0 ? .fresh : .soft)
+    let style = Style(isDown || isFailing ? .failed : arrow.target.rate ?? 0 > 0 ? .fresh : .soft)
     canvas.fill(frame, "━", style)
+    if isFailing, !isDown, frame.width > 2 {
+      canvas.put(frame.x + (frame.width - 1) / 2, frame.y, canvas.glyphs.dead, style)
+    }
     canvas.put(frame.maxX - 1, frame.y, isDown ? canvas.glyphs.dead : "▶", style)
     guard arrow.isLabeled else { return }
     let label = DiagramBox.label(arrow.target.rate, width: frame.width - 1)
