@@ -6,20 +6,20 @@ import Formatting
 enum ClientsText {
   static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let recorder = scene.simulation.metrics
-    group("Since the start", recorder.clientMetrics(of: index), &writer)
+    group("Since the start", recorder.clientMetrics(of: index), scene, &writer)
     for phase in recorder.phases.reversed() {
       let end = phase.to.map { NumberFormat.clock($0) } ?? "now"
       if recorder.phases.count > 1 {
         group(
           "From \(NumberFormat.clock(phase.from)) to \(end) (\(phase.label))",
-          phase.locations[index], &writer)
+          phase.locations[index], scene, &writer)
       }
       quorumCost(phase.costs[index], &writer)
     }
   }
 
   private static func group(
-    _ title: String, _ metrics: ClientMetrics, _ writer: inout LineWriter
+    _ title: String, _ metrics: ClientMetrics, _ scene: Scene, _ writer: inout LineWriter
   ) {
     writer.heading(title)
     writer.pair(
@@ -50,9 +50,11 @@ enum ClientsText {
         : "p50 \(NumberFormat.duration(nanoseconds: metrics.staleness.quantile(0.5))), max "
           + "\(NumberFormat.duration(nanoseconds: metrics.staleness.max)), "
           + "up to \(counted(metrics.versionsBehind, "version")) behind")
-    writer.pair(
-      "writes discarded",
-      "\(NumberFormat.count(metrics.conflicts)) acknowledged but overwritten by concurrent writes")
+    let fate =
+      scene.settings.storage.versions == .vector
+      ? " kept as siblings"
+      : " overwritten by a write that overlapped them in time. That is no loss: either could have been last."
+    writer.pair("concurrent writes", NumberFormat.count(metrics.conflicts) + fate)
     let failures = FailureReason.allCases.filter { metrics.failures($0) > 0 }
       .sorted { (metrics.failures($0), $1.rawValue) > (metrics.failures($1), $0.rawValue) }
       .map { "\(NumberFormat.compact(metrics.failures($0))) \($0.name)" }

@@ -171,17 +171,13 @@ struct DetectorText {
     }
     guard overdue.isEmpty else {
       let verdict = Phrase.bold("\(who) has declared \(names(overdue)) dead.", .failed)
-      let running = overdue.filter { scene.nodes[$0].state != .killed }
-      guard !running.isEmpty, !scene.hidesCause else {
+      guard overdue.contains(where: { scene.nodes[$0].state != .killed }), !scene.hidesCause else {
         guard overdue.count == 1 else { return [verdict] }
         let census = scene.simulation.census(of: scene.nodes[overdue[0]].id)
         let all = counted(census.alive + census.suspect + census.dead, "running node")
         return [verdict, Phrase("\(NumberFormat.count(census.dead)) of \(all) say so.")]
       }
-      let which =
-        running.count < overdue.count ? names(running) : running.count == 1 ? "It" : "They"
-      let verb = running.count == 1 ? "isn't" : "aren't"
-      return [verdict, Phrase("\(which) \(verb), but silence looks the same as a crash.")]
+      return [verdict, "Silence looks the same as a crash."]
     }
     let calm = Phrase.strong("\(who) suspects nobody.")
     if let node = scene.gossip.subject, case let census = scene.simulation.census(of: node.id),
