@@ -7,16 +7,20 @@ import CommandSupport
 ///     [headline]
 ///     |─ 1 Clients ──────────── n1 is down. No requests are failing. ─
 ///
-/// A case may have several commands, and a command several regions.
+/// A case may have several commands, and a command several regions. A line `never: PHRASE` after a command
+/// says that none of its regions has that phrase. Recording keeps the line, and fails if one does.
 struct ScreenCase {
   private struct Shot {
     var call: PictureCall
     var regions: [Substring] = []
+    var absent: [Substring] = []
   }
 
   /// The comment that says what the case is for.
   let intent: [Substring]
   private var shots: [Shot] = []
+
+  static let never = "never: "
 
   init(_ paragraph: Substring) throws(Failure) {
     var lines = paragraph.split(separator: "\n")[...]
@@ -29,8 +33,10 @@ struct ScreenCase {
         shots.append(Shot(call: call))
       } else if line.hasPrefix("["), line.hasSuffix("]"), !shots.isEmpty {
         shots[shots.count - 1].regions.append(line.dropFirst().dropLast())
+      } else if line.hasPrefix(Self.never), !shots.isEmpty {
+        shots[shots.count - 1].absent.append(line.dropFirst(Self.never.count))
       } else if !line.hasPrefix("|") {
-        throw Failure("expected '$ COMMAND', '[REGION]' or '|ROW', not '\(line)'")
+        throw Failure("expected '$ COMMAND', 'never: PHRASE', '[REGION]' or '|ROW', not '\(line)'")
       }
     }
     guard !intent.isEmpty, !shots.isEmpty, shots.allSatisfy({ !$0.regions.isEmpty }) else {
@@ -44,11 +50,16 @@ struct ScreenCase {
     for shot in shots {
       lines.append("$ \(shot.call.line)")
       if shot.call.hasInput { lines += shot.call.input.map(String.init) + ["END"] }
+      lines += shot.absent.map { Self.never + $0 }
       let (screen, dashboard) = try shot.call.play()
       for name in shot.regions {
         guard let region = ScreenRegion(name) else { throw Failure("unknown region [\(name)]") }
         guard let rows = region.rows(of: screen, drawnBy: dashboard), !rows.isEmpty else {
           throw Failure("there is no [\(name)] on this screen:\n\(screen.text)")
+        }
+        if let phrase = shot.absent.first(where: { phrase in rows.contains { $0.contains(phrase) } }
+        ) {
+          throw Failure("[\(name)] must never have '\(phrase)':\n\(screen.text)")
         }
         lines += ["[\(name)]"] + rows.map { "|" + $0 }
       }

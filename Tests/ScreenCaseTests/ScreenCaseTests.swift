@@ -14,6 +14,20 @@ struct ScreenCaseTests {
 
   @Test func cases_areFound() { #expect(!Self.files.isEmpty) }
 
+  /// A phrase that the program no longer uses would be absent from any screen.
+  @Test func forbiddenPhrases_areOnOtherScreens() {
+    let lines = FileSystem.names(in: RecordedFile(Self.folder).path).flatMap {
+      RecordedFile("\(Self.folder)/\($0)").text.split(separator: "\n")
+    }
+    let rows = lines.filter { $0.hasPrefix("|") }.joined(separator: "\n")
+    let phrases = lines.filter { $0.hasPrefix(ScreenCase.never) }
+    #expect(!phrases.isEmpty)
+    for line in phrases {
+      let isShown = rows.contains(line.dropFirst(ScreenCase.never.count))
+      #expect(isShown, "\(line)")
+    }
+  }
+
   @Test(arguments: files) func cases_showTheirRecordedRows(name: String) {
     let file = RecordedFile("\(Self.folder)/\(name)")
     var line = 1

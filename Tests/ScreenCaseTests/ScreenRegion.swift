@@ -24,13 +24,16 @@ enum ScreenRegion {
   /// Returns the rows that have a word or a number, or nil if the screen doesn't show this region.
   func rows(of screen: CellGrid, drawnBy dashboard: HeadlessDashboard) -> [String]? {
     guard let frame = frame(in: Rect(screen.size), dashboard), !frame.isEmpty else { return nil }
-    return (frame.y..<frame.maxY).compactMap { y in
+    let rows: [String] = (frame.y..<frame.maxY).compactMap { y in
       var scalars = (frame.x..<frame.maxX).map { screen[$0, y] }.filter { !$0.isFiller }.map(
         \.scalar)
       while scalars.last == " " { scalars.removeLast() }
       let row = String(String.UnicodeScalarView(scalars))
       return row.contains { $0.isLetter || $0.isNumber } ? row : nil
     }
+    guard case .headline = self else { return rows }
+    // The headline is in the panel's title or just below it, and nothing else there ends a sentence.
+    return rows.first { $0.contains(/\w\.( |$)/) }.map { [$0] }
   }
 
   private func frame(in bounds: Rect, _ dashboard: HeadlessDashboard) -> Rect? {
@@ -42,7 +45,7 @@ enum ScreenRegion {
     case .status: return bounds.splitTop(1).top
     case .footer: return bounds.splitBottom(1).bottom
     case .panel(let id): return frame(of: .panel(id))
-    case .headline: return frame(of: .panel(.clients))?.splitTop(1).top
+    case .headline: return frame(of: .panel(.clients))?.splitTop(2).top
     case .lesson:
       return Layout(bounds.size, dashboard.state, dashboard.simulation, dashboard.lesson).lesson
     case .dialog:
