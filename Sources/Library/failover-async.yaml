@@ -1,7 +1,7 @@
 name: failover-async
 about: >
   The primary dies before its last writes have reached a replica. n1 dies at 10s. When it is
-  back, panel 6 shows how many acknowledged writes were lost.
+  back, panel 1 shows how many acknowledged writes were lost.
 for: 30s
 cluster:
   nodes: {east: 3, west: 2}

@@ -1,7 +1,7 @@
 name: split-brain
 about: >
   The network is partitioned, and each side has its own primary. From 10s to 20s both accept
-  writes. When the partition heals, one side's writes are discarded. Panel 6 shows how many.
+  writes. When the partition heals, one side's writes are discarded. Panel 1 shows how many.
 for: 35s
 cluster:
   nodes: {east: 3, west: 2}

@@ -97,7 +97,6 @@ import Testing
     bench.run(until: 25)
     let lost = bench.simulation.lostWrites.count - before
     #expect(lost > 1)
-    #expect(Losses.wordings(bench.simulation)[0].text.hasPrefix("\(lost) lost at the heal"))
   }
 
   /// Restarting one of two dead nodes leaves the other one's replicas behind.

@@ -93,10 +93,12 @@ import Testing
     #expect(Self.cure(scene) == [.gray(host: "n1")])
   }
 
-  @Test func retryStorm_isBlamedOnTheBurstThatHasEnded_notOnALaterKill() throws {
+  @Test func retryStorm_outlastsItsBurst_andALaterKillIsNoCure() throws {
     let burst = Action.burst(factor: 4, length: .seconds(3))
     let scene = try Self.scene("retry-storm", [], [(1, burst), (6, .kill(host: "n4"))], until: 11)
-    #expect(Self.cure(scene) == [burst])
+    let runs = try #require(scene.explanation.whatIfs).quoted
+    #expect(Self.cure(scene) == [.kill(host: "n4")] && runs.last?.variant == .noFault)
+    #expect(runs[0].outcomes.share(\.unserved) > 0.5 && runs[1].outcomes.unserved == 0)
     #expect(Self.why(scene).contains("retries after errors add"))
   }
 
@@ -168,7 +170,7 @@ import Testing
     let scene = try Self.scene("kill-one", [], [(2, hotKey)], until: 6)
     #expect(scene.diagnosis.mainStaleReads.map(\.kind) == [.cache])
     #expect(Self.cure(scene) == [hotKey])
-    #expect(Self.why(scene).contains("until its invalidation arrives"))
+    #expect(Self.why(scene).hasPrefix("Cache: "))
   }
 
   @Test func writesLostInAnEarlierFailover_areNotBlamedOnALaterFault() throws {
@@ -178,7 +180,7 @@ import Testing
     let burst = (12, Action.burst(factor: 2, length: .seconds(10)))
     let later = try Self.scene("failover-async", [], failover + [burst], until: 16)
     #expect(!later.hasLostWork)
-    #expect(Losses.wordings(later.simulation)[0].text.contains(/^\d+ lost in the failover at 00:0/))
+    #expect(later.simulation.lostWrites.count(.failover) > 0 && !Self.why(later).contains("writes"))
     #expect(Headline(later).phrase().text == "Traffic is 2x normal. No requests are failing.")
   }
 

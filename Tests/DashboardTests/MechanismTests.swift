@@ -9,16 +9,21 @@ import Testing
 @Suite struct MechanismTests {
   private static let one = [NodeID(0)]
   private static let both = [NodeID(0), NodeID(1)]
+  private static let majority = Mechanism.Quorum(needed: 2, replicas: 3)
 
   /// The braces mark what differs between screens.
   private static let samples: [(mechanism: Mechanism, words: String)] = [
     (
-      .tooFewReplicas(requests: .read, reached: 2, needed: 3, of: 3),
-      "{reads} reach {2} of the {3} replicas that they need"
+      .tooFewReplicas(reads: majority, writes: majority),
+      "a {request} needs {2 of 3} replicas, and reaches fewer"
     ),
     (
-      .tooFewReplicas(requests: nil, reached: nil, needed: 2, of: 3),
-      "a {request} needs {2 of 3} replicas, and reaches fewer"
+      .tooFewReplicas(reads: .init(level: .all, needed: 3, replicas: 3), writes: majority),
+      "reads need ALL (3 of 3 replicas), and writes {2}"
+    ),
+    (
+      .tooFewReplicas(reads: .init(level: .localQuorum, needed: nil, replicas: 6), writes: nil),
+      "a {read} needs LOCAL_QUORUM, and reaches too few replicas"
     ),
     (
       .impossibleQuorum(needed: 3, replicas: 2),
@@ -47,8 +52,8 @@ import Testing
       "no in-sync replica is left to take over{; `promote` or unclean election ends this, but loses writes}"
     ),
     (
-      .noLeader(.starting(one[0], silent: [both[1]])),
-      "the promoted {n1} is not ready, with no response from {n2}"
+      .noLeader(.starting(one[0])),
+      "the promoted {n1} is not ready"
     ),
     (.leaderOutOfReach(one, locations: [1]), "clients {in west} can't reach the {primary n1}"),
     (.tookOver(one[0], at: .second(22)), "{n1} took over only at {00:22.0}"),
@@ -66,10 +71,9 @@ import Testing
     (.slowResponses(one), "requests wait too long for {n1}"),
     (.distantMajority, "a majority is too far away to keep a {primary}"),
     (.openBreaker, "after many errors, calls to a service are paused"),
-    (.fullQueues(.cache), "stuck requests fill the {cache's} queues"),
+    (.fullQueues, "stuck requests fill the queues"),
     (.hotKey("user:1", one), "the requests for {user:1} overload {n1}"),
     (.retries(perSecond: 3598), "retries after errors add {3,598} req/s"),
-    (.heldBackWork, "held-back work arrived all at once at the heal"),
     (.waitingWorkers(one), "the workers of {n1} all wait for other tiers"),
     (.overloaded(both), "{n1 and n2} can't keep up"),
     (
@@ -78,12 +82,13 @@ import Testing
     ),
     (.staleCache(.unflushedWrites), "a write-back cache buffers writes until it flushes them"),
     (.edgeCopies, "edge servers keep a value for {10s}, even if it is overwritten"),
-    (.disjointQuorums(r: 1, w: 1), "with {R=1 W=1}, a read can miss the latest write"),
-    (.staleReplica(.sloppyQuorum), "sloppy read and write quorums might not overlap"),
+    (.writesBeyondPartition, "reads miss the writes of the other side"),
+    (.staleReplica(.disjointQuorums), "with {R=2 W=2}, a read can miss the latest write"),
+    (.staleReplica(.sloppyQuorum), "sloppy read and write quorums can consist of different nodes"),
     (.staleReplica(.replicaReads), "replicas serve reads before they have applied a write"),
-    (.deposedLeader, "a deposed {primary} answered reads, without the new one's writes"),
+    (.deposedLeader, "two nodes act as {primary}, and one lacks some writes"),
     (.catchingUp, "replicas still lack the writes that they missed"),
-    (.missingWrite, "the serving replicas lack an acknowledged write"),
+    (.general(.lostWrite), "the serving replicas lack an acknowledged write"),
     (.general(.clockSkew), "last-write-wins kept an earlier write{ that had a later timestamp}"),
   ]
 

@@ -10,7 +10,7 @@ import Testing
 /// Panel 6 says what each action cost, and what it is compared with.
 @Suite struct CostPanelTests {
   @Test func lostWrites_areThoseOfARunWithTheActionAndOneWithout() throws {
-    let lost = try ["+2 +5", "+2 a +5"].map { keys in
+    let lost = try ["+2 +5", "+2 a +5 6 z"].map { keys in
       var screen = try ScriptedScreen(builtIn: "default")
       return (text: screen.text(after: keys), count: screen.simulation.loss.writes)
     }
@@ -20,20 +20,20 @@ import Testing
   }
 
   @Test func lostWrites_stayWhenTheBaselineFallsBehind() throws {
-    let pairs = try ["+3 B +12", "+3 B +16"].map { keys in
+    let pairs = try ["+3 B +12 6 z", "+3 B +16 6 z"].map { keys in
       var screen = try ScriptedScreen(builtIn: "global-write")
       return screen.text(after: keys).firstMatch(of: /writes lost \d+ → \d+/).map { String($0.0) }
     }
     #expect(pairs[0] != nil && pairs[0] == pairs[1], "\(pairs)")
   }
 
-  @Test func shortestWordingOfLosses_hasTheirTotal() throws {
-    var screen = try ScriptedScreen(builtIn: "split-brain")
-    _ = screen.text(after: "+15")
-    let lost = screen.simulation.lostWrites
-    let wording = Losses.wordings(screen.simulation).last?.text ?? ""
-    #expect(lost.count(.failover) < lost.count)
-    #expect(wording.hasPrefix("\(lost.count) lost (\(lost.count(.failover)) in "), "\(wording)")
+  @Test(arguments: [true, false]) func lostWrites_haveOneFigure(isSmall: Bool) throws {
+    var screen = try isSmall ? ScriptedScreen(small: "split-brain") : .init(builtIn: "split-brain")
+    for keys in ["+16", "+8"] {
+      let text = screen.text(after: keys)
+      let figures = text.matches(of: /([\d,]+)\+? (?:more |writes? )?lost|lost \d+ →/).map(\.1)
+      #expect(figures == ["\(screen.simulation.lostWrites.count)"], "\(text)")
+    }
   }
 
   @Test func partOfTheLostWrites_isGivenWithTheirTotal() throws {
@@ -59,7 +59,7 @@ import Testing
     var screen = try ScriptedScreen(product: "scylladb", nodes: "a=3,b=3", "workload.rate=600")
     screen.expect("+2 Down Y +7", says: ["+ writes lost"])
     let before = screen.simulation.loss.writes
-    screen.expect("D +6", says: ["D remove n2"])
+    screen.expect("D +6 6 z", says: ["D remove n2"])
     #expect(!screen.text(after: "").contains(/writes lost [\d,]+ →/))
     #expect(screen.simulation.loss.writes >= before + 10)
   }
@@ -67,7 +67,7 @@ import Testing
   /// The hot key causes most of the conflicts, which the burst's row must not count.
   @Test func lostWrites_areCountedUntilTheNextFault() throws {
     var screen = try ScriptedScreen(builtIn: "wars")
-    let before = screen.text(after: "+5 B +3")
+    let before = screen.text(after: "+5 B +3 6 z")
     let losses = try #require(
       before.firstMatch(of: /writes lost [\d,]+ → [\d,]+ in 3s/), "\(before)")
     screen.expect("H +5", says: [String(losses.0)])
@@ -75,7 +75,7 @@ import Testing
 
   @Test func lossesAfterANewSetting_areNotTheEarlierFaults() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    let rows = screen.text(after: "+2 B +5 a +2").split(separator: "\n").filter {
+    let rows = screen.text(after: "+2 B +5 a +2 6 z").split(separator: "\n").filter {
       $0.contains(/writes lost [\d,]+ →/)
     }
     #expect(rows.count == 1 && rows[0].contains("R=1 W=1"), "\(rows)")
@@ -83,11 +83,12 @@ import Testing
 
   @Test func lossesOfAPartition_includeThoseOfASlowConvergence() throws {
     var screen = try ScriptedScreen(product: "cassandra", nodes: "a=2,b=1")
-    let text = screen.text(after: "+11 P Enter +27 U +60")
-    let atHeal = try #require(text.firstMatch(of: /(\d+)(?: of \d+)? lost at the heal/), "\(text)")
-      .1
+    _ = screen.text(after: "+11 P Enter +27")
+    let before = screen.simulation.lostWrites.count
+    let text = screen.text(after: "U +60 6 z")
+    let partition = try #require(screen.simulation.faults.first)
     let inRow = try #require(text.firstMatch(of: /writes lost \d+ → (\d+)/), "\(text)").1
-    #expect(Int(inRow)! >= Int(atHeal)!)
+    #expect(partition.lostWrites > before && Int(inRow)! >= partition.lostWrites - before)
   }
 
   @Test func headlineAndCost_beginWithTheSameRequests() throws {
@@ -109,9 +110,10 @@ import Testing
     var screen = try ScriptedScreen(product: "scylladb", nodes: "3", "workload.rate=600")
     let counts = try ["+11 P Enter +9 Y +9 Down K +7", "+8"].map { keys in
       let text = screen.text(after: keys)
-      return try #require(text.firstMatch(of: /(at least )?(\d+) lost in the crash/), "\(text)")
+      return try #require(text.firstMatch(of: /(\d+)(\+?) (?:writes )?lost( so far)?/), "\(text)")
     }
-    #expect(counts[0].1 != nil && Int(counts[0].2)! < Int(counts[1].2)!)
+    #expect(counts[0].2 == "+" || counts[0].3 != nil)
+    #expect(Int(counts[0].1)! < Int(counts[1].1)!)
   }
 
   @Test func burstWithoutSteadyTraffic_isRefused() throws {
@@ -122,7 +124,7 @@ import Testing
 
   @Test func repeatedFault_goesOnBeingMeasured() throws {
     var screen = try ScriptedScreen(small: "cache-loss")
-    let text = screen.text(after: "+3 L +3 L +6")
+    let text = screen.text(after: "+3 L +3 L +6 6 z")
     let pair = try #require(text.firstMatch(of: /first 8s: writes failed 0% → (\d+)%/), "\(text)")
     let run = screen.simulation
     let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)

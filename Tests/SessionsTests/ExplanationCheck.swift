@@ -4,8 +4,6 @@ import Sessions
 import Studies
 import Testing
 
-@testable import Dashboard
-
 /// Checks the explanation on an 80x24 dashboard against other runs, and against the cluster itself.
 struct ExplanationCheck {
   private let simulation: Simulation
@@ -29,7 +27,7 @@ struct ExplanationCheck {
   }
 
   var whatIfs: WhatIfs? { explanation.whatIfs }
-  var mechanisms: [Mechanism] { explanation.reasons.map(\.mechanism) }
+  var reasons: [Explanation.Reason] { explanation.reasons }
 
   /// The rows of panel 6 below its title.
   var panel: [String] { (19...22).map(screen.line) }
@@ -60,69 +58,21 @@ struct ExplanationCheck {
       let shown = [
         run.outcomes.share(Harm.Kind.failedOrWaited.count), run.outcomes.staleShare ?? 0,
       ]
-      // In a split brain, a read of a write that will be discarded is stale too. Its version doesn't show that.
-      let excess = 100 * shown[1] - stale
       #expect(
-        abs(100 * shown[0] - unserved) < 0.5 && excess > -0.5
-          && (excess < 0.5 || run.extraLosses > 0),
+        abs(100 * shown[0] - unserved) < 0.5 && abs(100 * shown[1] - stale) < 0.5,
         "\(run.variant): \(shown), not \(unserved)% and \(stale)%. \(note)")
     }
   }
 
-  func expectTrueMechanisms() {
-    let promises = simulation.promises
-    for reason in explanation.reasons {
-      switch reason.mechanism {
-      case .tooFewReplicas(let requests, let reached, let needed, let replicas):
-        guard simulation.settings.storage.engine == .leaderless else {
-          #expect(2 * needed > replicas && needed <= replicas, note)
-          continue
-        }
-        #expect(
-          needed == (requests == .read ? promises.r : promises.w) && replicas == promises.n, note)
-        if let reached {
-          #expect(shortfalls(of: needed, reason.finding).isSubset(of: [reached]), note)
-        }
-      case .silent(let hosts, _):
-        #expect(hosts.map(simulation.host).allSatisfy { $0.gray && $0.state == .up }, note)
-      case .stopped(let hosts):
-        let stops = simulation.activeFaultTimelines.filter {
-          $0.action.stopsHost || $0.action.isOutage
-        }
-        let isExplained =
-          !stops.isEmpty || simulation.pastActions.contains(where: \.action.changesMembers)
-        #expect(isExplained && hosts.allSatisfy { simulation.host($0).state != .up }, note)
-      case .noLeader(.electing), .noLeader(.awaitingOperator), .noLeader(.awaitingPromotion),
-        .noLeader(.tooFewVotes), .noLeader(.unreplicated):
-        let latest = Dictionary(simulation.leaderships.map { ($0.group, $0) }) { $1 }
-        // A frozen leader keeps its role until it is replaced.
-        let working = latest.values.filter {
-          $0.until == nil && simulation.host($0.host).state == .up
-        }
-        #expect(latest.isEmpty || working.count < latest.count, note)
-      case .noLeader(.fenced(let host)):
-        #expect(simulation.leaderships.contains { $0.host == host && $0.fencedAt != nil }, note)
-      case .leaderOutOfReach(let leaders, let locations):
-        for client in locations.map({ simulation.clientHosts[$0] }) {
-          #expect(leaders.contains { !simulation.reachable(client, $0) }, note)
-        }
-      default: break
-      }
-    }
+  func evidence(for reason: Explanation.Reason) -> MechanismEvidence {
+    MechanismEvidence(reason.finding.kind, diagnosis, simulation)
   }
 
-  /// How many replicas each coordinator of these clients reaches, for the keys of which it reaches too few.
-  private func shortfalls(of needed: Int, _ finding: Diagnosis.Finding) -> Set<Int> {
-    let working = simulation.storageViews.filter { $0.state == .up && !$0.gray }.map(\.id)
-    let clients = simulation.clientHosts.indices.filter { diagnosis.count(of: finding, in: $0) > 0 }
-    let coordinators = working.filter { node in
-      clients.contains { simulation.reachable(simulation.clientHosts[$0], node) }
+  func expectTrueMechanisms() {
+    for reason in explanation.reasons {
+      let isTrue = evidence(for: reason).verdict(on: reason.mechanism).isTrue
+      #expect(isTrue, "\(reason.mechanism) of \(reason.finding.count) requests: \(note)")
     }
-    let counts = (1...50).flatMap { key in
-      let replicas = simulation.replicas(ofKey: "user:\(key)").filter(working.contains)
-      return coordinators.map { node in replicas.count { simulation.reachable(node, $0) } }
-    }
-    return Set(counts.filter { $0 < needed })
   }
 
   /// The causes add up to the outcomes, and the bars are of the headline's requests.
@@ -138,17 +88,17 @@ struct ExplanationCheck {
     #expect(bars.period == diagnosis.window && bars.real.outcomes == outcomes, note)
   }
 
-  /// Panel 6 has its four rows, no two of them equal, and one with the mechanism of the largest harm.
-  func expectTheMechanismOnTheScreen() {
+  /// Panel 6 has its four rows, no two of them equal, and the first has the mechanism of the largest harm.
+  func expectTheMechanismOnTheScreen() throws {
     guard screen.line(18).contains("─ 6 ") else { return }
     let rows = panel.filter { !$0.isEmpty }
     #expect(Set(rows).count == rows.count, note)
     // A cluster without faults and with little harm has the list of faults to try instead.
     let isCalm = simulation.faults.isEmpty && !diagnosis.affectsClients
     guard explanation.isCurrent, !diagnosis.harms.isEmpty, !isCalm else { return }
-    let clauses = explanation.mainReasons.prefix(1).flatMap {
-      MechanismText(Scene(simulation, AppState())).clauses($0.mechanism) + ["in front of it"]
-    }
-    #expect(rows.contains { $0.hasPrefix(" Why ") && clauses.contains(where: $0.contains) }, note)
+    let reason = explanation.mainReasons[0]
+    let words = try Regex(
+      evidence(for: reason).verdict(on: reason.mechanism).words + "|in front of it")
+    #expect(rows[0].hasPrefix(" Why ") && rows[0].dropFirst(5).contains(words), note)
   }
 }

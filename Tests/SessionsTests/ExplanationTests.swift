@@ -34,13 +34,13 @@ import Testing
     dashboard.advance(.seconds(2))
     for _ in 1...3 {
       let fault = faults.remove(at: random.below(faults.count))
-      faults.removeAll { $0.hasSuffix("n2") || fault.hasSuffix("n2") && $0.contains("n2") }
+      faults.removeAll { fault.contains("n2") && $0.contains("n2") }
       let check = try ExplanationCheck(
         &dashboard, after: "':\(fault)' Enter +\(3 + random.below(4))")
       try check.expectTrueFigures(of: check.whatIfs?.runs ?? [])
       check.expectTrueMechanisms()
       check.expectOnePeriod()
-      check.expectTheMechanismOnTheScreen()
+      try check.expectTheMechanismOnTheScreen()
     }
   }
 
@@ -65,11 +65,51 @@ import Testing
   }
 
   /// Each line is a cluster, its changed settings and a script, on which an explanation was once wrong.
-  private static let scripts = RecordedFile("Tests/SessionsTests/hard-screens.txt").text
-    .split(separator: "\n").filter { !$0.hasPrefix("#") }.enumerated()
-    .filter { $0.offset % Depth.seeds(quick: 20, thorough: 1) == 0 }.map { String($0.element) }
+  private static let scripts = lines.filter { !examples.contains($0) }.enumerated()
+    .filter { $0.offset % Depth.seeds(quick: 20, thorough: 1) == 0 }.map(\.element)
+  /// The lines that name a mechanism.
+  private static let examples = lines.filter { $0.split(separator: " | ").count == 3 }
+  private static let lines = RecordedFile("Tests/SessionsTests/hard-screens.txt").text
+    .split(separator: "\n").filter { !$0.hasPrefix("#") }.map(String.init)
 
   @Test(arguments: scripts) func hardScreens_areExplainedTruly(script: String) throws {
+    _ = try Self.check(script)
+  }
+
+  @Test(arguments: examples) func mechanism_isFound_andTrueOfItsRequests(line: String) throws {
+    let expected = line.split(separator: " | ")[2]
+    let check = try Self.check(line)
+    let names = check.reasons.map { "\($0.mechanism)".replacing(/(\w+\.)+/, with: "") }
+    let index = try #require(names.firstIndex { $0.hasPrefix(expected) }, "\(names)")
+    #expect(!check.evidence(for: check.reasons[index]).requests.isEmpty)
+  }
+
+  @Test func examples_coverEveryMechanism() {
+    let source = RecordedFile("Sources/5-Analysis/Studies/Explanation/Mechanism.swift").text
+    let cases = source.matches(of: /\n  case (\w+)/).map(\.1)
+    let named = Self.examples.map { $0.split(separator: " | ")[2].prefix(while: \.isLetter) }
+    #expect(Set(cases) == Set(named))
+  }
+
+  /// Both primaries take half of the writes, so about half of each side's reads miss the last one.
+  @Test func splitBrain_hasTheStaleReadsOfItsHistory() throws {
+    var dashboard = try HeadlessDashboard(
+      Scenario.read(Array(Self.splitBrain.utf8), file: "test.yaml"), size: Self.size)
+    let check = try ExplanationCheck(&dashboard, after: "+1 P Enter +12")
+    let real = try #require(check.whatIfs).real
+    try check.expectTrueFigures(of: [real])
+    #expect((0.4...0.6).contains(real.outcomes.staleShare ?? 0))
+  }
+
+  private static let splitBrain = """
+    cluster: {nodes: {west: 1, east: 2}}
+    storage: {engine: primary-replica, n: 3, shards: 1}
+    replication: {mode: async, fencing: false}
+    cache: {enabled: false}
+    workload: {rate: 300, read_share: 50%, keys: 60, distribution: uniform}
+    """
+
+  private static func check(_ script: String) throws -> ExplanationCheck {
     let parts = script.split(separator: " | ").map { $0.split(separator: " ").map(String.init) }
     let name = parts[0][0].split(separator: "/").map(String.init)
     var cluster = UserCluster()
@@ -83,6 +123,7 @@ import Testing
     let check = try ExplanationCheck(&dashboard, after: parts[1].joined(separator: " "))
     check.expectTrueMechanisms()
     check.expectOnePeriod()
-    check.expectTheMechanismOnTheScreen()
+    try check.expectTheMechanismOnTheScreen()
+    return check
   }
 }

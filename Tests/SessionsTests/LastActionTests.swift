@@ -16,14 +16,15 @@ import Testing
     func wait(_ least: Int, _ most: Int) -> String {
       "+\(Double(10 * least + random.below(10 * (most - least))) / 10)"
     }
+    let lostWrites = /[1-9]\d*\+? (writes )?lost/
     var start = try ScriptedScreen(small: Catalog.find("default", folder: nil))
     start.expect("\(wait(1, 4)) P Enter \(wait(5, 9))", says: ["% of requests", " CP"])
     for _ in 0..<2 {
       var healed = start
       let available = healed.text(after: "\(wait(0, 2)) a \(wait(4, 8))")
-      #expect(available.contains(/now .*% stale.* AP/), "\(available)")
+      #expect(available.contains(/AP .*% stale.* now/), "\(available)")
       let text = healed.text(after: "U +3")
-      #expect(text.contains(/\d+ lost at the heal/), "\(text)")
+      #expect(text.contains(lostWrites), "\(text)")
       for _ in 0..<5 {
         var screen = healed
         var text = screen.text(after: "\(wait(0, 4)) K \(wait(5, 7))")
@@ -34,7 +35,7 @@ import Testing
         let headline = Self.headline(text)
         #expect(headline.contains("n1 is down. No ") && !headline.contains("lost"), "\(text)")
         #expect(text.contains("Why  Every key still has"), "\(text)")
-        #expect(text.contains(/\d+ lost at the heal/), "\(text)")
+        #expect(text.contains(lostWrites), "\(text)")
         screen.expect(". +0", says: ["gossip about n1", "suspect"], not: ["is lost"])
       }
     }

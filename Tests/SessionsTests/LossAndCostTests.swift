@@ -54,10 +54,10 @@ import Testing
     var screen = try ScriptedScreen(
       product: "postgresql", nodes: "a=3", "replication.rejoin_diverged=true")
     screen.expect("+2 ':partition peers n1' Enter +5", says: [" 0 writes lost"])
-    screen.expect("+35", says: ["lost in the failover at", "stranded on n1", "if it resyncs"])
+    screen.expect("+35 w", says: ["stranded on n1", "if it resyncs"])
     let lost = screen.simulation.lostWrites.count
-    screen.expect(
-      "U +5", says: [" \(NumberFormat.count(lost)) writes lost"], not: ["stranded on n1"])
+    screen.expect("Esc U +5", says: [" \(NumberFormat.count(lost)) writes lost"])
+    screen.expect("w", says: ["lost since the start"], not: ["stranded on n1"])
   }
 
   @Test func faultMenu_offersToRestartADeadHost() throws {

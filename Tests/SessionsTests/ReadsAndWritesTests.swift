@@ -64,7 +64,7 @@ import Testing
       let worse = served[0] < served[1] ? "reads" : "writes"
       #expect(
         text.firstMatch(of: /% of (reads|writes|requests)/).map { "\($0.1)" } == worse, "\(text)")
-      #expect(text.contains(/now .*(reads|writes)/), "\(text)")
+      #expect(text.contains(/(reads|writes).* now|now .*(reads|writes)/), "\(text)")
     }
   }
 

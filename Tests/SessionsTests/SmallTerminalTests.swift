@@ -20,7 +20,7 @@ import Testing
     live.play("+1 P Enter +3")
     live.settle()
     live.play("m")
-    #expect(["mouse off", " now ", "a with R=1"].allSatisfy(live.text.contains), "\(live.text)")
+    #expect(["mouse off", " now", "R=1 W=1"].allSatisfy(live.text.contains), "\(live.text)")
   }
 
   @Test func longMessage_isWrapped() throws {

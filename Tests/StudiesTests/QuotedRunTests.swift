@@ -8,17 +8,18 @@ import Testing
   /// Returns the quoted runs as the names of their omitted kills, or `all` for the run without any fault.
   ///
   /// - Parameter failed: How many of the requests fail in the real run, and in the others.
-  private func quoted(real: Int, _ failed: KeyValuePairs<String, Int>, of total: Int = 1000)
-    -> [String]
-  {
+  private func quoted(
+    real: Int, _ failed: KeyValuePairs<String, Int>, of total: Int = 1000, active: [String] = []
+  ) -> [String] {
     func run(_ variant: WhatIfs.Variant, _ failed: Int) -> WhatIfs.Run {
       var outcomes = Outcomes()
       (outcomes.failed, outcomes.fresh) = (failed, total - failed)
       return WhatIfs.Run(variant: variant, outcomes: outcomes)
     }
     let others = failed.map { name, count in
-      run(
-        name == "all" ? .noFault : .without(.init(actions: [.kill(host: name)], at: .zero)), count)
+      let subject = WhatIfs.Subject(
+        actions: [.kill(host: name)], at: .zero, isActiveFault: active.contains(name))
+      return run(name == "all" ? .noFault : .without(subject), count)
     }
     let runs = [run(.real, real)] + others
     return WhatIfs.quoted(runs, for: Harm(.failed, of: nil, in: runs[0].outcomes)).map {
@@ -37,6 +38,11 @@ import Testing
   @Test func harmWithoutAnyFault_isQuoted_evenBesideARunThatHelps() {
     #expect(quoted(real: 500, ["n1": 495, "n2": 510, "all": 490]) == ["n1", "all"])
     #expect(quoted(real: 500, ["n1": 100, "n2": 510, "all": 490]) == ["n1", "all"])
+  }
+
+  @Test func endedFault_isNotQuoted_whileAnotherIsActive() {
+    #expect(quoted(real: 1000, ["n1": 0, "n2": 100, "all": 0], active: ["n2"]) == ["n2"])
+    #expect(quoted(real: 1000, ["n1": 0, "n2": 990, "all": 0], active: ["n2"]) == ["n2", "all"])
   }
 
   @Test func half_helps_andALittleMoreDoesNot() {

@@ -39,7 +39,7 @@ public enum PlainText {
     return ([whatIfs.oppositeTradeoff].compactMap { $0 } + whatIfs.quoted).map { run in
       let isOpposite = run.variant == .oppositeTradeoff
       let name =
-        isOpposite ? "with " + RunText.oppositeSettings(scene.settings) : text.name(of: run).text
+        isOpposite ? "with " + text.settings(of: run) : text.name(of: run).text
       return "\(name.capitalizedFirst): \(text.figures(of: run).text)."
     }
   }

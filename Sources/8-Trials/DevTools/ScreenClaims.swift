@@ -55,11 +55,16 @@ struct ScreenClaims {
   private var isFailing: Bool { !isOutdated && outcomes.share(\.unserved) >= Self.threshold }
   private var isStale: Bool { !isOutdated && outcomes.staleShare ?? 0 >= Self.threshold }
   private var bars: [String] {
-    explanation.filter { [" now ", " a with ", " without "].contains(where: $0.hasPrefix) }
+    explanation.dropFirst().filter {
+      $0.hasPrefix(" without ") || $0.contains("a switch") || Self.isReal($0)
+    }
+  }
+  private static func isReal(_ bar: String) -> Bool {
+    bar.hasPrefix(" now ") || bar.contains("◀ now") || bar.prefix(16).contains("  now ")
   }
   private var why: String {
     explanation.drop { !$0.hasPrefix(" Why ") }.prefix {
-      $0.hasPrefix(" Why ") || $0.hasPrefix("   ")
+      $0.hasPrefix(" Why ") || $0.hasPrefix("   ") && !bars.contains($0)
     }
     .joined(separator: " ")
   }
@@ -205,12 +210,12 @@ struct ScreenClaims {
       let (isCP, isAP) = (words.contains("CP"), words.contains("AP"))
       if isCP || isAP, !isPartitioned { return "CP or AP without a partition" }
       if percent("stale") > 2, bar.contains("prefers errors") { return "CP beside stale reads" }
-      if isCP, bar.hasPrefix(" now "), percent("stale") > 2,
+      if isCP, Self.isReal(bar), percent("stale") > 2,
         diagnosis.staleReads.allSatisfy(\.kind.isStaleInDatabase)
       {
         return "CP beside the database's stale reads"
       }
-      if isCP, bar.contains(" 0% fail") { return "CP without a failure" }
+      if isCP, bar.contains("100% ok") { return "CP without a failure" }
       if isAP, percent("fail") + percent("wait") > 15 { return "AP beside failed requests" }
     }
     return Set(bars).count < bars.count ? "two bars are the same" : nil
@@ -232,8 +237,10 @@ struct ScreenClaims {
     }
     let kinds: [Harm.Kind] = areBoth ? [.failedOrWaited, .stale] : [.failed, .waited, .stale]
     let harms = kinds.flatMap(outcomes.harms)
+    // The names of several faults can take the room of the second.
+    let namesFaults = simulation.activeFaultTimelines.count > 1 && !headline.contains(" faults.")
     return harms.filter { !isOutdated && $0.share >= Self.threshold }
-      .sorted { $0.share > $1.share }.prefix(2)
+      .sorted { $0.share > $1.share }.prefix(namesFaults ? 1 : 2)
       .first { harm in
         // Beside another share, one of all requests may go without its noun.
         let bare = ["fail", "wait"].map { "\(NumberFormat.percent(harm.share)) \($0)" }

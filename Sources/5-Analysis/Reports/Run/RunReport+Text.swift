@@ -147,7 +147,7 @@ extension RunReport {
       let caveat = "".rightAligned(10) + LostWrite.Cause.conflictCaveat
       return cause == .conflict ? [line, caveat] : [line]
     }
-    return causes + simulation.strandedWritesText.prefix(1).map { "  " + $0 }
+    return causes + (simulation.strandedWritesText.map { ["  " + $0] } ?? [])
   }
 
   private static func clients(_ simulation: Simulation) -> [String] {

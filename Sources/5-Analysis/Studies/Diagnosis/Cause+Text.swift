@@ -113,13 +113,6 @@ extension Diagnosis.Finding {
     if isHotKey, let host = hosts.first, simulation.host(host).kind == .cache {
       return "requests for one key overloaded the cache server " + simulation.host(host).name
     }
-    if isRetransmissionBurst(simulation.settings) {
-      return
-        "TCP held requests back, and released them in bursts that overflowed the server's queue"
-    }
-    if isBurstAtHeal(simulation.settings) {
-      return "at the heal, the work that had been held back arrived all at once"
-    }
     if kind == .overloaded, !isHotKey, (1...3).contains(hosts.count) {
       let names = hosts.sorted().map { simulation.host($0).name }.listed
       if simulation.host(hosts[0]).kind == .web {
@@ -169,13 +162,6 @@ extension Diagnosis.Finding {
     return isManual
       ? "no working \(settings.leaderWord) was in reach, and failover is manual"
       : "the request could not reach a working " + settings.leaderWord
-  }
-
-  /// Whether packet loss alone overloads a server. No client retries, so no more requests arrive.
-  public func isRetransmissionBurst(_ settings: Settings) -> Bool {
-    kind == .overloaded && !isHotKey && settings.network.transport == .tcp
-      && settings.client.retries == 0 && !faults.isEmpty
-      && faults.allSatisfy { $0.action.degradation == .lossy }
   }
 
   /// Whether the end of a partition overloads a server. No client retries, so no more requests arrive.
@@ -242,7 +228,7 @@ extension Diagnosis.Finding {
     case .overloaded:
       let tier = hosts.first.map(simulation.tierName) ?? "server"
       return tier.capitalizedFirst + " overloaded"
-    case .distance: return "Distance"
+    case .distance: return "Slow link"
     case .rateLimited: return "Rate limit"
     case .serviceError: return isMostly(.breaker) ? "Circuit breaker open" : "Service errors"
     case .timeout: return isMostly(.stalled) ? "High latency" : "Timeouts"
@@ -251,9 +237,9 @@ extension Diagnosis.Finding {
     case .proxy: return "Proxy cache"
     case .queue: return "Queue lag"
     case .replica where simulation.areStaleReadsFromRetries: return "Late retry"
-    case .replica:
-      return simulation.areStaleReadsFromDeposedLeaders
-        ? "Stale " + leader.lowercased() : "Replica lag"
+    case .replica where simulation.areStaleReadsFromDeposedLeaders:
+      return "Stale " + leader.lowercased()
+    case .replica: return isMostly(.partitioned) ? "Partition" : "Replica lag"
     case .clockSkew: return "Clock skew"
     case .lostWrite: return simulation.hasLostWrites ? "Lost writes" : "Missing writes"
     }

@@ -5,16 +5,16 @@ extension LostWrite.Cause {
   /// What happened to the writes with this cause. It holds on every cluster.
   public var summary: String {
     switch self {
-    case .clocks: "Those writes were overwritten by earlier ones that had later timestamps."
-    case .wiped: "A disk that held those writes was wiped, and no replica in use has them."
-    case .unsynced: "Those writes were acknowledged before they were synced to disk."
-    case .hints: "Those writes existed only as hints, which were dropped."
-    case .message: "No disk kept those writes, and their messages never arrived."
-    case .cache: "The write-back cache died before it had flushed those writes."
+    case .clocks: "Earlier writes with later timestamps overwrote acknowledged ones."
+    case .wiped: "A wiped disk held writes that no replica in use has."
+    case .unsynced: "The lost writes were acknowledged before they were synced to disk."
+    case .hints: "The lost writes existed only as hints, which were dropped."
+    case .message: "No disk kept the lost writes, and their messages never arrived."
+    case .cache: "The write-back cache died before it had flushed the lost writes."
     case .failover: "The old primary acknowledged writes that never reached the new one."
     case .splitBrain: "Split brain: a deposed primary went on acknowledging writes."
     case .conflict: "Conflicts: of two writes unaware of each other, last-write-wins kept one."
-    case .queue: "The message queue dropped those writes after acknowledging them."
+    case .queue: "The message queue dropped writes after acknowledging them."
     case .repeated: "A late attempt of an older write overwrote a newer one."
     }
   }
@@ -57,13 +57,10 @@ extension Simulation {
     lostWork.dropFirst(lostWrites.count > 0 ? 1 : 0)
   }
 
-  public var strandedWritesText: [String] { strandedWritesClauses.map { $0 + "." } }
-
-  /// Says where the stranded writes are, from the longest wording to the shortest. Empty if there are
-  /// none.
-  public var strandedWritesClauses: [String] {
+  /// Says where the stranded writes are. Nil if there are none.
+  public var strandedWritesText: String? {
     let stranded = lostWrites.stranded
-    guard !stranded.isEmpty else { return [] }
+    guard !stranded.isEmpty else { return nil }
     let holders = storageNodes.filter { node in stranded.contains { $0.strandedOn == node } }
     let place =
       holders.count > 2
@@ -74,11 +71,11 @@ extension Simulation {
     let clause = "\(subject) \(plural(stranded.count, "is", "are")) stranded on \(place)"
     let replication = settings.replication
     guard replication.rejoinsDiverged || replication.decider != .leaseStore else {
-      return ["\(clause), which must be wiped to rejoin", clause]
+      return "\(clause), which must be wiped to rejoin."
     }
     // A holder can still become the primary again, and its writes then no longer count as lost.
     let resync = "if " + plural(holders.count, "it resyncs", "they resync")
-    return ["\(clause), to be discarded \(resync)", clause]
+    return "\(clause), to be discarded \(resync)."
   }
 }
 

@@ -39,13 +39,19 @@ public struct Explanation {
     }
   }
 
-  /// The largest cause of each harm in the headline, from the largest harm to the smallest. Reads and
-  /// writes are two harms if they fare differently.
+  /// A cause that harms this share of the requests is worth a line, even beside a larger one.
+  private static let largeShare = 0.05
+
+  /// The largest cause of each harm in the headline, and every other with a large share. Reads and writes
+  /// are two harms if they fare differently. That of the largest harm comes first, and the rest by share.
   public var mainReasons: [Reason] {
-    diagnosis.reportedHarms.sorted { $0.share > $1.share }.compactMap { harm in
+    let largest = diagnosis.reportedHarms.sorted { $0.share > $1.share }.compactMap { harm in
       reasons.filter { $0.finding.kind.isStale == (harm.kind == .stale) }
         .max { $0.finding.count(of: harm.requests) < $1.finding.count(of: harm.requests) }
-    }.uniqued(by: \.mechanism)
+    }
+    let others = largest.dropFirst() + reasons.filter { $0.share >= Self.largeShare }
+    return (Array(largest.prefix(1)) + others.sorted { $0.share > $1.share })
+      .uniqued(by: \.mechanism)
   }
 
   /// The runs to compare while clients are harmed. Until a what-if run is measured, there is only the
@@ -57,11 +63,22 @@ public struct Explanation {
 }
 
 extension Simulation {
-  /// When the latest action happened, or a fault ended by itself. Requests by hand change nothing, and
-  /// caches refill gradually.
+  /// When the latest action happened, or a fault ended by itself. Requests by hand change nothing.
   var lastChange: Instant? {
     let action = pastActions.last { !$0.action.isOperation }?.at
-    let ends = faults.filter { !$0.action.isColdCache }.compactMap(\.endedAt)
-    return (ends + [action].compactMap { $0 }).max()
+    return (faultEnds + [action].compactMap { $0 }).max()
+  }
+
+  /// The ends of faults after which the requests before say nothing about the cluster. Caches refill
+  /// gradually. And if a hot key or a burst runs out during another fault, that one's harm goes on.
+  public var faultEnds: [Instant] {
+    let faults = faults.filter { !$0.action.isColdCache }
+    return faults.compactMap { fault in
+      guard let end = fault.endedAt, fault.action.record?.group == .load else {
+        return fault.endedAt
+      }
+      let isOutlasted = faults.contains { $0.isActive && $0.at < end }
+      return isOutlasted && !pastActions.contains { $0.at == end } ? nil : end
+    }
   }
 }

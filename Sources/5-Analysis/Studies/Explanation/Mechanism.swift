@@ -5,8 +5,8 @@ import ClusterSim
 public enum Mechanism: Hashable, Sendable {
   // Too few replicas.
 
-  /// `requests` is nil for reads and writes alike, and `reached` if that differs between requests.
-  case tooFewReplicas(requests: RequestKind?, reached: Int?, needed: Int, of: Int)
+  /// A kind of request is nil if it needs something else, and hardly any of these are of that kind.
+  case tooFewReplicas(reads: Quorum?, writes: Quorum?)
   /// A quorum is larger than a key's replicas.
   case impossibleQuorum(needed: Int, replicas: Int)
   /// A primary needs these votes to keep its role.
@@ -42,10 +42,9 @@ public enum Mechanism: Hashable, Sendable {
   // Overload.
 
   /// The requests only queued behind others, which were stuck.
-  case fullQueues(HostKind?)
+  case fullQueues
   case hotKey(String, [NodeID])
   case retries(perSecond: Int)
-  case heldBackWork
   case waitingWorkers([NodeID])
   case overloaded([NodeID])
 
@@ -54,18 +53,27 @@ public enum Mechanism: Hashable, Sendable {
   case staleCache(StaleCache)
   /// The CDN keeps a value until it expires.
   case edgeCopies
-  case disjointQuorums(r: Int, w: Int)
+  /// The missed writes were made on the other side of a partition.
+  case writesBeyondPartition
+  /// The settings allow a replica to lack a write for this reason only.
   case staleReplica(Hazard)
   case deposedLeader
   /// Replicas still lack the writes that they missed during a fault.
   case catchingUp
-  case missingWrite
 
   /// Nothing is known but the kind of cause.
   case general(Cause.Kind)
 
   public enum StaleCache: CaseIterable, Sendable {
-    case unflushedWrites, blockedInvalidations, noInvalidation, localInvalidation, race
+    case unflushedWrites, blockedInvalidations, noInvalidation
+  }
+
+  /// The replies that a request waits for.
+  public struct Quorum: Hashable, Sendable {
+    public var level = Settings.Level.count
+    /// Nil if the level counts the replies of each data center.
+    public let needed: Int?
+    public let replicas: Int
   }
 
   public struct Votes: Hashable, Sendable {

@@ -22,6 +22,8 @@ struct RecentActions {
   /// The planned faults among `actions` that the real run refused, such as slowing a dead node.
   private let preventedFaults: [TimedAction]
   private let timelines: [FaultTimeline]
+  /// The indexes of the actions whose faults are still active.
+  private var activeFaults: Set<Int> = []
 
   /// The actions cover between one and two of these periods. `start` moves only once per period, so
   /// that forks rarely need to be recreated.
@@ -50,6 +52,7 @@ struct RecentActions {
       // A fault from before the horizon can still be healed in a fork, but a resize can't be undone.
       if case .resize = fault.action, actions[index].at < horizon { continue }
       faults.insert(index)
+      if fault.isActive { activeFaults.insert(index) }
     }
     // Wiping a dead node begins no fault, but would kill the node in a run without its crash.
     for (index, timed) in actions.enumerated() {
@@ -93,7 +96,9 @@ struct RecentActions {
   /// two that each suffice.
   var experiments: [Experiment] {
     func subject(_ suspect: Suspect) -> WhatIfs.Subject {
-      .init(actions: suspect.indexes.map { actions[$0].action }, at: actions[suspect.indexes[0]].at)
+      .init(
+        actions: suspect.indexes.map { actions[$0].action }, at: actions[suspect.indexes[0]].at,
+        isActiveFault: !activeFaults.isDisjoint(with: suspect.indexes))
     }
     let single: [Experiment] = suspects.map { (.without(subject($0)), [$0]) }
     let alone: [Experiment] = suspects.map { kept in

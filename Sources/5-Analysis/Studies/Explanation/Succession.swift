@@ -7,8 +7,8 @@ public enum Succession: Hashable, Sendable {
   case electing
   /// The primary is running, but refuses requests for lack of a majority.
   case fenced(NodeID)
-  /// A replica has been promoted, but doesn't serve yet. It gets no response from `silent`.
-  case starting(NodeID, silent: [NodeID])
+  /// A replica has been promoted, but doesn't serve yet.
+  case starting(NodeID)
   case unreplicated
   case tooFewVotes(Mechanism.Votes)
   case blocked(FailoverObstacle)
@@ -39,11 +39,7 @@ public enum Succession: Hashable, Sendable {
     let obstacle = isAutomatic ? last.flatMap(simulation.failoverObstacle) : nil
     let running = servers.filter(\.isRunning)
     if let promoted = running.first(where: { $0.role == .primary && !$0.isReady }) {
-      // A failover leaves out a dead predecessor, but a handover waits for a gray one.
-      let silent = servers.filter {
-        $0.isRunning ? simulation.host($0.host).gray : $0.host != last?.host
-      }
-      self = .starting(promoted.host, silent: silent.map(\.host).filter { $0 != promoted.host })
+      self = .starting(promoted.host)
     } else if let last, last.until == nil, last.fencedAt != nil {
       self = .fenced(last.host)
     } else if simulation.settings.storage.n == 1 {

@@ -7,6 +7,8 @@ public struct WhatIfs {
     public let actions: [Action]
     /// The time of the first.
     public let at: Instant
+    /// False for a setting, a change of members, or a fault that has ended.
+    var isActiveFault = false
   }
 
   public enum Variant: Hashable, Sendable {
@@ -49,6 +51,8 @@ public struct WhatIfs {
 
   public var real: Run { runs[0] }
   public var oppositeTradeoff: Run? { runs.first { $0.variant == .oppositeTradeoff } }
+  /// Whether clients would fare otherwise with the opposite trade-off.
+  public var hasTradeoff: Bool { oppositeTradeoff?.differs(from: real) ?? false }
 
   /// Has only the real run.
   init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
@@ -61,14 +65,16 @@ public struct WhatIfs {
     doubts = TradeoffDoubts(simulation, diagnosis)
   }
 
-  /// The runs that deserve a place beside the real one, of which the first deserves it most.
+  /// The runs that deserve a place beside the real one and the opposite trade-off, of which the first
+  /// deserves it most. Those two say all that there is to say about a lone partition.
   public var quoted: [Run] {
-    harms.max { $0.share < $1.share }.map { Self.quoted(runs, for: $0) } ?? []
+    if hasTradeoff, runs.count(where: \.omitsActiveFault) == 1 { return [] }
+    return harms.max { $0.share < $1.share }.map { Self.quoted(runs, for: $0) } ?? []
   }
 
   /// A run helps if it halves the harm, and by more than chance. These are quoted, the best first, and
   /// so is the run without any fault if it keeps most of the harm. If none helps, the best one and that
-  /// run are.
+  /// run are. While a fault is active, the runs without a setting or an ended fault are not considered.
   static func quoted(_ runs: [Run], for harm: Harm) -> [Run] {
     let count = (harm.kind == .stale ? Harm.Kind.stale : .failedOrWaited).count
     func share(_ run: Run) -> Double { run.outcomes.of(harm.requests).share(count) }
@@ -77,8 +83,9 @@ public struct WhatIfs {
         && run.outcomes.of(harm.requests).differs(
           from: runs[0].outcomes.of(harm.requests), in: count)
     }
-    let omissions = runs.filter { if case .without = $0.variant { true } else { false } }
-      .sorted { share($0) < share($1) }
+    let active = runs.filter(\.omitsActiveFault)
+    let all = runs.filter { if case .without = $0.variant { true } else { false } }
+    let omissions = (active.isEmpty ? all : active).sorted { share($0) < share($1) }
     let faultless = runs.filter { $0.variant == .noFault }
     let helpful = omissions.filter(helps)
     return helpful.isEmpty
@@ -93,6 +100,10 @@ extension WhatIfs.Run {
     staleSource = diagnosis.staleReads.first { !$0.kind.isStaleInDatabase }?.kind
   }
 
+  fileprivate var omitsActiveFault: Bool {
+    if case .without(let subject) = variant { subject.isActiveFault } else { false }
+  }
+
   /// Whether clients fare otherwise than in another run, and not by chance.
   public func differs(from other: Self) -> Bool {
     extraLosses != other.extraLosses
@@ -104,7 +115,7 @@ extension WhatIfs.Run {
 
 extension Simulation {
   /// Whether two runs can differ widely by chance in these slices. The stalls of packet loss and the
-  /// queues of an overload come and go for seconds at a time.
+  /// queues of an overload come and go for seconds at a time, and each election draws its own timeouts.
   public func isNoisy(in slices: Range<Int>) -> Bool {
     let (start, end) = (
       Diagnosis.start(of: slices.lowerBound), Diagnosis.start(of: slices.upperBound)
@@ -112,6 +123,11 @@ extension Simulation {
     let isLossy = faults.contains {
       $0.action.degradation == .lossy && $0.at < end && $0.endedAt ?? end > start
     }
-    return isLossy || metrics.outcomes.causes(in: slices).contains { $0.cause.kind == .overloaded }
+    let causes = (metrics.outcomes.causes(in: slices) + metrics.outcomes.lateCauses(in: slices))
+      .map(\.cause.kind)
+    let hasElection =
+      leaderships.contains { start < $0.from && $0.from < end + Outcomes.stallAfter * 2 }
+      || raftGroups.contains { $0.leader == nil }
+    return isLossy || causes.contains(.overloaded) || hasElection && causes.contains(.noLeader)
   }
 }

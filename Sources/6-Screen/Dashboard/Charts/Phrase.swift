@@ -117,3 +117,12 @@ extension Canvas {
     phrase(start, 0, Phrase(" ") + note + Phrase(" "))
   }
 }
+
+extension Phrase {
+  func leftAligned(_ width: Int) -> Phrase {
+    self + Phrase("".leftAligned(max(0, width - columns)))
+  }
+  func rightAligned(_ width: Int) -> Phrase {
+    Phrase("".leftAligned(max(0, width - columns))) + self
+  }
+}

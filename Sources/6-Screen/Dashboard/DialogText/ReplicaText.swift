@@ -127,7 +127,7 @@ enum ReplicaText {
           + "lost at \(NumberFormat.clock(write.at)): \(write.cause.name)", column: 16)
     }
     let metrics = scene.simulation.replicationMetrics
-    if metrics != nil, let text = scene.simulation.strandedWritesText.first {
+    if metrics != nil, let text = scene.simulation.strandedWritesText {
       writer.pair("stranded", text)
     }
     if let count = metrics?.auditDropped ?? scene.simulation.multiPrimaryMetrics?.untracked,

@@ -43,16 +43,13 @@ struct CauseTable {
 
   private func line(_ count: Phrase, _ title: Phrase, _ counts: [Phrase], _ share: Phrase) -> Phrase
   {
-    func gap(_ cell: Phrase, _ width: Int) -> Phrase {
-      Phrase(String(repeating: " ", count: max(1, width - cell.columns)))
-    }
-    return gap(count, 8) + count + "  " + title + gap(title, 26)
-      + counts.map { gap($0, 8) + $0 }.joined("") + gap(share, 7) + share
+    count.rightAligned(8) + "  " + title.leftAligned(23) + " "
+      + counts.map { " " + $0.rightAligned(6) }.joined("") + " " + share.rightAligned(6)
   }
 
   var heading: Phrase {
     let names = locations.map {
-      Phrase(String(simulation.shortLocationNames[$0].prefix(7)), Style(.location($0), .bold))
+      Phrase(String(simulation.shortLocationNames[$0].prefix(6)), Style(.location($0), .bold))
     }
     return line(.soft("harmed"), .soft("cause"), names, .soft(scene.isMeasuring ? "then" : "now"))
   }

@@ -11,23 +11,16 @@ struct LossReport {
 
   /// The full report, and then a single line if anything is lost. Empty if there is nothing to say.
   func versions(width: Int) -> [[Phrase]] {
-    let subject: Phrase =
-      simulation.lostWork.count == 1 && simulation.items.lost == 0
-        && simulation.lostWrites.count > 0 ? "Writes: " : ""
-    let brief = Losses.wordings(simulation).map { subject + $0 + "." }.first { $0.columns <= width }
-      .map { [$0] }
-    let full = writes(width: width) + items(width: width)
-    if !full.isEmpty { return [full, brief ?? [full[0]]] }
+    let writes = writes(width: width)
+    let totals = Array(writes.prefix(1)) + Losses.besidesWrites(simulation).map { $0 + "." }
+    let brief = totals.first.map { [Phrase.longest([totals.joined(" "), $0], within: width)] }
+    let full = writes + items(width: width)
+    if let brief, !full.isEmpty { return [full, brief] }
     // A tier such as the bank keeps its own count.
     if let brief {
       let reason = Why.lostTransfers(simulation)?.last
       let more = reason.map { [$0, "Transfers don't count as requests here."] } ?? []
-      let lost = simulation.workLostInTiers.first.map { counted($0.count, "acknowledged transfer") }
-      let line =
-        reason == nil
-        ? nil
-        : lost.map { Phrase("The bank crashed before fsync, and lost \($0).", Style(.failed)) }
-      return [brief + more.map(Phrase.soft), line.map { [$0] } ?? brief]
+      return [brief + more.map(Phrase.soft), brief]
     }
     guard !simulation.areLostWritesSettled else { return [] }
     let text = "0 writes lost so far. " + simulation.unsettledLossText
@@ -46,7 +39,7 @@ struct LossReport {
         cause.summary(simulation.settings) + caveat, .soft, width: width - 9, after: count + "  ")
     }
     let unsettled = simulation.areLostWritesSettled ? [] : [simulation.unsettledLossText]
-    for text in simulation.strandedWritesText.prefix(1) + unsettled {
+    for text in [simulation.strandedWritesText].compactMap({ $0 }) + unsettled {
       lines += Phrase.wrapped(text, .soft, width: width)
     }
     return lines

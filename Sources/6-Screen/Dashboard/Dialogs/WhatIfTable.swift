@@ -28,16 +28,12 @@ struct WhatIfTable {
     let widths = columns.map { 2 + $0.map(\.columns).max()! }
     let nameWidth = min(names.map(\.columns).max()! + 1, width - widths.reduce(0, +))
     return names.indices.flatMap { row -> [Phrase] in
-      let figures = zip(columns, widths).map { Self.gap($1 - $0[row].columns) + $0[row] }.joined("")
+      let figures = zip(columns, widths).map { $0[row].rightAligned($1) }.joined("")
       let name = names[row]
       return name.columns <= nameWidth
-        ? [name + Self.gap(nameWidth - name.columns) + figures]
-        : [name, Self.gap(nameWidth) + figures]
+        ? [name.leftAligned(nameWidth) + figures]
+        : [name, Phrase().leftAligned(nameWidth) + figures]
     }
-  }
-
-  private static func gap(_ columns: Int) -> Phrase {
-    Phrase(String(repeating: " ", count: max(0, columns)))
   }
 
   private func harmColumns(_ runs: [WhatIfs.Run]) -> [[Phrase]] {

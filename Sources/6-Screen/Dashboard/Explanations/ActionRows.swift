@@ -17,6 +17,8 @@ struct ActionRows {
     var short: String
     /// What the action cost clients, and the settings that it changed on the side.
     var costs: [Phrase] = []
+    /// Those of `costs` that count lost writes.
+    var lostWrites: [Phrase] = []
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
@@ -114,7 +116,6 @@ struct ActionRows {
 
 extension Action {
   var restartedHost: String? { if case .restart(let host) = self { host } else { nil } }
-  var isWipe: Bool { if case .wipe = self { true } else { false } }
   fileprivate var thawedHost: String? { if case .thaw(let host) = self { host } else { nil } }
 
   var changesMachines: Bool {

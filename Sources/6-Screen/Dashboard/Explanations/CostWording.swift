@@ -27,7 +27,10 @@ struct CostWording {
       abs(cost.actual.share(\.unserved) - cost.baseline.share(\.unserved))
       < Diagnosis.failingThreshold
     var harms = unservedKinds.flatMap { pairs(of: $0) }
-    if !harms.isEmpty, cost.baseline.waited + cost.baseline.failed > 0,
+    // Chance can't bring about a total outage.
+    let unserved = Harm.Kind.failedOrWaited.count
+    let isTotal = cost.actual.share(unserved) > 0.99
+    if !harms.isEmpty, !isTotal, cost.baseline.share(unserved) >= Diagnosis.failingThreshold,
       simulation.isNoisy(in: cost.period)
     {
       harms[0] += .soft(" (noisy)")
@@ -92,14 +95,14 @@ struct CostWording {
   }
 
   /// A loss can show long after its write, so the losses have a period of their own.
-  private var lostWrites: [Phrase] {
+  var lostWrites: [Phrase] {
     // The baseline of a kill that was planned anyway has yet to lose its writes.
     let isEarly = simulation.faults(begunBy: cost).contains {
       simulation.plannedTime(of: $0) != nil
     }
     guard let lost = cost.lostWrites, !isEarly else { return [] }
     let span = NumberFormat.trimmed((lost.until - cost.at).seconds, 1)
-    // The count includes a tier's own work, such as the bank's transfers. The panel's title names it.
+    // The count includes a tier's own work, such as the bank's transfers.
     let label = simulation.workLostInTiers.isEmpty ? "writes lost" : "lost"
     return [
       Self.pair(label, lost.baseline, lost.actual)

@@ -11,7 +11,7 @@ struct Headline {
   private var diagnosis: Diagnosis { scene.diagnosis }
   private var simulation: Simulation { scene.simulation }
 
-  /// From this share on, a second harm matters more than the faults' names.
+  /// From this share on, a second harm matters more than the name of a lone fault.
   private static let minSecondShare = 0.05
 
   init(_ scene: Scene) { self.scene = scene }
@@ -32,7 +32,7 @@ struct Headline {
     let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
     let names = state.wordings
     let wordings =
-      stating(names, results) + stating(names, isSecondSmall ? brief : [])
+      stating(names, results) + stating(names, isSecondSmall || !state.counts.isEmpty ? brief : [])
       + stating(state.counts, results) + results
       + (isSecondSmall || harms[0].kind != harms[1].kind ? brief + bare : bare)
     return wordings.first { $0.columns <= width } ?? wordings.last!

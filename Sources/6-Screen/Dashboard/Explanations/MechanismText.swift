@@ -14,16 +14,16 @@ struct MechanismText {
   /// The clauses that can follow the cause's title, from long to short.
   func clauses(_ mechanism: Mechanism) -> [String] {
     switch mechanism {
-    case .tooFewReplicas(let requests, let reached?, let needed, _):
-      let subject = requests?.plural ?? "requests"
+    case .tooFewReplicas(let reads?, let writes?) where reads != writes:
+      return ["reads need \(words(reads)), and writes \(words(writes, isBrief: true))"]
+        + ["requests reach too few replicas"]
+    case .tooFewReplicas(let reads, let writes):
+      let noun = reads == writes ? "request" : reads == nil ? "write" : "read"
+      let quorum = reads ?? writes!
+      let need = "a \(noun) needs \(words(quorum))"
       return [
-        "\(subject) reach \(reached) of the \(counted(needed, "replica")) that they need",
-        "\(subject) reach \(reached) of \(needed) needed replicas",
+        need + ", and reaches " + (quorum.needed == nil ? "too few replicas" : "fewer"), need,
       ]
-    case .tooFewReplicas(let requests, nil, let needed, let replicas):
-      let noun = requests.map { $0 == .read ? "read" : "write" } ?? "request"
-      let need = "a \(noun) needs \(needed) of \(counted(replicas, "replica"))"
-      return [need + ", and reaches fewer", need]
     case .impossibleQuorum(let needed, let replicas):
       return ["a quorum needs \(counted(needed, "replica")), and a key has only \(replicas)"]
     case .tooFewVotes(let votes): return needs("a " + leader, votes)
@@ -75,17 +75,12 @@ struct MechanismText {
     case .distantMajority:
       return ["a majority is too far away to keep a \(leader)", "a majority is too far away"]
     case .openBreaker: return ["after many errors, calls to a service are paused"]
-    case .fullQueues(let kind):
-      let owners: [HostKind?: String] = [
-        .web: "web tier's ", .cache: "cache's ", .storage: "database's ",
-      ]
-      return ["stuck requests fill the \(owners[kind] ?? "")queues"]
+    case .fullQueues: return ["stuck requests fill the queues"]
     case .hotKey(let key, let hosts):
       return [
         "the requests for \(key) overload \(names(hosts))", "\(key) overloads \(names(hosts))",
       ]
     case .retries(let rate): return ["retries after errors add \(NumberFormat.count(rate)) req/s"]
-    case .heldBackWork: return ["held-back work arrived all at once at the heal"]
     case .waitingWorkers(let hosts):
       return [
         "the workers of \(names(hosts)) all wait for other tiers", "workers wait for other tiers",
@@ -95,16 +90,18 @@ struct MechanismText {
     case .edgeCopies:
       let ttl = SettingCatalog.find("path.cdn.ttl")!.text(in: settings)
       return ["edge servers keep a value for \(ttl), even if it is overwritten"]
-    case .disjointQuorums(let r, let w):
-      return ["with R=\(r) W=\(w), a read can miss the latest write"]
-    case .staleReplica(let hazard): return [Self.staleReplica[hazard] ?? hazard.reason]
-    case .deposedLeader:
+    case .writesBeyondPartition: return ["reads miss the writes of the other side"]
+    case .staleReplica(.disjointQuorums):
+      let storage = settings.storage
+      let (r, w) = (storage.readLevel.label(storage.r), storage.writeLevel.label(storage.w))
       return [
-        "a deposed \(leader) answered reads, without the new one's writes",
-        "a deposed \(leader) answered reads",
+        "with R=\(r) W=\(w), a read can miss the latest write", "R=\(r) W=\(w) need not overlap",
       ]
+    case .staleReplica(let hazard):
+      return [String(hazard.reason.dropLast()).lowercasedFirst, Self.briefSummaries[.replica]!]
+    case .deposedLeader: return ["two nodes act as \(leader), and one lacks some writes"]
     case .catchingUp: return ["replicas still lack the writes that they missed"]
-    case .missingWrite: return ["the serving replicas lack an acknowledged write"]
+    case .general(.lostWrite): return ["the serving replicas lack an acknowledged write"]
     case .general(.noLeader): return ["requests reached no working \(leader)"]
     case .general(let kind): return [kind.summary] + (Self.briefSummaries[kind].map { [$0] } ?? [])
     }
@@ -115,11 +112,7 @@ struct MechanismText {
     case .unstable: return ["elections keep replacing the \(leader)"]
     case .electing: return ["no new leader has been elected"]
     case .fenced(let primary): return ["\(name(primary)) hears from no majority, and is fenced"]
-    case .starting(let primary, let silent):
-      let promoted = "the promoted \(name(primary))"
-      return
-        (silent.isEmpty ? [] : ["\(promoted) is not ready, with no response from \(names(silent))"])
-        + [promoted + " is not ready"]
+    case .starting(let primary): return ["the promoted \(name(primary)) is not ready"]
     case .unreplicated: return ["there is no replica to take over"]
     case .tooFewVotes(let votes): return needs("a failover", votes)
     case .blocked(let obstacle):
@@ -141,12 +134,6 @@ struct MechanismText {
       return ["\(blocked), so stale values remain \(expiry)", blocked]
     case .noInvalidation:
       return ["nothing invalidates a cached value \(expiry)", "nothing invalidates cached values"]
-    case .localInvalidation: return ["a write invalidates only its own data center's cache"]
-    case .race:
-      return [
-        "a value stays until its invalidation arrives, and a read can put it back",
-        "reads race with invalidations",
-      ]
     }
   }
 
@@ -160,14 +147,14 @@ struct MechanismText {
     .clockSkew: "last-write-wins kept an earlier write",
   ]
 
-  private static let staleReplica: [Hazard: String] = [
-    .disjointQuorums: "reads and writes can use different replicas",
-    .partialQuorum: "a request settles for the replicas that it reaches",
-    .sloppyQuorum: "sloppy read and write quorums might not overlap",
-    .multiPrimary: "each primary acknowledges a write before the others have it",
-    .replicaReads: "replicas serve reads before they have applied a write",
-    .highWatermark: "a write is readable only once the in-sync replicas have it",
-  ]
+  /// Such as `2 of 3 replicas`, `QUORUM (2 of 3 replicas)` or `LOCAL_QUORUM`.
+  private func words(_ quorum: Mechanism.Quorum, isBrief: Bool = false) -> String {
+    guard let needed = quorum.needed, !isBrief else {
+      return quorum.level.label(quorum.needed ?? 0)
+    }
+    let share = "\(needed) of \(counted(quorum.replicas, "replica"))"
+    return quorum.level == .count ? share : "\(quorum.level.label(needed)) (\(share))"
+  }
 
   private func needs(_ subject: String, _ votes: Mechanism.Votes) -> [String] {
     let counts = "\(subject) needs \(votes.needed) of \(counted(votes.count, "vote"))"
@@ -186,6 +173,13 @@ struct MechanismText {
   private func place(_ locations: [Int]) -> String {
     guard !locations.isEmpty, locations.count < locationNames.count else { return "" }
     return " in " + FaultText.list(locations.map { locationNames[$0] }, of: "data center")
+  }
+}
+
+extension Settings.Level {
+  /// The level's name, or the number of replies if it has none.
+  fileprivate func label(_ count: Int) -> String {
+    self == .count ? "\(count)" : rawValue.uppercased()
   }
 }
 

@@ -16,25 +16,32 @@ struct RunText {
   /// Whether the runs are of other requests than the headline's.
   var isDated: Bool { !whatIfs.period.overlaps(scene.diagnosis.window) }
 
+  /// Whether the real run has the stricter of the two settings of `a`.
+  var isRealStricter: Bool {
+    let storage = scene.settings.storage
+    return storage.usesNumericQuorum
+      ? max(storage.r, storage.w) > 1 : scene.settings.replication.fencing
+  }
+
+  /// Names one of the two runs of `a` by its settings, such as `R=1 W=1`.
+  func settings(of run: WhatIfs.Run) -> String {
+    var settings = scene.settings
+    for case .set(let path, let value) in settings.oppositeCAPSettings where run.variant != .real {
+      try? settings.set(path, to: value)
+    }
+    return settings.storage.usesNumericQuorum
+      ? "R=\(settings.storage.r) W=\(settings.storage.w)"
+      : "fencing \(settings.replication.fencing ? "on" : "off")"
+  }
+
   func name(of run: WhatIfs.Run) -> Phrase {
     switch run.variant {
     case .real: isDated ? "the real run" : "now"
-    case .oppositeTradeoff: .key("a") + Phrase(" with " + Self.oppositeSettings(scene.settings))
+    case .oppositeTradeoff: .key("a") + Phrase(" with " + settings(of: run))
     case .without(let subject): Phrase("without " + name(of: subject))
     case .only(let subject): Phrase("only " + name(of: subject))
     case .noFault: "without any fault"
     }
-  }
-
-  /// What `a` would set, such as `R=1 W=1`.
-  static func oppositeSettings(_ settings: Settings) -> String {
-    var changed = settings
-    for case .set(let path, let value) in settings.oppositeCAPSettings {
-      try? changed.set(path, to: value)
-    }
-    return changed.storage.usesNumericQuorum
-      ? "R=\(changed.storage.r) W=\(changed.storage.w)"
-      : "fencing \(changed.replication.fencing ? "on" : "off")"
   }
 
   /// Two actions of one kind, such as two partitions, are told apart by their times.
@@ -63,12 +70,14 @@ struct RunText {
   }
 
   /// All harms of a run, such as `5% fail, 32% stale` or `writes 74%, reads 24% fail`.
-  func figures(of run: WhatIfs.Run) -> Phrase {
+  ///
+  /// - Parameter isBrief: Whether to leave out the kind of request that fares better.
+  func figures(of run: WhatIfs.Run, isBrief: Bool = false) -> Phrase {
     let outcomes = run.outcomes
     let kind = Harm.Kind.describing(outcomes)
     let unserved = requests.map { Harm(.failedOrWaited, of: $0, in: outcomes) }.filter {
       $0.count > 0
-    }
+    }.prefix(isBrief ? 1 : 2)
     let shares = unserved.map { harm in
       guard let requests = harm.requests else { return harm.figure }
       return unserved.count > 1 ? "\(requests.plural) \(harm.figure)" : harm.countedSubject
@@ -79,32 +88,32 @@ struct RunText {
     if !shares.isEmpty {
       parts.append(Phrase(shares.joined(separator: ", ") + " " + kind.verb, kind.style))
     }
-    if stale.share >= Diagnosis.freshThreshold || comparesStale && stale.count > 0 {
+    let least = parts.isEmpty ? Diagnosis.failingThreshold : Diagnosis.freshThreshold
+    if stale.share >= least || comparesStale && stale.count > 0 {
       parts.append(Phrase(stale.figure + " stale", Harm.Kind.stale.style))
     }
     if run.extraLosses > 0 {
       parts.append(.bold("loses " + counted(run.extraLosses, "more write"), .failed))
     }
-    guard parts.isEmpty else { return parts.joined(", ") }
-    return .soft(whatIfs.harms.allSatisfy { $0.kind == .stale } ? "0% stale" : "0% fail")
+    return parts.isEmpty ? .soft("100% ok") : parts.joined(", ")
   }
 
-  /// Says whether the database gave up consistency or availability. Stale reads from a cache don't count.
-  func label(of run: WhatIfs.Run, isWide: Bool) -> Phrase {
+  /// Says whether the database gave up consistency or availability, and what that means. Stale reads from
+  /// a cache don't count.
+  func label(of run: WhatIfs.Run) -> (word: Phrase, meaning: String) {
     switch whatIfs.tradeoff(of: run) {
-    case nil: return ""
+    case nil: return ("", "")
     case .cp?:
       if let source = run.staleSource?.source {
-        if isWide { return .strong("CP") + .soft(", but the \(source) serves stale reads") }
-        return .soft(run.outcomes.staleShare ?? 0 >= Diagnosis.freshThreshold ? "DB is " : "")
-          + .strong("CP")
+        let scope = run.outcomes.staleShare ?? 0 >= Diagnosis.freshThreshold ? "DB is " : ""
+        return (.soft(scope) + .strong("CP"), "the \(source) serves stale reads")
       }
       let isWaiting = run.outcomes.stalled > run.outcomes.failed
-      let meaning =
-        isWaiting ? ": consistent, but not available" : ": DB prefers errors to stale data"
-      return .strong("CP") + .soft(isWide ? meaning : "")
-    case .ap?: return .strong("AP") + .soft(isWide ? ": DB prefers stale data to errors" : "")
-    case .neither?: return .strong("Neither") + .soft(isWide ? " consistent nor available" : "")
+      return (
+        .strong("CP"), isWaiting ? "consistent, but not available" : "prefers errors to stale data"
+      )
+    case .ap?: return (.strong("AP"), "prefers stale data to errors")
+    case .neither?: return (.strong("Neither"), "not consistent, and not available")
     }
   }
 

@@ -51,8 +51,6 @@ extension Scene {
   /// present state.
   var unmeasuredChange: Instant? {
     guard !hidesCause, lesson?.stage != .concluding else { return nil }
-    // Caches refill gradually, so nothing changes at the moment when that counts as done.
-    let ends = simulation.faults.filter { !$0.action.isColdCache }.compactMap(\.endedAt)
-    return (ends + disruptions.map(\.at)).filter { diagnosis.end <= $0 }.min()
+    return (simulation.faultEnds + disruptions.map(\.at)).filter { diagnosis.end <= $0 }.min()
   }
 }

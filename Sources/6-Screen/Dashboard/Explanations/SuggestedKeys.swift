@@ -16,7 +16,9 @@ enum SuggestedKeys {
       let request = outcomes.stalled > outcomes.failed ? "a waiting request" : "a failed request"
       keys.append(("w", "trace " + (scene.diagnosis.isDisrupted ? request : "a stale read")))
     }
-    if !scene.simulation.activeFaultTimelines.isEmpty { return keys + [("U", "heal")] }
+    if !scene.simulation.activeFaultTimelines.isEmpty {
+      return (keys.isEmpty ? [(".", "show the messages")] : keys) + [("U", "heal")]
+    }
     if scene.state.focus == .path {
       return keys + [("I", "what would help most?"), (")", "increase traffic")]
     }

@@ -3,13 +3,13 @@ import ClusterSim
 import Formatting
 import Studies
 
-/// Words what happens to the requests, with one line for each kind of harm. If there is none, it says why
+/// Words what happens to the requests, with one line for each large cause. If there is none, it says why
 /// the faults do no harm.
 struct Why {
   private let scene: Scene
   private var diagnosis: Diagnosis { scene.diagnosis }
   private var simulation: Simulation { scene.simulation }
-  private let reasons: [Explanation.Reason]
+  let reasons: [Explanation.Reason]
   /// Each line's wordings, from long to short.
   private var wordings: [[Phrase]] = []
 
@@ -29,16 +29,8 @@ struct Why {
 
   var count: Int { wordings.count }
 
-  /// The first `rows` lines. If the stale reads get none, the first line says who serves them.
   func lines(width: Int = .max, rows: Int = .max) -> [Phrase] {
-    var lines = Array(wordings.prefix(rows))
-    if !lines.isEmpty, let stale = reasons.dropFirst(rows).first(where: \.finding.kind.isStale),
-      let source = Self.source(of: stale)
-    {
-      lines[0] =
-        lines[0].dropLast(2).map { $0 + Phrase(" The \(source) serves stale reads.") } + lines[0]
-    }
-    return lines.map { line in line.first { $0.columns <= width } ?? line.last! }
+    wordings.prefix(rows).map { line in line.first { $0.columns <= width } ?? line.last! }
   }
 
   /// Ends with the shortest clause alone, and the title alone.
@@ -46,20 +38,15 @@ struct Why {
     let title = Phrase.strong(reason.finding.title(simulation))
     let clauses = MechanismText(scene).clauses(reason.mechanism)
     var titled = clauses.map { title + Phrase(": \($0).") }
-    if let source = Self.source(of: reason), let runs = scene.explanation.comparison,
+    let kind = reason.finding.kind
+    if kind.isStale, !kind.isStaleInDatabase, let runs = scene.explanation.comparison,
       runs.tradeoff(of: runs.real) == .cp
     {
       let contrast = Phrase(
-        "The database is CP, but the \(source) in front of it serves stale reads")
+        "The database is CP, but the \(kind.source) in front of it serves stale reads")
       titled = clauses.map { contrast + Phrase(": \($0).") } + [contrast + "."] + titled
     }
     return titled + [Phrase(clauses.last! + "."), title + "."]
-  }
-
-  /// What serves these stale reads in front of the database. Nil for any other reason.
-  private static func source(of reason: Explanation.Reason) -> String? {
-    let kind = reason.finding.kind
-    return kind.isStale && !kind.isStaleInDatabase ? kind.source : nil
   }
 
   /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
@@ -84,11 +71,10 @@ struct Why {
     return ["\(waiting), for \(end).", waiting + "."]
   }
 
-  /// Explains how the present incident lost acknowledged work.
+  /// Explains how the present incident lost acknowledged work. Panel 1 has the count.
   private var lostWrites: [String] {
     guard scene.hasLostWork else { return [] }
     if let transfers = Self.lostTransfers(simulation) { return transfers }
-    guard simulation.lostWrites.stranded.isEmpty else { return simulation.strandedWritesText }
     guard simulation.lostItemText.isEmpty else { return simulation.lostItemText }
     let latest = simulation.lostWrites.latest
     return (latest.last { $0.cause != .conflict } ?? latest.last).map {

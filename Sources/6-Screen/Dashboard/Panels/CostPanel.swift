@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 import Studies
 
-/// Says what each action cost, why requests fail, and what clients would get without an action. It is the
+/// Says why requests fail, what clients would get without an action, and what each action cost. It is the
 /// only panel that compares runs.
 enum CostPanel: Panel {
   static let id = PanelID.cost
@@ -24,7 +24,8 @@ enum CostPanel: Panel {
     let height = canvas.height - (message == nil ? 1 : 2)
     let isZoomed = scene.state.isZoomed && scene.state.focus == id
     let rows = CostRows(
-      scene, rows: height, width: canvas.width - whyColumn(canvas) - 1, isZoomed: isZoomed)
+      scene, rows: height, width: canvas.width - whyColumn(canvas) - 1,
+      isZoomed ? .zoomed : canvas.height < 6 ? .small : .large)
     let isCalm = rows.costs.isEmpty && scene.disruptions.isEmpty && !scene.diagnosis.affectsClients
     guard rows.count > 0, !isCalm || scene.hasLostWork else {
       return planned.isEmpty ? drawSuggestions(scene, &canvas) : draw(planned, scene, &canvas)
@@ -39,11 +40,12 @@ enum CostPanel: Panel {
       draw(rows, scene, &canvas, height: height, showsTimes: isZoomed || canvas.width >= 100)
     }
     let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
+    let why: Phrase = rows.why.isEmpty ? "" : .key("w") + .soft(" why")
     guard let text = rows.text, rows.runs.count > 1 else {
       let legend: Phrase =
         costs.contains(where: \.hasPair) ? .soft("without the action → with it") : ""
       let title = costs.isEmpty ? "Diagnosis" : "What it cost"
-      return drawTitle(title, notes: [legend, planned.next, undo], scene, &canvas)
+      return drawTitle(title, notes: [legend, planned.next, why, undo], scene, &canvas)
     }
     let isTradeoff = rows.runs.contains {
       $0.variant == .oppositeTradeoff || text.whatIfs.tradeoff(of: $0) != nil
@@ -54,7 +56,7 @@ enum CostPanel: Panel {
         + NumberFormat.clock(wholeSeconds: Diagnosis.start(of: text.whatIfs.period.upperBound)) : ""
     let title =
       (isTradeoff ? "CAP trade-off" : "What if") + date + (text.whatIfs.isNoisy ? " (noisy)" : "")
-    drawTitle(title, notes: [planned.next, .key("w") + .soft(" more"), undo], scene, &canvas)
+    drawTitle(title, notes: [planned.next, why, undo], scene, &canvas)
   }
 
   private static func draw(_ planned: PlannedActions, _ scene: Scene, _ canvas: inout Canvas) {
@@ -64,18 +66,20 @@ enum CostPanel: Panel {
     draw(SuggestedKeys.keys(scene), &canvas, end)
   }
 
-  /// Draws the rows, and in what is left of `height`, a gap above the bars and the keys to try.
+  /// Why has two rows if there is room, so that a second cause doesn't move what is below it.
   private static func draw(
     _ rows: CostRows, _ scene: Scene, _ canvas: inout Canvas, height: Int, showsTimes: Bool
   ) {
-    for (y, row) in zip(1..., rows.costs) { row.draw(&canvas, y, showsTime: showsTimes) }
-    drawWhy(rows.why, &canvas, 1 + rows.costs.count)
-    let spare = height - rows.count
-    let gap = spare > 1 && !rows.runs.isEmpty ? 1 : 0
-    if let text = rows.text {
-      RunBars.draw(rows.runs, text, &canvas, 1 + rows.costs.count + rows.why.count + gap)
+    drawWhy(rows.why, &canvas, 1)
+    let spare = height - rows.count - (rows.hasKeys ? 1 : 0)
+    var y = 1 + rows.why.count
+    if let text = rows.text, !rows.runs.isEmpty {
+      let gap = rows.why.count == 1 && spare > 0 ? 1 : 0
+      RunBars.draw(rows.runs, text, &canvas, y + gap)
+      y += gap + rows.runs.count + (spare > gap ? 1 : 0)
     }
-    if spare > 0 { draw(SuggestedKeys.keys(scene), &canvas, height) }
+    for (y, row) in zip(y..., rows.costs) { row.draw(&canvas, y, showsTime: showsTimes) }
+    if rows.hasKeys { draw(SuggestedKeys.keys(scene), &canvas, height) }
   }
 
   /// The status message, if it belongs in a panel of this height. One that ends by itself goes over
@@ -85,14 +89,14 @@ enum CostPanel: Panel {
     return height <= 6 && message.until != nil && !scene.simulation.faults.isEmpty ? nil : message
   }
 
-  /// Draws the title with the run's losses, and with those of the other notes that fit.
+  /// Draws the title with the losses that panel 1 doesn't count, and with those of the other notes that fit.
   private static func drawTitle(
     _ title: String, notes: [Phrase], _ scene: Scene, _ canvas: inout Canvas
   ) {
     let room = canvas.width - title.columns - 9
-    let wordings = scene.hidesCause ? [] : Losses.wordings(scene.simulation)
-    let losses = wordings.first { $0.columns <= room } ?? wordings.last
-    let note = notes.filter { !$0.isEmpty }.reduce(losses ?? "") { line, next in
+    let losses = scene.hidesCause ? [] : Losses.besidesWrites(scene.simulation)
+    let note = (losses.dropFirst() + notes).filter { !$0.isEmpty }.reduce(losses.first ?? "") {
+      line, next in
       .longest([line + (line.isEmpty ? "" : "   ") + next, line], within: room)
     }
     drawTitle(title, note: note, scene, &canvas)

@@ -2,64 +2,88 @@ import CellUI
 import ClusterSim
 import Studies
 
-/// What panel 6 shows in the rows that it has: the costs, then Why, then the bars.
+/// What panel 6 shows in the rows that it has: Why, then the bars, the costs and the keys to try.
 struct CostRows {
-  /// Latest first.
-  private(set) var costs: [ActionRows.Row] = []
-  private(set) var why: [Phrase] = []
-  private(set) var runs: [WhatIfs.Run] = []
-  let text: RunText?
-
-  var count: Int { costs.count + why.count + runs.count }
-
-  private enum Claim {
-    case cost(ActionRows.Row)
-    case why
-    case run(WhatIfs.Variant)
+  enum Extent {
+    /// One answer at a time: why clients are harmed, or else what the newest action cost.
+    case small
+    case large
+    /// Every run and every action.
+    case zoomed
   }
 
-  /// - Parameter isZoomed: Whether every run and every action is wanted.
-  init(_ scene: Scene, rows: Int, width: Int, isZoomed: Bool) {
+  private(set) var why: [Phrase] = []
+  private(set) var runs: [WhatIfs.Run] = []
+  /// Latest first.
+  private(set) var costs: [ActionRows.Row] = []
+  private(set) var hasKeys = false
+  let text: RunText?
+
+  var count: Int { why.count + runs.count + costs.count }
+
+  private enum Claim {
+    case why, keys
+    case run(WhatIfs.Variant)
+    case cost(ActionRows.Row)
+  }
+
+  init(_ scene: Scene, rows: Int, width: Int, _ extent: Extent) {
     let reasons = Why(scene)
     let comparison = scene.isInLesson ? nil : scene.explanation.comparison
     text = comparison.map { RunText($0, scene) }
-    let actions = ActionRows.rows(scene, limit: max(12, rows)).filter {
-      isZoomed || $0.saysSomething
-    }
-    let opposite = comparison?.oppositeTradeoff.flatMap {
-      $0.differs(from: comparison!.real) ? $0 : nil
-    }
-    let newest = scene.disruptions.count <= 1 ? 1 : 0
-    func bars(_ runs: [WhatIfs.Run?]?) -> [Claim] {
-      (runs ?? []).compactMap { $0 }.map { .run($0.variant) }
-    }
-    let lines = Array(repeating: Claim.why, count: reasons.count)
+    // Below Why, a comparison needs two rows.
+    let bars = rows < 3 ? [] : text.map { Self.variants($0, extent, scene).map(Claim.run) } ?? []
+    let isHarmed = !reasons.reasons.isEmpty && !scene.diagnosis.harms.isEmpty
+    let actions = extent == .small && isHarmed ? [] : Self.actions(scene, rows: rows, extent)
+    let causes = Array(repeating: Claim.why, count: reasons.reasons.count)
+    let remarks = Array(repeating: Claim.why, count: reasons.count - causes.count)
     // Room goes to these claims in order.
-    var claims = Array(lines.prefix(1))
-    claims += bars([comparison?.real, opposite])
-    claims += actions.prefix(newest).map(Claim.cost)
-    // After `a`, the run without that action is the opposite trade-off again.
-    claims += bars(
-      comparison?.quoted.filter { run in
-        guard case .without(let subject) = run.variant else { return true }
-        return !subject.actions[0].isSetting || run.outcomes != opposite?.outcomes
-      })
-    claims += lines.dropFirst()
-    if isZoomed {
-      let first = [comparison?.real, opposite].compactMap { $0 } + (comparison?.quoted ?? [])
-      claims += bars(comparison?.runs.filter { !first.map(\.variant).contains($0.variant) })
-    }
-    claims += actions.dropFirst(newest).map(Claim.cost)
+    let claims: [[Claim]] =
+      isHarmed
+      ? [
+        [.why], Array(bars.prefix(2)), Array(causes.dropFirst()), Array(bars.dropFirst(2)), remarks,
+        actions, extent == .small && !bars.isEmpty ? [] : [.keys],
+      ]
+      : [
+        Array((causes + remarks).prefix(1)), Array(actions.prefix(1)),
+        extent == .small ? [.keys] : [], Array((causes + remarks).dropFirst()),
+        Array(actions.dropFirst()), [.keys],
+      ]
     var whyRows = 0
     var variants: Set<WhatIfs.Variant> = []
-    for claim in claims.prefix(max(0, rows)) {
+    for claim in claims.joined().prefix(max(0, rows)) {
       switch claim {
-      case .cost(let row): costs.append(row)
       case .why: whyRows += 1
+      case .keys: hasKeys = true
       case .run(let variant): variants.insert(variant)
+      case .cost(let row): costs.append(row)
       }
     }
     why = reasons.lines(width: width, rows: whyRows)
     runs = comparison?.runs.filter { variants.contains($0.variant) } ?? []
+    if variants.contains(.oppositeTradeoff), text?.isRealStricter == false { runs.swapAt(0, 1) }
+  }
+
+  /// The runs that want a bar, the most deserving first.
+  private static func variants(_ text: RunText, _ extent: Extent, _ scene: Scene)
+    -> [WhatIfs.Variant]
+  {
+    let whatIfs = text.whatIfs
+    // Alone, the real run would only repeat the headline, and lose its place once the others are measured.
+    guard whatIfs.runs.count > 1 || !scene.simulation.canFork else { return [] }
+    let others = whatIfs.quoted + (extent == .zoomed ? whatIfs.runs : [])
+    return ([.real] + (whatIfs.hasTradeoff ? [.oppositeTradeoff] : []) + others.map(\.variant))
+      .uniqued
+  }
+
+  private static func actions(_ scene: Scene, rows: Int, _ extent: Extent) -> [Claim] {
+    let all = ActionRows.rows(scene, limit: extent == .small ? 1 : max(12, rows))
+    guard extent != .zoomed else { return all.map(Claim.cost) }
+    // Beside the total in panel 1, the lost writes of two runs would be three figures for one fact.
+    return all.filter(\.saysSomething).map { action in
+      var row = action
+      row.costs.removeAll(where: action.lostWrites.contains)
+      return .cost(row)
+    }
   }
 }

@@ -4,36 +4,50 @@ import Studies
 
 /// Runs as bars of all their requests, each between its name and its figures:
 ///
-///     now              ████████████████················  50% fail              CP
-///     a with R=1 W=1   ████████████████████▚▚▚▚▚▚▚▚▚▚··  5% fail, 32% stale    AP
+///     CP  R=2 W=2   ████████████████················  50% fail            ◀ now
+///     AP  R=1 W=1   ████████████████████▚▚▚▚▚▚▚▚▚▚··  5% fail, 32% stale  a switch
 enum RunBars {
   private static let minBar = 8
+  private static let inForce = Phrase.strong("◀ now")
+  private static let other = Phrase.key("a") + .soft(" switch")
 
   static func draw(_ runs: [WhatIfs.Run], _ text: RunText, _ canvas: inout Canvas, _ y: Int) {
     /// Rounds up, so that the bars keep their length while the figures change.
     func column(_ cells: [Phrase], least: Int) -> Int {
-      max(least, ((cells.map(\.columns).max() ?? 0) + 3) / 4 * 4) + 2
+      max(least, ((cells.map(\.columns).max() ?? 0) + 1) / 2 * 2) + 2
     }
-    let (names, figures) = (runs.map(text.name), runs.map(text.figures))
-    let labels = runs.map { text.label(of: $0, isWide: canvas.width >= 120) }
-    let labelWidth =
-      labels.allSatisfy(\.isEmpty)
-      ? 0 : max(canvas.width >= 120 ? 37 : 9, labels.map(\.columns).max()!)
-    let x = 1 + min(column(names, least: 16), canvas.width / 3 + 2)
-    let room = canvas.width - 1 - x - labelWidth
-    let spare = room - column(figures, least: 20)
+    let hasPair = runs.contains { $0.variant == .oppositeTradeoff }
+    let labels = runs.map(text.label)
+    let labelWidth = labels.map(\.word.columns).max() ?? 0
+    var (names, notes): ([Phrase], [Phrase]) = ([], [])
+    for (run, label) in zip(runs, labels) {
+      let isOfPair = hasPair && [.real, .oppositeTradeoff].contains(run.variant)
+      let isLabeled = labelWidth > 0 && (isOfPair || !label.word.isEmpty)
+      let prefix = isLabeled ? label.word.leftAligned(labelWidth + 2) : ""
+      names.append(prefix + (isOfPair ? Phrase(text.settings(of: run)) : text.name(of: run)))
+      let mark = !isOfPair ? "" : run.variant == .real ? inForce : other
+      let isExplained = canvas.width >= 120 && !label.meaning.isEmpty
+      notes.append(
+        isExplained
+          ? mark.leftAligned(hasPair ? other.columns + 2 : 0) + .soft(label.meaning) : mark
+      )
+    }
+    let x = 1 + min(column(names, least: 12), canvas.width / 2)
+    let room = canvas.width - 1 - x - notes.map(\.columns).max()!
+    var figures = runs.map { text.figures(of: $0) }
+    if room - column(figures, least: 20) - 2 < 2 * minBar {
+      figures = runs.map { text.figures(of: $0, isBrief: true) }
+    }
+    let width = column(figures, least: 20)
     // The figures matter more than a bar that is too short to read.
-    let bar = spare >= minBar ? min(spare, 80) : 0
+    let bar = room - width - 2 >= minBar ? min(room - width - 2, 80) : 0
     let start = x + bar + (bar > 0 ? 2 : 0)
     for (index, run) in runs.enumerated() {
       canvas.phrase(1, y + index, names[index], end: x - 1)
       OutcomeBar.fill(run.outcomes, &canvas, x, y + index, width: bar)
       let end = canvas.phrase(start, y + index, figures[index], end: canvas.width - 1)
-      let place = max(end + 2, start + column(figures, least: 20) - 1)
-      let label = labels[index]
-      canvas.phrase(
-        min(place, max(end + 2, canvas.width - 1 - label.columns)), y + index, label,
-        end: canvas.width)
+      let place = min(start + width, canvas.width - 1 - notes[index].columns)
+      if place > end { canvas.phrase(place, y + index, notes[index]) }
     }
   }
 }
