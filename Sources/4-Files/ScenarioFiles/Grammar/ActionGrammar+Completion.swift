@@ -121,13 +121,14 @@ extension ActionGrammar {
 
   private static func targets(_ target: FaultTarget, _ names: ActionNames) -> [Candidate] {
     switch target {
-    case .node: names.nodes.map { ($0, "node") }
+    case .node: return names.nodes.map { ($0, "node") }
     case .host:
-      names.hosts.map { ($0, names.nodes.contains($0) ? "node" : "server") }
-    case .location: names.locations.map { ($0, "location") }
-    case .partition: PartitionShape.forms().map { ($0.word, $0.summary) }
-    case .newNode: [(newNode(names), "the next unused name")]
-    case .key, .noTarget: []
+      let nodes = Set(names.nodes)
+      return names.hosts.map { ($0, nodes.contains($0) ? "node" : "server") }
+    case .location: return names.locations.map { ($0, "location") }
+    case .partition: return PartitionShape.forms().map { ($0.word, $0.summary) }
+    case .newNode: return [(newNode(names), "the next unused name")]
+    case .key, .noTarget: return []
     }
   }
 
@@ -141,8 +142,7 @@ extension ActionGrammar {
 
   /// The first unused name of the form `n1`, `n2`, …
   private static func newNode(_ names: ActionNames) -> String {
-    var number = 1
-    while names.hosts.contains("n\(number)") { number += 1 }
-    return "n\(number)"
+    let taken = Set(names.hosts)
+    return (1...).lazy.map { "n\($0)" }.first { !taken.contains($0) }!
   }
 }
