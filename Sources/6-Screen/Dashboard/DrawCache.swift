@@ -31,7 +31,11 @@ public final class DrawCache {
   public func advanceDial(_ simulation: Simulation, _ state: AppState, product: String? = nil)
     -> Bool
   {
-    let dial = OpenDial(state, simulation, product: product)?.dial
+    let inputs: [any Equatable] = [
+      state.isZoomed, state.focus, state.dial, product, simulation.now, simulation.actionLog.count,
+      simulation.settings,
+    ]
+    let dial = memo.value(for: inputs) { OpenDial(state, simulation, product: product)?.dial }
     let progress = dialStudy.advance(dial, in: simulation)
     if progress == .foundFigures { pictures.metricsChanged() }
     return progress != .idle
