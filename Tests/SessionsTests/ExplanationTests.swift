@@ -44,6 +44,16 @@ import Testing
     }
   }
 
+  /// The run without the partition goes on from one flap to the next.
+  @Test func flappingPartition_hasTrueFigures() throws {
+    var dashboard = try Self.cluster(.leaderless, seed: 1)
+    let flaps = String(repeating: " P Enter +3 U +1", count: 3)
+    let check = try ExplanationCheck(&dashboard, after: "+2\(flaps) ':gray n1' Enter +3 P Enter +4")
+    let runs = try #require(check.whatIfs).runs
+    #expect(runs.count > 3)
+    try check.expectTrueFigures(of: runs)
+  }
+
   /// n3 is killed at the moment when it becomes slow, and the gray n1 harms clients.
   @Test(arguments: Settings.Engine.allCases, UInt64(0)..<Depth.seeds(quick: 1, thorough: 4))
   func faultOfADeadNode_isNoCure(engine: Settings.Engine, seed: UInt64) throws {

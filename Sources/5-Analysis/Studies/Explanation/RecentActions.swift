@@ -109,9 +109,26 @@ struct RecentActions {
       + (faults.count > 1 ? [(.noFault, faults)] : [])
   }
 
-  /// Whether the forks made from `other` would also be made from these actions.
-  func isSame(as other: RecentActions) -> Bool {
-    start == other.start && actions == other.actions
+  /// Returns those forks of `earlier` that can go on as experiments of these actions, with the newer
+  /// actions scheduled. Under a flapping partition, the run without it need not start again.
+  func resuming(_ forks: [[Suspect]: Fork], of earlier: RecentActions) -> [[Suspect]: Fork] {
+    let known = earlier.actions.count
+    guard start == earlier.start, actions.starts(with: earlier.actions),
+      actions.count == known || preventedFaults.isEmpty
+    else { return [:] }
+    var resumed: [[Suspect]: Fork] = [:]
+    for (_, omitted) in experiments {
+      let indexes = Set(omitted.flatMap(\.indexes))
+      let before = indexes.filter { $0 < known }
+      // A fork runs a second ahead, so it may have missed an action.
+      let next = actions.indices[known...].first { !indexes.contains($0) }
+      guard var fork = forks.first(where: { Set($0.key.flatMap(\.indexes)) == before })?.value,
+        next.map({ actions[$0].at >= fork.simulation.now }) ?? true
+      else { continue }
+      schedule(from: known, omitting: omitted, in: &fork)
+      resumed[omitted] = fork
+    }
+    return resumed
   }
 
   /// When a run without these suspects first differs from the real one. A fork that began earlier would
@@ -126,6 +143,11 @@ struct RecentActions {
   /// - Parameter base: The run just before their `divergence`.
   func fork(_ base: Simulation, omitting suspects: [Suspect]) -> Fork {
     var fork = Fork(base)
+    schedule(from: 0, omitting: suspects, in: &fork)
+    return fork
+  }
+
+  private func schedule(from first: Int, omitting suspects: [Suspect], in fork: inout Fork) {
     let omitted = suspects.flatMap(\.indexes)
     let start = divergence(omitting: suspects)
     let isFaultless = suspects.count > 1 && Set(suspects) == allFaults.map(Set.init)
@@ -136,7 +158,7 @@ struct RecentActions {
           ($0.verb, $0.host) == (planned.action.verb, planned.action.host)
         }
     }
-    for (index, past) in actions.enumerated() {
+    for (index, past) in actions.enumerated().dropFirst(first) {
       if past.at < start {
         if omitted.contains(index) { fork.scheduleHeal(of: past.action, at: start) }
       } else if case .heal(let number?) = past.action {
@@ -148,7 +170,6 @@ struct RecentActions {
         fork.schedule(past)
       }
     }
-    return fork
   }
 }
 

@@ -115,10 +115,8 @@ public struct WhatIfStudy {
       return false
     }
     guard let recent = RecentActions(simulation, until: diagnosis.end) else { return false }
-    if actions?.isSame(as: recent) != true {
-      base = nil
-      forks = [:]
-    }
+    base = nil
+    forks = actions.map { recent.resuming(forks, of: $0) } ?? [:]
     actions = recent
     var result = WhatIfs(simulation, diagnosis)
     result.runs[0].pastShares = Diagnosis(simulation, slices: result.record).shares
