@@ -95,7 +95,7 @@ struct MessageView {
     canvas.hline(0, 0, canvas.width)
     let scores = view.content.map { self.scores(of: $0.diagram) } ?? []
     let room = canvas.width - 3 - (scores.last?.columns ?? 0)
-    let title = ComparedRuns(view, scene).map { runs in
+    let title = ComparedRuns.of(view, scene).map { runs in
       runs.titles.first { $0.columns <= room } ?? runs.titles[1]
     }
     let end = canvas.phrase(1, 0, title ?? subjectTitle)
@@ -150,7 +150,7 @@ struct MessageView {
       canvas.text(1, 1, "Replaying the run…", .soft)
       return
     }
-    let changes = ComparedRuns(view, scene)?.changes(in: content.diagram)
+    let changes = ComparedRuns.of(view, scene)?.changes(in: content.diagram)
     let formerStates = changes?.formerStates ?? [:]
     // A lesson may turn to its replay at once, before the learner has seen how their own run ended.
     let formerHarm = view.replayIndex == nil ? nil : changes?.formerHarm

@@ -18,22 +18,23 @@ struct ComparedRuns {
   private var end = Instant(nanoseconds: .max)
 
   /// Returns nil if the view has nothing to compare.
-  init?(_ view: MessageViewState, _ scene: Scene) {
+  static func of(_ view: MessageViewState, _ scene: Scene) -> ComparedRuns? {
     if let lesson = scene.lesson, !lesson.drawnReplays.isEmpty, !view.showsExample {
       guard view.query == lesson.messageQuery(in: scene.simulation) else { return nil }
       let own = lesson.help == .solution ? "the solution" : "as you played it"
-      names = [own] + lesson.drawnReplays.map { "with " + lesson.replays[$0].name }
-      shown = view.replayIndex.flatMap(lesson.drawnReplays.firstIndex).map { $0 + 1 } ?? 0
-      if case .replay(_, let content) = view.source { original = content.diagram }
-    } else {
-      guard let staged = scene.state.home.story, let variant = staged.story.variant,
-        view.followsRun,
-        let baseline = staged.baseline?.diagram, baseline.query.subject == view.query.subject,
-        scene.now >= staged.run.end
-      else { return nil }
-      (names, shown) = (["original", "with " + variant.name], 1)
-      (original, end) = (baseline, staged.run.end)
+      var runs = ComparedRuns(
+        names: [own] + lesson.drawnReplays.map { "with " + lesson.replays[$0].name },
+        shown: view.replayIndex.flatMap(lesson.drawnReplays.firstIndex).map { $0 + 1 } ?? 0)
+      if case .replay(_, let content) = view.source { runs.original = content.diagram }
+      return runs
     }
+    guard let staged = scene.state.home.story, let variant = staged.story.variant, view.followsRun,
+      let baseline = staged.baseline?.diagram, baseline.query.subject == view.query.subject,
+      scene.now >= staged.run.end
+    else { return nil }
+    return ComparedRuns(
+      names: ["original", "with " + variant.name], shown: 1, original: baseline, end: staged.run.end
+    )
   }
 
   func changes(in diagram: MessageDiagram) -> DiagramChanges? {
@@ -53,7 +54,7 @@ struct ComparedRuns {
   /// The key of a lesson's conclusion, which goes through the runs.
   static func keys(_ view: MessageViewState, _ scene: Scene) -> [ScreenKey] {
     guard let lesson = scene.lesson, let query = lesson.messageQuery(in: scene.simulation),
-      let runs = ComparedRuns(view, scene) ?? ComparedRuns(MessageViewState(query), scene)
+      let runs = ComparedRuns.of(view, scene) ?? ComparedRuns.of(MessageViewState(query), scene)
     else { return [] }
     let next = (runs.shown + 1) % runs.names.count
     let help = "Switch between your run and its replay. ≠ marks the rows that changed."
