@@ -2,7 +2,7 @@ name: dynamo-figure3
 figure: Dynamo, figure 3
 about: >
   Sx coordinates D1 and D2. Then Sy and Sz each extend D2 without hearing of the other, so neither
-  version vector covers the other, and D3 and D4 are siblings. When the run continues, a client
+  version vector covers the other, and D3 and D4 are siblings. Then a client
   reads both, and writes D5, which replaces them.
 opens: {screen: messages, at: 4500ms, paused: true}
 for: 10s
