@@ -1,5 +1,4 @@
 import ClusterSim
-import CommandSupport
 import Dashboard
 import Products
 import ScenarioFiles

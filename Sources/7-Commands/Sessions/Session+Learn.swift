@@ -3,7 +3,6 @@ import CommandSupport
 import Dashboard
 import FileFormats
 import MessageDiagrams
-import Platform
 
 /// Runs the simulations that test the statements of the open review page, and the preview of the
 /// lesson that is selected in the menu.

@@ -1,7 +1,6 @@
 import ClusterSim
 import CommandSupport
 import Dashboard
-import Platform
 import Products
 import ScenarioFiles
 

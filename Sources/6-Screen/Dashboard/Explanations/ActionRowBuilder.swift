@@ -2,7 +2,6 @@ import CellUI
 import ClusterSim
 import Formatting
 import ScenarioFiles
-import Studies
 
 /// Puts together the row of the actions that one key press or one planned step has made.
 struct ActionRowBuilder {

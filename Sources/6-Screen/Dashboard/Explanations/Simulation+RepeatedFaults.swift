@@ -1,5 +1,4 @@
 import ClusterSim
-import Studies
 
 // Finds the faults that repeat or replace an earlier one.
 extension Simulation {

@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 
 /// Which faults are active, or how far recovery has progressed. `Diagnosis` describes the effect on
@@ -12,17 +11,6 @@ struct Situation {
     /// All faults have ended, but replicas still differ.
     case healing(keys: Int)
     case healed
-  }
-
-  struct HostFault: Equatable {
-    public let name: String
-    let fault: FaultDefinition
-    /// An adjective for the fault that can follow "is", such as "slow".
-    let word: String
-
-    static func == (one: HostFault, two: HostFault) -> Bool {
-      one.name == two.name && one.word == two.word
-    }
   }
 
   let status: ClusterStatus
@@ -64,13 +52,8 @@ struct Situation {
   private static let detectors = FaultCatalog.hostFaults.map { $0.hostFault! }
 
   /// The fault on a host, or nil if it is healthy.
-  static func hostFault(_ host: HostView) -> HostFault? {
-    for (index, detector) in detectors.enumerated() {
-      if let word = detector(host) {
-        return HostFault(name: host.name, fault: FaultCatalog.hostFaults[index], word: word)
-      }
-    }
-    return nil
+  static func hostFault(_ host: HostView) -> FaultDefinition? {
+    detectors.firstIndex { $0(host) != nil }.map { FaultCatalog.hostFaults[$0] }
   }
 
   /// If the latest action repaired a fault, returns the time of that action. Otherwise returns nil.

@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 
 /// Chooses the keyboard shortcuts to suggest to the user. A shortcut is suggested only when

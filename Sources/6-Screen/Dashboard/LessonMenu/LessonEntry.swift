@@ -20,10 +20,10 @@ public struct LessonEntry: Equatable, Sendable {
   public var title: String
   public var topic: String
   /// A one-line introduction that describes the lesson's situation and asks a question.
-  public var about: String
-  public var minutes: Int
-  public var steps: Int
-  public var stepsDone: Int
+  public var about = ""
+  public var minutes = 0
+  public var steps = 0
+  public var stepsDone = 0
   /// How many of the steps that are done the learner has only skipped. Nil if the record doesn't say.
   public var stepsSkipped: Int?
 
@@ -80,21 +80,14 @@ public struct LessonEntry: Equatable, Sendable {
     Catalog.review.filter { $0.lessonIDs.contains(id) }.compactMap(\.path)
   }
 
-  public init(
-    id: String, title: String, topic: String, about: String = "", minutes: Int = 0, steps: Int = 0,
-    stepsDone: Int = 0
-  ) {
-    self.id = id
-    self.title = title
-    self.topic = topic
-    self.about = about
-    self.minutes = minutes
-    self.steps = steps
-    self.stepsDone = min(stepsDone, steps)
-  }
 }
 
 extension LessonEntry {
+  /// The entry of a user's file that can't be read.
+  public init(unreadable id: String, problem: String) {
+    self.init(id: id, title: id, topic: "Your own", about: problem)
+  }
+
   /// Returns nil if the scenario has no lesson.
   public init?(_ id: String, _ scenario: Scenario, topic: String, card: LessonCard? = nil) {
     guard let lesson = scenario.lesson else { return nil }

@@ -6,7 +6,6 @@ import TextSearch
 struct MenuSearch: Sendable {
   typealias Group = (title: String, rows: [Course.Row])
 
-  let query: String
   let results: Course.SearchResults
   /// The rows under their headings, in display order.
   let groups: [Group]
@@ -66,7 +65,6 @@ extension MenuSearch {
   /// Lists first what the query names exactly, then its definitions, then the rows whose titles have
   /// its words, and then whatever else the course has about it.
   fileprivate init(_ query: String, in course: Course, _ index: [ShownText]) {
-    self.query = query
     let results = course.find(query)
     self.results = results
     let search = ReviewSearch(query)

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Consistency
 import Formatting
 import MessageDiagrams
 

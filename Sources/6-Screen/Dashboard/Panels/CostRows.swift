@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 import Studies
 

@@ -13,7 +13,7 @@ enum NodeMark {
   static func phrase(_ scene: Scene, _ index: Int) -> Phrase {
     let node = scene.nodes[index]
     // Only one fault has room, and a bad link does more harm than slowness.
-    let own = Situation.hostFault(node)?.fault.verb
+    let own = Situation.hostFault(node)?.verb
     let link = linkFault(of: node, scene)
     let fault = node.gray ? own : link ?? own
     let isOneOfMany = scene.settings.storage.engine == .multiPrimary

@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 
 /// The zoomed quorum panel. Its picture shows how the storage engine replicates the followed key.
 enum QuorumZoom {

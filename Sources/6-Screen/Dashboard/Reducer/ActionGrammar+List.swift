@@ -1,6 +1,4 @@
 import ClusterSim
-import FileFormats
-import Formatting
 import ScenarioFiles
 
 extension ActionGrammar {

@@ -1,5 +1,3 @@
-import ClusterSim
-
 /// The commands of the line-based interface (`--plain`). Actions on the cluster, such as `kill n3`,
 /// are in `FaultCatalog` instead.
 enum PlainCommand: String, CaseIterable {

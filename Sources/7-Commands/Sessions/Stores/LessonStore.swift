@@ -172,7 +172,7 @@ package enum LessonStore {
         row?.coursePath = coursePaths.first { $0 == entry.path }
         return row.map { progress.applied(to: $0, entry.identity) }
       case .failure(let problem):
-        return LessonEntry(id: id, title: id, topic: "Your own", about: problem.message)
+        return LessonEntry(unreadable: id, problem: problem.message)
       }
     }
     return (builtInEntries + [.onCallShift]).map { progress.applied(to: $0, .builtIn(id: $0.id)) }

@@ -1,7 +1,6 @@
 import ClusterSim
 import Dashboard
 import ScenarioFiles
-import Studies
 
 /// Compares the storage engines for the list of clusters.
 struct EngineJob: BackgroundJob {
