@@ -238,11 +238,10 @@ extension PanelID {
     switch instrument {
     case .ring: self = .ring
     case .gossip: self = .nodes
-    // This panel shows when the learner closes the message view.
-    case .messages: self = .cluster
     case .quorum: self = .quorum
     case .cache: self = .cache
-    case .cluster: self = .cluster
+    // This panel also shows when the learner closes the message view.
+    case .cluster, .messages: self = .cluster
     }
   }
 }

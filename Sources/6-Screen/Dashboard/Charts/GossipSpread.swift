@@ -36,10 +36,9 @@ public struct GossipSpread {
     let faults = [death.number] + active.map(\.number)
     guard faults != self.faults else { return }
     let isNew = faults[0] != self.faults.first
-    let isPartitioned = active.contains { if case .partition = $0.action { true } else { false } }
-    (self.faults, fork, due) = (
-      faults, nil, isPartitioned ? nil : isNew ? death.at : simulation.now
-    )
+    self.faults = faults
+    fork = nil
+    due = active.contains(where: \.action.isPartition) ? nil : isNew ? death.at : simulation.now
     // Seconds can have passed since the change that made the prediction wrong.
     let changes = [active.last?.at, simulation.lastEndedFault?.endedAt].compactMap { $0 }
     let change = changes.max() ?? simulation.now

@@ -52,9 +52,13 @@ struct Phrase: Equatable, ExpressibleByStringLiteral {
   static func + (lhs: Phrase, rhs: String) -> Phrase { lhs + Phrase(rhs) }
 
   static func += (lhs: inout Phrase, rhs: Phrase) { lhs.parts += rhs.parts }
+
+  func leftAligned(_ width: Int) -> Phrase { self + padding(to: width) }
+  func rightAligned(_ width: Int) -> Phrase { padding(to: width) + self }
+  private func padding(to width: Int) -> Phrase { Phrase("".leftAligned(max(0, width - columns))) }
 }
 
-extension [Phrase] {
+extension Collection<Phrase> {
   func joined(_ separator: Phrase) -> Phrase {
     dropFirst().reduce(first ?? "") { $0 + separator + $1 }
   }
@@ -115,14 +119,5 @@ extension Canvas {
     let start = width - note.columns - 3
     guard !note.isEmpty, start >= x else { return }
     phrase(start, 0, Phrase(" ") + note + Phrase(" "))
-  }
-}
-
-extension Phrase {
-  func leftAligned(_ width: Int) -> Phrase {
-    self + Phrase("".leftAligned(max(0, width - columns)))
-  }
-  func rightAligned(_ width: Int) -> Phrase {
-    Phrase("".leftAligned(max(0, width - columns))) + self
   }
 }

@@ -20,7 +20,6 @@ extension CacheChart {
     let names = shownLayers.map {
       Phrase("■", Style($0.role, shade: $0.shade)) + .soft(" " + $0.name)
     }
-    return .longest(
-      names.indices.reversed().map { Array(names[...$0]).joined("  ") }, within: width)
+    return .longest(names.indices.reversed().map { names[...$0].joined("  ") }, within: width)
   }
 }

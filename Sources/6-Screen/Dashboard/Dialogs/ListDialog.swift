@@ -21,8 +21,6 @@ struct ListDialog: Dialog {
   let overlay: Overlay
   private let table: Table
   private var rows: [(index: Int, row: ListRow)] { table.rows }
-  private var widest: (key: Int, name: Int, text: Int) { table.widest }
-  private var valueWidths: [Int] { table.valueWidths }
   /// Called when the user presses Enter. The first argument is the selected row's index in the
   /// unfiltered list.
   let onEnter: (Int, inout AppReducer) -> Void
@@ -79,8 +77,7 @@ struct ListDialog: Dialog {
   func count(_ size: Size) -> Int { rows.count }
   var note: Phrase {
     guard isFilterable else { return "" }
-    return .soft("type to filter: ") + .strong(overlay.filter.text)
-      + Phrase("▏", .strong)
+    return .soft("type to filter: ") + .strong(overlay.filter.text + "▏")
   }
   var keys: [ScreenKey] {
     let select = [.rows("choose", help: "Select a row.")] + extraKeys + [.close()]
@@ -173,19 +170,19 @@ struct ListDialog: Dialog {
   }
 
   private static func nameColumn(_ key: Int) -> Int { key > 0 ? 3 + min(9, key) : 2 }
-  private var nameColumn: Int { Self.nameColumn(widest.key) }
+  private var nameColumn: Int { Self.nameColumn(table.widest.key) }
   /// The maximum width of the list's name column. If a name is longer, the description next to it
   /// is pushed to the right.
   private static let nameLimit = 44
   private func textStart(_ row: ListRow, _ width: Int) -> Int {
-    let column = min(widest.name, width < 90 ? 24 : Self.nameLimit)
+    let column = min(table.widest.name, width < 90 ? 24 : Self.nameLimit)
     return nameColumn + max(column, row.name.columns) + 2
   }
   /// Returns the screen column at which a list entry's text must end so as not to overlap the
   /// values on its right.
   private func textEnd(_ row: ListRow, _ width: Int) -> Int {
     guard let first = row.values.firstIndex(where: { !$0.isEmpty }) else { return width - 2 }
-    let others = valueWidths[(first + 1)...].reduce(0, +)
+    let others = table.valueWidths[(first + 1)...].reduce(0, +)
     return width - 4 - others - row.values[first].columns
   }
 
@@ -230,7 +227,7 @@ struct ListDialog: Dialog {
   private func drawValues(_ values: [Phrase], _ y: Int, on background: Role, _ canvas: inout Canvas)
   {
     var end = canvas.width - 2
-    for (value, width) in zip(values, valueWidths).reversed() {
+    for (value, width) in zip(values, table.valueWidths).reversed() {
       canvas.phraseRight(end, y, value, on: background)
       end -= width
     }

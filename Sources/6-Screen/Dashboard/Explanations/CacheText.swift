@@ -29,8 +29,6 @@ struct CacheText {
   /// The database's reads per second.
   var load: Double? { seconds > 0 ? Double(recent.databaseReads) / seconds : nil }
 
-  var hitRatio: Double? { recent.hitRatio }
-
   var sentences: [Phrase] {
     guard scene.settings.cache.enabled else {
       if scene.simulation.isStartingCache {

@@ -5,31 +5,23 @@ import Products
 enum FailureDetection {
   case gossip
   /// Raft's leaders or the failover voters wait for heartbeats.
-  case heartbeats(name: String, watchers: String)
+  case heartbeats(_ name: String, watchers: String)
   /// Only an operator notices, as with plain MySQL or PostgreSQL.
   case none
 
   init(_ settings: Settings) {
-    let replication = settings.replication
-    func voters(_ name: String, _ watchers: String) -> Self {
-      .heartbeats(name: name, watchers: watchers)
-    }
-    if settings.actsOnGossip {
-      self = .gossip
-    } else if settings.storage.engine == .raft {
-      self = .heartbeats(
-        name: "Raft heartbeats", watchers: "from each leader")
-    } else {
-      self =
-        switch replication.decider {
-        case .leaseStore: voters("Leases", "renewed in the lease store")
-        case .sentinels: voters("Sentinel pings", "a majority decides")
-        case .masters: voters("Cluster bus", "pings seen by the masters")
-        case .members: voters("Heartbeats", "between the members")
-        case .controllers: voters("Broker sessions", "heartbeats to the controllers")
-        case .replicas, .nobody: .none
-        }
-    }
+    self =
+      switch settings.replication.decider {
+      case _ where settings.actsOnGossip: .gossip
+      case _ where settings.storage.engine == .raft:
+        .heartbeats("Raft heartbeats", watchers: "from each leader")
+      case .leaseStore: .heartbeats("Leases", watchers: "renewed in the lease store")
+      case .sentinels: .heartbeats("Sentinel pings", watchers: "a majority decides")
+      case .masters: .heartbeats("Cluster bus", watchers: "pings seen by the masters")
+      case .members: .heartbeats("Heartbeats", watchers: "between the members")
+      case .controllers: .heartbeats("Broker sessions", watchers: "heartbeats to the controllers")
+      case .replicas, .nobody: .none
+      }
   }
 
   var exists: Bool { if case .none = self { false } else { true } }

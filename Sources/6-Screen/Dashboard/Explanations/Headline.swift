@@ -101,7 +101,7 @@ struct Headline {
       let whole = isBare ? share : scene.countsSubqueries ? share + " of subqueries" : nil
       let subject = (harm.requests == nil ? whole : nil) ?? harm.countedSubject
       let predicate = isShort ? nil : Self.predicates[harm.kind]
-      return Phrase("\(subject) \(predicate ?? harm.kind.verb)", harm.kind.style)
+      return Phrase("\(subject) \(predicate ?? harm.kind.briefVerb)", harm.kind.style)
     }
     let last = harms.last!
     let end = clause(last) + "."

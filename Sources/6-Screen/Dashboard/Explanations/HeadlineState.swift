@@ -46,11 +46,12 @@ struct HeadlineState {
     let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
     let others = faults.filter { !$0.action.isPartition }
     guard !others.isEmpty else { return [partitioned] }
-    guard others.count == 1, faults.count > 1 else { return naming(faults) }
-    return [
-      "\(partitioned), and \(FaultText.state(of: others, simulation))",
-      FaultText.brief(faults),
-    ]
+    let brief = FaultText.brief(faults)
+    if others.count == 1, faults.count > 1 {
+      return ["\(partitioned), and \(FaultText.state(of: others, simulation))", brief]
+    }
+    guard FaultText.canName(faults, simulation) else { return [brief] }
+    return [FaultText.state(of: faults, simulation, capitalized: true), brief]
   }
 
   private var withoutFaults: [String] {
@@ -71,10 +72,4 @@ struct HeadlineState {
     return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
   }
 
-  private func naming(_ faults: [FaultTimeline]) -> [String] {
-    let full = FaultText.state(of: faults, simulation, capitalized: true)
-    return (FaultText.canName(faults, simulation) ? [full] : []) + [
-      FaultText.brief(faults)
-    ]
-  }
 }

@@ -24,11 +24,7 @@ enum PromiseText {
     let (role, texts) =
       settings.storage.engine == .leaderless
       ? quorums(promises, settings, hidesFaults) : groups(promises, hidesFaults)
-    return line(role, texts, width)
-  }
-
-  private static func line(_ role: Role, _ texts: [String], _ width: Int) -> Phrase {
-    .longest(texts.map { Phrase($0, Style(role)) }, within: width)
+    return .longest(texts.map { Phrase($0, Style(role)) }, within: width)
   }
 
   private static func quorums(_ promises: Promises, _ settings: Settings, _ hidesFaults: Bool) -> (

@@ -9,10 +9,8 @@ enum RecentEvents {
     var lines: [Phrase] = []
     for event in latest(simulation, limit: rows).reversed() {
       let time = NumberFormat.clock(wholeSeconds: event.at) + "  "
-      let wrapped = TextWrap.lines(event.text, width: width - time.columns)
-      guard lines.count + wrapped.count <= rows else { continue }
-      let indent = String(repeating: " ", count: time.columns)
-      lines = wrapped.enumerated().map { .soft($0 == 0 ? time : indent) + $1 } + lines
+      let wrapped = Phrase.wrapped(event.text, width: width - time.columns, after: .soft(time))
+      if lines.count + wrapped.count <= rows { lines = wrapped + lines }
     }
     return lines
   }

@@ -23,7 +23,7 @@ struct ResilienceText {
     }
     guard let latest = faults.last else { return remoteClients ?? [] }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
-    let lossy = faults.last { $0.action.degradation == .lossy && isSlow }
+    let lossy = faults.last { $0.action.degradation == .lossy && diagnosis.isSlow }
     // And any other fault explains more than a load that no server notices.
     let other = faults.last { $0.action.record?.group != .load && scene.bottleneck == nil }
     return wordings(for: lossy ?? other ?? latest)
@@ -36,8 +36,6 @@ struct ResilienceText {
       ["Clients in \(simulation.shortLocationNames[$0]) now use another data center."]
     }
   }
-
-  private var isSlow: Bool { diagnosis.isSlow }
 
   private func wordings(for fault: FaultTimeline) -> [String] {
     switch fault.action {
@@ -118,11 +116,12 @@ struct ResilienceText {
     }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
-      needed < scene.replicationFactor, !isSlow, scene.disruptions.count == 1
+      needed < scene.replicationFactor, !diagnosis.isSlow, scene.disruptions.count == 1
     else {
       let slow = "\(host.name) is slow and \(NumberFormat.percent(host.utilization)) busy"
       let hasSpare =
-        host.kind == .storage && storage.engine == .leaderless && scene.needsOneReplica && !isSlow
+        host.kind == .storage && storage.engine == .leaderless && scene.needsOneReplica
+        && !diagnosis.isSlow
         && scene.replicationFactor > 1
       return (hasSpare ? [slow + ", but a request needs only one replica."] : []) + [slow + "."]
     }
@@ -134,7 +133,7 @@ struct ResilienceText {
     guard case .fault("lossy", _, _) = fault.action, scene.settings.network.transport == .tcp else {
       return []
     }
-    guard !isSlow else {
+    guard !diagnosis.isSlow else {
       return ["TCP retransmits the lost messages, so requests are delayed but succeed."]
     }
     let prompt = "under 1% of requests take over \(Outcomes.slowAfter)."

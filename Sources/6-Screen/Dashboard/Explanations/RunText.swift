@@ -134,15 +134,8 @@ extension Harm.Kind {
     outcomes.waited == 0 ? .failed : outcomes.failed == 0 ? .waited : .failedOrWaited
   }
 
-  var verb: String {
-    switch self {
-    case .failed: "fail"
-    case .waited: "wait"
-    case .failedOrWaited: "fail or wait"
-    case .stale: "stale"
-    case .slow: "take over \(Outcomes.slowAfter)"
-    }
-  }
+  /// The `verb` after a bare share, as in `32% stale`.
+  var briefVerb: String { self == .stale ? "stale" : verb }
 
   var style: Style {
     switch self {

@@ -6,8 +6,7 @@ import Studies
 
 /// Lists what a page of failures rests on.
 enum AssumptionPage {
-  static func lines(_ results: FailureResults, width: Int) -> [LineWriter.Line] {
-    var writer = LineWriter(width: width)
+  static func lines(_ results: FailureResults, _ writer: inout LineWriter) {
     func section(_ heading: String, _ items: [String]) {
       if !items.isEmpty { writer.heading(heading) }
       for item in items { writer.add("- " + item, hanging: 2) }
@@ -26,16 +25,15 @@ enum AssumptionPage {
       Basis.allCases.reversed().flatMap { basis in
         evidence.filter { $0.basis == basis }.map { "\(Phrase.mark(basis).text) \($0.sentence)" }
       }.uniqued)
-    return writer.lines
   }
 }
 
 extension Overlay.Kind {
   static let assumptions = Self("assumptions") { overlay, scene, _ in
-    let results = scene.state.shownFailures
-    return TextDialog(
-      title: "Assumptions", width: 96,
-      lines: { width in results.map { AssumptionPage.lines($0, width: width) } ?? [] },
-      first: overlay.row, isPage: true)
+    var page = overlay.text("Assumptions") {
+      if let results = scene.state.shownFailures { AssumptionPage.lines(results, &$0) }
+    }
+    page.isPage = true
+    return page
   }
 }

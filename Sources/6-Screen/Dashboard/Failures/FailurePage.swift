@@ -157,16 +157,13 @@ struct FailurePage: Dialog {
     canvas.inside(Rect(x: 0, y: top, width: canvas.width, height: height)) {
       table.draw(&$0, chosen: chosenIndex)
     }
-    var y = top + height + gap
+    let y = top + height + gap
     if let row = chosen {
       Page.rule("What would help if \(results.event(of: row))?", "", &canvas, y: y)
     } else {
       Page.rule("The shortest series", "at \(SequenceSearch.workload)", &canvas, y: y)
     }
-    for line in help {
-      y += 1
-      canvas.phrase(Self.margin, y, line)
-    }
+    canvas.lines(Self.margin, y + 1, help)
     guard room - height > Self.chartHeight, let row = chosen, let cost = row.worst.cost else {
       return
     }
@@ -183,36 +180,26 @@ struct FailurePage: Dialog {
 
   private func verdictLines(width: Int) -> [Phrase] {
     guard let verdict = results?.verdict else {
-      return [
-        .strong(
-          results?.isMeasured == true
-            ? "No node is left to lose."
-            : "Trying each failure in a what-if run. Advice will follow.")
-      ]
+      let wait = "Trying each failure in a what-if run. Advice will follow."
+      return [.strong(results?.isMeasured == true ? "No node is left to lose." : wait)]
     }
     let style: Style = verdict.tone == .bad ? Style(.failed, .bold) : Style(.strong, .bold)
-    return TextWrap.lines(verdict.conclusion, width: width).map { Phrase($0, style) }
-      + TextWrap.lines(verdict.support, width: width).map { Phrase($0) }
+    return Phrase.wrapped(verdict.conclusion, style, width: width)
+      + Phrase.wrapped(verdict.support, width: width)
   }
 
   /// The selected row's fix, or why it has none, and then what its outcome depends on.
   private func helpLines(_ results: FailureResults, width: Int) -> [Phrase] {
-    func wrapped(_ text: String, _ style: Style = .text, indent: Int = 0) -> [Phrase] {
-      TextWrap.lines(text, width: width - indent).map {
-        Phrase(String(repeating: " ", count: indent)) + Phrase($0, style)
-      }
-    }
     guard let row = chosen else {
-      return chosenSequence.map { wrapped(story(of: $0, results)) } ?? []
+      return chosenSequence.map { Phrase.wrapped(story(of: $0, results), width: width) } ?? []
     }
     var lines: [Phrase]
     switch results.fix(for: row) {
     case .found(let fix)?:
-      let title = TextWrap.lines(fix.remedy.title + ".", width: width - 2)
-      lines =
-        title.enumerated().map { ($0 == 0 ? .key("1") + " " : Phrase("  ")) + .strong($1) }
-        + wrapped(fix.effect, indent: 2)
-    case .nothing(let reason)?: lines = wrapped(reason)
+      lines = Phrase.wrapped(
+        fix.remedy.title + ".", .strong, width: width - 2, after: .key("1") + " ")
+      lines += Phrase.wrapped(fix.effect, width: width - 2, after: "  ")
+    case .nothing(let reason)?: lines = Phrase.wrapped(reason, width: width)
     case nil:
       let wait = results.isMeasured ? "the fixes" : "all \(results.progress.total) failures"
       lines = [Phrase("Advice will follow once \(wait) have been tried.")]
@@ -222,7 +209,7 @@ struct FailurePage: Dialog {
     // The verdict above may have said it already.
     return lines
       + notes.map(\.capitalizedFirst).filter { results.verdict?.support.contains($0) != true }
-      .flatMap { wrapped($0 + ".", .soft) }
+      .flatMap { Phrase.wrapped($0 + ".", .soft, width: width) }
   }
 
   private func story(of finding: SequenceFinding, _ results: FailureResults) -> String {

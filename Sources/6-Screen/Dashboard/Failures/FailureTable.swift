@@ -126,7 +126,7 @@ struct FailureTable {
         let (worst, end) = cells.facts[line]
         let lasts = row.cost.map { $0.isLasting || $0.harms.contains { $0.end != nil } } == true
         canvas.text(factsStart, y, worst, (lasts ? .text : row.style).on(background))
-        let style = end.hasSuffix(Harm.Kind.stale.verb) ? Style(.stale) : lasts ? row.style : .soft
+        let style = end.hasSuffix("stale") ? Style(.stale) : lasts ? row.style : .soft
         canvas.textRight(ends.facts, y, end, style.on(background))
       }
       guard line == 0 else { continue }

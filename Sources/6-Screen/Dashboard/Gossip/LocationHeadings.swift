@@ -54,7 +54,7 @@ struct LocationHeadings {
       let share = isOfAll || !isBrief ? harm.share : outcomes.share(harm.kind.count)
       let subject =
         isOfAll || isBrief ? "\(NumberFormat.wholePercent(share))%" : harm.countedSubject
-      let verb = isBrief && harm.kind == .failedOrWaited ? "fail/wait" : harm.kind.verb
+      let verb = isBrief && harm.kind == .failedOrWaited ? "fail/wait" : harm.kind.briefVerb
       return Phrase("\(subject) \(verb)", harm.kind.style)
     }
     return [

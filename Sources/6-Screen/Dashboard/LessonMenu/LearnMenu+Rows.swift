@@ -64,21 +64,17 @@ extension LearnMenu {
         text: Phrase(entry.title, entry.isDone ? .text : .strong), row: index, isDone: entry.isDone,
         note: .soft(entry.minutes > 0 ? "\(entry.minutes) min" : ""))
       return [title] + (isWide ? wrapped(entry.about, .soft) : [])
-    case .miss(_, let miss): return wrapped(miss.question, .text)
+    case .miss, .question, .noEntry: return wrapped(row.title, .text)
     case .results(let path):
       return wrapped(found == nil ? row.title : "Cheat sheet: " + path.name, .text)
     case .userCluster: return wrapped(row.title, .strong)
-    case .noEntry: return wrapped(row.title, .text)
     case .figure(let name):
       let source = Scenario.figure(name)?.source?.text ?? ""
       return [Line(text: .strong(row.title), row: index, note: .soft(source))]
     case .topic(let topic):
       let (done, count) = Course.lessons(of: topic, among: course.lessons).progress
-      return [
-        Line(
-          text: .strong(topic.name), row: index, note: .soft(count > 0 ? "\(done)/\(count)" : ""))
-      ]
-    case .question(let question): return wrapped(question.text, .text)
+      let progress = count > 0 ? "\(done)/\(count)" : ""
+      return [Line(text: .strong(topic.name), row: index, note: .soft(progress))]
     case .term(let term):
       let place = course.lesson(term.lesson).map { "lesson \"\($0.title)\"" } ?? term.command
       return wrapped(term.name, .strong) + wrapped(term.definition, .text)

@@ -62,9 +62,7 @@ enum LessonKeys {
     case .acting
     where step?.predict != nil || step?.control != nil || step?.puzzle != nil
       || step?.offers.isEmpty == false:
-      let hosts = (step?.act ?? []).compactMap { planned -> String? in
-        if case .restart(let host) = planned.action { host } else { planned.action.host }
-      }
+      let hosts = (step?.act ?? []).compactMap { $0.action.restartedHost ?? $0.action.host }
       let select = PanelKeys.select("node", help: "Select the node that a fault applies to.")
       return (Set(hosts).count > 1 ? [select] : []) + actions(lesson, scene) + [
         hint, pause, retry, skip,

@@ -67,8 +67,7 @@ struct TwinTable {
     let cellWidth = 2 + (all.map { $0.cells[0].columns }.max() ?? 0)
     let isWide = all.allSatisfy { labelWidth + cellWidth + $0.cells[1].columns <= width }
     return all.enumerated().flatMap { index, row in
-      let gap = Phrase(String(repeating: " ", count: cellWidth - row.cells[0].columns))
-      let cells = row.cells[0] + gap + row.cells[1]
+      let cells = row.cells[0].leftAligned(cellWidth) + row.cells[1]
       let label = Phrase(
         isWide ? row.label.leftAligned(labelWidth) : row.label, index == 0 ? .soft : .text)
       return isWide ? [label + cells] : [label, cells]

@@ -15,12 +15,12 @@ extension ActionRows.Row {
     let ending: Phrase = hasEnded && !showsEnd ? .soft(", ended") : ""
     let label = label + ending
     let short = Phrase.strong(short) + ending
-    let both = Array(costs.prefix(2)).joined("   ").columns
+    let both = costs.prefix(2).joined("   ").columns
     let needed = max(details.first?.columns ?? 0, short.columns + both <= room ? both : 0)
     let fits = label.columns + needed <= room
     let end = canvas.phrase(1, y, start + (fits ? label : short), end: canvas.width - 1)
     // Start the details in the same column in every row, if there is room.
-    let wanted = max(needed, Array(costs.prefix(3)).joined("   ").columns)
+    let wanted = max(needed, costs.prefix(3).joined("   ").columns)
     let aligned = min(
       (canvas.width >= 100 ? 27 : 15) + time.columns,
       canvas.width - 2 - (end + 4 + wanted <= canvas.width ? wanted : needed))

@@ -109,7 +109,7 @@ struct CacheZoom {
     let shown = DialView.window(
       rows - 1, of: servers.count, around: servers.firstIndex(of: selected) ?? 0)
     var lines: [(Phrase, String)] = [
-      (.strong("hit ratio"), NumberFormat.percent(text.hitRatio))
+      (.strong("hit ratio"), NumberFormat.percent(text.recent.hitRatio))
     ]
     for index in servers[shown] {
       let (cache, host) = (simulation.cache(index), simulation.host(simulation.cacheServers[index]))

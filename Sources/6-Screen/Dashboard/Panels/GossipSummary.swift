@@ -39,7 +39,7 @@ struct GossipSummary {
     for (index, frame) in cells {
       let node = scene.nodes[index]
       canvas.clickable(frame, .host(node.id))
-      NodesPanel.drawPointer(scene, index, &canvas, frame.x, frame.y)
+      if index == scene.selected { canvas.pointer(frame.x, frame.y) }
       let name = Phrase(scene.short(node.name, cellWidth - 3), scene.colors[node])
       let x = canvas.phrase(frame.x + 1, frame.y, name, end: frame.maxX - 2)
       let isPlain =

@@ -18,12 +18,6 @@ enum LeadershipView {
       ? Set(scene.simulation.leaderships.map(\.host)).count : scene.leaders.groups
   }
 
-  /// Draws the view as a part of another panel's zoom.
-  static func drawWithHeading(_ scene: Scene, _ canvas: inout Canvas) {
-    canvas.text(1, 0, "Who was \(scene.leaders.word) in the last 30s", .soft)
-    draw(scene, &canvas)
-  }
-
   /// Draws the view above what clients got in the same 30s.
   static func drawZoom(_ scene: Scene, _ canvas: inout Canvas) {
     let sentence = Phrase.strong("Who was \(scene.leaders.word) in the last 30s")

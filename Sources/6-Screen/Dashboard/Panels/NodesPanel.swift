@@ -355,13 +355,9 @@ enum NodesPanel: Panel {
 
   /// Draws a node's name, after a column for the pointer.
   static func drawName(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int) {
-    drawPointer(scene, index, &canvas, x, y)
+    if index == scene.selected { canvas.pointer(x, y) }
     let width = scene.nameWidth
     canvas.phrase(x + 1, y, scene.label(scene.nodes[index], width: width), end: x + 1 + width)
   }
 
-  static func drawPointer(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int)
-  {
-    if index == scene.selected { canvas.pointer(x, y) }
-  }
 }

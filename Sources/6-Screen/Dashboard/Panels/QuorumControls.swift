@@ -13,16 +13,6 @@ struct QuorumControls {
     (self.scene, self.width, storage) = (scene, width, scene.settings.storage)
   }
 
-  /// Returns the value of N, R or W as a number of replicas. Returns nil for a consistency level
-  /// that counts replicas per location.
-  private func value(_ field: QuorumField) -> Int? {
-    switch field {
-    case .n: storage.n
-    case .r: storage.readLevel.requiredReplies(n: storage.n, count: storage.r)
-    case .w: storage.writeLevel.requiredReplies(n: storage.n, count: storage.w)
-    }
-  }
-
   private var firstSquare: Int { (storage.n < 10 ? 5 : 6) + (width >= 36 ? 1 : 0) }
 
   /// Returns the number of squares in the control for N, R or W. The control for N has extra
@@ -40,9 +30,10 @@ struct QuorumControls {
         canvas.put(0, y, "▸", .strong)
         canvas.placeCursor(0, y)
       }
-      let level = field == .n ? .count : field == .r ? storage.readLevel : storage.writeLevel
+      let level = field.level(in: storage)
       let name = "\(field)".uppercased()
-      guard let value = value(field) else {
+      // A level that counts replicas per location has no one number.
+      guard let value = level.requiredReplies(n: storage.n, count: field.value(in: storage)) else {
         canvas.text(1, y, "\(name)=\(level.rawValue.uppercased())", .strong)
         continue
       }

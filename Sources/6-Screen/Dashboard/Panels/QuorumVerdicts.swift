@@ -54,19 +54,13 @@ struct QuorumVerdicts {
     let names = rows.map { name($0.locations, width: max(3, width - shortest - 1)) }
     let nameWidth = rows.count > 1 ? names.map(\.columns).max()! : 0
     let beginnings = Detail.allCases.lazy.map { detail in
-      zip(rows, names).map { row, name in
-        Self.padded(name, to: nameWidth) + reach(row, detail)
-      }
+      zip(rows, names).map { row, name in name.leftAligned(nameWidth) + reach(row, detail) }
     }
     let fitting = beginnings.first { $0.allSatisfy { $0.columns + 1 + shortest <= width } } ?? names
     let start = fitting.map(\.columns).max()! + 1
     return zip(fitting, verdicts).map { beginning, wordings in
-      Self.padded(beginning, to: start) + .longest(wordings, within: width - start)
+      beginning.leftAligned(start) + .longest(wordings, within: width - start)
     }
-  }
-
-  private static func padded(_ phrase: Phrase, to width: Int) -> Phrase {
-    phrase + String(repeating: " ", count: max(0, width - phrase.columns))
   }
 
   private func name(_ locations: [Int], width: Int) -> Phrase {
@@ -78,7 +72,7 @@ struct QuorumVerdicts {
       return .bold(
         name.columns > width ? name.prefix(width - 1) + "…" : name, .location(locations[0]))
     }
-    let list = names.dropLast().map(\.self).joined(", ") + " and " + names.last!
+    let list = names.dropLast().joined(", ") + " and " + names.last!
     let count = Phrase.strong(locations.count == all.count ? "all" : "\(locations.count) DCs")
     return .longest([list, names.joined(" "), count], within: max(count.columns, width))
   }

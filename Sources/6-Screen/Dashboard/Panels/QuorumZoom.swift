@@ -45,11 +45,12 @@ enum QuorumZoom {
   private static func drawSurroundings(_ scene: Scene, _ canvas: inout Canvas) {
     let lines = QuorumVerdicts(scene).lines(width: canvas.width)
     guard lines.count <= canvas.height else { return }
-    for (y, line) in lines.enumerated() { canvas.phrase(0, y, line) }
+    canvas.lines(0, 0, lines)
     var rest = canvas.bounds.inset(top: lines.count + 1)
     if scene.settings.storage.engine != .multiPrimary, rest.height >= 4 {
       let (leaders, below) = rest.splitTop(LeadershipView.rows(scene) + 2)
-      canvas.inside(leaders.inset(left: -1)) { LeadershipView.drawWithHeading(scene, &$0) }
+      canvas.text(0, leaders.y, "Who was \(scene.leaders.word) in the last 30s", .soft)
+      canvas.inside(leaders.inset(left: -1)) { LeadershipView.draw(scene, &$0) }
       rest = below
     }
     if rest.height >= 4 { canvas.inside(rest) { ClientsPanel.drawInZoom(scene, &$0) } }

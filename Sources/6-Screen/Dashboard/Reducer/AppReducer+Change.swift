@@ -199,7 +199,7 @@ extension AppReducer {
     if field == .n, !storage.replicasPerLocation.isEmpty {
       return say(.note, "N is set per location. Change storage.n in the settings (press ',').")
     }
-    let level = field == .n ? .count : field == .r ? storage.readLevel : storage.writeLevel
+    let level = field.level(in: storage)
     guard level == .count else {
       let path = field == .r ? "storage.read_level" : "storage.write_level"
       let name = level.rawValue.uppercased()

@@ -124,11 +124,12 @@ struct ReplicaTree {
     let isRunning = scene.simulation.host(member.host).state == .up
     guard let entries = member.entries, entries > 0 || isRunning else { return "lag -" }
     guard entries > 0 else { return "caught up" }
+    let behind = "\(NumberFormat.compact(entries)) behind"
     // Without a leader, nothing is written, so the age of what a member lacks is only that outage's.
     // The same goes for the last writes of one of several primaries that has stopped.
     let areAllRunning = members.allSatisfy { scene.simulation.host($0.host).state == .up }
     guard marks.hasLeaders ? members.contains(where: \.leads) : areAllRunning else {
-      return isRunning ? "\(NumberFormat.compact(entries)) behind" : "lag -"
+      return isRunning ? behind : "lag -"
     }
     // A former primary that is down has no useful lag. It lacks only the writes since the failover,
     // and may have writes that the new primary never got.
@@ -136,11 +137,8 @@ struct ReplicaTree {
     guard isRunning || !hasDiverged && member.age ?? .seconds(1) >= .seconds(1) else {
       return "lag -"
     }
-    if let age = member.age, age < .microseconds(50) {
-      return "\(NumberFormat.compact(entries)) behind"
-    }
-    return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
-      ?? "\(NumberFormat.compact(entries)) behind"
+    guard let age = member.age, age >= .microseconds(50) else { return behind }
+    return "lag " + NumberFormat.duration(seconds: age.seconds)
   }
 
   /// Draws a member's name and role, and at the right its location unless there is another note.

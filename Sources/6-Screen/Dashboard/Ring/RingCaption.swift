@@ -19,7 +19,7 @@ struct RingCaption {
   /// Without `sentences`, the lines are read as one: `n9 joins: 2 of 5 steps.`
   private init(_ lines: [Phrase], _ sentences: [Phrase]? = nil, progress: Double? = nil) {
     (self.lines, self.progress) = (lines, progress)
-    self.sentences = sentences ?? [lines[0] + ":", Array(lines.dropFirst()).joined(", ") + "."]
+    self.sentences = sentences ?? [lines[0] + ":", lines.dropFirst().joined(", ") + "."]
   }
 
   /// Whether the ring diagram is in its partition view, which shows the keys available to each side
@@ -96,7 +96,7 @@ struct RingCaption {
       let replicas = RingPanel.replicaLabels(scene, marks)
       let perRow = max(1, 14 / (replicas.reduce(2) { max($0, $1.columns) } + 1))
       let rows = stride(from: 0, to: replicas.count, by: perRow).map {
-        Array(replicas.dropFirst($0).prefix(perRow)).joined(" ")
+        replicas.dropFirst($0).prefix(perRow).joined(" ")
       }
       let key = scene.followedLabel.replacing(" (", with: "\n(").split(separator: "\n")
       self.init(key.map { .strong(String($0)) } + [.soft("is stored on")] + rows)

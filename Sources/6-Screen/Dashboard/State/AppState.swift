@@ -72,6 +72,10 @@ public enum QuorumField: Int, CaseIterable, Sendable {
     case .w: storage.w
     }
   }
+
+  func level(in storage: Settings.Storage) -> Settings.Level {
+    self == .n ? .count : self == .r ? storage.readLevel : storage.writeLevel
+  }
 }
 
 /// A status message for the user. It is shown until the next key press.
