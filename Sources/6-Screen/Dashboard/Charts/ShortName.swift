@@ -31,6 +31,8 @@ extension Scene {
 }
 
 extension Simulation {
+  func host(named name: String) -> HostView? { hostID(named: name).map(host) }
+
   /// The location names that panels show. Long names, such as `europe-west-paris`, are reduced to
   /// the fewest trailing words that tell them apart.
   var shortLocationNames: [String] {

@@ -156,7 +156,7 @@ struct ActionRowBuilder {
     let limit = next.map { " before \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
     if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(limit) }
     if case .decommission(let node) = first.action,
-      let host = simulation.hostID(named: node).map(simulation.host), host.state != .left
+      let host = simulation.host(named: node), host.state != .left
     {
       if moved == 0 {
         row.effect = simulation.movement == nil ? "off the ring, but not gone yet" : "not done yet"

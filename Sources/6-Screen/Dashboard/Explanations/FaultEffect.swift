@@ -41,10 +41,8 @@ enum FaultEffect {
     switch fault.action {
     case .burst, .hotKey, .coldCache: return nil
     case .fault(_, let host, _):
-      guard let id = simulation.hostID(named: host), simulation.host(id).state == .up else {
-        return nil
-      }
-      let isHeard = scene.nodes.allSatisfy { simulation.reachable(id, $0.id) }
+      guard let host = simulation.host(named: host), host.state == .up else { return nil }
+      let isHeard = scene.nodes.allSatisfy { simulation.reachable(host.id, $0.id) }
       return isHeard && fault.action.degradation == .gray ? "heartbeats continue" : nil
     default: break
     }

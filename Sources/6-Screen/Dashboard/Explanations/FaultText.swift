@@ -93,7 +93,7 @@ enum FaultText {
       // gray failure.
       case .fault(_, let host, _)
       where action.record?.group == .nodes
-        && simulation.hostID(named: host).map(simulation.host)?.state == .killed:
+        && simulation.host(named: host)?.state == .killed:
         down.append(host)
       case .fault(_, let host, _) where stopped.contains(host): break
       case .outage(let location): locations.append(simulation.shorteningLocations(location))

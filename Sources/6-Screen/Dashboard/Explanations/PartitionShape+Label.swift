@@ -16,7 +16,7 @@ extension PartitionShape {
       return .strong("one way, blocking ") + sides[0] + .bold(" → ", .failed) + sides[1]
     case .bridge(let node):
       // The bridge can be down, and another partition can keep it from either side.
-      let state = simulation.hostID(named: node).map(simulation.host)?.state
+      let state = simulation.host(named: node)?.state
       guard state != .left else { return apart }
       let isBridge =
         state == .up

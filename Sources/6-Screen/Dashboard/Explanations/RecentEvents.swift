@@ -79,7 +79,7 @@ enum RecentEvents {
       || simulation.faults.compactMap(\.endedAt).contains(where: {
         $0 > entry.at - time && $0 <= entry.at
       })
-      || fault.host.flatMap(simulation.hostID).map(simulation.host)?.state == .left:
+      || fault.host.flatMap(simulation.host(named:))?.state == .left:
       "the replicas are in sync"
     case .recovered(let fault, let time)? where fault.isPartition:
       "replicas in sync \(NumberFormat.duration(seconds: time.seconds)) after the heal"

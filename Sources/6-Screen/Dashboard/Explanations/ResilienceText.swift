@@ -42,22 +42,19 @@ struct ResilienceText {
     case .burst, .hotKey, .coldCache: return load
     case .partition, .outage: return redundancy(fault)
     default:
-      guard let id = fault.host.flatMap({ simulation.hostID(named: $0) }) else {
-        return []
-      }
-      let host = simulation.host(id)
+      guard let host = fault.host.flatMap(simulation.host(named:)) else { return [] }
       if host.state == .left || host.ringRole == .leaving, host.operationsPerSecond == 0 {
         // A node that is still leaving goes on coordinating requests.
         guard host.state == .left else { return [] }
         let state = host.kind == .storage ? "off the ring" : "out of service"
         return ["\(host.name) is \(state), so it gets no requests."]
       }
-      if let index = simulation.webServers.firstIndex(of: id), host.state == .up,
+      if let index = simulation.webServers.firstIndex(of: host.id), host.state == .up,
         simulation.webServer(index).isEjected
       {
         return ["\(host.name) failed its health checks, so the balancer sends it no requests."]
       }
-      let isReached = simulation.clientHosts.contains { simulation.reachable($0, id) }
+      let isReached = simulation.clientHosts.contains { simulation.reachable($0, host.id) }
       if case .fault = fault.action, host.state == .up, !host.gray, isReached {
         return fault.action.degradation == .slow ? slowness(of: host) : linkFault(fault, on: host)
       }

@@ -15,9 +15,7 @@ struct PlannedActions {
     // A node that has been removed can't be restarted, healed or degraded, one that stays up needs no
     // restart, and one that stays dead can't be killed.
     func isVoid(_ planned: TimedAction) -> Bool {
-      func state(_ name: String) -> HostState? {
-        scene.simulation.hostID(named: name).map(scene.simulation.host)?.state
-      }
+      func state(_ name: String) -> HostState? { scene.simulation.host(named: name)?.state }
       switch planned.action {
       case .restart(let name) where state(name) == .up:
         return !all.contains { !$0.action.endsFault && $0.at > scene.now && $0.at <= planned.at }

@@ -88,16 +88,14 @@ public struct UndoRecord: Equatable, Sendable {
   }
 
   private func isInEffect(in simulation: Simulation) -> Bool {
-    func host(_ name: String) -> HostView? {
-      simulation.hostID(named: name).map { simulation.host($0) }
-    }
     switch action {
-    case .kill(let name): return host(name)?.state == .killed
-    case .freeze(let name): return host(name)?.state == .frozen
-    case .restart(let name), .thaw(let name), .recover(let name): return host(name)?.state == .up
+    case .kill(let name): return simulation.host(named: name)?.state == .killed
+    case .freeze(let name): return simulation.host(named: name)?.state == .frozen
+    case .restart(let name), .thaw(let name), .recover(let name):
+      return simulation.host(named: name)?.state == .up
     case .fault: return fault(in: simulation) != nil
     case .join(let name, _, _, _):
-      let role = host(name)?.ringRole
+      let role = simulation.host(named: name)?.ringRole
       return role == .member || role == .joining
     case .set(let path, let value):
       guard let definition = SettingCatalog.find(path) else { return false }
