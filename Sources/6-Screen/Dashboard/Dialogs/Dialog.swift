@@ -36,6 +36,8 @@ protocol Dialog {
 
 extension Dialog {
   var note: Phrase { "" }
+  var width: Int { .max }
+  func height(width: Int) -> Int { .max }
   var isFilterable: Bool { false }
   func count(_ size: Size) -> Int { 1 }
   var firstRow: Int { 0 }

@@ -2,30 +2,27 @@ import ScenarioFiles
 
 // The dialogs that keys and commands open, each with its name in the top row.
 extension Overlay.Kind {
+  /// A dialog that needs no list of lessons.
+  init(_ name: String, _ dialog: @escaping @Sendable (Overlay, Scene) -> any Dialog) {
+    self.init(name) { overlay, scene, _ in dialog(overlay, scene) }
+  }
+
   static let help = Self("keys") { HelpDialog.dialog($0, $1, $2) }
-  static let settings = Self("settings") { overlay, scene, _ in overlay.settings(scene) }
-  static let definitions = Self("definitions") { overlay, _, _ in overlay.definitions() }
-  static let predictions = Self("predictions") { overlay, scene, _ in overlay.predictions(scene) }
-  public static let why = Self("why") { overlay, scene, _ in WhyDialog(overlay, scene) }
-  static let consistency = Self("guarantees") { overlay, scene, _ in
-    ConsistencyMenu.dialog(overlay, scene)
-  }
-  static let faultList = Self("all faults") { overlay, scene, _ in
-    FaultMenu.dialog(overlay, scene)
-  }
-  static let partition = Self("partition") { overlay, scene, _ in PartitionDialog(overlay, scene) }
-  static let otherChanges = Self("other changes") { overlay, scene, _ in
-    overlay.otherChanges(scene.state.improvements?.advice)
-  }
-  public static let improve = Self("improvements") { overlay, scene, _ in
-    ImprovementList(overlay, scene)
-  }
-  public static let forks = Self("comparison") { _, scene, _ in ForksDialog(scene) }
-  public static let open = Self("open") { overlay, scene, _ in OpenMenu.dialog(overlay, scene) }
+  static let settings = Self("settings") { $0.settings($1) }
+  static let definitions = Self("definitions") { overlay, _ in overlay.definitions() }
+  static let predictions = Self("predictions") { $0.predictions($1) }
+  public static let why = Self("why") { WhyDialog($0, $1) }
+  static let consistency = Self("guarantees") { ConsistencyMenu.dialog($0, $1) }
+  static let faultList = Self("all faults") { FaultMenu.dialog($0, $1) }
+  static let partition = Self("partition") { PartitionDialog($0, $1) }
+  static let otherChanges = Self("other changes") { $0.otherChanges($1.state.improvements?.advice) }
+  public static let improve = Self("improvements") { ImprovementList($0, $1) }
+  public static let forks = Self("comparison") { ForksDialog($1) }
+  public static let open = Self("open") { OpenMenu.dialog($0, $1) }
   public static let lessons = Self("learn") { LearnMenu($0, $1.state.learn, $2()) }
   public static let lessonEnd = Self("summary") { LessonEnd($1, $2()) }
-  public static let userCluster = Self("my own cluster") { _, scene, _ in
-    UserClusterQuestions(page: scene.state.own)
+  public static let userCluster = Self("my own cluster") {
+    UserClusterQuestions(page: $1.state.own)
   }
 
   public static func details(_ detail: Detail) -> Self {

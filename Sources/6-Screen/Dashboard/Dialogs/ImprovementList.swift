@@ -81,8 +81,6 @@ struct ImprovementList: Dialog {
   }
 
   let title = "What would help most?"
-  var width: Int { .max }
-  func height(width: Int) -> Int { results.rows.count }
 
   var hasKeyBar: Bool { true }
 

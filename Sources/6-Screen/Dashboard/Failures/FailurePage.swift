@@ -46,8 +46,6 @@ struct FailurePage: Dialog {
   }
   var isPage: Bool { true }
   var isFilterable: Bool { !isProposal }
-  var width: Int { .max }
-  func height(width: Int) -> Int { .max }
   func count(_ size: Size) -> Int { rowCount }
   func page(_ size: Size) -> Int { max(1, size.height / 2) }
 
@@ -227,12 +225,8 @@ struct FailurePage: Dialog {
 
 extension Overlay.Kind {
   /// The page of failures of the open cluster.
-  public static let faults = Self("what would hurt most?") { overlay, scene, _ in
-    FailurePage(overlay, scene)
-  }
+  public static let faults = Self("what would hurt most?") { FailurePage($0, $1) }
 
   /// The page of failures of a cluster that is not open: the one in the form, or one with a fix.
-  public static let proposal = Self("what would hurt most?: in a proposal") { overlay, scene, _ in
-    FailurePage(overlay, scene)
-  }
+  public static let proposal = Self("what would hurt most?: in a proposal") { FailurePage($0, $1) }
 }

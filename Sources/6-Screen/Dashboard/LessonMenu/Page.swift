@@ -5,9 +5,7 @@ protocol PageDialog: Dialog {}
 
 extension PageDialog {
   var title: String { "" }
-  var width: Int { 0 }
   var isPage: Bool { true }
-  func height(width: Int) -> Int { 0 }
   func inside(_ area: Rect) -> Rect {
     area.height >= 6 ? area.inset(top: 1, bottom: 1) : area
   }

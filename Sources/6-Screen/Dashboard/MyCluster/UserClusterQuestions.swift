@@ -13,8 +13,6 @@ struct UserClusterQuestions: Dialog {
   var note: Phrase { .soft("no data leaves this computer") }
   var subtitle: String { "five questions, or a paste" }
   var isPage: Bool { true }
-  var width: Int { .max }
-  func height(width: Int) -> Int { .max }
 
   var keys: [ScreenKey] {
     guard page.nameInput == nil else { return renaming }
