@@ -31,12 +31,12 @@ extension Session {
       do {
         workspace.awaitedJob = try PreviewJob(actions, on: timeline.simulation, for: span)
       } catch {
-        state.message = Message(.error, error.message)
+        say(.error, error.message)
       }
     case .step:
       let before = timeline.simulation.now
       let step = timeline.step()
-      state.message = Message(
+      say(
         .note,
         StepText.line(step, timeline.simulation, after: timeline.simulation.now - before))
       state.message?.step = step
@@ -67,7 +67,7 @@ extension Session {
     case .openCluster(let cluster, let name):
       guard open(cluster, name) else { return }
       state.home.isExample = true
-      state.message = Message(.done, "\(name) is open; Esc returns to the page")
+      say(.done, "\(name) is open; Esc returns to the page")
     case .openIncident(let cluster, let name, let span): openIncident(cluster, name, after: span)
     case .showMyClusterForm: showMyClusterForm()
     case .startMyClusterTrial: startMyClusterTrial()
@@ -102,7 +102,7 @@ extension Session {
     guard let outcome = timeline.consumeReplayOutcome() else { return }
     state.isPaused = true
     if outcome.differs { replayDiverged = true }
-    state.message = Message(outcome.matches ? .done : .error, outcome.text)
+    say(outcome.matches ? .done : .error, outcome.text)
   }
 
   /// Shows the result of a read or write that the user issued by hand, once that operation has

@@ -47,7 +47,7 @@ struct ProposalJob: BackgroundJob {
     self.scenario = scenario
     do { simulation = try Simulation(scenario.configuration) } catch {
       session.state.overlays.removeAll { $0.kind == .proposal }
-      session.state.message = Message(.error, "\(scenario.name): \(error.message)")
+      session.say(.error, "\(scenario.name): \(error.message)")
       return nil
     }
   }
@@ -133,7 +133,7 @@ extension Session {
     state.home.isExample = true
     state.goHome()
     timeline.startSeek(by: .seconds(10))
-    state.message = Message(.note, "\(note) Esc returns to the results.")
+    say(.note, "\(note) Esc returns to the results.")
   }
 }
 

@@ -46,7 +46,7 @@ extension Session {
 
   func saveRecording() {
     do throws(Failure) { state.message = try workspace.saveRecording() } catch {
-      state.message = Message(.error, "recording not saved: \(error.message)")
+      say(.error, "recording not saved: \(error.message)")
     }
   }
 

@@ -41,7 +41,7 @@ extension Session {
       new.basis == .generic, !workspace.genericEvents.contains(new.event)
     else { return }
     workspace.genericEvents.append(new.event)
-    state.message = Message(.note, new.sentence)
+    say(.note, new.sentence)
     state.limitMessage(from: timeline.simulation.now)
   }
 
@@ -49,7 +49,7 @@ extension Session {
   /// that no other action can reverse.
   func undoByRewinding(_ record: UndoRecord) {
     guard timeline.rewind(record.action, at: record.at) else {
-      state.message = Message(
+      say(
         .error, "can't undo \(record.action.text): it was done in the other run")
       return
     }
@@ -59,7 +59,7 @@ extension Session {
     if activeLesson != nil {
       // In a lesson, discard the fork that still contains the undone action.
       timeline.savedForks = []
-      state.message = Message(.done, "Undone: \(record.action.label(timeline.simulation))")
+      say(.done, "Undone: \(record.action.label(timeline.simulation))")
     }
     draftRecording()
     updateLesson()
@@ -69,7 +69,7 @@ extension Session {
     timeline.savedForks[0].undo = undoBefore
     let now = timeline.simulation.now
     state.undo.removeAll { $0.at > now }
-    state.message = Message(.done, text)
+    say(.done, text)
   }
 
   /// Switches to the run's saved fork. That fork must already have caught up to the current time.
@@ -77,7 +77,7 @@ extension Session {
     workspace.timeline.switchFork(&workspace.state.undo)
     draftRecording()
     updateLesson()
-    state.message = Message(
+    say(
       .done, "Switched runs. v switches back, V compares them.")
   }
 
@@ -95,8 +95,4 @@ extension Session {
     let branchPoint = BranchPoint(baseline.start, at: fault.at)
     state.overlays = [.forks([simulation, other].map { ForkSummary($0, since: branchPoint) })]
   }
-}
-
-extension Timeline {
-  var hasOppositeCAPFork: Bool { counterfactuals.latestFaultBaseline != nil }
 }

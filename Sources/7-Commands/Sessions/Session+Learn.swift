@@ -22,6 +22,11 @@ struct StatementJob: BackgroundJob {
 }
 
 extension Session {
+  package func openLessonMenu() {
+    state.openLessons(menu.entries(progress))
+    loadCourseIfNeeded()
+  }
+
   /// Loads the learner's saved results and review topics when the first dialog opens.
   func loadCourseIfNeeded() {
     guard state.top != nil, !hasLoadedCourse, keepsProgress else { return }
@@ -80,12 +85,5 @@ enum SeenStatements {
     let all = load().merging(seen) { $1 }
     try StateFolder.write(
       file, all.map { "\($1.first)\t\($1.last)\t\($0)\n" }.sorted().joined())
-  }
-}
-
-extension Session {
-  package func openLessonMenu() {
-    state.openLessons(menu.entries(progress))
-    loadCourseIfNeeded()
   }
 }

@@ -244,14 +244,14 @@ extension Session {
     case .build(let values)
     where activeLesson.runner.step?.design?.isAffordable(
       values, locations: timeline.simulation.locationNames.count) == false:
-      state.message = Message(.error, "that design is over budget")
+      say(.error, "that design is over budget")
     case .build(let values):
       do {
         if let built = try activeLesson.runner.build(values) {
           timeline = Timeline(built)
           state.undo = []
         }
-      } catch { state.message = Message(.error, error.message) }
+      } catch { say(.error, error.message) }
     case .next where activeLesson.runner.stage == .done:
       return startNextLesson(after: activeLesson.id)
     case .next:
@@ -274,7 +274,7 @@ extension Session {
         workspace.scheduler.restart(MessageJob.self)
         workspace.awaitedJob = SolutionJob()
       } else {
-        state.message = Message(.error, "this step can't be skipped")
+        say(.error, "this step can't be skipped")
       }
     case .leave: return returnToCluster(closesDialogs: true)
     }
@@ -310,11 +310,11 @@ extension Session {
       next.clusterName = ClusterName(title.name)
       show(next)
       if let doubt = next.lesson?.runner.lesson.calculationDoubts.first {
-        state.message = Message(.note, "warning: \(doubt)")
+        say(.note, "warning: \(doubt)")
       }
       if !isBusy { updateLesson() }
     } catch {
-      state.message = Message(.error, error.message)
+      say(.error, error.message)
     }
   }
 
@@ -364,7 +364,7 @@ extension Session {
           activeLesson = fresh
           continue
         }
-        state.message = Message(.error, "this step can't be skipped")
+        say(.error, "this step can't be skipped")
         return true
       }
       guard let steps else { return true }
@@ -375,7 +375,7 @@ extension Session {
           let system =
             activeLesson.hasPlayedOwnChanges
             ? "your own design" : "the lesson's reference architecture"
-          state.message = Message(.note, "Continuing with \(system).")
+          say(.note, "Continuing with \(system).")
         }
         if activeLesson.runner.stage == .done { state.overlays = [Overlay(.lessonEnd)] }
         return true
@@ -404,7 +404,7 @@ extension Session {
       let destination = timeline.destination, destination < runner.start.now
     else { return }
     timeline.startSeek(to: (runner.start.now, .max))
-    state.message = Message(.note, "The step begins here.")
+    say(.note, "The step begins here.")
   }
 
   /// Checks the lesson's goals against the cluster. Does nothing while the user has rewound to an

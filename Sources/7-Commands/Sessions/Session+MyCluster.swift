@@ -16,7 +16,7 @@ extension Session {
       let scenario = try state.own.cluster.scenario()
       state.overlays = [Overlay(.userCluster)]
       propose(scenario, heading: state.own.cluster.product.name)
-    } catch { state.message = Message(.error, error.message) }
+    } catch { say(.error, error.message) }
   }
 
   func openMyCluster() {
@@ -24,7 +24,7 @@ extension Session {
       let scenario = try state.own.cluster.scenario()
       let name = ClusterName(state.own.cluster.product.name)
       open(scenario.configuration, scenario.name, as: name) { Timeline($0, of: scenario) }
-    } catch { state.message = Message(.error, error.message) }
+    } catch { say(.error, error.message) }
   }
 
   func saveMyCluster() {
@@ -46,10 +46,10 @@ extension Session {
         name = "\(base)-\(number)"
       }
       try StateFolder.write("\(name).yaml", text(name))
-      state.message = Message(.done, "saved as \(Self.location(of: name + ".yaml")); O lists it")
+      say(.done, "saved as \(Self.location(of: name + ".yaml")); O lists it")
     } catch {
       let reason = (error as? Failure)?.message ?? (error as? ScenarioError)?.message
-      state.message = Message(.error, "not saved: \(reason ?? "\(error)")")
+      say(.error, "not saved: \(reason ?? "\(error)")")
     }
   }
 }

@@ -39,7 +39,7 @@ extension Session {
       let scenario = try Catalog.find(operand)
       if LessonStore.isLesson(scenario, operand: operand) { return startLesson(operand) }
       open(scenario)
-    } catch { state.message = Message(.error, error.description) }
+    } catch { say(.error, error.description) }
   }
 
   /// Opens a scenario on the screen that it asks for.
@@ -66,7 +66,7 @@ extension Session {
     let workers = after.settings.host.workers
     let size =
       workers == before.settings.host.workers ? "" : ", now with \(workers) workers per node"
-    state.message = Message(.done, "Engine: \(engine.title)\(size). \(faults)Press b to go back.")
+    say(.done, "Engine: \(engine.title)\(size). \(faults)Press b to go back.")
   }
 
   func open(with changes: [String]) {
@@ -80,7 +80,7 @@ extension Session {
     for change in changes {
       let parts = change.split(separator: "=", maxSplits: 1)
       do { try configuration.settings.set(String(parts[0]), to: String(parts[1])) } catch {
-        state.message = Message(.error, error.message)
+        say(.error, error.message)
         return
       }
       if let setting = SettingCatalog.find(String(parts[0])) {
@@ -92,11 +92,11 @@ extension Session {
     guard reopen(configuration, as: name) else { return }
     guard changes.isEmpty else {
       state.dial = dial
-      state.message = Message(.done, "\(workspace.label) is open. \(faults)Press b to go back.")
+      say(.done, "\(workspace.label) is open. \(faults)Press b to go back.")
       return
     }
     workspace.about = about
-    state.message = Message(.done, "The cluster was reset. Press b to go back.")
+    say(.done, "The cluster was reset. Press b to go back.")
   }
 
   /// The name to which a variant of the open cluster adds its changes.
@@ -129,7 +129,7 @@ extension Session {
   ) -> Bool {
     let opened: Workspace
     do { opened = Workspace(name, makeTimeline(try Simulation(configuration))) } catch {
-      state.message = Message(.error, "\(name): \(error.message)")
+      say(.error, "\(name): \(error.message)")
       return false
     }
     if let clusterName { opened.clusterName = clusterName }
@@ -137,7 +137,7 @@ extension Session {
     guard keepWorkspace() else { return false }
     number(opened)
     show(opened)
-    state.message = Message(.done, "\(opened.label) is open; press b for the previous cluster")
+    say(.done, "\(opened.label) is open; press b for the previous cluster")
     return true
   }
 }

@@ -28,7 +28,7 @@ extension Session {
     do {
       return Workspace(workspace.name, Timeline(try Simulation(cluster), of: scenario))
     } catch {
-      state.message = Message(.error, "\(workspace.name): \(error.message)")
+      say(.error, "\(workspace.name): \(error.message)")
       return nil
     }
   }
@@ -46,7 +46,7 @@ extension Session {
     number(opened)
     show(opened)
     let way = leftWorkspaces.previous === old ? "b to go back" : "O for the one that you changed"
-    state.message = Message(.done, "This is a new run. Press \(way).")
+    say(.done, "This is a new run. Press \(way).")
   }
 
   /// The time at which the run must pause on its way to `end`, if a figure's picture would move on.

@@ -17,7 +17,7 @@ extension Session {
         if let runningCommand {
           state.overlays.append(.closing(entry, because: error.message, for: runningCommand))
         }
-        state.message = Message(.error, "Nothing was opened: \(victim.title) can't be saved.")
+        say(.error, "Nothing was opened: \(victim.title) can't be saved.")
         return false
       }
     }
@@ -35,7 +35,7 @@ extension Session {
   func warnOfClosing() {
     guard let next = leftWorkspaces.surplusCluster(keeping: workspace), next.hasUserActed
     else { return }
-    state.message = Message(.note, "Opening one more cluster will close \(next.title).")
+    say(.note, "Opening one more cluster will close \(next.title).")
   }
 
   /// Keeps a workspace that is left for another open one. Only a finished lesson closes, and an
@@ -64,7 +64,7 @@ extension Session {
     let fallback = state.home.heading == nil ? nil : leftWorkspaces.firstCluster
     guard let previous = leftWorkspaces.previous ?? fallback else {
       let hasOthers = leftWorkspaces.workspaces.contains { $0.lesson == nil }
-      state.message = Message(
+      say(
         .note,
         hasOthers
           ? "There is no way further back. Press O for the other open clusters."
@@ -80,7 +80,7 @@ extension Session {
     if let id = left.lesson?.id { state.selectInMenu(lesson: id, among: menu.entries(progress)) }
     guard state.top == nil else { return }
     let isKept = leftWorkspaces.workspaces.contains { $0 === left }
-    state.message = Message(
+    say(
       .done,
       lesson == nil
         ? "Returned to \(workspace.label) as you left it"
@@ -94,7 +94,7 @@ extension Session {
     if activeLesson == nil { leftWorkspaces.push(workspace) } else { leave(workspace) }
     (next.state.overlays, next.state.home.isExample) = ([], false)
     show(next)
-    state.message = Message(.done, "Returned to \(workspace.label) as you left it")
+    say(.done, "Returned to \(workspace.label) as you left it")
   }
 
   /// Gives a new workspace its number, and a name that no open cluster has.

@@ -73,7 +73,7 @@ package class Session {
     status.liveEdge = timeline.liveEdge
     status.destination = timeline.destination
     status.hasOtherFork = !timeline.savedForks.isEmpty
-    status.hasAlternativeFork = timeline.hasOppositeCAPFork
+    status.hasAlternativeFork = timeline.counterfactuals.latestFaultBaseline != nil
     status.openClusters = openClusters
     status.trail = leftWorkspaces.trail(to: workspace)
     status.about = workspace.about
@@ -81,6 +81,10 @@ package class Session {
     status.lessonID = activeLesson?.id
     if let ending = activeLesson?.ending { status.lessonEnding = ending }
     return status
+  }
+
+  final func say(_ kind: Dashboard.Message.Kind, _ text: String) {
+    state.message = Message(kind, text)
   }
 
   // These are short names for the parts of the workspace, which they access in place.
@@ -176,7 +180,7 @@ extension Session {
     showOperationResult()
     if let overload = timeline.simulation.overload {
       state.isPaused = true
-      state.message = Message(.error, overload)
+      say(.error, overload)
     }
   }
 }

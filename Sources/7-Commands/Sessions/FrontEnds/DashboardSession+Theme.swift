@@ -38,13 +38,13 @@ extension DashboardSession {
       let next = try ThemeStore.find(isAutomatic ? ThemeStore.name(for: background) : choice)
       let name = isAutomatic ? ThemeStore.automatic : next.name
       let note = isAutomatic ? "follows the background" : next.notes.first
-      state.message = Message(.done, "theme \(name)\(note.map { " (\($0))" } ?? ""); \(way)")
+      say(.done, "theme \(name)\(note.map { " (\($0))" } ?? ""); \(way)")
       followsBackground = isAutomatic
       show(next)
       if keepsProgress, isAutomatic || names.contains(name) {
         try StateFolder.write(ThemeStore.stateFile, name + "\n")
       }
-    } catch { state.message = Message(.error, error.message) }
+    } catch { say(.error, error.message) }
   }
 
   /// Switches to the default light or dark theme, if the terminal reports its background too late

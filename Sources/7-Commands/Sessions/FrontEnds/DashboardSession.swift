@@ -144,7 +144,7 @@ package final class DashboardSession: Session {
     }
     if key == .escape, workspace.awaitedJob != nil {
       workspace.awaitedJob = nil
-      state.message = Message(.note, "stopped")
+      say(.note, "stopped")
       return
     }
     catchUpWithHeldMessages()
@@ -159,7 +159,7 @@ package final class DashboardSession: Session {
       pacer.reset()
       if isBusy {
         if let destination = timeline.destination {
-          state.message = Message(
+          say(
             .note, "still seeking to \(destination); press End to jump to the latest time")
         }
         return
@@ -208,7 +208,7 @@ package final class DashboardSession: Session {
       return handle(key)
     }
     if state.top != nil || state.line != nil { handle(.escape) }
-    state.message = Message(.note, "Alt+\(key) does nothing; press \(key) on its own")
+    say(.note, "Alt+\(key) does nothing; press \(key) on its own")
   }
 
   /// Whether text that arrived at once, without the markers of a paste, is one all the same. Other
@@ -292,10 +292,10 @@ package final class DashboardSession: Session {
       let picture = SVGPicture(shown, theme.theme).text(title: "clustertop: \(workspace.name)")
       try StateFolder.write(name + ".svg", picture)
       try StateFolder.write(name + ".txt", shown.withoutColor.text)
-      state.message = Message(
+      say(
         .done, "screenshot saved as \(Self.location(of: name + ".svg and .txt"))")
     } catch {
-      state.message = Message(.error, "screenshot not saved: \(error.message)")
+      say(.error, "screenshot not saved: \(error.message)")
     }
   }
 }

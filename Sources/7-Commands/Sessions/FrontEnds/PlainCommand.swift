@@ -50,17 +50,10 @@ enum PlainCommand: String, CaseIterable {
 
 /// The most recently printed list. The user can choose an entry by its number.
 enum PlainMenu {
-  case none
   /// A list of actions for the user to pick from. If the picked action is incomplete, such as
   /// `kill` without a node, the user then picks the missing arguments.
   case actions([String])
   /// A list of lessons, given by their IDs.
   case lessons([String])
 
-  var isOpen: Bool {
-    switch self {
-    case .none: false
-    case .actions, .lessons: true
-    }
-  }
 }

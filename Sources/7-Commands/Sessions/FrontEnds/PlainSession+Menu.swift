@@ -67,7 +67,7 @@ extension PlainSession {
   /// the lesson's current question.
   func choose(_ number: Int) throws(Failure) {
     switch list {
-    case .none:
+    case nil:
       if activeLesson?.runner.stage == .asking { return try answer("\(number)") }
       try printLines([
         "Can't choose \(number): no list is open. Type `faults` or `lessons` to open one."
@@ -77,7 +77,7 @@ extension PlainSession {
       try complete(with: start)
     case .lessons(let ids):
       guard let id = try entry(number, of: ids) else { return }
-      list = .none
+      list = nil
       try openLesson(id)
     }
   }
@@ -91,7 +91,7 @@ extension PlainSession {
   /// If `start` is a complete action, performs it. Otherwise treats it as the beginning of an
   /// action and shows a menu of completions.
   private func complete(with start: String) throws(Failure) {
-    list = .none
+    list = nil
     if (try? ActionGrammar.parse(start, names: names)) != nil { return try act(start) }
     let choices = ActionGrammar.completions(for: start + " ", names: names)
     guard !choices.isEmpty else {
@@ -142,13 +142,10 @@ extension PlainSession {
 
   /// Handles the answer that the user typed to the lesson's "predict what happens" question.
   func answer(_ text: String) throws(Failure) {
-    if let runner = activeLesson?.runner, runner.stage == .asking, let design = runner.step?.design
-    {
-      return try build(design, text)
-    }
     guard let runner = activeLesson?.runner, runner.stage == .asking, let step = runner.step else {
       return try printLines(["There is no question to answer."])
     }
+    if let design = step.design { return try build(design, text) }
     guard let prediction = step.answer(from: text) else {
       let request = step.estimate.map { " " + $0.request(after: text) } ?? ""
       return try printLines(["That is not a valid answer.\(request)"] + PlainText.lesson(runner))

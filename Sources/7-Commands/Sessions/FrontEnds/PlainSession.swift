@@ -14,7 +14,7 @@ import Studies
 /// the top after every redraw.) Time advances only on command, so nothing is printed while the user
 /// listens or types.
 package final class PlainSession: Session {
-  var list = PlainMenu.none
+  var list: PlainMenu?
   /// The number of log events already printed.
   var printedEventCount = 0
 
@@ -59,8 +59,7 @@ package final class PlainSession: Session {
     let line = line.count > 1 ? String(line.trimmingPrefix(":")) : line
     let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
     guard let first = words.first else {
-      if list.isOpen {
-        list = .none
+      if list.take() != nil {
         try printLines(["List closed."])
       } else {
         try run(for: Self.defaultLength)
@@ -71,7 +70,7 @@ package final class PlainSession: Session {
       try choose(number)
       return true
     }
-    list = .none
+    list = nil
     guard let command = PlainCommand(rawValue: first) else {
       try act(line)
       return true
@@ -84,9 +83,9 @@ package final class PlainSession: Session {
   private func perform(_ command: PlainCommand, _ rest: String) throws(Failure) {
     switch command {
     case .run:
-      if let span = try length(rest, otherwise: Self.defaultLength) { try run(for: span) }
+      if let span = try length(rest) { try run(for: span) }
     case .back:
-      guard let span = try length(rest, otherwise: Self.defaultLength),
+      guard let span = try length(rest),
         try send(.seek(-span), meaning: .seek(-1))
       else { return }
       printedEventCount = timeline.simulation.log.total
@@ -124,10 +123,8 @@ package final class PlainSession: Session {
   }
 
   /// Parses a typed duration. If it is invalid, prints why and returns nil.
-  private func length(_ text: String, otherwise fallback: SimDuration) throws(Failure)
-    -> SimDuration?
-  {
-    guard !text.isEmpty else { return fallback }
+  private func length(_ text: String) throws(Failure) -> SimDuration? {
+    guard !text.isEmpty else { return Self.defaultLength }
     switch SimDuration.parse(text) {
     case .success(let span) where span <= Scenario.maxDuration: return span
     case .success:

@@ -209,7 +209,7 @@ struct MessageSearchJob: Job {
       }
     if isFound { return .finished }
     guard let stop = stop(after: session.timeline.simulation.now) else {
-      session.state.message = Message(.note, "Nothing more happened to it in \(span).")
+      session.say(.note, "Nothing more happened to it in \(span).")
       return .finished
     }
     if session.activeLesson?.runner.isPaused == true { return .finished }

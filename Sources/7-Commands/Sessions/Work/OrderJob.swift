@@ -17,7 +17,7 @@ struct OrderJob: BackgroundJob {
     {
       do { try simulation.orderSearches.request(plan) } catch {
         session.state.closeOrders()
-        session.state.message = Message(.error, error.message)
+        session.say(.error, error.message)
         return .worked
       }
     }
