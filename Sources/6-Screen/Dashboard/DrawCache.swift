@@ -146,10 +146,7 @@ final class PictureCache {
 
   /// Draws a panel in the given rectangle. If nothing that the panel shows has changed, its cached
   /// drawing is copied instead.
-  func draw(
-    _ id: Part, at frame: Rect, _ canvas: inout Canvas,
-    _ draw: (inout Canvas) -> Void
-  ) {
+  func draw(_ id: Part, at frame: Rect, _ canvas: inout Canvas, _ draw: (inout Canvas) -> Void) {
     if let known = panels[id], known.frame == frame, known.screen == canvas.grid.size {
       canvas.inside(frame) { part in
         part.paste(known.picture)

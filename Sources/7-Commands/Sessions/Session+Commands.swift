@@ -36,9 +36,7 @@ extension Session {
     case .step:
       let before = timeline.simulation.now
       let step = timeline.step()
-      say(
-        .note,
-        StepText.line(step, timeline.simulation, after: timeline.simulation.now - before))
+      say(.note, StepText.line(step, timeline.simulation, after: timeline.simulation.now - before))
       state.message?.step = step
       refresh()
     case .runToMessage(let last):

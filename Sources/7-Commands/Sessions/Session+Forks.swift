@@ -49,8 +49,7 @@ extension Session {
   /// that no other action can reverse.
   func undoByRewinding(_ record: UndoRecord) {
     guard timeline.rewind(record.action, at: record.at) else {
-      say(
-        .error, "can't undo \(record.action.text): it was done in the other run")
+      say(.error, "can't undo \(record.action.text): it was done in the other run")
       return
     }
     didFork(
@@ -77,8 +76,7 @@ extension Session {
     workspace.timeline.switchFork(&workspace.state.undo)
     draftRecording()
     updateLesson()
-    say(
-      .done, "Switched runs. v switches back, V compares them.")
+    say(.done, "Switched runs. v switches back, V compares them.")
   }
 
   /// Compares the real run with one fork, from the latest fault

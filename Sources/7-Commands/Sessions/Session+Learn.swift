@@ -37,9 +37,7 @@ extension Session {
 
   /// Opens the cluster that was used to test a system design claim, and runs it for `span`. Then
   /// pauses, and shows the details of a request that failed or read stale data.
-  func openIncident(
-    _ cluster: ClusterConfiguration, _ name: String, after span: SimDuration
-  ) {
+  func openIncident(_ cluster: ClusterConfiguration, _ name: String, after span: SimDuration) {
     guard open(cluster, name) else { return }
     state.home.isExample = true
     state.message = nil
@@ -83,7 +81,6 @@ enum SeenStatements {
 
   static func save(_ seen: [String: StatementValues]) throws(Failure) {
     let all = load().merging(seen) { $1 }
-    try StateFolder.write(
-      file, all.map { "\($1.first)\t\($1.last)\t\($0)\n" }.sorted().joined())
+    try StateFolder.write(file, all.map { "\($1.first)\t\($1.last)\t\($0)\n" }.sorted().joined())
   }
 }

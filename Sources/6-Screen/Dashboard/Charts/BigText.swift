@@ -37,9 +37,7 @@ enum BigText {
   static func draw(_ text: String, _ style: Style, _ canvas: inout Canvas, _ x: Int, _ y: Int)
     -> Int
   {
-    guard !canvas.glyphs.isASCII else {
-      return x + canvas.text(x, y + 1, text, style.with(.bold))
-    }
+    guard !canvas.glyphs.isASCII else { return x + canvas.text(x, y + 1, text, style.with(.bold)) }
     var x = x
     for character in text {
       let shape = (shapes[character] ?? []).map { Array($0.utf8) }

@@ -104,8 +104,7 @@ enum SystemPanel: Panel {
       "bars: how busy in the last 2s; dotted boxes can be added",
       "bars: how busy; dotted: can be added",
       "dotted: can be added",
-    ].map(
-      Phrase.soft)
+    ].map(Phrase.soft)
     let box = scene.diagramOutline.resolve(scene.state.diagram).box
     var offer: Phrase = .key("(") + " " + .key(")") + " lower/raise traffic"
     if box != .users {

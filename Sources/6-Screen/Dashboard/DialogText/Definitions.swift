@@ -19,10 +19,7 @@ enum Definitions {
       "the request has had no response for a second or more (it is stalled). "
         + "It may still succeed, or fail when the client's timeout expires."
     ),
-    (
-      "stale",
-      "the read missed a write that had been acknowledged before the read began."
-    ),
+    ("stale", "the read missed a write that had been acknowledged before the read began."),
     ("fresh", "the read got the latest value within 1s."),
     (
       "writes behind",
@@ -52,10 +49,7 @@ enum Definitions {
         + "minus those in the same run without the action. "
         + "@ marks an action scheduled by the scenario."
     ),
-    (
-      "reachable keys",
-      "the keys that clients on one side of a partition can both read and write."
-    ),
+    ("reachable keys", "the keys that clients on one side of a partition can both read and write."),
     (
       "arc",
       "the keys between two tokens of the hash ring. "
@@ -91,10 +85,7 @@ enum Definitions {
         + "every read returns the last write. "
         + "This is checked for each key while the cluster runs."
     ),
-    (
-      "siblings",
-      "values of one key that were written concurrently. A read returns all of them."
-    ),
+    ("siblings", "values of one key that were written concurrently. A read returns all of them."),
     (
       "first suspicion, agreement",
       "how long it took until the first node detected the fault, and until all running nodes did."

@@ -136,9 +136,7 @@ enum DetailText {
     let simulation = scene.simulation
     writer.heading("Versions of this key on its first replica")
     for sibling in scene.replicas.first.map({ simulation.siblings(ofKey: key, on: $0) }) ?? [] {
-      let clock = sibling.clock.entries.map {
-        "(\(simulation.host($0.node).name),\($0.counter))"
-      }
+      let clock = sibling.clock.entries.map { "(\(simulation.host($0.node).name),\($0.counter))" }
       writer.pair("write \(sibling.value)", clock.joined(separator: " "))
     }
     let metrics = simulation.siblingMetrics

@@ -15,8 +15,7 @@ enum PredictionText {
         x: 31, width: max(0, writer.width - 32), to: share, style: Style(role))
       writer.add(name.leftAligned(14) + unit.text(value).rightAligned(14), .strong, strips: [bar])
     }
-    writer.add(
-      "difference".leftAligned(14) + unit.text(prediction.difference).rightAligned(14))
+    writer.add("difference".leftAligned(14) + unit.text(prediction.difference).rightAligned(14))
     if !prediction.inputs.isEmpty { writer.add("") }
     for input in prediction.inputs { writer.add(input, .soft) }
     writer.heading("Formula and source")
@@ -25,8 +24,7 @@ enum PredictionText {
     writer.heading("The formula assumes that")
     for assumption in prediction.assumptions {
       writer.add(
-        (assumption.holds ? "✓ " : "✗ ") + assumption.text
-          + (assumption.holds ? "" : " (not met)"),
+        (assumption.holds ? "✓ " : "✗ ") + assumption.text + (assumption.holds ? "" : " (not met)"),
         assumption.holds ? .text : Style(.failed), hanging: 2)
     }
     writer.heading("Why the measurement may differ")

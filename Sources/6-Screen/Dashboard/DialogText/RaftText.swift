@@ -45,9 +45,7 @@ enum RaftText {
   }
 
   /// Lists the followers of each leader, which shows how a partition has divided the group.
-  private static func sides(
-    _ group: RaftGroupView, _ scene: Scene, _ writer: inout LineWriter
-  ) {
+  private static func sides(_ group: RaftGroupView, _ scene: Scene, _ writer: inout LineWriter) {
     let running = group.servers.filter(\.isRunning)
     for leader in running.compactMap(\.leader).uniqued {
       let followers = running.filter { $0.leader == leader }.map { scene.name($0.host) }

@@ -22,8 +22,7 @@ enum ShardText {
 
   private static func shards(_ scene: Scene, _ epoch: Int, _ writer: inout LineWriter) {
     let (simulation, storage) = (scene.simulation, scene.settings.storage)
-    writer.pair(
-      "sharding", "by \(storage.sharding.rawValue), \(storage.shards) groups")
+    writer.pair("sharding", "by \(storage.sharding.rawValue), \(storage.shards) groups")
     if let owner = simulation.directoryOwner {
       let runs = simulation.host(owner).state == .up
       writer.pair(

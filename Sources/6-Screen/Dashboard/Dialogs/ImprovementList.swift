@@ -240,8 +240,7 @@ struct ImprovementList: Dialog {
     let isEnough = isUseful && change.meetsDemand
     if isSelected { canvas.put(1, 0, "▶", .strong) }
     canvas.text(3, 0, change.title, style, width: columns.bar.lowerBound - 3)
-    let length = Int(
-      (Double(change.shownCapacity) / scale * Double(columns.bar.count)).rounded())
+    let length = Int((Double(change.shownCapacity) / scale * Double(columns.bar.count)).rounded())
     for x in columns.bar.prefix(length) {
       canvas.put(
         x, 0, canvas.glyphs.isASCII ? "#" : "■", isEnough ? Style(.fresh) : isUseful ? .text : .soft
@@ -285,9 +284,7 @@ struct ImprovementList: Dialog {
         sentences.append("This alone is not enough.")
       }
       if selected.readyAfter != nil { sentences.append("Ready in \(selected.readyText).") }
-      sentences += selected.catches.map {
-        $0.text.capitalizedFirst + "."
-      }
+      sentences += selected.catches.map { $0.text.capitalizedFirst + "." }
     }
     let wrapped = sentences.indices.reversed().lazy.map {
       TextWrap.lines(sentences[...$0].joined(separator: " "), width: width)

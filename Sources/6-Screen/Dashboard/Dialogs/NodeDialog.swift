@@ -65,8 +65,7 @@ struct NodeDialog: Dialog {
     canvas.text(1, 1, "This node's ranges on the ring", .strong)
     for x in 0..<width {
       let quarters = all[x] == 0 ? 0 : (kept[x] * 4 + all[x] - 1) / all[x]
-      canvas.put(
-        1 + x, 2, canvas.glyphs.shade(quarters), scene.colors[host].on(.track))
+      canvas.put(1 + x, 2, canvas.glyphs.shade(quarters), scene.colors[host].on(.track))
     }
     guard kept.contains(where: { $0 > 0 }) else { return }
     canvas.text(

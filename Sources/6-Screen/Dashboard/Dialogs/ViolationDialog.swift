@@ -74,8 +74,7 @@ struct ViolationDialog: Dialog {
       )
       canvas.hline(from, y, to - from, style)
       canvas.put(from, y, canvas.glyphs.alive, style)
-      canvas.put(
-        to, y, operation.end == nil ? "→" : canvas.glyphs.alive, style)
+      canvas.put(to, y, operation.end == nil ? "→" : canvas.glyphs.alive, style)
       canvas.textRight(canvas.width - 1, y, time(operation), .soft)
       y += 1
     }

@@ -50,8 +50,7 @@ struct DialGrid {
       let measured = figures(at: .columnTitle, of: value).first { $0.caption != nil }
       let number = Phrase.soft(measured?.text ?? "")
       let wordings = [title + "  " + caption(.columnTitle, of: value), title + " " + number, title]
-      canvas.phrase(
-        left + x * width + 1, 0, .longest(wordings, within: width - 1))
+      canvas.phrase(left + x * width + 1, 0, .longest(wordings, within: width - 1))
     }
     for (y, row) in shownRows.enumerated() {
       let top = 1 + y * height

@@ -101,8 +101,6 @@ struct RingDials {
   }
 
   private var offline: Dial.Row {
-    Dial.Row("chance \(crashes) \(block) a key", .share) {
-      .percent(price($0).sharedKeyChance)
-    }
+    Dial.Row("chance \(crashes) \(block) a key", .share) { .percent(price($0).sharedKeyChance) }
   }
 }

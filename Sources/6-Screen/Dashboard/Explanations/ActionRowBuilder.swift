@@ -188,8 +188,7 @@ struct ActionRowBuilder {
     }
     if let original = simulation.fault(repeatedBy: fault) {
       (row.effect, row.isFree) = (nil, row.costs.isEmpty)
-      row.remark = .soft(
-        "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
+      row.remark = .soft("repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
     } else if let earlier = simulation.load(replacedBy: fault) {
       row.effect = .soft("replaces the one from \(NumberFormat.clock(wholeSeconds: earlier.at))")
     }

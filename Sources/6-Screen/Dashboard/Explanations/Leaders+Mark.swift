@@ -17,8 +17,6 @@ extension Leaders {
       return Phrase(
         lead.claims > 0 && !isSingleGroup ? both : text, Style(.strong, .bold, on: .chip))
     }
-    return .strong(
-      isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ deposed"
-    )
+    return .strong(isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ deposed")
   }
 }

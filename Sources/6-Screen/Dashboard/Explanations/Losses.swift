@@ -30,8 +30,7 @@ extension Scene {
     let before = incidentStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
     let lost = simulation.loss.since(before?.loss ?? Loss())
     let isHeal = situation.isRepaired && simulation.lastEndedFault?.action.isPartition == true
-    return lost.writes > (isHeal ? 0 : lost.conflicts)
-      || lost.items > 0 && disruptions.isEmpty
+    return lost.writes > (isHeal ? 0 : lost.conflicts) || lost.items > 0 && disruptions.isEmpty
   }
 
   /// The start of the newest active fault or, during recovery, of the earliest fault that the

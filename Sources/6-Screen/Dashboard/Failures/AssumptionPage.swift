@@ -14,9 +14,7 @@ enum AssumptionPage {
     section(
       "Outcomes that could be different",
       results.rows.flatMap { row in
-        results.conditions(of: row).map {
-          "\(row.title): \(row.worst.cost?.effect ?? ""), \($0)."
-        }
+        results.conditions(of: row).map { "\(row.title): \(row.worst.cost?.effect ?? ""), \($0)." }
       })
     section("What was assumed", results.scenario.currentAssumptions.map(\.text))
     let evidence = results.rows.flatMap(\.allEvidence)

@@ -99,15 +99,13 @@ extension KeyTable {
     // No search begins with a question mark, except one in the help itself.
     if !isTyping, overlay.kind != .help { common.append(.help) }
     if dialog.isFilterable {
-      common.append(
-        .typing("a…z", "filter", help: "Type to filter the rows.") { $1.filter($0) })
+      common.append(.typing("a…z", "filter", help: "Type to filter the rows.") { $1.filter($0) })
     } else {
       common.append(.rows("", name: "g G", help: ends))
       common += [Intent.quit, .pause, .copyScreen, .nextTheme].map { ScreenKey($0, "") }
       // The key that opened a dialog closes it.
       if let opener = Keymap.record(doing: .show(overlay.kind)) {
-        common.append(
-          ScreenKey(opener.keys[0].description, "close") { $1.state.pop() })
+        common.append(ScreenKey(opener.keys[0].description, "close") { $1.state.pop() })
       }
     }
     self.init(title: "In this dialog", rows: dialog.keys + common.map { $0.with(.helpOnly) })

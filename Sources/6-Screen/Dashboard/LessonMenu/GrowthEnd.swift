@@ -64,8 +64,7 @@ struct GrowthEnd {
       part.text(3, y, growth.name, .text, width: 18)
       part.phraseRight(33, y, .soft(NumberFormat.rate(report.rate)))
       let price = NumberFormat.dollars(report.price)
-      part.phraseRight(
-        41, y, report.isAtPar ? .bold(price, .fresh) : .strong(price))
+      part.phraseRight(41, y, report.isAtPar ? .bold(price, .fresh) : .strong(price))
       if report.help == .advice { part.text(42, y, "I", Style(.stale)) }
       guard part.width >= 54 else { continue }
       ShareBar.draw(

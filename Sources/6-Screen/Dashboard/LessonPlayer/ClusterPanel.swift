@@ -35,8 +35,7 @@ enum ClusterPanel: Panel {
         }
       column.drawFrame(location, isCut: !reachesNodes, &canvas)
       if column.hidden == 0, column.nodes.first?.width ?? 0 >= 17, column.box.width >= 24 {
-        canvas.textRight(
-          column.box.maxX - 2, column.box.maxY - 1, " utilization, ops/s ", .soft)
+        canvas.textRight(column.box.maxX - 2, column.box.maxY - 1, " utilization, ops/s ", .soft)
       }
       for (host, frame) in zip(groups[location], column.nodes) {
         canvas.inside(frame) { draw(host, nameWidth: nameWidth, scene, &$0) }
@@ -124,8 +123,7 @@ enum ClusterPanel: Panel {
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
         return .longest([.soft("median ") + text, text], within: room)
       }
-      canvas.phraseRight(
-        canvas.width, 2 + row, failure ?? latency ?? .soft("-"))
+      canvas.phraseRight(canvas.width, 2 + row, failure ?? latency ?? .soft("-"))
     }
   }
 

@@ -47,9 +47,7 @@ enum LessonKeys {
     case .asking:
       var label = step?.predict != nil ? "predict" : step?.design != nil ? "run" : "ask"
       if let estimate = step?.estimate {
-        guard estimate.parse(scene.state.lessonStep.typed.text) != nil else {
-          return [hint, skip]
-        }
+        guard estimate.parse(scene.state.lessonStep.typed.text) != nil else { return [hint, skip] }
         label = "answer"
       }
       return [ScreenKey(.lessonContinue, label, .high), hint, skip]

@@ -129,8 +129,7 @@ struct DiagramPainter {
       switch row.fate {
       case .delivered:
         let chip = taken.first { $0.contains(target.x) } ?? target.x..<target.x + 1
-        heads.append(
-          step > 0 ? (chip.lowerBound - 1, "▶", shaft) : (chip.upperBound, "◀", shaft))
+        heads.append(step > 0 ? (chip.lowerBound - 1, "▶", shaft) : (chip.upperBound, "◀", shaft))
       case .held: heads.append((target.x - step, step > 0 ? "›" : "‹", .strong))
       case .unanswered: heads.append((target.x, "?", Style(.stale, .bold)))
       case .unhandled: heads.append((target.x, canvas.glyphs.dead, cross))

@@ -136,9 +136,7 @@ struct MessageView {
     guard simulation.settings.storage.engine == .leaderless else { return verdicts }
     let marked = SandboxKeys(scene).map { $0.letter + "=" }
     let sizes = PromiseText.sizes(simulation.promises, simulation.settings).split(separator: " ")
-      .map {
-        marked.map($0.hasPrefix) == true ? Phrase.strong(" ▸\($0)") : Phrase(" \($0)")
-      }
+      .map { marked.map($0.hasPrefix) == true ? Phrase.strong(" ▸\($0)") : Phrase(" \($0)") }
     return verdicts.map { sizes.joined("") + "  " + $0 } + verdicts
   }
 

@@ -73,8 +73,7 @@ enum ClientsPanel: Panel {
     // Beside a lesson, the clients' own panel has this chart.
     guard canvas.height >= 3, scene.state.isZoomed else { return }
     let heading = Phrase.soft("What clients get")
-    canvas.phrase(
-      0, 0, .longest([heading + "   " + legend, heading], within: canvas.width))
+    canvas.phrase(0, 0, .longest([heading + "   " + legend, heading], within: canvas.width))
     canvas.inside(canvas.bounds.inset(top: 1)) { drawChart(scene, &$0) }
   }
 

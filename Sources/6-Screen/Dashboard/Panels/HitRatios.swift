@@ -40,9 +40,7 @@ struct HitRatios {
 
   /// The figures without their bars, in wordings from long to short.
   var figures: [Phrase] {
-    [
-      ratios.map { $0.name + " " + $0.figure }.joined("  "), ratios.map(\.figure).joined(" "),
-    ]
+    [ratios.map { $0.name + " " + $0.figure }.joined("  "), ratios.map(\.figure).joined(" ")]
   }
 
   /// Says what the ratios are of, if more or fewer reads succeed than they suggest.

@@ -44,8 +44,7 @@ enum LatencyPanel: Panel {
     canvas.textRight(labelWidth - 1, 0, "failed", Style(failed > 0 ? .failed : .soft))
     for group in 0..<groups {
       let last = min(bands - 1, group * bandsPerRow + bandsPerRow - 1)
-      canvas.textRight(
-        labelWidth - 1, (row(group) + row(group - 1) - 1) / 2, label(last), .soft)
+      canvas.textRight(labelWidth - 1, (row(group) + row(group - 1) - 1) / 2, label(last), .soft)
     }
     for x in 0..<chart.width {
       var (record, slices) = (record, chart.slices(of: x))

@@ -117,9 +117,7 @@ enum QuorumPanel: Panel {
       return ""
     }
     let toggle = Phrase.key("a") + .soft(" " + PanelKeys.tradeoff.label)
-    guard scene.state.focus == id else {
-      return .longest([toggle], within: width)
-    }
+    guard scene.state.focus == id else { return .longest([toggle], within: width) }
     let (select, change) = (Phrase.key("↑") + " " + .key("↓"), Phrase.key("-") + " " + .key("+"))
     let full = select + .soft(" N, R or W  ") + change + .soft(" change")
     return .longest([full + "  " + toggle, full, select + "  " + change], within: width)

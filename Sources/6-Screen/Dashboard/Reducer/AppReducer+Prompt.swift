@@ -171,8 +171,7 @@ extension AppReducer {
     } else if let change = reopening(text) {
       guard line.offer == nil else { return commands.append(.openWith([change])) }
       state.line = line
-      state.line?.offer =
-        "This change restarts the cluster. Press Enter to apply it (undo with b)."
+      state.line?.offer = "This change restarts the cluster. Press Enter to apply it (undo with b)."
       return
     } else if FaultCatalog.find(parts[0]) == nil {
       let known =

@@ -35,8 +35,7 @@ extension AppReducer {
     // Select a machine that is not leaving, so that the next press of the same shortcut removes
     // another machine.
     let staying = outline.machines.last {
-      $0.id != machine && $0.phase != .draining && .tier($0.tier) == selection.box
-        && !$0.isBroker
+      $0.id != machine && $0.phase != .draining && .tier($0.tier) == selection.box && !$0.isBroker
     }
     state.diagram.machine = staying?.id
   }

@@ -106,9 +106,7 @@ struct ReplicaTree {
     canvas.put(0, y, isLast ? "╰" : "├", .soft)
     let source = leader ?? members.first(where: \.leads)
     let isPartitioned = source.map { !scene.simulation.reachable($0.host, replica.host) } ?? false
-    canvas.put(
-      1, y, isPartitioned ? "✂" : "─",
-      isPartitioned ? Style(.failed, .bold) : .soft)
+    canvas.put(1, y, isPartitioned ? "✂" : "─", isPartitioned ? Style(.failed, .bold) : .soft)
     let isLagging = replica.age.map { $0 > .seconds(1) } ?? (replica.entries ?? 0 > 100)
     let lag = Phrase(lagText(replica), isLagging ? Style(.stale, .bold) : .text)
     guard canvas.height > 1 else { return drawName(replica, note: lag, &canvas, x: 2, y: y) }

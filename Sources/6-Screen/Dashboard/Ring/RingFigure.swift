@@ -57,8 +57,7 @@ struct RingFigure {
     var wordings = ["keys as seen from (outer band first) ", "keys seen from ", "bands: "]
       .map { Phrase.soft($0) + locations.joined(.soft(", ")) }
     if locations.count == 2 {
-      wordings.insert(
-        .soft("outer band ") + locations[0] + .soft(", inner ") + locations[1], at: 1)
+      wordings.insert(.soft("outer band ") + locations[0] + .soft(", inner ") + locations[1], at: 1)
     }
     return wordings
   }

@@ -159,8 +159,7 @@ package final class DashboardSession: Session {
       pacer.reset()
       if isBusy {
         if let destination = timeline.destination {
-          say(
-            .note, "still seeking to \(destination); press End to jump to the latest time")
+          say(.note, "still seeking to \(destination); press End to jump to the latest time")
         }
         return
       }
@@ -292,8 +291,7 @@ package final class DashboardSession: Session {
       let picture = SVGPicture(shown, theme.theme).text(title: "clustertop: \(workspace.name)")
       try StateFolder.write(name + ".svg", picture)
       try StateFolder.write(name + ".txt", shown.withoutColor.text)
-      say(
-        .done, "screenshot saved as \(Self.location(of: name + ".svg and .txt"))")
+      say(.done, "screenshot saved as \(Self.location(of: name + ".svg and .txt"))")
     } catch {
       say(.error, "screenshot not saved: \(error.message)")
     }

@@ -137,8 +137,7 @@ package struct HeadlessDashboard {
   /// Returns the first cell where a panel's content has overwritten the border next to the panel,
   /// or nil if there is none.
   package func firstGap(_ grid: CellGrid) -> Point? {
-    Screen.firstGap(
-      grid, shared.state, shared.timeline.simulation, shared.activeLesson?.runner)
+    Screen.firstGap(grid, shared.state, shared.timeline.simulation, shared.activeLesson?.runner)
   }
 
   /// The parts of the last frame, with their meanings.
