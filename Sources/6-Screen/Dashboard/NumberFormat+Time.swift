@@ -2,6 +2,8 @@ import ClusterSim
 import Formatting
 
 extension NumberFormat {
+  static func duration(_ span: SimDuration) -> String { duration(seconds: span.seconds) }
+
   /// A heartbeat's age or a similar short duration: `0.3s`, `12s`, `14m`.
   static func age(_ span: SimDuration) -> String {
     let seconds = span.seconds

@@ -252,12 +252,12 @@ struct SystemDiagram {
   private func backlog(_ tier: SystemTier) -> DiagramBox.Line? {
     if tier == .queue, let queue = simulation.messageQueue, queue.age > .seconds(1) {
       let waiting = NumberFormat.count(queue.flow.waiting)
-      let age = NumberFormat.duration(seconds: queue.age.seconds)
+      let age = NumberFormat.duration(queue.age)
       return ["\(waiting) waiting, \(age)", "\(waiting) waiting", waiting].map { .bold($0, .stale) }
     }
     guard tier == .database, let lag = simulation.replicationMetrics?.worstLag, lag > .seconds(1)
     else { return nil }
-    let time = NumberFormat.duration(seconds: lag.seconds)
+    let time = NumberFormat.duration(lag)
     return [.bold("replica lag \(time)", .stale), .bold("lag \(time)", .stale)]
   }
 

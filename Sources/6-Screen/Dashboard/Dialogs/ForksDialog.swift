@@ -112,7 +112,7 @@ struct ForksDialog: Dialog {
     }
     let kept = OutcomeRecord.slice * OutcomeRecord.capacity
     let isLong = forks[0].now - forks[0].branchPoint.at > kept
-    let note = isLong ? " (requests: last \(NumberFormat.duration(seconds: kept.seconds)))" : ""
+    let note = isLong ? " (requests: last \(NumberFormat.duration(kept)))" : ""
     canvas.phrase(0, first, .strong("Since then") + .soft(note))
     for (index, row) in rows.enumerated() {
       let y = first + 1 + index

@@ -28,7 +28,7 @@ enum FaultEffect {
           && $0.at < fault.at + time
       }
       if fault.action.isPartition, hasFollower { return nil }
-      return Phrase("detected in \(NumberFormat.duration(seconds: time.seconds))")
+      return Phrase("detected in \(NumberFormat.duration(time))")
     }
     // Only storage nodes send heartbeats, so a fault on any other host is not detected by gossip.
     if let id = fault.action.host.flatMap(simulation.hostID), !simulation.storageNodes.contains(id)

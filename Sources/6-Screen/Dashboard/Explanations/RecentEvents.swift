@@ -71,7 +71,7 @@ enum RecentEvents {
     where simulation.isDetectionSkewed(from: entry.at - time, to: entry.at):
       "detected: \(fault.label(simulation))"
     case .detected(let fault, let time)?:
-      "detected in \(NumberFormat.duration(seconds: time.seconds)): \(fault.label(simulation))"
+      "detected in \(NumberFormat.duration(time)): \(fault.label(simulation))"
     // TCP can hold up clients for seconds longer, and a node that was removed never came back.
     // Another fault may be what has held up the recovery.
     case .recovered(let fault, let time)?
@@ -82,10 +82,10 @@ enum RecentEvents {
       || fault.host.flatMap(simulation.host(named:))?.state == .left:
       "the replicas are in sync"
     case .recovered(let fault, let time)? where fault.isPartition:
-      "replicas in sync \(NumberFormat.duration(seconds: time.seconds)) after the heal"
+      "replicas in sync \(NumberFormat.duration(time)) after the heal"
     case .recovered(let fault, let time)?:
       "recovered from \(fault.noun(simulation)), "
-        + "\(NumberFormat.duration(seconds: time.seconds)) after the fault ended"
+        + "\(NumberFormat.duration(time)) after the fault ended"
     case .refused?, nil: entry.hostEvent?.text ?? entry.text
     }
   }

@@ -30,7 +30,7 @@ struct DetectorText {
 
   private static func time(_ span: SimDuration) -> String {
     span < .seconds(1)
-      ? NumberFormat.duration(seconds: span.seconds) : NumberFormat.trimmed(span.seconds, 1) + "s"
+      ? NumberFormat.duration(span) : NumberFormat.trimmed(span.seconds, 1) + "s"
   }
 
   var thresholds: [Threshold] {

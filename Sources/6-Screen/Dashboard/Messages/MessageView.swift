@@ -111,7 +111,7 @@ struct MessageView {
         notes.insert(.soft(" \(position); \(others) left out "), at: 0)
       }
       if let lag = view.lag {
-        let behind = NumberFormat.duration(seconds: lag.seconds) + " behind"
+        let behind = NumberFormat.duration(lag) + " behind"
         notes = [.bold(" \(behind) the clock ", .stale), .bold(" \(behind) ", .stale)]
       }
     }

@@ -91,7 +91,7 @@ public struct MessageViewState: Equatable, Sendable {
   /// Says that no message follows the last one, if that is known.
   public func ending(at now: Instant) -> String? {
     guard let silentUntil, silentUntil > now else { return nil }
-    let span = NumberFormat.duration(seconds: (silentUntil - now).seconds)
+    let span = NumberFormat.duration(silentUntil - now)
     return "The story ends here: there is no further message in the next \(span)."
   }
 

@@ -127,7 +127,7 @@ enum LeadershipView {
         "group \(led.group): \(scene.name(led.host)) is fenced", "group \(led.group): fenced",
       ]
     }
-    let length = NumberFormat.duration(seconds: (scene.now - end.at).seconds)
+    let length = NumberFormat.duration(scene.now - end.at)
     // A fenced primary can still serve reads.
     let isFenced = groups[end.group]!.contains { $0.until == nil && $0.fencedAt != nil }
     let text = (isFenced ? "fenced" : "no " + scene.leaders.word) + " for " + length
@@ -168,7 +168,7 @@ enum LeadershipView {
       longest = max(longest, leadership.from - end)
     }
     guard longest > .zero else { return nil }
-    let length = NumberFormat.duration(seconds: longest.seconds)
+    let length = NumberFormat.duration(longest)
     return ["longest gap: \(length) without a \(scene.leaders.word)", "longest gap: \(length)"]
   }
 }

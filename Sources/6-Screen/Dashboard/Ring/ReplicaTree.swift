@@ -136,7 +136,7 @@ struct ReplicaTree {
       return "lag -"
     }
     guard let age = member.age, age >= .microseconds(50) else { return behind }
-    return "lag " + NumberFormat.duration(seconds: age.seconds)
+    return "lag " + NumberFormat.duration(age)
   }
 
   /// Draws a member's name and role, and at the right its location unless there is another note.
