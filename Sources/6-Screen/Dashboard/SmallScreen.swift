@@ -83,12 +83,10 @@ enum SmallScreen {
     let (diagnosis, outcomes) = (scene.diagnosis, scene.diagnosis.outcomes)
     let available = NumberFormat.percent(outcomes.total == 0 ? nil : outcomes.share(\.succeeded))
     let waiting = Phrase.strong(NumberFormat.count(diagnosis.stalledCount))
+    let stale = NumberFormat.percent(outcomes.staleShare)
     return [
       ("available", .bold(available, diagnosis.isDisrupted ? .failed : .strong)),
-      (
-        "stale",
-        .bold(NumberFormat.percent(outcomes.staleShare), diagnosis.isStale ? .stale : .strong)
-      ),
+      ("stale", .bold(stale, diagnosis.isStale ? .stale : .strong)),
     ] + (diagnosis.stalledCount > 0 ? [("waiting", waiting)] : [])
   }
 

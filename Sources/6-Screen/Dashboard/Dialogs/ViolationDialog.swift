@@ -14,8 +14,7 @@ struct ViolationDialog: Dialog {
   init(_ index: Int, _ scene: Scene) {
     self.index = index
     simulation = scene.simulation
-    let all = simulation.checker.concluded().violations
-    violation = all.dropFirst(index).first
+    violation = simulation.checker.concluded().violations.dropFirst(index).first
   }
 
   var title: String { "Linearizability violation" }
@@ -90,11 +89,9 @@ struct ViolationDialog: Dialog {
   private func name(_ row: Int, in violation: LiveChecker.Violation) -> Phrase {
     let operation = violation.operations[row]
     let tag = violation.tags.indices.contains(row) ? violation.tags[row] : 0
-    let trace = tag > 0 ? simulation.traces.trace(tag) : nil
-    let who: Phrase =
-      trace.map {
-        .bold(simulation.locationNames[Int($0.location)], .location(Int($0.location)))
-      } ?? .soft("client \(operation.process)")
+    let location = (tag > 0 ? simulation.traces.trace(tag) : nil).map { Int($0.location) }
+    let side = location.map { Phrase.bold(simulation.locationNames[$0], .location($0)) }
+    let who = side ?? .soft("client \(operation.process)")
     let value = Self.text(operation.value)
     let what =
       switch operation.function {

@@ -179,7 +179,7 @@ struct WhyDialog: Dialog {
     let isShort = length != .full
     let outcomes = diagnosis.outcomes
     func count(_ count: Int, _ noun: String, _ plural: String? = nil) -> String {
-      isShort ? NumberFormat.count(count) : counted(count, noun, plural ?? noun + "s")
+      isShort ? NumberFormat.count(count) : counted(count, noun, plural)
     }
     var parts: [Phrase] = []
     if outcomes.failed > 0 {
@@ -198,8 +198,7 @@ struct WhyDialog: Dialog {
       parts.append(.strong("\(NumberFormat.count(late)) late\(limit)."))
     }
     if outcomes.stale > 0 {
-      let stale =
-        isShort ? count(outcomes.stale, "") + " stale" : count(outcomes.stale, "stale read")
+      let stale = count(outcomes.stale, "stale read") + (isShort ? " stale" : "")
       let alsoLate =
         outcomes.lateStale > 0 ? " (\(NumberFormat.count(outcomes.lateStale)) also late)" : ""
       parts.append(.bold(stale + alsoLate + ".", .stale))

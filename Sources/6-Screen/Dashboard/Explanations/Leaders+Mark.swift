@@ -12,10 +12,9 @@ extension Leaders {
     // A group whose shards have all moved away leads no key.
     guard isSingleGroup || lead.shards + lead.claims > 0 else { return nil }
     if lead.groups > 0 {
-      let text = isSingleGroup ? "★ \(word)" : "★ \(counted(lead.shards, "shard"))"
-      let both = "★ \(lead.shards), ☆ \(lead.claims)"
-      return Phrase(
-        lead.claims > 0 && !isSingleGroup ? both : text, Style(.strong, .bold, on: .chip))
+      let shards =
+        lead.claims > 0 ? "\(lead.shards), ☆ \(lead.claims)" : counted(lead.shards, "shard")
+      return Phrase("★ " + (isSingleGroup ? word : shards), Style(.strong, .bold, on: .chip))
     }
     return .strong(isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ deposed")
   }

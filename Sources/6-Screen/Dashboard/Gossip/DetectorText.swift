@@ -17,6 +17,9 @@ struct DetectorText {
   private let overdue: [Int]
   private let subject: Int?
   private var membership: Settings.Membership { scene.settings.membership }
+  private var canFailOver: Bool {
+    scene.settings.replication.failsOverByItself && scene.settings.storage.n > 1
+  }
 
   init(_ scene: Scene) {
     self.scene = scene
@@ -46,10 +49,7 @@ struct DetectorText {
         threshold("max timeout", raft.electionMax, .failed),
       ]
     case .heartbeats:
-      let last = threshold(
-        replication.failsOverByItself && scene.settings.storage.n > 1
-          ? "failover" : "marked failed",
-        replication.lease, .failed)
+      let last = threshold(canFailOver ? "failover" : "marked failed", replication.lease, .failed)
       return replication.fencing && replication.stepDown < replication.lease
         ? [threshold("fenced", replication.stepDown, .stale), last] : [last]
     case .gossip:
@@ -59,10 +59,8 @@ struct DetectorText {
       guard let own = index.flatMap(scene.silence)?.thresholds else { return [] }
       let both = [threshold("suspected", own[0], .stale), threshold("dead", own[1], .failed)]
       guard membership.detector == .phi else { return both }
-      return zip(
-        both, [min(membership.phiSuspect, membership.phiThreshold), membership.phiThreshold]
-      )
-      .map {
+      let phis = [min(membership.phiSuspect, membership.phiThreshold), membership.phiThreshold]
+      return zip(both, phis).map {
         Threshold(
           name: $0.name, value: "phi " + NumberFormat.trimmed($1, 1), at: $0.at, role: $0.role)
       }
@@ -95,7 +93,6 @@ struct DetectorText {
       let isPhi = membership.detector == .phi
       return [.soft(isPhi ? "dead at \(last.value)" : "dead after \(last.value) silent")]
     }
-    let canFailOver = scene.settings.replication.failsOverByItself && scene.settings.storage.n > 1
     guard !scene.votersLackMajority || !canFailOver else {
       let state = "no node reaches a majority of the voters"
       return [state + ", so no failover", "no majority of voters, so no failover"].map(Phrase.soft)

@@ -50,12 +50,11 @@ struct GrowthEnd {
     let atPar = lesson.results.compactMap(\.report).count(where: \.isAtPar)
     let advised = lesson.results.count { $0.report?.help == .advice }
     let hasPar = lesson.lesson.steps.contains { $0.growth?.par != nil }
-    let note = [
-      grades.isEmpty ? nil : grades.summary,
-      hasPar ? "\(atPar) at par" : nil, advised > 0 ? "\(advised) with I" : nil,
+    let notes = [
+      grades.isEmpty ? nil : grades.summary, hasPar ? "\(atPar) at par" : nil,
+      advised > 0 ? "\(advised) with I" : nil,
     ]
-    .compactMap { $0 }.joined(separator: ", ")
-    Page.rule("Stages", note, &part, y: 0)
+    Page.rule("Stages", notes.compactMap { $0 }.joined(separator: ", "), &part, y: 0)
     let highest = max(1, lesson.results.compactMap(\.report?.price).max() ?? 0)
     for (index, (step, result)) in zip(lesson.lesson.steps, lesson.results).enumerated() {
       guard let report = result.report, let growth = step.growth else { continue }

@@ -94,11 +94,8 @@ struct LessonEnd: PageDialog {
     ].filter { !$0.isEmpty }
     // The text gives up its blank lines before the picture shrinks, and never its words.
     let picture = ClosingPicture(scene)
-    let layouts = [true, false].map { isSpaced in
-      (
-        isSpaced: isSpaced,
-        free: page.height - blocks.joined().count - (isSpaced ? blocks.count : 1)
-      )
+    let layouts = [(true, blocks.count), (false, 1)].map { isSpaced, blanks in
+      (isSpaced: isSpaced, free: page.height - blocks.joined().count - blanks)
     }
     let isPictured = picture.map { layouts[1].free >= $0.rows.lowerBound } ?? false
     let wanted = isPictured ? min(10, picture?.rows.upperBound ?? 0) : 0

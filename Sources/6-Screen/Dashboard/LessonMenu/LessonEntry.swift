@@ -103,7 +103,7 @@ extension LessonEntry {
     review = lesson.review
     sources = lesson.sources
     if let last = lesson.steps.last?.conclude, last.metrics.isEmpty { lastConclusion = last.words }
-    let narration = lesson.steps.map { $0.say.words + " " + $0.conclude.words }.joined(
+    let narration = lesson.steps.flatMap { [$0.say.words, $0.conclude.words] }.joined(
       separator: " ")
     fields = [
       .names([card?.term ?? ""], 100), .names(card?.keywords ?? [], 90), .text(title, 60),

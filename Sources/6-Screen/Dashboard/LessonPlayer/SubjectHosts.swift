@@ -17,8 +17,7 @@ enum SubjectHosts: Panel {
   /// Moves the selection up or down the list of servers other than storage nodes. Returns false if
   /// none of those servers is currently selected.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) -> Bool {
-    let others = scene.simulation.everyServer.dropFirst(scene.simulation.storageNodes.count).map(
-      \.self)
+    let others = Array(scene.simulation.everyServer.dropFirst(scene.simulation.storageNodes.count))
     guard let row = state.selectedHost.flatMap(others.firstIndex) else { return false }
     state.selectedHost = others[moved(row, move, count: others.count)]
     return true

@@ -195,11 +195,9 @@ struct UserClusterQuestions: Dialog {
       -> Phrase
     {
       let name = choice.id.uppercased()
-      let isLast = field == .write
+      let isExplained = field == .write || !areSame || cluster.minReplicasToWrite != nil
       return Phrase(words) + (page.fields.contains(field) ? value(name, field) : .strong(name))
-        + .soft(
-          isLast || !areSame || cluster.minReplicasToWrite != nil
-            ? " \(choice.meaning(replicas))   " : "   ")
+        + .soft(isExplained ? " \(choice.meaning(replicas))   " : "   ")
     }
     if let minInSync = page.minInSync {
       return choice("acks ", write, .write) + Phrase("min.insync.replicas ")

@@ -57,19 +57,20 @@ enum CachePanel: Panel {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }
     if LeadershipView.isShown(scene.simulation) {
-      let title = scene.settings.leadersWord.capitalizedFirst
-      drawTitle(title, note: .soft("last 30s"), scene, &canvas)
+      drawTitle(
+        scene.settings.leadersWord.capitalizedFirst, note: .soft("last 30s"), scene, &canvas)
       guard scene.state.isZoomed else { return LeadershipView.draw(scene, &canvas) }
       return LeadershipView.drawZoom(scene, &canvas)
     }
     if let table = CacheTable(scene) { return table.draw(&canvas) }
+    let title = "Cache hit ratio"
     if scene.state.isZoomed || canvas.height >= 14 && canvas.width >= 50 {
       let note = Phrase.longest(CacheZoom.notes(scene.settings.cache), within: canvas.width - 25)
-      drawTitle("Cache hit ratio", note: note, scene, &canvas)
+      drawTitle(title, note: note, scene, &canvas)
       return CacheZoom.draw(scene, &canvas)
     }
     guard scene.settings.cache.enabled else {
-      drawTitle("Cache hit ratio", scene, &canvas)
+      drawTitle(title, scene, &canvas)
       canvas.phrase(2, 1, .soft("This cluster has no cache."))
       return
     }
@@ -77,12 +78,12 @@ enum CachePanel: Panel {
     let (body, room) = (canvas.bounds.inset(left: 2, top: 1, right: 1), canvas.width - 24)
     guard body.height > 0 else {
       return drawTitle(
-        "Cache hit ratio", note: .longest(ratios.figures, within: room), scene, &canvas)
+        title, note: .longest(ratios.figures, within: room), scene, &canvas)
     }
     var rows = canvas.inside(body.inset(left: -1)) { ratios.draw(&$0) }
     guard body.height - rows >= 2 else {
       return drawTitle(
-        "Cache hit ratio", note: .longest(ratios.notes, within: room), scene, &canvas)
+        title, note: .longest(ratios.notes, within: room), scene, &canvas)
     }
     let chart = CacheChart(scene.simulation, width: body.width)
     let legend = chart.legend(width: body.width + 1)
@@ -91,7 +92,7 @@ enum CachePanel: Panel {
     let hasLegendRow = body.height - rows >= 4
     if hasLegendRow { rows = canvas.lines(body.x, body.y + rows, [legend]) - body.y }
     let note = Phrase.longest(hasLegendRow ? spans : [chart.legend(width: room)], within: room)
-    drawTitle("Cache hit ratio", note: note, scene, &canvas)
+    drawTitle(title, note: note, scene, &canvas)
     canvas.inside(body.inset(top: rows)) { chart.draw(&$0) }
   }
 }

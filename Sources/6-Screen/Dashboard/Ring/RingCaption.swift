@@ -283,9 +283,8 @@ struct RingCaption {
       let moved = percent(marks.model.movedShare)
       let verb = isOver ? "changed" : "change"
       // A grid has only the keys in use, which can be too few for a share.
-      let (arcs, isCounted) = (
-        marks.model.arcs, marks.model.current.form == .keys && scene.hasFewKeys
-      )
+      let arcs = marks.model.arcs
+      let isCounted = marks.model.current.form == .keys && scene.hasFewKeys
       let count = "\(arcs.count { $0.previousOwner != nil }) of \(counted(arcs.count, "key"))"
       lines += [Phrase(isCounted ? count : "\(moved) of keys"), .soft(verb + " owner")]
       sentences.append(.strong((isCounted ? count : "\(moved) of the keys") + " \(verb) owner."))

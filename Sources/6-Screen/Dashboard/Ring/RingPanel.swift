@@ -207,10 +207,8 @@ enum RingPanel: Panel {
   }
 
   /// Lists the replicas of a key, by default the followed one, with a star before the leader.
-  static func replicas(
-    _ scene: Scene, _ marks: RingMarks, of key: String? = nil, isNumbered: Bool = false
-  ) -> Phrase {
-    replicaLabels(scene, marks, of: key, isNumbered: isNumbered).joined(" ")
+  static func replicas(_ scene: Scene, _ marks: RingMarks, of key: String? = nil) -> Phrase {
+    replicaLabels(scene, marks, of: key).joined(" ")
   }
 
   static func replicaLabels(
@@ -237,8 +235,8 @@ enum RingPanel: Panel {
     let form = marks.model.current.form
     let key = Phrase.strong(scene.followedLabel)
     let verb = form == .ring ? " maps clockwise to " : " is stored on "
-    let replicas = replicas(scene, marks, isNumbered: isNumbered)
-    return [key + .soft(verb) + replicas].first { $0.columns <= width } ?? key + .soft(" → ")
-      + replicas
+    let replicas = replicaLabels(scene, marks, isNumbered: isNumbered).joined(" ")
+    let full = key + .soft(verb) + replicas
+    return full.columns <= width ? full : key + .soft(" → ") + replicas
   }
 }
