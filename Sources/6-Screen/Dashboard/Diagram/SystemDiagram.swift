@@ -229,8 +229,7 @@ struct SystemDiagram {
     let machines = outline.machines.filter { $0.tier == tier }
     let workers = machines[0].workers
     let size =
-      machines.contains { $0.workers != workers }
-      ? "mixed" : MachineSize.text(workers: workers)
+      machines.contains { $0.workers != workers } ? "mixed" : MachineSize.text(workers: workers)
     let all = machines.count == 1 ? size : "\(NumberFormat.count(machines.count)) × \(size)"
     // A design with a budget has prices of its own.
     guard scene.lesson?.step?.design?.budget == nil else { return [.soft(all)] }

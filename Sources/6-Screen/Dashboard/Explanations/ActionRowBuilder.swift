@@ -194,8 +194,7 @@ struct ActionRowBuilder {
     }
     guard let end = fault.endedAt, !simulation.continuation(of: fault).isActive else { return }
     row.remark =
-      end == fault.at
-      ? nil : .soft("lasted \(NumberFormat.duration(end - fault.at))")
+      end == fault.at ? nil : .soft("lasted \(NumberFormat.duration(end - fault.at))")
   }
 
   /// Describes a change that is still in progress, such as a machine that is starting. If no change

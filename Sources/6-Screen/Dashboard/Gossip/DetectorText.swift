@@ -32,8 +32,7 @@ struct DetectorText {
   }
 
   private static func time(_ span: SimDuration) -> String {
-    span < .seconds(1)
-      ? NumberFormat.duration(span) : NumberFormat.trimmed(span.seconds, 1) + "s"
+    span < .seconds(1) ? NumberFormat.duration(span) : NumberFormat.trimmed(span.seconds, 1) + "s"
   }
 
   var thresholds: [Threshold] {

@@ -171,8 +171,7 @@ struct ClosingPicture {
     ClientsPanel.drawMarks(
       scene, &part, from: MetricUnit.seconds.words(length) + " ago", to: "end"
     ) { at in
-      interval.contains(at)
-        ? Int((at - interval.lowerBound).seconds / length * last) : nil
+      interval.contains(at) ? Int((at - interval.lowerBound).seconds / length * last) : nil
     }
   }
 }

@@ -200,8 +200,7 @@ struct MessageKeys {
     return ScreenKey(
       "e", count > 0 ? "release \(count) held" : "release", .essential,
       help: "Deliver the messages that requests are holding.",
-      refusal: scene.simulation.isHoldingMessages
-        ? nil : "No message is held."
+      refusal: scene.simulation.isHoldingMessages ? nil : "No message is held."
     ) { $1.inject(.release) }
   }
 

@@ -37,8 +37,7 @@ struct BacklogPicture: ReplicationPicture {
     }
     for (row, server) in servers.enumerated() {
       let y = 1 + row * step
-      let age =
-        server.lagEntries > 0 ? server.lag.map(NumberFormat.duration(_:)) : nil
+      let age = server.lagEntries > 0 ? server.lag.map(NumberFormat.duration(_:)) : nil
       let name = scene.coloredName(server.host, width: 8)
       canvas.phrase(
         0, y, .longest([name + .soft(age.map { "  \($0) late" } ?? ""), name], within: left - 1))

@@ -77,13 +77,11 @@ enum CachePanel: Panel {
     let ratios = HitRatios(scene)
     let (body, room) = (canvas.bounds.inset(left: 2, top: 1, right: 1), canvas.width - 24)
     guard body.height > 0 else {
-      return drawTitle(
-        title, note: .longest(ratios.figures, within: room), scene, &canvas)
+      return drawTitle(title, note: .longest(ratios.figures, within: room), scene, &canvas)
     }
     var rows = canvas.inside(body.inset(left: -1)) { ratios.draw(&$0) }
     guard body.height - rows >= 2 else {
-      return drawTitle(
-        title, note: .longest(ratios.notes, within: room), scene, &canvas)
+      return drawTitle(title, note: .longest(ratios.notes, within: room), scene, &canvas)
     }
     let chart = CacheChart(scene.simulation, width: body.width)
     let legend = chart.legend(width: body.width + 1)

@@ -32,8 +32,7 @@ struct RunAnalysisJob: BackgroundJob {
     let hasWhatIfs = session.activeLesson?.runner.stage ?? .done == .done
     return Self.advance(
       &session.workspace.timeline, session.workspace.drawCache, session.workspace.state,
-      hasWhatIfs: hasWhatIfs)
-      ? .worked : .idle
+      hasWhatIfs: hasWhatIfs) ? .worked : .idle
   }
 
   private static func advance(
