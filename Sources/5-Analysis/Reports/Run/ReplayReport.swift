@@ -26,11 +26,11 @@ public struct ReplayReport {
       ("virtual_seconds", .number(run.simulation.now.seconds)),
       ("events", .integer(run.simulation.eventsProcessed)),
       ("state_hash", .string(run.simulation.stateHash)),
-      ("recorded_state_hash", recording.stateHash.map { .string($0) } ?? .null),
+      ("recorded_state_hash", .string(recording.stateHash)),
       ("matches", run.matchesRecording.map { .bool($0) } ?? .null),
-      ("refused", .array(run.refused.map { .string($0) })),
+      ("refused", .strings(run.refused)),
       ("build", .string(build)),
-      ("recorded_build", recording.build.map { .string($0) } ?? .null),
+      ("recorded_build", .string(recording.build)),
     ])
   }
 

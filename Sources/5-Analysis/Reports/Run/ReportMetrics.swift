@@ -53,13 +53,8 @@ public struct ReportMetrics: Sendable {
 
   /// The name of a list entry or, if it has no name, its position counted from 1.
   private static func name(_ item: JSONValue, _ index: Int) -> String {
-    guard case .object(let fields) = item else { return "\(index + 1)" }
-    for field in fields where field.key == "name" || field.key == "label" {
-      if case .string(let text) = field.value {
-        return text.split(separator: " ").joined(separator: "-")
-      }
-    }
-    return "\(index + 1)"
+    guard case .string(let text)? = item["name"] ?? item["label"] else { return "\(index + 1)" }
+    return text.split(separator: " ").joined(separator: "-")
   }
 
   /// The cluster-wide metrics. Metrics for individual locations, nodes, web servers and load

@@ -14,10 +14,7 @@ public struct RunComparison {
       self.report = report
     }
 
-    fileprivate func field(_ name: String) -> JSONValue {
-      guard case .object(let fields) = report else { return .null }
-      return fields.first { $0.key == name }?.value ?? .null
-    }
+    fileprivate func field(_ name: String) -> JSONValue { report[name] ?? .null }
   }
 
   struct Row: Equatable {
@@ -68,7 +65,7 @@ public struct RunComparison {
   public var json: JSONValue {
     func side(_ side: Side) -> JSONValue {
       .object([
-        ("set", .array(side.changes.map { .string($0) })),
+        ("set", .strings(side.changes)),
         ("state_hash", side.field("state_hash")), ("settings", side.field("settings")),
       ])
     }

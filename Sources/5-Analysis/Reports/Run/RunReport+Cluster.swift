@@ -71,7 +71,7 @@ extension RunReport {
     return .object([
       ("at", .number(timeline.at.seconds)),
       ("kind", .string(timeline.action.verb)),
-      ("target", target.map { .string($0) } ?? .null),
+      ("target", .string(target)),
       ("first_suspicion_s", seconds(timeline.firstSuspicion, since: timeline.at)),
       ("agreement_s", seconds(timeline.agreement, since: timeline.at)),
       ("recovered_s", seconds(timeline.recovered, since: timeline.endedAt)),
@@ -113,9 +113,6 @@ extension RunReport {
   static func objective(_ outcome: ScenarioRun.ObjectiveOutcome) -> JSONValue {
     let condition = ("condition", JSONValue.string(outcome.condition.text))
     if let isMet = outcome.isMet { return .object([condition, ("met", .bool(isMet))]) }
-    return .object([
-      condition, ("met", .null),
-      ("not_judged", outcome.notCheckedReason.map { .string($0) } ?? .null),
-    ])
+    return .object([condition, ("met", .null), ("not_judged", .string(outcome.notCheckedReason))])
   }
 }

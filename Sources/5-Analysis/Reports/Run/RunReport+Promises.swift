@@ -7,7 +7,7 @@ extension RunReport {
     func json(_ promise: Promise) -> JSONValue {
       .object([
         ("holds", promise.holds.map(JSONValue.bool) ?? .null),
-        ("reason", promise.reason.map(JSONValue.string) ?? .null),
+        ("reason", .string(promise.reason)),
       ])
     }
     func json(_ guarantees: Guarantees) -> JSONValue {

@@ -3,63 +3,47 @@ import FileFormats
 
 extension RunReport {
   /// The report's `replication` field, which is present only with the `primary-replica` engine.
-  static func replication(_ simulation: Simulation) -> [(String, JSONValue)] {
-    guard let metrics = simulation.replicationMetrics else { return [] }
-    return [
-      (
-        "replication",
-        .object([
-          ("groups", .integer(metrics.groups)), ("led", .integer(metrics.led)),
-          ("split", .integer(metrics.split)), ("promotions", .integer(metrics.promotions)),
-          ("called_off", .integer(metrics.abortedPromotions)),
-          ("forwarded", .integer(metrics.forwarded)),
-          ("entries_shipped", .integer(metrics.entriesShipped)),
-          ("acknowledgements", .integer(metrics.acknowledgements)),
-          ("copies_sent", .integer(metrics.snapshotsSent)),
-          ("fallbacks", .integer(metrics.fallbacks)),
-          ("fallen_back", .integer(metrics.fallenBack)),
-          ("unserved_writes", .integer(metrics.unserved)),
-          ("writes_not_followed", .integer(metrics.auditDropped)),
-          ("worst_lag_entries", .integer(metrics.worstLagEntries)),
-          ("worst_lag_ms", .number(Double(metrics.worstLag.nanoseconds) / 1e6)),
-          ("copied_keys", .integer(simulation.copiedKeys)),
-          ("copied_bytes", .integer(simulation.copiedBytes)),
-          ("arrivals", .array(simulation.arrivals.map { arrival($0, simulation) })),
-          ("failovers", .array(simulation.failovers.map { failover($0, simulation) })),
-          (
-            "members",
-            .array(simulation.replicaGroups.map { .array($0.map { member($0, simulation) }) })
-          ),
-        ])
-      )
-    ]
+  static func replication(_ simulation: Simulation) -> JSONValue? {
+    guard let metrics = simulation.replicationMetrics else { return nil }
+    return .object([
+      ("groups", .integer(metrics.groups)), ("led", .integer(metrics.led)),
+      ("split", .integer(metrics.split)), ("promotions", .integer(metrics.promotions)),
+      ("called_off", .integer(metrics.abortedPromotions)),
+      ("forwarded", .integer(metrics.forwarded)),
+      ("entries_shipped", .integer(metrics.entriesShipped)),
+      ("acknowledgements", .integer(metrics.acknowledgements)),
+      ("copies_sent", .integer(metrics.snapshotsSent)),
+      ("fallbacks", .integer(metrics.fallbacks)),
+      ("fallen_back", .integer(metrics.fallenBack)),
+      ("unserved_writes", .integer(metrics.unserved)),
+      ("writes_not_followed", .integer(metrics.auditDropped)),
+      ("worst_lag_entries", .integer(metrics.worstLagEntries)),
+      ("worst_lag_ms", .number(metrics.worstLag.milliseconds)),
+      ("copied_keys", .integer(simulation.copiedKeys)),
+      ("copied_bytes", .integer(simulation.copiedBytes)),
+      ("arrivals", .array(simulation.arrivals.map { arrival($0, simulation) })),
+      ("failovers", .array(simulation.failovers.map { failover($0, simulation) })),
+      ("members", members(simulation)),
+    ])
   }
 
-  /// The report's field for the `multi-primary` engine. Empty with other engines.
-  static func multiPrimary(_ simulation: Simulation) -> [(String, JSONValue)] {
-    guard let metrics = simulation.multiPrimaryMetrics else { return [] }
-    return [
-      (
-        "multi_primary",
-        .object([
-          ("groups", .integer(metrics.groups)), ("primaries", .integer(metrics.primaries)),
-          ("serving", .integer(metrics.serving)), ("forwarded", .integer(metrics.forwarded)),
-          ("entries_shipped", .integer(metrics.entriesShipped)),
-          ("copies_sent", .integer(metrics.snapshotsSent)),
-          ("conflicts", metrics.conflicts.map { .integer($0) } ?? .null),
-          ("open_writes", .integer(metrics.open)),
-          ("writes_not_followed", .integer(metrics.untracked)),
-          ("divergent_keys", .integer(metrics.divergentKeys)),
-          ("copied_keys", .integer(simulation.copiedKeys)),
-          ("copied_bytes", .integer(simulation.copiedBytes)),
-          ("arrivals", .array(simulation.arrivals.map { arrival($0, simulation) })),
-          (
-            "members",
-            .array(simulation.replicaGroups.map { .array($0.map { member($0, simulation) }) })
-          ),
-        ])
-      )
-    ]
+  /// The report's field for the `multi-primary` engine. Nil with other engines.
+  static func multiPrimary(_ simulation: Simulation) -> JSONValue? {
+    guard let metrics = simulation.multiPrimaryMetrics else { return nil }
+    return .object([
+      ("groups", .integer(metrics.groups)), ("primaries", .integer(metrics.primaries)),
+      ("serving", .integer(metrics.serving)), ("forwarded", .integer(metrics.forwarded)),
+      ("entries_shipped", .integer(metrics.entriesShipped)),
+      ("copies_sent", .integer(metrics.snapshotsSent)),
+      ("conflicts", .integer(metrics.conflicts)),
+      ("open_writes", .integer(metrics.open)),
+      ("writes_not_followed", .integer(metrics.untracked)),
+      ("divergent_keys", .integer(metrics.divergentKeys)),
+      ("copied_keys", .integer(simulation.copiedKeys)),
+      ("copied_bytes", .integer(simulation.copiedBytes)),
+      ("arrivals", .array(simulation.arrivals.map { arrival($0, simulation) })),
+      ("members", members(simulation)),
+    ])
   }
 
   /// Returns the timing of a failover, measured from the fault. `detection_s` is the time until a
@@ -95,8 +79,12 @@ extension RunReport {
       ("counts_s", after(arrival.countsAt)), ("keys", .integer(arrival.keys)),
       ("bytes", .integer(arrival.bytes)),
       ("worst_lag_entries", .integer(arrival.maxLagEntries)),
-      ("worst_lag_ms", .number(Double(arrival.maxLag.nanoseconds) / 1e6)),
+      ("worst_lag_ms", .number(arrival.maxLag.milliseconds)),
     ])
+  }
+
+  private static func members(_ simulation: Simulation) -> JSONValue {
+    .array(simulation.replicaGroups.map { .array($0.map { member($0, simulation) }) })
   }
 
   private static func member(_ server: ReplicaServerView, _ simulation: Simulation) -> JSONValue {
@@ -105,37 +93,28 @@ extension RunReport {
       ("role", .string(server.role.rawValue)), ("serves", .bool(server.isServing)),
       ("timeline", .integer(server.timeline)), ("last", .unsigned(server.last)),
       ("applied", .unsigned(server.applied)), ("lag_entries", .integer(server.lagEntries)),
-      ("lag_ms", .number(server.lag.map { Double($0.nanoseconds) / 1e6 })),
+      ("lag_ms", .number(server.lag?.milliseconds)),
       ("divergent", .bool(server.isDivergent)), ("blank", .bool(server.isBlank)),
       ("counts", .bool(server.counts)),
     ])
   }
-}
 
-extension RunReport {
-  /// Returns the `raft` section of the JSON report. The result is empty for other engines.
-  static func raft(_ simulation: Simulation) -> [(String, JSONValue)] {
-    guard let metrics = simulation.raftMetrics else { return [] }
-    return [
-      (
-        "raft",
-        .object([
-          ("groups", .integer(metrics.groups)), ("led", .integer(metrics.led)),
-          ("elections", .integer(metrics.elections)),
-          ("forwarded", .integer(metrics.forwarded)),
-          ("snapshots_sent", .integer(metrics.snapshotsSent)),
-          ("transfers", .integer(metrics.transfers)),
-          ("member_changes", .integer(metrics.memberChanges)),
-          ("by_group", .array(simulation.raftGroups.map { raftGroup($0, simulation) })),
-        ])
-      )
-    ]
+  /// Returns the `raft` section of the JSON report. The result is nil for other engines.
+  static func raft(_ simulation: Simulation) -> JSONValue? {
+    guard let metrics = simulation.raftMetrics else { return nil }
+    return .object([
+      ("groups", .integer(metrics.groups)), ("led", .integer(metrics.led)),
+      ("elections", .integer(metrics.elections)),
+      ("forwarded", .integer(metrics.forwarded)),
+      ("snapshots_sent", .integer(metrics.snapshotsSent)),
+      ("transfers", .integer(metrics.transfers)),
+      ("member_changes", .integer(metrics.memberChanges)),
+      ("by_group", .array(simulation.raftGroups.map { raftGroup($0, simulation) })),
+    ])
   }
 
   private static func raftGroup(_ group: RaftGroupView, _ simulation: Simulation) -> JSONValue {
-    func name(_ node: NodeID?) -> JSONValue {
-      node.map { .string(simulation.host($0).name) } ?? .null
-    }
+    func name(_ node: NodeID?) -> JSONValue { Self.name(node, simulation) }
     return .object([
       ("group", .integer(group.number)), ("leader", name(group.leader)),
       ("term", .integer(group.term)), ("commit", .integer(Int(group.commit))),

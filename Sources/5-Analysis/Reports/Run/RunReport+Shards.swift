@@ -3,12 +3,6 @@ import FileFormats
 import Formatting
 
 extension RunReport {
-  /// The report's fields for shards, key families and scatter-gather queries. Each field is present
-  /// only if the run uses that feature.
-  static func sharding(_ simulation: Simulation) -> [(String, JSONValue)] {
-    shards(simulation) + families(simulation) + queries(simulation)
-  }
-
   /// The text report's sections on shards, key families and scatter-gather queries.
   static func shardingText(_ simulation: Simulation) -> [String] {
     var lines: [String] = []
@@ -39,22 +33,19 @@ extension RunReport {
     }
     let queries = simulation.queryMetrics
     if queries.begun > 0 {
-      func time(_ histogram: LatencyHistogram, _ quantile: Double) -> String {
-        MetricUnit.milliseconds.text(histogram.milliseconds(quantile))
-      }
       lines += [
         "", "Queries",
         "  \(queries.ok) of \(queries.ok + queries.failed) succeeded completely, "
-          + "p50 \(time(queries.latency, 0.5)), p99 \(time(queries.latency, 0.99)); "
-          + "subqueries p50 \(time(queries.partLatency, 0.5)), "
-          + "p99 \(time(queries.partLatency, 0.99))",
+          + "p50 \(latency(queries.latency, 0.5)), p99 \(latency(queries.latency, 0.99)); "
+          + "subqueries p50 \(latency(queries.partLatency, 0.5)), "
+          + "p99 \(latency(queries.partLatency, 0.99))",
       ]
     }
     return lines
   }
 
-  private static func shards(_ simulation: Simulation) -> [(String, JSONValue)] {
-    guard let epoch = simulation.directoryEpoch else { return [] }
+  static func shards(_ simulation: Simulation) -> JSONValue? {
+    guard let epoch = simulation.directoryEpoch else { return nil }
     let shards = simulation.shards.map { shard -> JSONValue in
       .object([
         ("shard", .integer(shard.number)), ("group", .integer(shard.group)),
@@ -63,61 +54,45 @@ extension RunReport {
         ("per_second", .number(shard.rate)),
       ])
     }
-    return [
-      (
-        "sharding",
-        .object([
-          ("by", .string(simulation.settings.storage.sharding.rawValue)),
-          ("epoch", .integer(epoch)),
-          ("hottest_share", .number(simulation.hottestShard)), ("by_shard", .array(shards)),
-          ("moves", .array(simulation.shardMoves.map(move))),
-          ("stale_routes", .integer(simulation.routing.stale)),
-          ("directory_asked", .integer(simulation.routing.asked)),
-          ("directory_told", .integer(simulation.routing.told)),
-        ])
-      )
-    ]
+    return .object([
+      ("by", .string(simulation.settings.storage.sharding.rawValue)),
+      ("epoch", .integer(epoch)),
+      ("hottest_share", .number(simulation.hottestShard)), ("by_shard", .array(shards)),
+      ("moves", .array(simulation.shardMoves.map(move))),
+      ("stale_routes", .integer(simulation.routing.stale)),
+      ("directory_asked", .integer(simulation.routing.asked)),
+      ("directory_told", .integer(simulation.routing.told)),
+    ])
   }
 
   private static func move(_ move: ShardMoveView) -> JSONValue {
-    func milliseconds(_ span: SimDuration?) -> JSONValue {
-      .number(span.map { Double($0.nanoseconds) / 1e6 })
-    }
-    return .object([
+    .object([
       ("shard", .integer(move.shard)), ("from", .integer(move.from)), ("to", .integer(move.to)),
       ("state", .string(move.state.rawValue)), ("at", .number(move.beganAt.seconds)),
       ("keys", .integer(move.keys)), ("bytes", .integer(move.bytes)),
       ("keys_late", .integer(move.keysCopiedWhileFrozen)),
-      ("duration_ms", milliseconds(move.endedAt.map { $0 - move.beganAt })),
-      ("writes_waited_ms", milliseconds(move.writesWaited)),
+      ("duration_ms", .number(move.endedAt.map { ($0 - move.beganAt).milliseconds })),
+      ("writes_waited_ms", .number(move.writesWaited?.milliseconds)),
       ("refused", .integer(move.refused)),
     ])
   }
 
-  private static func families(_ simulation: Simulation) -> [(String, JSONValue)] {
-    guard simulation.settings.workload.families else { return [] }
-    return [
-      (
-        "families",
-        .object(
-          KeyFamily.allCases.map { family in
-            let metrics = simulation.familyMetrics(of: family)!
-            return (
-              "\(family)",
-              .object([
-                ("operations", .integer(metrics.operations)), ("ok", .integer(metrics.ok)),
-                ("availability", .number(metrics.availability)),
-                ("availability_in_phase", .number(metrics.phaseAvailability)),
-              ])
-            )
-          })
-      )
-    ]
+  static func families(_ simulation: Simulation) -> JSONValue? {
+    guard simulation.settings.workload.families else { return nil }
+    return .object(
+      KeyFamily.allCases.map { family in
+        let metrics = simulation.familyMetrics(of: family)!
+        let counts = JSONValue.object([
+          ("operations", .integer(metrics.operations)), ("ok", .integer(metrics.ok)),
+          ("availability", .number(metrics.availability)),
+          ("availability_in_phase", .number(metrics.phaseAvailability)),
+        ])
+        return ("\(family)", counts)
+      })
   }
 
-  private static func queries(_ simulation: Simulation) -> [(String, JSONValue)] {
+  static func queries(_ simulation: Simulation) -> JSONValue? {
     let metrics = simulation.queryMetrics
-    return metrics.begun == 0
-      ? [] : [("queries", .object(QueryMetrics.definitions.json(metrics)))]
+    return metrics.begun == 0 ? nil : .object(QueryMetrics.definitions.json(metrics))
   }
 }

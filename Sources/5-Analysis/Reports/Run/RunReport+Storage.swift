@@ -38,10 +38,7 @@ extension RunReport {
       ("settled", .bool(simulation.areLostWritesSettled)),
       ("destroyed", .integer(lost.destroyed)),
       ("stranded", .integer(lost.stranded.count)),
-      (
-        "by",
-        .object(LostWrite.Cause.allCases.map { ($0.name, .integer(lost.count($0))) })
-      ),
+      ("by", .object(LostWrite.Cause.allCases.map { ($0.name, .integer(lost.count($0))) })),
       ("unsynced_copies", .integer(simulation.unsyncedWritesLost)),
       ("newest", .array(lost.newest.map { lostWrite($0, simulation) })),
     ])
@@ -61,18 +58,15 @@ extension RunReport {
   }
 
   private static func lostWrite(_ write: LostWrite, _ simulation: Simulation) -> JSONValue {
-    func name(_ node: NodeID?) -> JSONValue {
-      node.map { .string(simulation.host($0).name) } ?? .null
-    }
-    return .object([
+    .object([
       ("value", .unsigned(write.value)),
       ("key", .string(write.key)),
-      ("coordinator", name(write.coordinator)),
+      ("coordinator", name(write.coordinator, simulation)),
       ("acknowledged", .number(write.acknowledged.seconds)),
       ("lost_at", .number(write.at.seconds)),
       ("cause", .string(write.cause.name)),
       ("lost_to", write.winner.map { .unsigned($0) } ?? .null),
-      ("lost_to_coordinator", name(write.winnerCoordinator)),
+      ("lost_to_coordinator", name(write.winnerCoordinator, simulation)),
     ])
   }
 }

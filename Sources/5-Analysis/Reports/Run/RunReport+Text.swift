@@ -288,7 +288,7 @@ extension RunReport {
       + "lost \(NumberFormat.count(simulation.messageCounts.lost)), in flight \(NumberFormat.count(simulation.messageCounts.inFlight))"
   }
 
-  private static func latency(_ histogram: LatencyHistogram, _ quantile: Double) -> String {
+  static func latency(_ histogram: LatencyHistogram, _ quantile: Double) -> String {
     MetricUnit.milliseconds.text(histogram.milliseconds(quantile))
   }
 }

@@ -23,17 +23,13 @@ extension RunReport {
     func sum(_ part: (WebServerView) -> Int) -> JSONValue {
       .integer(servers.reduce(0) { $0 + part($1) })
     }
-    return [
-      (
-        "web",
-        .object([
-          ("in", sum(\.requests)), ("answered", sum(\.succeeded)), ("passed", .integer(0)),
-          ("refused", sum(\.refused)), ("lost", sum { $0.lost + $0.failed }),
-          ("waiting", sum { $0.inService + $0.queued }),
-          ("time_ms", .number(simulation.webTierView.map { $0.residenceTime * 1e3 })),
-        ])
-      )
-    ]
+    let counts = JSONValue.object([
+      ("in", sum(\.requests)), ("answered", sum(\.succeeded)), ("passed", .integer(0)),
+      ("refused", sum(\.refused)), ("lost", sum { $0.lost + $0.failed }),
+      ("waiting", sum { $0.inService + $0.queued }),
+      ("time_ms", .number(simulation.webTierView.map { $0.residenceTime * 1e3 })),
+    ])
+    return [("web", counts)]
   }
 
   /// The tiers' reports as lines of text; empty without tiers.
@@ -50,9 +46,7 @@ extension RunReport {
       ]
     }
   }
-}
 
-extension RunReport {
   /// Builds the JSON report on the load balancers and web servers. Returns `null` if there is no
   /// web tier.
   static func path(_ simulation: Simulation) -> JSONValue {

@@ -13,7 +13,9 @@ public enum RunReport {
   /// The report as a `JSONValue`.
   public static func value(_ run: ScenarioRun, build: String) -> JSONValue {
     let simulation = run.simulation
-    let lost = JSONValue.integer(simulation.lostWrites.count)
+    let total = clients(
+      simulation.metrics.total, lost: simulation.lostWrites.count,
+      overwritten: simulation.overwrittenWrites)
     let counters = Simulation.metricDefinitions.filter(\.isCounter)
     let gauges = Simulation.metricDefinitions.filter { !$0.isCounter }
     let fields: [(String, JSONValue)] = [
@@ -24,13 +26,7 @@ public enum RunReport {
       ("events", .integer(simulation.eventsProcessed)),
       ("state_hash", .string(simulation.stateHash)),
       ("settings", settings(simulation.settings)),
-      (
-        "clients",
-        .object(
-          clients(
-            simulation.metrics.total, lost: lost,
-            overwritten: .integer(simulation.overwrittenWrites)))
-      ),
+      ("clients", .object(total)),
       ("locations", .array(simulation.locationNames.indices.map { location(run, $0) })),
       ("verdict", .object(VerdictJSON.fields(run.verdict))),
       ("promises", promises(simulation)),
@@ -63,31 +59,33 @@ public enum RunReport {
       ("actions", .array(simulation.actionLog.map(action))),
       ("actions_not_done", .array(simulation.refusedActions.map(notDone) + notReached(run))),
       ("objectives", .array(run.objectives.map(objective))),
-      (
-        "assumptions",
-        .array((run.caveats + run.scenario.currentAssumptions.map(\.note)).map { .string($0) })
-      ),
-      ("depends_on", .array(run.review?.reversals.map { .string($0) } ?? [])),
-      ("warnings", .array(run.warnings.map { .string($0) })),
+      ("assumptions", .strings(run.caveats + run.scenario.currentAssumptions.map(\.note))),
+      ("depends_on", .strings(run.review?.reversals ?? [])),
+      ("warnings", .strings(run.warnings)),
     ]
-    return .object(
-      fields + raft(simulation) + replication(simulation) + multiPrimary(simulation)
-        + sharding(simulation) + history(simulation))
+    // These are present only if the run uses the engine or the feature.
+    let sections: [(String, JSONValue?)] = [
+      ("raft", raft(simulation)), ("replication", replication(simulation)),
+      ("multi_primary", multiPrimary(simulation)), ("sharding", shards(simulation)),
+      ("families", families(simulation)), ("queries", queries(simulation)),
+      ("history", history(simulation)),
+    ]
+    return .object(fields + sections.compactMap { name, value in value.map { (name, $0) } })
   }
 
-  /// Returns the report's `history` field, or an empty array if the run doesn't export its history.
+  /// Returns the report's `history` field, or nil if the run doesn't export its history.
   /// The field counts the hints and repairs that are missing from the export. The report's `repair`
   /// field counts all hints and repairs, exported or not.
-  private static func history(_ simulation: Simulation) -> [(String, JSONValue)] {
-    guard let untold = simulation.unrecordedRepairs else { return [] }
-    return [
-      (
-        "history",
-        .object([
-          ("untold_hints", .integer(untold.hints)), ("untold_repairs", .integer(untold.repairs)),
-        ])
-      )
-    ]
+  private static func history(_ simulation: Simulation) -> JSONValue? {
+    guard let untold = simulation.unrecordedRepairs else { return nil }
+    return .object([
+      ("untold_hints", .integer(untold.hints)), ("untold_repairs", .integer(untold.repairs)),
+    ])
+  }
+
+  /// A host's name, or null if there is no host.
+  static func name(_ host: NodeID?, _ simulation: Simulation) -> JSONValue {
+    .string(host.map { simulation.host($0).name })
   }
 
   private static func notDone(_ planned: RefusedAction) -> JSONValue {
@@ -121,15 +119,15 @@ public enum RunReport {
   /// Returns the client metrics as JSON fields. `lost` and `overwritten` are counted only for the
   /// whole run, so they are null for a single location or phase.
   private static func clients(
-    _ clientMetrics: ClientMetrics, lost: JSONValue = .null, overwritten: JSONValue = .null
+    _ clientMetrics: ClientMetrics, lost: Int? = nil, overwritten: Int? = nil
   ) -> [(String, JSONValue)] {
     var fields = ClientMetrics.definitions.json(clientMetrics)
     let index = fields.firstIndex { $0.0 == "conflicts" }!
     let versions = clientMetrics.staleByVersions.map { JSONValue.integer($0) }
     fields.insert(
       contentsOf: [
-        ("stale_by_versions", .array(versions)), ("overwritten_writes", overwritten),
-        ("lost_acknowledged_writes", lost),
+        ("stale_by_versions", .array(versions)), ("overwritten_writes", .integer(overwritten)),
+        ("lost_acknowledged_writes", .integer(lost)),
       ],
       at: index)
     func causes(stale: Bool) -> JSONValue {

@@ -10,19 +10,14 @@ public struct VariantTable {
   private let common: [String]
   private let runs: [Run]
 
-  private struct Run {
-    let settings: [(path: String, value: String)]
-    let report: JSONValue
-  }
+  public typealias Run = (settings: [(path: String, value: String)], report: JSONValue)
 
   /// - Parameter runs: each run's varied settings and its report from `RunReport.value`. There must
   ///   be at least one run, and all must share the scenario, the seed and the varied paths.
   /// - Parameter common: the settings that were changed in all runs, as `PATH=VALUE`.
-  public init(
-    _ runs: [(settings: [(path: String, value: String)], report: JSONValue)], common: [String]
-  ) {
+  public init(_ runs: [Run], common: [String]) {
     precondition(!runs.isEmpty, "a comparison needs at least one run")
-    self.runs = runs.map { Run(settings: $0.settings, report: $0.report) }
+    self.runs = runs
     self.common = common
     varied = runs[0].settings.map(\.path)
   }
@@ -38,51 +33,40 @@ public struct VariantTable {
   /// The definition of a row: its label, its path in the report and its unit.
   private struct RowDefinition {
     let label: String
-    let path: [String]
+    let path: String
     var unit = MetricUnit.count
     /// The object of the report that says whether this count is only a lower bound.
     var ledger: String?
   }
 
-  private static let heads = [
-    RowDefinition(label: "availability", path: ["clients", "availability"], unit: .share)
-  ]
-
   private static let metrics = [
+    RowDefinition(label: "read p50", path: "clients.latency_ms.read.p50", unit: .milliseconds),
+    RowDefinition(label: "read p99", path: "clients.latency_ms.read.p99", unit: .milliseconds),
+    RowDefinition(label: "write p50", path: "clients.latency_ms.write.p50", unit: .milliseconds),
+    RowDefinition(label: "write p99", path: "clients.latency_ms.write.p99", unit: .milliseconds),
+    RowDefinition(label: "stale reads", path: "clients.stale_reads"),
+    RowDefinition(label: "stalest read", path: "clients.staleness_ms.max", unit: .milliseconds),
     RowDefinition(
-      label: "read p50", path: ["clients", "latency_ms", "read", "p50"], unit: .milliseconds),
-    RowDefinition(
-      label: "read p99", path: ["clients", "latency_ms", "read", "p99"], unit: .milliseconds),
-    RowDefinition(
-      label: "write p50", path: ["clients", "latency_ms", "write", "p50"], unit: .milliseconds),
-    RowDefinition(
-      label: "write p99", path: ["clients", "latency_ms", "write", "p99"], unit: .milliseconds),
-    RowDefinition(label: "stale reads", path: ["clients", "stale_reads"]),
-    RowDefinition(
-      label: "stalest read", path: ["clients", "staleness_ms", "max"], unit: .milliseconds),
-    RowDefinition(
-      label: "acked writes lost", path: ["clients", "lost_acknowledged_writes"],
-      ledger: "lost_writes"),
-    RowDefinition(label: "  destroyed", path: ["lost_writes", "destroyed"], ledger: "lost_writes"),
-    RowDefinition(label: "keys overwritten", path: ["clients", "overwritten_writes"]),
-    RowDefinition(label: "linearizable", path: ["verdict", "linearizable"]),
-    RowDefinition(label: "  keys violated", path: ["verdict", "keys_violated"]),
-    RowDefinition(label: "read your writes", path: ["verdict", "read_your_writes"]),
-    RowDefinition(label: "monotonic reads", path: ["verdict", "monotonic_reads"]),
+      label: "acked writes lost", path: "clients.lost_acknowledged_writes", ledger: "lost_writes"),
+    RowDefinition(label: "  destroyed", path: "lost_writes.destroyed", ledger: "lost_writes"),
+    RowDefinition(label: "keys overwritten", path: "clients.overwritten_writes"),
+    RowDefinition(label: "linearizable", path: "verdict.linearizable"),
+    RowDefinition(label: "  keys violated", path: "verdict.keys_violated"),
+    RowDefinition(label: "read your writes", path: "verdict.read_your_writes"),
+    RowDefinition(label: "monotonic reads", path: "verdict.monotonic_reads"),
   ]
 
   /// The table rows that report how the first fault was detected.
   private static let detection = [
-    RowDefinition(label: "detected after", path: ["agreement_s"], unit: .seconds),
-    RowDefinition(label: "false suspicions", path: ["false_suspicions"]),
+    RowDefinition(label: "detected after", path: "agreement_s", unit: .seconds),
+    RowDefinition(label: "false suspicions", path: "false_suspicions"),
   ]
 
   /// The table rows that appear only if the cluster has a web tier.
   private static let path = [
-    RowDefinition(label: "web: no response", path: ["path", "unanswered"]),
-    RowDefinition(label: "web: rejected", path: ["path", "refused"]),
-    RowDefinition(
-      label: "web: queue wait", path: ["path", "wait_ms", "mean"], unit: .milliseconds),
+    RowDefinition(label: "web: no response", path: "path.unanswered"),
+    RowDefinition(label: "web: rejected", path: "path.refused"),
+    RowDefinition(label: "web: queue wait", path: "path.wait_ms.mean", unit: .milliseconds),
   ]
 
   /// The maximum number of phases (periods between faults or setting changes) for which the text
@@ -91,15 +75,15 @@ public struct VariantTable {
   private static let maxPhases = 4
 
   var rows: [Row] {
-    var rows = Self.heads.map { row($0) }
+    var rows = [
+      row(RowDefinition(label: "availability", path: "clients.availability", unit: .share))
+    ]
     let kinds = RequestKind.allCases.map {
-      row(
-        RowDefinition(
-          label: "  " + $0.plural, path: ["clients", "\($0)_availability"], unit: .share))
+      row(RowDefinition(label: "  " + $0.plural, path: "clients.\($0)_availability", unit: .share))
     }
     if runs.contains(where: { Self.kindsDiffer(in: $0.report) }) { rows += kinds }
     // Availability counts only finished requests, so it can't be compared without the others.
-    let waiting = row(RowDefinition(label: "waiting at the end", path: ["clients", "stalled"]))
+    let waiting = row(RowDefinition(label: "waiting at the end", path: "clients.stalled"))
     if runs.contains(where: { $0.report["clients"]?["stalled"] != .integer(0) }) {
       rows.append(waiting)
     }
@@ -107,12 +91,12 @@ public struct VariantTable {
     rows += Self.metrics.map { row($0) }
     if runs.contains(where: { $0.report["items"]?["acknowledged"] ?? .integer(0) != .integer(0) }) {
       rows.append(
-        row(RowDefinition(label: "acked items lost", path: ["items", "lost"], ledger: "items")))
+        row(RowDefinition(label: "acked items lost", path: "items.lost", ledger: "items")))
     }
     if runs[0].report["path"]?["policy"] != nil { rows += Self.path.map { row($0) } }
     if !Self.items(runs[0].report["faults"]).isEmpty {
       rows += Self.detection.map { row($0) { Self.items($0["faults"]).first } }
-      rows.append(row(RowDefinition(label: "gossip messages", path: ["membership", "messages"])))
+      rows.append(row(RowDefinition(label: "gossip messages", path: "membership.messages")))
     }
     rows.append(Row(label: "messages/operation", cells: runs.map { Self.messages($0.report) }))
     return rows
@@ -135,7 +119,8 @@ public struct VariantTable {
       cells: runs.map { run in
         let isLowerBound = line.ledger.flatMap { run.report[$0]?["exact"] } == .bool(false)
         return (isLowerBound ? "at least " : "")
-          + Self.text(line.path.reduce(part(run.report)) { $0?[$1] }, line.unit)
+          + Self.text(
+            line.path.split(separator: ".").reduce(part(run.report)) { $0?[String($1)] }, line.unit)
       })
   }
 
@@ -213,12 +198,7 @@ public struct VariantTable {
 
   private var title: String {
     func word(_ key: String) -> String { Self.text(runs[0].report[key], .count) }
-    let seconds: String
-    if case .number(let value)? = runs[0].report["virtual_seconds"] {
-      seconds = JSONValue.digits(value)
-    } else {
-      seconds = "-"
-    }
+    let seconds = runs[0].report["virtual_seconds"]?.text ?? "-"
     return "\(word("scenario")), seed \(word("seed")), \(seconds)s, by "
       + varied.joined(separator: " and ")
   }
@@ -253,11 +233,7 @@ public struct VariantTable {
   /// The object that `compare --vary --format json` prints, with every metric of every run.
   public var json: JSONValue {
     let metrics = runs.map { ReportMetrics(of: $0.report) }
-    var paths: [String] = []
-    var known: Set<String> = []
-    for metric in metrics.flatMap(\.all) where known.insert(metric.path).inserted {
-      paths.append(metric.path)
-    }
+    let paths = metrics.flatMap(\.all).map(\.path).uniqued
     let values = metrics.map {
       Dictionary($0.all.map { ($0.path, $0.value) }, uniquingKeysWith: { first, _ in first })
     }
@@ -266,7 +242,7 @@ public struct VariantTable {
       ("scenario", first["scenario"] ?? .null), ("seed", first["seed"] ?? .null),
       ("build", first["build"] ?? .null),
       ("virtual_seconds", first["virtual_seconds"] ?? .null),
-      ("set", .array(common.map { .string($0) })),
+      ("set", .strings(common)),
       (
         "variants",
         .array(

@@ -14,12 +14,10 @@ public enum VerdictJSON {
       ("monotonic_writes", .string(verdict.monotonicWrites.rawValue)),
       ("writes_follow_reads", .string(verdict.writesFollowReads.rawValue)),
       ("causal", .string(verdict.causal.rawValue)),
-      ("causal_unknown", verdict.causalUnknownReason.map { .string($0.text) } ?? .null),
+      ("causal_unknown", .string(verdict.causalUnknownReason?.text)),
       ("keys_violated", .integer(verdict.keysViolated)),
-      (
-        "explained_by", verdict.initialThatExplains.map { .string("--initial \($0.text)") } ?? .null
-      ),
-      ("keys_unknown", .array(verdict.keysUnknown.map { .string($0) })),
+      ("explained_by", .string(verdict.initialThatExplains.map { "--initial \($0.text)" })),
+      ("keys_unknown", .strings(verdict.keysUnknown)),
       ("keys_with_siblings", .integer(verdict.keysWithSiblings)),
       ("session_violations", .array(verdict.sessionViolations.map(session))),
       ("causal_violation", verdict.causalViolation.map(causal) ?? .null),
@@ -34,7 +32,7 @@ public enum VerdictJSON {
       ("operations", .array(violation.operations.map { .object(operation($0)) })),
       ("out_of", .integer(violation.outOf)),
       ("smallest", .bool(violation.isSmallest)),
-      ("notes", .array(violation.notes.map { .string($0) })),
+      ("notes", .strings(violation.notes)),
     ])
   }
 
@@ -47,15 +45,10 @@ public enum VerdictJSON {
   }
 
   private static func causal(_ violation: CausalViolation) -> JSONValue {
-    .object([
-      ("pattern", .string(violation.pattern)),
-      (
-        "operations",
-        .array(
-          violation.operations.map { .object([("key", .string($0.key))] + operation($0.operation)) }
-        )
-      ),
-    ])
+    let operations = violation.operations.map {
+      JSONValue.object([("key", .string($0.key))] + operation($0.operation))
+    }
+    return .object([("pattern", .string(violation.pattern)), ("operations", .array(operations))])
   }
 
   /// Returns an operation's JSON fields. The `type` field is its outcome, and `begin` and `end` are
@@ -74,7 +67,7 @@ public enum VerdictJSON {
       ("complete_time", operation.completeTime.map { .integer(Int($0)) } ?? .null),
       ("version", operation.version.map { .integer(Int($0)) } ?? .null),
       ("begin", .integer(operation.begin)),
-      ("end", operation.end.map { .integer($0) } ?? .null),
+      ("end", .integer(operation.end)),
       ("line", .integer(operation.line)),
     ]
   }

@@ -48,7 +48,9 @@ public struct SweepPlan: Sendable {
   public let combinations: [(settings: [(path: String, value: String)], scenario: Scenario)]
   public let seeds: ClosedRange<UInt64>
   public let length: SimDuration?
-  private let identity: JSONValue
+  /// A value that identifies this sweep. If the sweep is split into parts, all parts have the same
+  /// value.
+  public let identityJSON: JSONValue
 
   /// A sweep may have at most `maxCombinations` combinations of settings and `maxRuns` runs.
   public static let maxCombinations = 10_000
@@ -80,16 +82,12 @@ public struct SweepPlan: Sendable {
     self.combinations = all
     self.seeds = seeds
     self.length = length
-    identity = .object([
+    identityJSON = .object([
       ("scenario", .string(scenario.name)), ("build", .string(build)),
       ("virtual_seconds", .number((length ?? scenario.duration).seconds)),
       ("seeds", .string("\(seeds.lowerBound)-\(seeds.upperBound)")),
-      ("set", .array(changes.map { .string($0) })),
-      (
-        "vary",
-        .array(
-          variations.map { .string("\($0.path)=\($0.values.joined(separator: ","))") })
-      ),
+      ("set", .strings(changes)),
+      ("vary", .strings(variations.map { "\($0.path)=\($0.values.joined(separator: ","))" })),
       ("runs", .integer(all.count * Int(seedCount + 1))),
     ])
   }
@@ -97,10 +95,6 @@ public struct SweepPlan: Sendable {
   /// The total number of runs.
   public var count: Int { combinations.count * seedCount }
   private var seedCount: Int { Int(seeds.upperBound - seeds.lowerBound) + 1 }
-
-  /// A value that identifies this sweep. If the sweep is split into parts, all parts have the same
-  /// value.
-  public var identityJSON: JSONValue { identity }
 
   /// Performs the sweep's run at `index`, counted from 0, and returns its line of output.
   ///

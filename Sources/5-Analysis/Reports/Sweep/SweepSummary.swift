@@ -44,39 +44,28 @@ public struct SweepSummary {
   /// Returns the JSON summary that is printed as the last line of a sweep's output. `identity`
   /// becomes its `sweep` field.
   public func json(of identity: JSONValue) -> JSONValue {
-    .object([
-      (
-        "summary",
-        .object([
-          ("sweep", identity), ("confidence", .number(0.95)),
-          ("interval", .string("Student's t interval across seeds: mean +- t s / sqrt(n)")),
-          (
-            "groups",
-            .array(
-              groups.map { group in
-                .object([
-                  ("settings", .object(group.settings.map { ($0.path, .string($0.value)) })),
-                  ("runs", .integer(group.runs)),
-                  ("judged", .integer(group.checked)), ("held", .integer(group.held)),
-                  ("figures", .object(group.means.map { ($0.path, $0.mean.json) })),
-                ])
-              })
-          ),
-        ])
-      )
+    let groups = groups.map { group in
+      JSONValue.object([
+        ("settings", .object(group.settings.map { ($0.path, .string($0.value)) })),
+        ("runs", .integer(group.runs)),
+        ("judged", .integer(group.checked)), ("held", .integer(group.held)),
+        ("figures", .object(group.means.map { ($0.path, $0.mean.json) })),
+      ])
+    }
+    let summary = JSONValue.object([
+      ("sweep", identity), ("confidence", .number(0.95)),
+      ("interval", .string("Student's t interval across seeds: mean +- t s / sqrt(n)")),
+      ("groups", .array(groups)),
     ])
+    return .object([("summary", summary)])
   }
 
   /// Returns the last line of output for one shard of a sweep. The `merge` command reads this line
   /// to tell which sweep the shard belongs to.
   public static func shardLine(_ index: Int, of count: Int, _ identity: JSONValue) -> JSONValue {
-    .object([
-      (
-        "shard",
-        .object([
-          ("index", .integer(index)), ("of", .integer(count)), ("sweep", identity),
-        ])
-      )
+    let shard = JSONValue.object([
+      ("index", .integer(index)), ("of", .integer(count)), ("sweep", identity),
     ])
+    return .object([("shard", shard)])
   }
 }
