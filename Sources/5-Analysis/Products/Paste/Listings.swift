@@ -2,13 +2,15 @@
 /// others.
 struct Listings<Row> {
   struct Entry {
+    /// The number of the listing that has the row.
+    var listing = 0
     /// The same for all rows about one member.
     let identity: String
     /// Tells apart the members of one listing that share an identity, as masked ones do.
     var distinction = ""
     /// The row as it was pasted.
     let text: Substring
-    let row: Row
+    var row: Row
   }
 
   private(set) var rows: [Row] = []
@@ -64,8 +66,8 @@ struct Listings<Row> {
   }
 
   /// Groups entries by the number of their listing.
-  static func grouped(_ entries: [(listing: Int, entry: Entry)]) -> [[Entry]] {
-    Dictionary(grouping: entries, by: \.listing).sorted { $0.key < $1.key }.map { $1.map(\.entry) }
+  static func grouped(_ entries: [Entry]) -> [[Entry]] {
+    Dictionary(grouping: entries, by: \.listing).sorted { $0.key < $1.key }.map(\.value)
   }
 
   /// Numbers the members that share an identity, so that they match those of another listing in order.

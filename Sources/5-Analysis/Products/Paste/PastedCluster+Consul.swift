@@ -20,8 +20,8 @@ extension PastedCluster {
   static func readConsul(_ lines: PastedLines, kind: Product?) throws(PasteError) -> PastedCluster?
   {
     typealias Server = (member: PastedMember, dataCenter: Substring)
-    var servers: [(listing: Int, entry: Listings<Server>.Entry)] = []
-    var peers: [(listing: Int, entry: Listings<PastedMember>.Entry)] = []
+    var servers: [Listings<Server>.Entry] = []
+    var peers: [Listings<PastedMember>.Entry] = []
     var (agents, isRecognized) = (Set<String>(), false)
     func isHeader(_ line: Substring) -> Bool {
       line.words.first == "Node" && line.contains("Address")
@@ -36,8 +36,13 @@ extension PastedCluster {
       let (address, state, role) = (String(words[index]), words[index + 1], words[index + 2])
       guard address.last?.isNumber == true, state != "|" else { continue }
       var member = PastedMember(name: String(words[0]), address: address)
-      let (identity, text) = ("\(words[0]) \(address)", lines.lines[number])
-      let distinction = isMasked(String(words[0])) ? "\(number)" : ""
+      let identity = "\(words[0]) \(address)"
+      func entry<Row>(_ row: Row) -> Listings<Row>.Entry {
+        .init(
+          listing: listing, identity: identity,
+          distinction: isMasked(String(words[0])) ? "\(number)" : "", text: lines.lines[number],
+          row: row)
+      }
       if let votes = Bool(String(role)) {
         isRecognized = isRecognized || Consul.state[state] != .unknown
         member.read(state, Consul.state)
@@ -51,8 +56,7 @@ extension PastedCluster {
         }
         understood.insert(number)
         startsWithPeers = startsWithPeers || servers.isEmpty
-        peers.append(
-          (listing, .init(identity: identity, distinction: distinction, text: text, row: member)))
+        peers.append(entry(member))
       } else if role == "client" || role == "server" {
         isRecognized = isRecognized || Consul.status[state] != .unknown
         member.read(state, Consul.status)
@@ -60,24 +64,22 @@ extension PastedCluster {
         if role == "client" {
           agents.insert(identity)
         } else {
-          let server = (member, words.dropFirst(index + 5).first ?? "")
-          servers.append(
-            (listing, .init(identity: identity, distinction: distinction, text: text, row: server)))
+          servers.append(entry((member, words.dropFirst(index + 5).first ?? "")))
         }
       }
     }
     guard isRecognized else { return nil }
     var cluster = PastedCluster(product: "consul")
+    cluster.omission = "Consul's lists don't show whether Autopilot would remove a dead server."
     // `consul members -wan` adds the data center to each name.
-    let names = Set(peers.map(\.entry.row.name))
+    let names = Set(peers.map(\.row.name))
     if !peers.isEmpty, !servers.isEmpty,
       !servers.contains(where: { server in
-        let name = server.entry.row.member.name
+        let name = server.row.member.name
         return names.contains(name) || names.contains(String(name.prefix { $0 != "." }))
       })
     {
-      cluster.overlap.foreign =
-        startsWithPeers ? servers.map(\.entry.text) : peers.map(\.entry.text)
+      cluster.overlap.foreign = startsWithPeers ? servers.map(\.text) : peers.map(\.text)
       if startsWithPeers { servers = [] } else { peers = [] }
     }
     let gossip = Listings(Listings.grouped(servers)) { $0.member.isAlike($1.member) }

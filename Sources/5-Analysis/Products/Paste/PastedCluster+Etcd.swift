@@ -112,6 +112,7 @@ extension PastedCluster {
       )
     }
     var cluster = PastedCluster(product: "etcd")
+    cluster.omission = "etcdctl shows the status only of the endpoints that it was given."
     let (rows, statuses, listed) = cluster.merged(all, in: lines, listings: listings)
     var members = rows.map(\.member)
     let newest = rows.compactMap(\.index).max() ?? 0
@@ -119,8 +120,7 @@ extension PastedCluster {
       guard let index = row.index, index >= 0, newest - index > Etcd.maxLag else { continue }
       members[number].add(.suspect, "a lag of \(counted(newest - index, "entry", "entries"))")
     }
-    var seen: Set<String> = []
-    for (line, address) in failures.reversed() where seen.insert(address).inserted {
+    for (line, address) in failures.reversed().uniqued(by: \.address) {
       let bare = address.split(separator: "://").last ?? ""
       if let index = rows.firstIndex(where: { $0.clientAddresses.contains { $0.hasSuffix(bare) } })
       {
@@ -186,12 +186,9 @@ extension PastedCluster {
   ) {
     func rows(ofStatus: Bool) -> [EtcdRow] {
       let entries = all.filter { $0.isStatus == ofStatus }.map { row in
-        (
-          listings[row.line],
-          Listings<EtcdRow>.Entry(
-            identity: row.id, distinction: row.hasID ? "" : "\(row.line)",
-            text: lines.lines[row.line], row: row)
-        )
+        Listings.Entry(
+          listing: listings[row.line], identity: row.id,
+          distinction: row.hasID ? "" : "\(row.line)", text: lines.lines[row.line], row: row)
       }
       let listings = Listings(Listings.grouped(entries), joinsSingleRows: ofStatus) {
         $0.member.isAlike($1.member)

@@ -63,8 +63,7 @@ extension PastedCluster {
     var adding: [Int] { line.brokers("Adding") }
 
     init(_ line: TopicLine) {
-      var seen: Set<Int> = []
-      let replicas = line.brokers("Replicas").filter { seen.insert($0).inserted }
+      let replicas = line.brokers("Replicas").uniqued
       let leader = replicas.filter { $0 == line.brokers("Leader").first }
       let listed = line.has("Isr") ? line.brokers("Isr") : replicas
       let known = leader + replicas.filter { listed.contains($0) && !leader.contains($0) }
@@ -82,7 +81,7 @@ extension PastedCluster {
 
   private struct Topic {
     let name: Substring
-    private let headers: [TopicLine]
+    private let header: TopicLine?
     let partitions: [Partition]
     let overlap: Overlap
 
@@ -96,15 +95,12 @@ extension PastedCluster {
       }
       partitions = listings.rows.map(Partition.init)
       (self.name, overlap) = (name, listings.overlap)
-      headers = lines.filter { $0.has("PartitionCount") }.suffix(1)
+      header = lines.last { $0.has("PartitionCount") }
     }
 
-    func config(_ name: String) -> Substring? { headers.lazy.compactMap { $0.config(name) }.first }
+    func config(_ name: String) -> Substring? { header?.config(name) }
 
-    var statedPartitions: Int {
-      headers.lazy.compactMap { $0["PartitionCount"].flatMap { UInt32($0) } }.first.map(Int.init)
-        ?? 0
-    }
+    var statedPartitions: Int { Int(header?["PartitionCount"].flatMap { UInt32($0) } ?? 0) }
 
     var minInSync: Int? {
       config("min.insync.replicas").flatMap { Int($0) }.flatMap { (1...16).contains($0) ? $0 : nil }
@@ -124,6 +120,7 @@ extension PastedCluster {
 
   static func readKafkaTopics(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     var cluster = PastedCluster(product: "kafka")
+    cluster.omission = "`kafka-topics` shows neither controllers nor brokers without partitions."
     let outputs = lines.listingNumbers()
     var entries: [(listing: Int, entry: TopicLine)] = []
     for record in kafkaRecords(lines) {
@@ -174,14 +171,10 @@ extension PastedCluster {
     )
     cluster.replicas = .total(topic.replicationFactor)
     if let count = topic.minInSync {
-      cluster.settings.append(
-        .init(path: "replication.min_in_sync", value: "\(count)", meaning: "min.insync.replicas"))
+      cluster.set("replication.min_in_sync", to: count, "min.insync.replicas")
     }
     if let isOn = topic.config("unclean.leader.election.enable").flatMap({ Bool(String($0)) }) {
-      cluster.settings.append(
-        .init(
-          path: "replication.unclean_election", value: "\(isOn)",
-          meaning: "unclean.leader.election.enable"))
+      cluster.set("replication.unclean_election", to: isOn, "unclean.leader.election.enable")
     }
     return cluster
   }

@@ -16,11 +16,9 @@ extension PastedCluster {
     /// difference of optimes is no lag.
     static let maxLag = 15.0
     /// The fields of `rs.status()` and `rs.conf()`, in lower case, and parts of the names of the others.
-    static let fields =
-      "_id name ip authenticated health set self ok ts t i hash keyid signature host hidden tags settings w"[
-        ...
-      ]
-      .words
+    static let fields = """
+      _id name ip authenticated health set self ok ts t i hash keyid signature host hidden tags settings w
+      """[...].words
     static let stems = """
       $ state time date term elect heartbeat sync count member ping version vote priority arbiter \
       delay catchup message index chaining horizon getlasterror replicaset majority
@@ -35,7 +33,7 @@ extension PastedCluster {
     let objects = objects(in: lines)
     // An echoed command has these fields too, with an expression or a 1 as their values.
     var nameless: [Substring] = []
-    let entries = objects.compactMap { listing, object -> (Int, Listings<Object>.Entry)? in
+    let entries = objects.compactMap { listing, object -> Listings<Object>.Entry? in
       guard let state = object["stateStr"], !state.contains("stateStr"), Int(state) == nil,
         Bool(state) == nil
       else { return nil }
@@ -43,10 +41,9 @@ extension PastedCluster {
         nameless.append("stateStr: \(state)")
         return nil
       }
-      let text = "name: \(name), stateStr: \(state)"[...]
-      return (
-        listing, .init(identity: name, distinction: object["_id"] ?? "", text: text, row: object)
-      )
+      return .init(
+        listing: listing, identity: name, distinction: object["_id"] ?? "",
+        text: "name: \(name), stateStr: \(state)", row: object)
     }
     let listings = Listings(Listings.grouped(entries)) { one, two in
       ["stateStr", "health"].allSatisfy { one[$0] == two[$0] }
@@ -79,6 +76,7 @@ extension PastedCluster {
     for index in chosen { all[index].add(.nonVoting, isCertain ? "no vote" : "") }
 
     var cluster = PastedCluster(product: "mongodb")
+    cluster.omission = "`rs.status()` doesn't show priorities or the write concern."
     cluster.understoodLines = linesOfStatus(lines)
     cluster.overlap = listings.overlap
     cluster.overlap.disputed += nameless

@@ -90,7 +90,7 @@ extension PastedCluster {
   /// If several nodes run on the same machine, models each machine as a zone, so that the zone
   /// outage test covers losing a machine.
   mutating func findSharedMachines(_ hosts: [String]) {
-    let distinct = hosts.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
+    let distinct = hosts.uniqued
     guard distinct.count < hosts.count, !hosts.contains("") else { return }
     guard !hosts.contains(where: Self.isMasked) else {
       notes.append("the addresses are masked, so each node is assumed to have its own machine")

@@ -26,6 +26,9 @@ extension PastedCluster {
     var ownership: Double?
     var hostID: Substring = ""
     var rack: Substring?
+    var dataCenter: Substring = ""
+    /// In `nodetool ring`, the one token that the row is about.
+    var token: Substring = ""
 
     init(state: Substring, address: Substring) { (self.state, self.address) = (state, address) }
 
@@ -48,9 +51,7 @@ extension PastedCluster {
         }
         return
       }
-      ownership = Double(words[owns].dropLast().replacing(",", with: ".")).flatMap {
-        (0...100).contains($0) ? $0 : nil
-      }
+      ownership = Self.percentage(words[owns])
       hostID = words.dropFirst(owns + 1).first ?? ""
       // For a node with a single token, `nodetool` prints the token itself, which is a long number,
       // instead of the token count.
@@ -67,8 +68,11 @@ extension PastedCluster {
       return member
     }
 
-    static func areAlike(_ one: Self, _ two: Self) -> Bool {
-      one.state == two.state && one.rack == two.rack
+    /// Parses a share such as `33.3%` or `33,3%`.
+    static func percentage(_ word: Substring) -> Double? {
+      Double(word.dropLast().replacing(",", with: ".")).flatMap {
+        (0...100).contains($0) ? $0 : nil
+      }
     }
 
     /// Whether the word has the form of a node's status and state, such as `UN`.
@@ -90,8 +94,7 @@ extension PastedCluster {
   {
     let lines = unwrapRows(pasted)
     let hasNames = lines.contains { dataCenterName($0) != nil }
-    let (listings, rowLines) = nodetoolListings(lines, alike: NodetoolRow.areAlike) {
-      index -> Listings<NodetoolRow>.Entry? in
+    let (listings, rowLines) = nodetoolListings(lines) { index in
       guard let row = NodetoolRow(lines[index]),
         hasNames || row.rack != nil && !row.member.has(.unknown)
       else { return nil }
@@ -105,10 +108,11 @@ extension PastedCluster {
       (listings.rows.map(\.dataCenter)
       + (listings.overlap == Overlap() ? lines.compactMap(dataCenterName) : [])).uniqued
     var dataCenters: [DataCenter] = names.map { name in
-      (name, listings.rows.filter { $0.dataCenter == name }.map(\.row))
+      (name, listings.rows.filter { $0.dataCenter == name })
     }
     if dataCenters.isEmpty { return nil }
     var cluster = PastedCluster(printedByNodetool: lines, kind: kind)
+    cluster.omission = "`nodetool status` doesn't show the tokens; `nodetool ring` does."
     cluster.understoodLines = rowLines.union(pasted.indices(where: isNodetoolLegend))
       .union(lines.indices.filter { lines[$0].isEmpty })
     cluster.overlap = listings.overlap
@@ -137,17 +141,16 @@ extension PastedCluster {
 
   /// Reads the rows of each output, with their data centers. A data center's second table begins
   /// another output.
-  static func nodetoolListings<Row>(
-    _ lines: [Substring], alike: (Row, Row) -> Bool, entry: (Int) -> Listings<Row>.Entry?
-  ) -> (Listings<(dataCenter: Substring, row: Row)>, lines: Set<Int>) {
-    var listings: [[Listings<(dataCenter: Substring, row: Row)>.Entry]] = [[]]
+  static func nodetoolListings(
+    _ lines: [Substring], entry: (Int) -> Listings<NodetoolRow>.Entry?
+  ) -> (Listings<NodetoolRow>, lines: Set<Int>) {
+    var listings: [[Listings<NodetoolRow>.Entry]] = [[]]
     var (name, listed, rowLines) = ("here" as Substring, Set<Substring>(), Set<Int>())
     for (index, line) in lines.enumerated() {
       name = dataCenterName(line) ?? name
-      if let own = entry(index) {
-        listings[listings.count - 1].append(
-          .init(
-            identity: own.identity, distinction: own.distinction, text: line, row: (name, own.row)))
+      if var own = entry(index) {
+        own.row.dataCenter = name
+        listings[listings.count - 1].append(own)
         listed.insert(name)
         rowLines.insert(index)
       } else if line.isPrompt
@@ -157,9 +160,10 @@ extension PastedCluster {
         listed = []
       }
     }
-    return (
-      Listings(listings) { $0.dataCenter == $1.dataCenter && alike($0.row, $1.row) }, rowLines
-    )
+    let distinct = Listings(listings) {
+      ($0.dataCenter, $0.state, $0.rack) == ($1.dataCenter, $1.state, $1.rack)
+    }
+    return (distinct, rowLines)
   }
 
   /// Whether `nodetool` prints this line around the rows of any cluster. A header may be wrapped.
@@ -264,7 +268,7 @@ extension PastedCluster {
     for (index, count) in tokens.enumerated() {
       layout.nodes[index].weight = min(16, max(1, count / unit))
     }
-    settings.append(.init(path: "ring.vnodes", value: "\(unit)", meaning: "num_tokens"))
+    set("ring.vnodes", to: unit, "num_tokens")
     if zip(layout.nodes, tokens).contains(where: { $0.weight * unit != $1 }) {
       notes.append(
         "nodes have \(fewest) to \(most) tokens; each count is rounded to a multiple of \(unit), "
@@ -298,7 +302,7 @@ extension PastedCluster {
         notes.append(
           "the shares add up only over all data centers, so the keyspace uses SimpleStrategy, and "
             + "one data center may have every replica of a key")
-        settings.append(.init(path: "ring.spread", value: "none", meaning: "SimpleStrategy"))
+        set("ring.spread", to: "none", "SimpleStrategy")
       }
     } else {
       return

@@ -2,44 +2,32 @@ import Formatting
 
 // Parses the output of `nodetool ring` (Cassandra and ScyllaDB), which has a row for each token.
 extension PastedCluster {
-  private struct TokenRow {
-    var node: NodetoolRow
-    let token: Substring
-
-    private static let states: [Substring] = ["Normal", "Joining", "Leaving", "Moving"]
-
-    init?(_ line: Substring) {
-      let words = line.words
-      guard let state = words.firstIndex(where: Self.states.contains), state > 1,
-        let status = ["Up", "Down", "?"].first(where: { words[state - 1].hasSuffix($0) })
-      else { return nil }
-      // A long rack name leaves no space before the status.
-      var before = words[..<(state - 1)] + [words[state - 1].dropLast(status.count)]
-      before.removeAll(where: \.isEmpty)
-      guard let rack = before.popLast(), let address = before.last
-      else { return nil }
-      let rest = words[(state + 1)...]
-      let owns = rest.lastIndex { $0.last == "%" || $0 == "?" }
-      node = NodetoolRow(state: status.prefix(1) + words[state].prefix(1), address: address)
-      node.rack = rack
-      node.ownership = owns.flatMap { Double(words[$0].dropLast().replacing(",", with: ".")) }
-        .flatMap { (0...100).contains($0) ? $0 : nil }
-      token = owns.flatMap { words.dropFirst($0 + 1).first } ?? ""
+  private static func tokenRow(_ line: Substring) -> NodetoolRow? {
+    let words = line.words
+    let states: [Substring] = ["Normal", "Joining", "Leaving", "Moving"]
+    guard let state = words.firstIndex(where: states.contains), state > 1,
+      let status = ["Up", "Down", "?"].first(where: { words[state - 1].hasSuffix($0) })
+    else { return nil }
+    // A long rack name leaves no space before the status.
+    var before = words[..<(state - 1)] + [words[state - 1].dropLast(status.count)]
+    before.removeAll(where: \.isEmpty)
+    guard let rack = before.popLast(), let address = before.last else { return nil }
+    var row = NodetoolRow(state: status.prefix(1) + words[state].prefix(1), address: address)
+    row.rack = rack
+    if let owns = words[(state + 1)...].lastIndex(where: { $0.last == "%" || $0 == "?" }) {
+      row.ownership = NodetoolRow.percentage(words[owns])
+      row.token = words.dropFirst(owns + 1).first ?? ""
     }
+    return row
   }
 
   static func readNodetoolRing(_ pasted: PastedLines, kind: Product?) throws(PasteError)
     -> PastedCluster?
   {
     let lines = pasted.lines
-    func areAlike(_ one: TokenRow, _ two: TokenRow) -> Bool {
-      NodetoolRow.areAlike(one.node, two.node)
-    }
-    let (listings, rowLines) = nodetoolListings(lines, alike: areAlike) {
-      index in
-      TokenRow(lines[index]).map {
-        Listings<TokenRow>.Entry(
-          identity: "\($0.node.address) \($0.token)", text: lines[index], row: $0)
+    let (listings, rowLines) = nodetoolListings(lines) { index in
+      tokenRow(lines[index]).map {
+        .init(identity: "\($0.address) \($0.token)", text: lines[index], row: $0)
       }
     }
     guard let first = rowLines.min() else { return nil }
@@ -48,14 +36,15 @@ extension PastedCluster {
       lines[$0].words.count == 1 && Int64(lines[$0].words[0]) != nil && rowLines.contains($0 + 1)
         && !rowLines.contains($0 - 1)
     }
-    let listed = Set(rowLines.compactMap { TokenRow(lines[$0])?.token })
+    let listed = Set(rowLines.compactMap { tokenRow(lines[$0])?.token })
     let hasGap = lines[first...].prefix { !$0.isPrompt }.contains {
       $0.contains("...") || $0.contains("…")
     }
     var cluster = PastedCluster(printedByNodetool: lines, kind: kind)
+    cluster.omission = "`nodetool ring` shows neither hints nor what awaits a repair."
     cluster.understoodLines = rowLines.union(highest).union(pasted.indices(where: isNodetoolLegend))
     cluster.overlap = listings.overlap
-    let rows = listings.rows.map(\.row)
+    let rows = listings.rows
     let tokens = rows.compactMap { Int64($0.token) }
     let problem: String? =
       if rows.contains(where: { $0.token.count > 20 }) {
@@ -66,7 +55,7 @@ extension PastedCluster {
         "some tokens are missing, cut off or wrapped"
       } else if Set(tokens).count < tokens.count {
         "a token is listed twice"
-      } else if rows.contains(where: { isMasked(String($0.node.address)) }) {
+      } else if rows.contains(where: { isMasked(String($0.address)) }) {
         "the addresses are masked, so the tokens' owners are unknown"
       } else { nil }
     if let problem {
@@ -74,11 +63,11 @@ extension PastedCluster {
         message: "\(problem); paste the unchanged output of `nodetool ring`, or `nodetool status`",
         product: cluster.product)
     }
-    let dataCenters: [DataCenter] = listings.rows.map(\.dataCenter).uniqued.map { name in
-      (name, listings.rows.filter { $0.dataCenter == name }.map(\.row.node).uniqued(by: \.address))
+    let dataCenters: [DataCenter] = rows.map(\.dataCenter).uniqued.map { name in
+      (name, rows.filter { $0.dataCenter == name }.uniqued(by: \.address))
     }
     cluster.addNodes(dataCenters)
-    let byAddress = Dictionary(grouping: rows, by: \.node.address)
+    let byAddress = Dictionary(grouping: rows, by: \.address)
     let owned = dataCenters.flatMap(\.rows).map {
       byAddress[$0.address]!.compactMap { Int64($0.token) }
     }

@@ -57,50 +57,37 @@ extension PastedCluster {
         product: "postgresql")
     }
     let own = zip(all, groups).filter { $1 == first }.map(\.0)
-    let listings = Listings<PastedTable.Row>(
-      Listings.grouped(
-        own.map {
-          (
-            $0.repetition,
-            .init(
-              identity: name(of: $0),
-              distinction: isMasked(name(of: $0)) ? "\($0.firstLine)" : $0["host"], text: $0.text,
-              row: $0)
-          )
-        }),
-      omitsTheDead: true
-    ) { one, two in
-      let members = [one, two].map {
-        patroniMember($0, leadersTimeline: nil, maxLag: Patroni.maxLag)
-      }
-      return members[0].isAlike(members[1])
+    let entries = own.map {
+      Listings.Entry(
+        listing: $0.repetition, identity: name(of: $0),
+        distinction: isMasked(name(of: $0)) ? "\($0.firstLine)" : $0["host"], text: $0.text, row: $0
+      )
+    }
+    let listings = Listings(Listings.grouped(entries), omitsTheDead: true) {
+      patroniMember($0).isAlike(patroniMember($1))
     }
     let rows = listings.rows
     func role(_ row: PastedTable.Row) -> String { row["role"].lowercased() }
     let timeline = rows.first { Patroni.role[role($0)] == .leader }.flatMap { Int($0["tl"]) }
     var cluster = PastedCluster(product: "postgresql")
+    cluster.omission = "`patronictl list` shows neither members whose Patroni is gone nor its etcd."
+    cluster.omitsDeadMembers = true
     cluster.overlap = listings.overlap
     cluster.understoodLines = table.headerLines.union(all.flatMap(\.lines))
       .union(lines.indices { $0.contains("+ Cluster: ") || $0.contains("+ Citus cluster: ") })
     let maxLag = cluster.configured("maximum_lag_on_failover", in: lines) {
       Int($0).flatMap { (1...1 << 40).contains($0) ? $0 : nil }
     }
-    if let maxLag {
-      cluster.settings.append(
-        .init(path: "replication.max_lag", value: "\(maxLag)", meaning: "maximum_lag_on_failover"))
-    }
+    if let maxLag { cluster.set("replication.max_lag", to: maxLag, "maximum_lag_on_failover") }
     cluster.timeout = cluster.configured("ttl", in: lines) {
       UInt16($0).map { .seconds(Double($0)) }.flatMap {
         FailoverTimer.range.contains($0) ? $0 : nil
       }
     }
-    let members = rows.map {
-      patroniMember($0, leadersTimeline: timeline, maxLag: maxLag ?? Patroni.maxLag)
-    }
+    let members = rows.map { patroniMember($0, leadersTimeline: timeline, maxLag: maxLag) }
     cluster.setGroup(members)
     if members.contains(where: { $0.has(.olderTimeline) && !$0.isDown }) {
-      cluster.settings.append(
-        .init(path: "replication.max_lag", value: "0", meaning: "a diverged replica shows no lag"))
+      cluster.set("replication.max_lag", to: 0, "a diverged replica shows no lag")
     }
     cluster.setPatroniWrite(
       synchronous: rows.contains { Patroni.role[role($0)] == .synchronous }
@@ -114,11 +101,8 @@ extension PastedCluster {
     let next = table.headerLines.filter { $0 > end }.min() ?? .max
     if case let current = pauses.filter({ (start..<next).contains($0) }), !current.isEmpty {
       cluster.understoodLines.formUnion(current)
-      cluster.settings += [
-        .init(path: "replication.failover", value: "manual", meaning: "Patroni is paused"),
-        .init(
-          path: "replication.fencing", value: "false", meaning: "a paused Patroni never demotes"),
-      ]
+      cluster.set("replication.failover", to: "manual", "Patroni is paused")
+      cluster.set("replication.fencing", to: false, "a paused Patroni never demotes")
       cluster.notes.append(
         "Patroni is paused, so automatic failover is off, and the primary keeps running without etcd"
       )
@@ -137,9 +121,9 @@ extension PastedCluster {
     String(row["member"].drop { $0 == "+" || $0 == " " })
   }
 
-  private static func patroniMember(_ row: PastedTable.Row, leadersTimeline: Int?, maxLag: Int)
-    -> PastedMember
-  {
+  private static func patroniMember(
+    _ row: PastedTable.Row, leadersTimeline: Int? = nil, maxLag: Int? = nil
+  ) -> PastedMember {
     var member = PastedMember(name: name(of: row), address: row["host"])
     member.read(row["role"].lowercased(), Patroni.role)
     member.read(row["state"].lowercased(), Patroni.state)
@@ -165,7 +149,7 @@ extension PastedCluster {
     let isUnknown =
       lags.contains { !$0.isEmpty } || row.all(["receive lsn", "replay lsn"]).contains("unknown")
     if let lag = lags.compactMap({ Double($0.filter { $0 != "," }) }).filter(\.isFinite).min() {
-      if lag > Double(maxLag) / Double(1 << 20) {
+      if lag > Double(maxLag ?? Patroni.maxLag) / Double(1 << 20) {
         member.add(.barredByLag, "a lag of \(NumberFormat.count(Int(min(lag, 1e12)))) MB")
       }
     } else if isUnknown {

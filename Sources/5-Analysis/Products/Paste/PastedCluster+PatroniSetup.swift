@@ -16,10 +16,9 @@ extension PastedCluster {
       setWrite(count == 0 && mode == false ? "async" : strict == true ? "strict" : "sync")
     }
     if count > 1 {
-      settings.append(
-        .init(
-          path: "replication.max_in_sync", value: "\(min(count + 1, UserCluster.maxReplicas))",
-          meaning: "Patroni's synchronous_node_count, plus the primary"))
+      let inSync = min(count + 1, UserCluster.maxReplicas)
+      set(
+        "replication.max_in_sync", to: inSync, "Patroni's synchronous_node_count, plus the primary")
     }
     if quorum > 1 {
       assume(

@@ -73,6 +73,8 @@ extension PastedCluster {
     let all = distinct.rows.map { standby($0, among: distinct.rows) }
     let rows = zip(distinct.rows, all).filter { $1.isMember }.map(\.0)
     var cluster = PastedCluster(product: product)
+    cluster.omission = "pg_stat_replication doesn't show standbys that are disconnected."
+    cluster.omitsDeadMembers = true
     cluster.overlap = distinct.overlap
     cluster.understoodLines = Set(listings.flatMap(\.frame) + everyRow.flatMap(\.lines)).union(
       lines.indices { line in
@@ -113,10 +115,9 @@ extension PastedCluster {
       }
       if needed > 0 || count("async") > 0 { cluster.setWrite(needed > 0 ? "sync" : "async") }
       if needed > 1 {
-        cluster.settings.append(
-          .init(
-            path: "replication.min_replicas", value: "\(min(15, needed))",
-            meaning: "the number in synchronous_standby_names"))
+        cluster.set(
+          "replication.min_replicas", to: min(15, needed), "the number in synchronous_standby_names"
+        )
       }
     }
     if stated == nil, count("quorum") > 1 {
@@ -128,9 +129,7 @@ extension PastedCluster {
     // A failover loses what the promoted standby hasn't flushed. Larger lags are the members' own.
     if needed == 0, let lag = rows.compactMap(flushLag).min(), lag <= 1 {
       let delay = SimDuration.milliseconds(Int64((lag * 1000).rounded(.up)))
-      cluster.settings.append(
-        .init(path: "replication.ship_delay", value: delay.description, meaning: "the smallest lag")
-      )
+      cluster.set("replication.ship_delay", to: delay, "the smallest lag")
     }
     return cluster
   }
@@ -302,16 +301,15 @@ extension PastedCluster {
   private static func tableListings(_ pasted: PastedLines) -> [Listing] {
     let lines = pasted.lines
     let headers = lines.indices.filter { separator(ofHeader: lines[$0]) != nil }
-    func readable(_ listing: Listing) -> Int { listing.rows.count }
     var tables: [(listing: Listing, end: Int)] = []
     for header in headers.prefix(10) + headers.dropFirst(10).suffix(10) {
       guard let table = table(pasted, headerAt: header) else { continue }
       if let last = tables.last, header < last.end {
-        if readable(table.listing) > readable(last.listing) { tables[tables.count - 1] = table }
-      } else if tables.isEmpty || readable(table.listing) > 0
+        if table.listing.rows.count > last.listing.rows.count { tables[tables.count - 1] = table }
+      } else if tables.isEmpty || !table.listing.rows.isEmpty
         || table.end < lines.count && lines[table.end] == "(0 rows)"
       {
-        if let last = tables.last, readable(last.listing) == 0 { tables.removeLast() }
+        if tables.last?.listing.rows.isEmpty == true { tables.removeLast() }
         tables.append(table)
       }
     }

@@ -71,10 +71,9 @@ extension PastedCluster {
     }
     if records.isEmpty { return nil }
     let entries = records.map { record, node in
-      let text = lines.lines[record.lines[0]]
-      return (
-        record.output, Listings.Entry(identity: "\(node.id) \(node.address)", text: text, row: node)
-      )
+      Listings.Entry(
+        listing: record.output, identity: "\(node.id) \(node.address)",
+        text: lines.lines[record.lines[0]], row: node)
     }
     // A node that has yet to join lists only itself, which is no cluster.
     let outputs = Listings.grouped(entries)
@@ -84,6 +83,7 @@ extension PastedCluster {
     }
     var nodes = listings.rows
     var cluster = PastedCluster(product: "redis-cluster")
+    cluster.omission = "`cluster nodes` shows neither the replicas' lag nor the node timeout."
     cluster.overlap = listings.overlap
     cluster.overlap.disputed += outputs[..<first].joined().map(\.text)
     cluster.understoodLines = lines.indices { $0.hasPrefix("vars currentEpoch ") }

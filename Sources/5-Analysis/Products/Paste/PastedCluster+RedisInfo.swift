@@ -45,13 +45,12 @@ extension PastedCluster {
     let listings = Listings<Substring>(
       sections.map { section in
         section.filter { $0.hasPrefix("slave") && $0.contains(":ip=") }.map { link in
-          let address = redisReplica(link, mastersOffset: nil).address
-          return .init(
-            identity: address, distinction: String(link.prefix { $0 != ":" }), text: link, row: link
-          )
+          .init(
+            identity: redisReplica(link).address, distinction: String(link.prefix { $0 != ":" }),
+            text: link, row: link)
         }
       }, omitsTheDead: true
-    ) { redisReplica($0, mastersOffset: nil).isAlike(redisReplica($1, mastersOffset: nil)) }
+    ) { redisReplica($0).isAlike(redisReplica($1)) }
     let (start, section) = (starts[listings.latest], sections[listings.latest])
     func number(_ name: String) -> Int? {
       section.first { $0.hasPrefix("\(name):") }.flatMap { Int($0.dropFirst(name.count + 1)) }
@@ -72,6 +71,8 @@ extension PastedCluster {
     }
     var cluster = PastedCluster(product: "redis")
     cluster.understoodLines = linesOfInfo(lines)
+    cluster.omission = "`info replication` shows neither disconnected replicas nor the Sentinels."
+    cluster.omitsDeadMembers = true
     cluster.overlap = listings.overlap
     if starts.count > 1, listings.overlap.foreign.isEmpty { cluster.overlap.hasRepeats = true }
     var replicas = cluster.members(among: listed)
@@ -96,10 +97,8 @@ extension PastedCluster {
       "without a link to the master, and not simulated")
     if let good { cluster.setMinReplicasToWrite(lines, goodReplicas: good) }
     if earlier.contains("aof_enabled:0") {
-      cluster.settings += [
-        .init(path: "storage.page_cache", value: "false", meaning: "appendonly is off"),
-        .init(path: "storage.sync_interval", value: "60s", meaning: "the shortest default of save"),
-      ]
+      cluster.set("storage.page_cache", to: false, "appendonly is off")
+      cluster.set("storage.sync_interval", to: "60s", "the shortest default of save")
     }
     if words.contains("cluster_enabled:1") {
       cluster.assume(
@@ -137,7 +136,7 @@ extension PastedCluster {
   }
 
   /// Parses a word such as `slave0:ip=10.0.0.2,port=6379,state=online,offset=10,lag=0`.
-  private static func redisReplica(_ word: Substring, mastersOffset: Int?) -> PastedMember {
+  private static func redisReplica(_ word: Substring, mastersOffset: Int? = nil) -> PastedMember {
     func field(_ name: String) -> Substring {
       word.firstRange(of: "\(name)=").map { word[$0.upperBound...].prefix { $0 != "," } } ?? ""
     }
@@ -168,10 +167,7 @@ extension PastedCluster {
     .flatMap { index in
       words[(index + 1)...].prefix(2).lazy.compactMap { UInt8($0.filter { $0 != "\"" }) }.first
     }
-    settings.append(
-      .init(
-        path: "replication.min_replicas", value: "\(min(15, stated ?? 1))",
-        meaning: "min-replicas-to-write"))
+    set("replication.min_replicas", to: min(15, stated ?? 1), "min-replicas-to-write")
     if let stated {
       let named = lines.indices { $0.contains("-to-write") }
       let values = lines.indices { $0.words.last?.filter(\.isNumber) == "\(stated)" }
@@ -179,14 +175,11 @@ extension PastedCluster {
       return
     }
     let other = min(15, max(2, goodReplicas))
-    assumptions.append(
-      Assumption(
-        "min-replicas-to-write is set, but its value is not shown; 1 is assumed.",
-        setting: "replication.min_replicas", value: "1",
-        doubt: goodReplicas < 2
-          ? nil
-          : Doubt(
-            assuming: "min-replicas-to-write 1", otherwise: "with \(other)",
-            changes: ["replication.min_replicas=\(other)"])))
+    let doubt = Doubt(
+      assuming: "min-replicas-to-write 1", otherwise: "with \(other)",
+      changes: ["replication.min_replicas=\(other)"])
+    assume(
+      "min-replicas-to-write is set, but its value is not shown; 1 is assumed",
+      goodReplicas < 2 ? nil : doubt, while: ("replication.min_replicas", "1"))
   }
 }

@@ -48,44 +48,26 @@ public struct PastedCluster: Equatable, Sendable {
     message: "the text exceeds 1 MiB; give only the status command's output, and for Kafka only "
       + "some topics (`kafka-topics --describe --topic NAME`)")
 
-  /// The commands whose output can be pasted, in the order of preference. etcd and Consul come last,
-  /// because beside another database they usually only serve it.
-  private enum Source: CaseIterable {
-    case nodetoolRing, nodetoolStatus, redisNodes, redisInfo, kafkaTopics, patroni, mongodb,
-      postgresql, etcd, consul
-
-    var omission: String {
-      switch self {
-      case .nodetoolRing: "`nodetool ring` shows neither hints nor what awaits a repair."
-      case .nodetoolStatus: "`nodetool status` doesn't show the tokens; `nodetool ring` does."
-      case .redisNodes: "`cluster nodes` shows neither the replicas' lag nor the node timeout."
-      case .redisInfo: "`info replication` shows neither disconnected replicas nor the Sentinels."
-      case .kafkaTopics: "`kafka-topics` shows neither controllers nor brokers without partitions."
-      case .etcd: "etcdctl shows the status only of the endpoints that it was given."
-      case .patroni: "`patronictl list` shows neither members whose Patroni is gone nor its etcd."
-      case .consul: "Consul's lists don't show whether Autopilot would remove a dead server."
-      case .mongodb: "`rs.status()` doesn't show priorities or the write concern."
-      case .postgresql: "pg_stat_replication doesn't show standbys that are disconnected."
-      }
+  /// Gives the lines to every reader, in the order of preference. etcd and Consul come last, because
+  /// beside another database they usually only serve it.
+  private static func readAll(_ lines: PastedLines, kind: Product?) -> (
+    [PastedCluster], [PasteError]
+  ) {
+    var (found, errors) = ([PastedCluster](), [PasteError]())
+    func collect(_ read: @autoclosure () throws(PasteError) -> PastedCluster?) {
+      do { if let cluster = try read() { found.append(cluster) } } catch { errors.append(error) }
     }
-  }
-
-  private static func read(_ lines: PastedLines, from source: Source, kind: Product?)
-    throws(PasteError)
-    -> PastedCluster?
-  {
-    switch source {
-    case .nodetoolRing: try readNodetoolRing(lines, kind: kind)
-    case .nodetoolStatus: try readNodetoolStatus(lines, kind: kind)
-    case .redisNodes: try readRedisNodes(lines)
-    case .redisInfo: try readRedisInfo(lines)
-    case .kafkaTopics: try readKafkaTopics(lines)
-    case .etcd: try readEtcd(lines)
-    case .patroni: try readPatroni(lines)
-    case .consul: try readConsul(lines, kind: kind)
-    case .mongodb: try readReplicaSetStatus(lines)
-    case .postgresql: try readReplicationStatistics(lines, kind: kind)
-    }
+    collect(try readNodetoolRing(lines, kind: kind))
+    collect(try readNodetoolStatus(lines, kind: kind))
+    collect(try readRedisNodes(lines))
+    collect(try readRedisInfo(lines))
+    collect(try readKafkaTopics(lines))
+    collect(try readPatroni(lines))
+    collect(try readReplicaSetStatus(lines))
+    collect(try readReplicationStatistics(lines, kind: kind))
+    collect(try readEtcd(lines))
+    collect(try readConsul(lines, kind: kind))
+    return (found, errors)
   }
 
   /// Parses pasted text. Returns nil if it is not recognized. Throws `PasteError` if it is recognized
@@ -99,15 +81,7 @@ public struct PastedCluster: Equatable, Sendable {
     // A database client's grid is copied with tabs between its cells.
     let isGrid = text.contains("\tsync_state") || text.contains("sync_state\t")
     let lines = PastedLines(isGrid ? text.replacing("\t", with: "|") : text)
-    var (found, errors) = ([PastedCluster](), [PasteError]())
-    for source in Source.allCases {
-      do {
-        guard var cluster = try read(lines, from: source, kind: kind) else { continue }
-        cluster.omission = cluster.omission ?? source.omission
-        if [.patroni, .redisInfo, .postgresql].contains(source) { cluster.omitsDeadMembers = true }
-        found.append(cluster)
-      } catch { errors.append(error) }
-    }
+    var (found, errors) = readAll(lines, kind: kind)
     guard !found.isEmpty else {
       if let error = OtherText.identify(lines) ?? errors.first { throw error }
       return nil
@@ -126,7 +100,9 @@ public struct PastedCluster: Equatable, Sendable {
     }
     let unused = found.map { "output of \(Product.find($0.product)!.name)" }
     cluster.accountForLines(in: lines)
-    cluster.note(lines.filter.map { "the output went through `\($0)`, so members may be missing" })
+    if let filter = lines.filter {
+      cluster.notes.append("the output went through `\(filter)`, so members may be missing")
+    }
     cluster.notes += unused.uniqued.map { "the pasted text also contains \($0), which is not used" }
     return cluster
   }
@@ -167,7 +143,10 @@ public struct PastedCluster: Equatable, Sendable {
     if count > 0 { notes.append("\(counted(count, noun)) \(plural(count, "is", "are")) \(state)") }
   }
 
-  mutating func note(_ text: String?) { if let text { notes.append(text) } }
+  /// - Parameter meaning: the product's name for the setting, or the reason for its value.
+  mutating func set(_ path: String, to value: some CustomStringConvertible, _ meaning: String) {
+    settings.append(.init(path: path, value: value.description, meaning: meaning))
+  }
 }
 
 /// The output was recognized but can't be used. `message` says what to paste instead.
