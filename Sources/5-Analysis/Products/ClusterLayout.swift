@@ -154,13 +154,9 @@ extension UserCluster {
   /// Assigns each node to exactly one shard, as its master or as a replica. Masters are spread over
   /// the failure domains. Where possible, each replica is in a different domain from its master.
   private var disjointShards: [[Int]] {
-    let nodes = nodes
-    var names: [String] = []
-    let domains = nodes.map { location, node in
-      let name = locations.count > 1 ? location : node.zone ?? location
-      if !names.contains(name) { names.append(name) }
-      return names.firstIndex(of: name)!
-    }
+    let places = nodes.map { locations.count > 1 ? $0.location : $0.node.zone ?? $0.location }
+    let names = places.uniqued
+    let domains = places.map { names.firstIndex(of: $0)! }
     let ranks = domains.indices.map { index in domains[..<index].count { $0 == domains[index] } }
     var free = domains.indices.sorted { (ranks[$0], $0) < (ranks[$1], $1) }
     var shards = free.prefix(shardCount).map { [$0] }

@@ -154,12 +154,6 @@ public struct Product: Equatable, Sendable {
         "name", "kind", "aliases", "nodes", "replicas", "racks", "voters", "timeout", "reads",
         "writes", "sources", "known", "differs", "settings", "assumes", "terms", "tunable",
       ])
-    func required(_ name: String) throws(ScenarioError) -> YAMLNode {
-      guard let node = fields.node(name) else {
-        throw reader.fail(fields.position, "the required field `\(name)` is missing")
-      }
-      return node
-    }
     func line(_ node: YAMLNode) throws(ScenarioError) -> String {
       try reader.line(node, "a field", limit: 200)
     }
@@ -187,13 +181,13 @@ public struct Product: Equatable, Sendable {
       }
     }
     id = entry.key
-    name = try line(required("name"))
-    guard let kind = Kind(rawValue: try line(required("kind"))) else {
+    name = try line(reader.require(fields, "name"))
+    guard let kind = Kind(rawValue: try line(reader.require(fields, "kind"))) else {
       throw reader.fail(fields.position, "`kind` must be one of \(Kind.allCases.map(\.rawValue))")
     }
     self.kind = kind
     aliases = try fields.node("aliases").map(line)?[...].words.map(String.init) ?? []
-    nodesFrom = try line(required("nodes"))
+    nodesFrom = try line(reader.require(fields, "nodes"))
     replicasSource = try fields.node("replicas").map(line)
     rackSpread = try fields.node("racks").map(line).flatMap(Spread.init(rawValue:)) ?? .zone
     voters = try fields.node("voters").map { node throws(ScenarioError) in
@@ -203,9 +197,11 @@ public struct Product: Equatable, Sendable {
     timeout = try fields.node("timeout").map { node throws(ScenarioError) in
       try FailoverTimer(node, reader)
     }
-    sources = try reader.list(required("sources"), "sources", limit: 8).map(line)
-    differences = try reader.line(required("differs"), "differs", limit: 400)
-    settings = try reader.entries(required("settings"), "`settings`", example: "ring.vnodes").map {
+    sources = try reader.list(reader.require(fields, "sources"), "sources", limit: 8).map(line)
+    differences = try reader.line(reader.require(fields, "differs"), "differs", limit: 400)
+    settings = try reader.entries(
+      reader.require(fields, "settings"), "`settings`", example: "ring.vnodes"
+    ).map {
       entry throws(ScenarioError) in
       let (value, meaning) = try halves(entry.value, at: ", ")
       return Setting(path: entry.key, value: value, meaning: meaning)

@@ -3,8 +3,9 @@ import FileFormats
 import Formatting
 
 /// An invalid answer to a question about the user's cluster. `message` says what was expected.
-public struct AnswerError: Error, Equatable, Sendable {
+public struct AnswerError: Error, Equatable, Sendable, CustomStringConvertible {
   public let message: String
+  public var description: String { message }
   public init(_ message: String) { self.message = message }
 }
 

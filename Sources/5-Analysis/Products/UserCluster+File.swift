@@ -139,9 +139,8 @@ extension UserCluster {
         Line(path: "workload.rate", value: "600", meaning: "requests per second"),
         Line(path: "workload.read_share", value: "80%", meaning: "reads; the rest are writes"),
       ]
-    let distinct = all.indices.filter { index in
-      !all[(index + 1)...].contains { $0.path == all[index].path }
-    }.map { all[$0] }.filter { $0.path != "ring.vnodes" || !hasTokens }
+    let distinct = all.reversed().uniqued(by: \.path).reversed()
+      .filter { $0.path != "ring.vnodes" || !hasTokens }
     return ScenarioReader.settingSections.flatMap { section in
       distinct.filter { $0.path.hasPrefix(section + ".") }
     }

@@ -3,10 +3,10 @@ import Formatting
 import Studies
 
 /// What failures that differ only in their target have in common, and the words for them.
-struct FailureKind: Equatable, Sendable {
+struct FailureKind: Hashable, Sendable {
   /// What fails. A `node` is neither leader nor follower, because the database is leaderless or every
   /// node leads some shards.
-  enum Subject: Equatable, Sendable {
+  enum Subject: Hashable, Sendable {
     case leader, follower, spare, node, voter, zone, dataCenter
     case server(tier: String)
     /// The failure has no target of its own, as a burst of traffic has none.

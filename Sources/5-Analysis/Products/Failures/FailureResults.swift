@@ -80,7 +80,8 @@ public struct FailureResults: Equatable, Sendable {
   /// The clauses on which the outcome of a failure depends, such as `assuming dedicated voters (on
   /// the data nodes: 100% fail from then on)`.
   public func conditions(of risk: Risk) -> [String] {
-    reversals.texts(for: risk.text) + [evidence(for: risk)?.placementCaveat].compactMap { $0 }
+    reversals.filter { $0.failure == risk.text }.map(\.text)
+      + [evidence(for: risk)?.placementCaveat].compactMap { $0 }
   }
 
   /// The conditions of all failures in a row.

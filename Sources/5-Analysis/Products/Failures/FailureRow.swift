@@ -111,19 +111,11 @@ public struct FailureRow: Equatable, Sendable {
   }
 
   /// Groups the elements that have the same key, in the order of their first appearance.
-  private static func groups<Element, Key: Equatable>(_ all: [Element], by key: (Element) -> Key)
+  private static func groups<Element, Key: Hashable>(_ all: [Element], by key: (Element) -> Key)
     -> [[Element]]
   {
-    var groups: [(key: Key, members: [Element])] = []
-    for element in all {
-      let own = key(element)
-      if let index = groups.firstIndex(where: { $0.key == own }) {
-        groups[index].members.append(element)
-      } else {
-        groups.append((own, [element]))
-      }
-    }
-    return groups.map(\.members)
+    let members = Dictionary(grouping: all, by: key)
+    return all.map(key).uniqued.map { members[$0]! }
   }
 }
 

@@ -32,10 +32,10 @@ public struct Explanation {
     self.isCurrent = isCurrent
     self.whatIfs = whatIfs.flatMap { $0.lastChange == change ? $0 : nil }
     reasons = (diagnosis.failuresAndDelays + diagnosis.staleReads).map { finding in
-      Reason(
+      let reader = MechanismReader(finding: finding, diagnosis: diagnosis, simulation: simulation)
+      return Reason(
         finding: finding, share: diagnosis.share(of: finding) ?? 0,
-        mechanism: isCurrent
-          ? MechanismReader(finding, diagnosis, simulation).mechanism : .general(finding.kind))
+        mechanism: isCurrent ? reader.mechanism : .general(finding.kind))
     }
   }
 

@@ -87,8 +87,6 @@ public struct Leaders {
   /// Returns the nodes that are real leaders. If `claims` is true, returns instead the nodes that
   /// wrongly believe they are still leaders.
   public func nodes(claims: Bool) -> [NodeID] {
-    leads.filter { claims ? $0.value.claims > 0 : $0.value.groups > 0 }.keys.sorted {
-      $0.rawValue < $1.rawValue
-    }
+    leads.filter { claims ? $0.value.claims > 0 : $0.value.groups > 0 }.keys.sorted()
   }
 }

@@ -3,17 +3,11 @@ import ClusterSim
 /// Finds a cause's mechanism from what its requests recorded. It reads the settings, and the present state
 /// of only the hosts and data centers that they recorded. If that proves no mechanism, it gives none.
 struct MechanismReader {
-  private let finding: Diagnosis.Finding
-  private let diagnosis: Diagnosis
-  private let simulation: Simulation
+  let finding: Diagnosis.Finding
+  let diagnosis: Diagnosis
+  let simulation: Simulation
   private var settings: Settings { simulation.settings }
   private var hosts: [NodeID] { finding.hosts.sorted() }
-
-  init(_ finding: Diagnosis.Finding, _ diagnosis: Diagnosis, _ simulation: Simulation) {
-    self.finding = finding
-    self.diagnosis = diagnosis
-    self.simulation = simulation
-  }
 
   var mechanism: Mechanism { ofTraits ?? ofKind ?? .general(finding.kind) }
 

@@ -128,10 +128,3 @@ extension Risk {
     }
   }
 }
-
-extension [AssumptionStudy.Reversal] {
-  /// The texts of the reversals of one failure.
-  public func texts(for failure: String) -> [String] {
-    filter { $0.failure == failure }.map(\.text)
-  }
-}
