@@ -12,6 +12,23 @@ extension LessonProof {
     let elapsed: SimDuration
     let correctChoices: [Int]
     let score: PredictionScore?
+
+    var state: StepState { (runner, simulation) }
+  }
+
+  typealias StepState = (runner: LessonRunner, simulation: Simulation)
+
+  /// Plays a step with other actions than its solution. Returns nil if they don't reach the goal.
+  mutating func attempt(
+    _ act: [TimedAction], from start: StepState, after delay: SimDuration = .zero,
+    within limit: SimDuration
+  ) -> StepState? {
+    var (runner, simulation) = start
+    trials += 1
+    return play(
+      &runner, &simulation, act, after: delay, within: limit, runner.stepName, strict: false
+    )
+    .map { _ in (runner, simulation) }
   }
 
   /// Checks that the intended actions give the same result however long the learner waits first.
@@ -19,10 +36,10 @@ extension LessonProof {
     guard let step = stepStart.runner.step else { return }
     for thinking in Self.thinkTimes {
       let what = "act after \(Int(thinking.seconds))s"
-      var (runner, simulation) = (stepStart.runner, stepStart.simulation)
+      var (runner, simulation) = stepStart.state
       let limit = thinking + stepStart.elapsed + .seconds(20)
       trials += 1
-      let stepName = "step \(runner.stepIndex + 1)"
+      let stepName = runner.stepName
       let elapsed = play(&runner, &simulation, step.act, after: thinking, within: limit, stepName)
       if elapsed == nil {
         problems.append("\(stepName): '\(what)' does not reach the goal: \(runner.missing)")
@@ -48,14 +65,9 @@ extension LessonProof {
       var act = others.filter { $0.at <= moment }
       act += late
       act += others.filter { $0.at > moment }
-      var (runner, simulation) = (stepStart.runner, stepStart.simulation)
-      let stepName = "step \(runner.stepIndex + 1)"
       let limit = stepStart.elapsed + .seconds(10)
-      trials += 1
-      if play(&runner, &simulation, act, after: .seconds(2), within: limit, stepName, strict: false)
-        != nil
-      {
-        compare(runner, simulation, stepStart, what)
+      if let end = attempt(act, from: stepStart.state, after: .seconds(2), within: limit) {
+        compare(end.runner, end.simulation, stepStart, what)
       }
     }
   }
@@ -66,7 +78,7 @@ extension LessonProof {
     guard let step = stepStart.runner.step else { return }
     let delay = SimDuration.seconds(2)
     for press in WrongActions.all(step, stepStart.simulation) {
-      var (runner, simulation) = (stepStart.runner, stepStart.simulation)
+      var (runner, simulation) = stepStart.state
       runner.predict(.skipped)
       runner.willAct(in: simulation)
       guard press.actions.allSatisfy({ (try? simulation.inject($0)) != nil }) else { continue }
@@ -76,20 +88,16 @@ extension LessonProof {
       // the action is undone, so there is nothing more to test.
       if runner.detour != nil { continue }
       for (what, act) in [(press.name, []), ("\(press.name), then the intended action", step.act)] {
-        var (runner, simulation) = (runner, simulation)
         // Allow extra time after a transient fault, which may delay the goal by up to ten seconds.
         let isTransient = press.actions.contains(where: \.endsByItself)
         let limit = delay + stepStart.elapsed + .seconds(isTransient ? 12 : 5)
-        let stepName = "step \(runner.stepIndex + 1)"
-        trials += 1
-        if play(&runner, &simulation, act, after: delay, within: limit, stepName, strict: false)
-          != nil
-        {
-          compare(runner, simulation, stepStart, what)
-          if act.isEmpty, press.heals, !step.isUnguided, !step.act.allSatisfy(\.action.endsFault) {
-            warnings.append(
-              "\(stepName): healing alone (U) reaches the goal; add a goal that rules it out")
-          }
+        guard let end = attempt(act, from: (runner, simulation), after: delay, within: limit) else {
+          continue
+        }
+        compare(end.runner, end.simulation, stepStart, what)
+        if act.isEmpty, press.heals, !step.isUnguided, !step.act.allSatisfy(\.action.endsFault) {
+          warnings.append(
+            "\(runner.stepName): healing alone (U) reaches the goal; add a goal that rules it out")
         }
       }
     }
@@ -100,7 +108,7 @@ extension LessonProof {
   private mutating func compare(
     _ runner: LessonRunner, _ simulation: Simulation, _ stepStart: StepStart, _ what: String
   ) {
-    let stepName = "step \(runner.stepIndex + 1)"
+    let stepName = runner.stepName
     for (index, measure) in measures[runner.stepIndex].enumerated() {
       var tolerance = 0.0
       if index == 0, case .number(_, let maximum, _)? = runner.step?.predict?.kind {
@@ -126,7 +134,7 @@ extension LessonProof {
       case .number(let metric, let tolerance, let maximum) = predict.kind,
       let values = measures[stepStart.runner.stepIndex].first?.values.sorted(), !values.isEmpty
     else { return }
-    let stepName = "step \(stepStart.runner.stepIndex + 1)"
+    let stepName = stepStart.runner.stepName
     let words = metric.unit.words
     let median = values[values.count / 2]
     let margin = Lesson.Prediction.margin(tolerance, maximum)

@@ -12,19 +12,15 @@ extension LessonProof {
   /// other node. The step need not end, but if it does, the right answer must be the same.
   mutating func tryOtherNodes(_ stepStart: StepStart) {
     guard let step = stepStart.runner.step, step.predict != nil else { return }
-    let stepName = "step \(stepStart.runner.stepIndex + 1)"
+    let stepName = stepStart.runner.stepName
     if step.expectation == nil {
       warnings.append(
         "\(stepName): the prediction has no `expect`, so any run that reaches the goal is graded")
     }
     var findings: [(press: String, answer: String)] = []
     for (press, act) in Self.variants(of: step, stepStart) {
-      var (runner, simulation) = (stepStart.runner, stepStart.simulation)
       let limit = stepStart.elapsed + .seconds(3)
-      trials += 1
-      guard
-        play(&runner, &simulation, act, after: .zero, within: limit, stepName, strict: false)
-          != nil,
+      guard let (runner, simulation) = attempt(act, from: stepStart.state, within: limit),
         let score = runner.results.last?.score
       else { continue }
       var isMisgraded = runner.correctChoices(in: simulation) != stepStart.correctChoices

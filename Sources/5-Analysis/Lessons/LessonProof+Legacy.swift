@@ -16,11 +16,10 @@ extension LessonProof {
         let done = try stepsDone(
           scenario, lesson, seed, actions, within: proof.length, isMeasured: mustComplete)
         let isComplete = done == lesson.steps.count
-        recordTrial(
-          isComplete == mustComplete
-            ? nil
-            : "seed \(seed): '\(name)' "
-              + (isComplete ? "unexpectedly completes the lesson" : "stops at step \(done + 1)"))
+        trials += 1
+        guard isComplete != mustComplete else { continue }
+        let result = isComplete ? "unexpectedly completes the lesson" : "stops at step \(done + 1)"
+        problems.append("seed \(seed): '\(name)' \(result)")
       }
     }
   }

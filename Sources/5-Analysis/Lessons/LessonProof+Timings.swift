@@ -66,8 +66,7 @@ extension LessonProof {
       return true
     }
     let moments = presses.map { NumberFormat.duration(seconds: $0.at.seconds) }
-    let name =
-      "step \(runner.stepIndex + 1), seed \(seed), keys at \(moments.joined(separator: ", "))"
+    let name = "\(runner.stepName), seed \(seed), keys at \(moments.joined(separator: ", "))"
     if runner.step?.growth != nil { watch(&runner, &simulation, name) }
     guard
       let elapsed = play(

@@ -15,13 +15,7 @@ public struct LessonProof: Equatable, Sendable {
     public let metric: Metric
     public private(set) var values: [Double]
 
-    /// The median and the range, as in `67% [66% .. 70%]`.
-    public var text: String {
-      let sorted = values.sorted()
-      guard let first = sorted.first, let last = sorted.last else { return "nothing measured" }
-      let words = metric.unit.words
-      return "\(words(sorted[sorted.count / 2])) [\(words(first)) .. \(words(last))]"
-    }
+    public var text: String { metric.unit.medianAndRange(of: values) }
 
     fileprivate mutating func add(_ value: Double) { values.append(value) }
 
@@ -107,7 +101,7 @@ public struct LessonProof: Equatable, Sendable {
       // Vary the learner's think time from seed to seed.
       let delay = SimDuration.seconds(Double(1 + seedIndex * 2 % 5))
       while let step = runner.step {
-        let name = "step \(runner.stepIndex + 1), seed \(seed)"
+        let name = "\(runner.stepName), seed \(seed)"
         if step.asksAboutReplay { checkReplay(runner, name) }
         if step.endsWithAnswer {
           var answered = runner
@@ -207,7 +201,7 @@ public struct LessonProof: Equatable, Sendable {
   private mutating func suggestWaiting(_ runner: LessonRunner, _ simulation: Simulation) {
     guard let act = runner.step?.act, act.count > 1 else { return }
     let note =
-      "step \(runner.stepIndex + 1): `act` works with 3s between its actions; "
+      "\(runner.stepName): `act` works with 3s between its actions; "
       + "delay one as in `{at: 3s, read: KEY}`"
     guard !warnings.contains(note) else { return }
     var (runner, simulation) = (runner, simulation)
@@ -241,13 +235,6 @@ public struct LessonProof: Equatable, Sendable {
         problems.append("\(name): \(action.text): \(error.message)")
       }
     }
-  }
-
-  /// Counts one test run of a lesson in the legacy format, and records the problem that it found,
-  /// if any.
-  mutating func recordTrial(_ problem: String?) {
-    trials += 1
-    if let problem { problems.append(problem) }
   }
 
   /// Tests a design exercise by running its sample designs. Some are expected to meet the goals,
@@ -370,7 +357,19 @@ public struct LessonProof: Equatable, Sendable {
   }
 }
 
+extension MetricUnit {
+  /// Such as `67% [66% .. 70%]`.
+  func medianAndRange(of values: [Double]) -> String {
+    let sorted = values.sorted()
+    guard let first = sorted.first, let last = sorted.last else { return "nothing measured" }
+    return "\(words(sorted[sorted.count / 2])) [\(words(first)) .. \(words(last))]"
+  }
+}
+
 extension LessonRunner {
+  /// The current step as a problem names it.
+  var stepName: String { "step \(stepIndex + 1)" }
+
   /// What keeps the step from ending.
   var missing: String {
     switch wait {

@@ -23,13 +23,7 @@ public enum PredictionGrade: String, Sendable {
   /// However generous the tolerance, half of the answer is not close to it.
   static let maxCloseFactor = 1.5
 
-  public var word: String {
-    switch self {
-    case .right: "right"
-    case .close: "close"
-    case .wrong: "wrong"
-    }
-  }
+  public var word: String { "\(self)" }
 }
 
 extension [PredictionGrade] {
@@ -89,6 +83,10 @@ extension Lesson.Prediction {
     _ answer: PredictionAnswer, in simulation: Simulation, since start: Simulation?
   ) -> PredictionScore {
     let question = ask.text(in: start ?? simulation)
+    func ungraded(_ truth: String, value: Double? = nil) -> PredictionScore {
+      .init(
+        question: question, answer: answer, guessed: "-", measured: truth, value: value, grade: nil)
+    }
     switch kind {
     case .choices(let choices):
       // If the question asks for the bottleneck, add the measured bottleneck as a candidate. It is
@@ -98,11 +96,7 @@ extension Lesson.Prediction {
         $0.isTrue(in: simulation, since: start)
       }
       let truth = correct.first?.text ?? "-"
-      guard case .choice(let index) = answer else {
-        return .init(
-          question: question, answer: answer, guessed: "-", measured: truth, value: nil,
-          grade: nil)
-      }
+      guard case .choice(let index) = answer else { return ungraded(truth) }
       return .init(
         question: question, answer: answer, guessed: choices[index].text, measured: truth,
         value: nil,
@@ -110,11 +104,7 @@ extension Lesson.Prediction {
     case .number(let metric, let tolerance, let maximum):
       let value = metric.value(in: simulation, since: start)
       let truth = metric.unit.words(value)
-      guard case .number(let guess) = answer else {
-        return .init(
-          question: question, answer: answer, guessed: "-", measured: truth, value: value,
-          grade: nil)
-      }
+      guard case .number(let guess) = answer else { return ungraded(truth, value: value) }
       return .init(
         question: question, answer: answer, guessed: metric.unit.words(guess), measured: truth,
         value: value,

@@ -26,16 +26,13 @@ extension LessonProof {
   /// remedy defeats it, and no other puzzle's solution works.
   mutating func checkPuzzle(_ stepStart: StepStart) {
     guard let step = stepStart.runner.step, let puzzle = step.puzzle else { return }
-    let name = "step \(stepStart.runner.stepIndex + 1)"
+    let name = stepStart.runner.stepName
     func solve(_ actions: [Action], every gap: Double = 1) -> LessonRunner? {
-      var (runner, simulation) = (stepStart.runner, stepStart.simulation)
       let timed = actions.enumerated().map {
         TimedAction(at: .zero + .seconds(gap * Double($0)), action: $1)
       }
       let limit = SimDuration.seconds(gap * Double(actions.count) + 15)
-      trials += 1
-      return play(&runner, &simulation, timed, after: .zero, within: limit, name, strict: false)
-        .map { _ in runner }
+      return attempt(timed, from: stepStart.state, within: limit)?.runner
     }
     let solution = step.act.map(\.action)
     for gap in [0.6, puzzle.longestWait.seconds] {

@@ -72,10 +72,10 @@ public struct StageReport: Equatable, Sendable {
     // have added a machine and then removed it.
     var changes = after.actionLog.dropFirst(before.actionLog.count).compactMap {
       done -> ChangeExplanation.Change? in
-      guard case .add(let kind, _, _) = done.action,
-        new.count(in: kind.reportedTier) > old.count(in: kind.reportedTier)
-      else { return nil }
-      return .add(kind)
+      guard case .add(let kind, _, _) = done.action else { return nil }
+      // A new data center shows as more machines in the database.
+      let tier = kind.tier ?? .database
+      return new.count(in: tier) > old.count(in: tier) ? .add(kind) : nil
     }
     if new.hasBiggerMachines(than: old) { changes.append(.resize) }
     self.explanations = explanations.reversed().filter { changes.contains($0.change) }.map {
@@ -90,20 +90,5 @@ public struct StageReport: Equatable, Sendable {
     Row(
       label: "a month", before: NumberFormat.dollars(priceBefore),
       after: NumberFormat.dollars(price) + (par.map { ", par \(NumberFormat.dollars($0))" } ?? ""))
-  }
-}
-
-extension MachineKind {
-  /// The tier that grows when a machine of this kind is added.
-  fileprivate var reportedTier: SystemTier {
-    switch self {
-    case .web: .web
-    case .service: .services
-    case .cache: .cache
-    case .edge: .cdn
-    case .consumer: .queue
-    case .replica, .shard, .dataCenter: .database
-    case .sessionStore: .sessions
-    }
   }
 }

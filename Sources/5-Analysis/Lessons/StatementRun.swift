@@ -95,7 +95,7 @@ extension Statement.Trial {
 }
 
 /// Tests a claim about system design (a `Statement`) by running its experiment with several seeds.
-public struct StatementProof: Equatable, Sendable {
+public struct StatementProof: Sendable {
   /// For each seed, the values measured on the first and last of the clusters being compared. A
   /// value is nil if there was nothing to measure.
   public private(set) var values: [(first: Double?, last: Double?)] = []
@@ -119,16 +119,7 @@ public struct StatementProof: Equatable, Sendable {
   /// 1.1ms [1.0ms .. 1.2ms]`.
   public var text: String {
     [values.map(\.first), values.map(\.last)].map { values in
-      let sorted = values.compactMap { $0 }.sorted()
-      guard sorted.count == values.count, let first = sorted.first, let last = sorted.last else {
-        return "nothing measured"
-      }
-      let words = unit.words
-      return "\(words(sorted[sorted.count / 2])) [\(words(first)) .. \(words(last))]"
+      values.contains(nil) ? "nothing measured" : unit.medianAndRange(of: values.map { $0! })
     }.joined(separator: " and ")
-  }
-
-  public static func == (one: StatementProof, two: StatementProof) -> Bool {
-    one.text == two.text && one.holds == two.holds
   }
 }
