@@ -43,11 +43,9 @@ enum ComparedPolicy: Equatable, Sendable {
   case online(Settings.Policy)
   case optimum
 
-  static let all = Settings.Policy.allCases.map { ComparedPolicy.online($0) } + [.optimum]
+  static let all = Settings.Policy.allCases.map(online) + [.optimum]
   /// The policies compared by default.
-  static let defaults = [Settings.Policy.lru, .fifo, .lfu, .clock, .sieve, .s3fifo].map {
-    ComparedPolicy.online($0)
-  }
+  static let defaults = [Settings.Policy.lru, .fifo, .lfu, .clock, .sieve, .s3fifo].map(online)
 
   public var name: String {
     switch self {
@@ -84,7 +82,7 @@ private struct CacheCommand {
     path = arguments.operands[0]
     column = arguments.text(.column)
     choices = FieldChoices(host: arguments.text(.hostField), status: arguments.text(.statusField))
-    isJSON = arguments.text(.textOrJSON) == "json"
+    isJSON = arguments.wantsJSON
     if wantsBits && (policies.count > 1 || sizes.count > 1) {
       throw Failure("--bits needs exactly one policy and one size")
     }

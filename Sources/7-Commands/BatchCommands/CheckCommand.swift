@@ -44,7 +44,7 @@ extension Command {
       The exit code is 0 if every check passes, 1 if a violation is found, and 2 if the result is \
       unknown or the history can't be read. A note warns if no operation of some kind succeeded.
       """,
-    run: { arguments throws(Failure) in try CheckCommand(arguments).run() })
+    run: { arguments throws(Failure) in try CheckCommand(arguments: arguments).run() })
 }
 
 /// Implements `clustertop check`.
@@ -53,8 +53,6 @@ private struct CheckCommand {
   /// The largest allowed value of `--limit`, which caps the number of states that the checker
   /// visits. At this value, the checker uses up to about 5 GB of memory.
   static let maxLimit = 100_000_000
-
-  init(_ arguments: Arguments) { self.arguments = arguments }
 
   public func run() throws(Failure) -> Int32 {
     let options = try options()
@@ -66,7 +64,7 @@ private struct CheckCommand {
       let level = arguments.text(.level).flatMap { TransactionVerdict.Level(rawValue: $0) }
       return try TransactionCheck(
         level: level ?? .serializable, initial: arguments.text(.initial),
-        isJSON: arguments.text(.textOrJSON) == "json"
+        isJSON: arguments.wantsJSON
       ).run(&file, start)
     }
     var intake = HistoryIntake(options)
@@ -89,7 +87,7 @@ private struct CheckCommand {
     }
     let successes = SuccessCounts(history)
     try Descriptor.print(
-      arguments.text(.textOrJSON) == "json"
+      arguments.wantsJSON
         ? JSONValue.object(VerdictJSON.fields(verdict) + successes.jsonFields).text + "\n"
         : "\(counted(verdict.operations, "operation")) on \(counted(history.keys.count, "key")), "
           + "from \(format.rawValue)\n\(successes.line)\n\n"
@@ -106,13 +104,9 @@ private struct CheckCommand {
     _ history: History, _ options: CheckOptions, _ name: String
   ) throws(Failure) -> Verdict {
     var checker = HistoryChecker(history, options) { StopSignal.pending == nil }
-    var bar = ProgressBar("checking \(name)")
-    while checker.checkNextKey() {
-      bar.show(checker.progress)
-      if StopSignal.pending != nil { bar.clear() }
-      try StopSignal.check()
+    try ProgressBar.repeating("checking \(name)") {
+      checker.checkNextKey() ? checker.progress : nil
     }
-    bar.clear()
     let verdict = checker.verdict()
     try StopSignal.check()
     return verdict

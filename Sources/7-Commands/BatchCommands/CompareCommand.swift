@@ -57,9 +57,7 @@ extension Command {
     let comparison = RunComparison(
       .init(changes: arguments.all(.set), report: reports[0]),
       .init(changes: arguments.all(.vs), report: reports[1]))
-    try Descriptor.print(
-      arguments.text(.textJSONOrTable) == "json"
-        ? comparison.json.text + "\n" : comparison.text)
+    try Descriptor.print(arguments.wantsJSON ? comparison.json.text + "\n" : comparison.text)
   }
 
   private static func compareMany(_ arguments: Arguments, _ length: SimDuration?) throws(Failure) {
@@ -96,31 +94,14 @@ extension Command {
   ) throws(Failure) -> [JSONValue] {
     var reports: [JSONValue] = []
     StopSignal.watch()
-    var bar = ProgressBar(scenarios[0].name)
-    defer { bar.clear() }
-    try WorkerPool.run(
-      scenarios.count, threads: min(scenarios.count, WorkerPool.cores),
-      job: { report(scenarios[$0], length) },
-      idle: { done throws(Failure) in
-        bar.show(Double(done) / Double(scenarios.count))
-        try StopSignal.check()
-      },
-      each: { result throws(Failure) in reports.append(try result.get()) })
-    return reports
-  }
-
-  private static func report(_ scenario: Scenario, _ length: SimDuration?) -> Result<
-    JSONValue, Failure
-  > {
-    do throws(ActionError) {
-      var run = try ScenarioRun(scenario, for: length)
+    try WorkerPool.run(scenarios[0].name, count: scenarios.count) { job throws(Failure) in
+      var run = try scenarios[job].newRun(for: length)
       while !run.isFinished, StopSignal.pending == nil { run.advance() }
-      if let overload = run.simulation.overload {
-        return .failure(Failure("\(scenario.name): \(overload)"))
-      }
-      return .success(RunReport.value(run, build: Build.id))
-    } catch {
-      return .failure(Failure("\(scenario.name): \(error.message)"))
+      if let overload = run.simulation.overload { throw run.scenario.failure(overload) }
+      return RunReport.value(run, build: Build.id)
+    } each: { report, _ in
+      reports.append(report)
     }
+    return reports
   }
 }

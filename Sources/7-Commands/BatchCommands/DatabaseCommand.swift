@@ -31,9 +31,8 @@ extension Command {
     run: { arguments throws(Failure) in
       switch arguments.operands[0] {
       case "durability": return try DurabilityTable(arguments).run()
-      case "storage":
-        return try StorageTable.run(asJSON: arguments.text(.textOrJSON) == "json")
-      case "shapes": return try ShapeTable.run(asJSON: arguments.text(.textOrJSON) == "json")
+      case "storage": return try StorageTable.run(asJSON: arguments.wantsJSON)
+      case "shapes": return try ShapeTable.run(asJSON: arguments.wantsJSON)
       default: return try QueryTable(arguments).run()
       }
     })
@@ -52,7 +51,7 @@ private struct QueryTable {
 
   init(_ arguments: Arguments) {
     sql = arguments.operands[0] == "queries" ? nil : arguments.operands[0]
-    isJSON = arguments.text(.textOrJSON) == "json"
+    isJSON = arguments.wantsJSON
   }
 
   public func run() throws(Failure) -> Int32 {

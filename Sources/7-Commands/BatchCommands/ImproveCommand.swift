@@ -4,6 +4,7 @@ import CommandSupport
 import FileFormats
 import Formatting
 import Platform
+import Reports
 import ScenarioFiles
 import Studies
 
@@ -46,44 +47,33 @@ private struct ImproveCommand {
 
   public func run() throws(Failure) -> Int32 {
     if scenario.configuration.trace?.repeats == false {
-      throw Failure(
-        "\(scenario.name): the trace would end before the load tests finish; "
+      throw scenario.failure(
+        "the trace would end before the load tests finish; "
           + "set `trace_end: repeat` in the scenario's workload")
     }
-    var simulation: Simulation
-    do { simulation = try Simulation(scenario.configuration) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
-    }
+    var simulation = try scenario.newSimulation()
     StopSignal.watch()
-    while !simulation.run(until: at, maxEvents: 100_000) { try StopSignal.check() }
-    if let overload = simulation.overload { throw Failure("\(scenario.name): \(overload)") }
+    try simulation.runUnlessStopped(until: at)
+    if let overload = simulation.overload { throw scenario.failure(overload) }
     var study: ImprovementStudy
     do { study = try ImprovementStudy(simulation, objectives: scenario.objectives) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
+      throw scenario.failure(error.message)
     }
-    var bar = ProgressBar("changes to \(scenario.name)")
-    while study.advance(events: 100_000) {
-      bar.show(study.progress)
-      if StopSignal.pending != nil { bar.clear() }
-      try StopSignal.check()
+    try ProgressBar.repeating("changes to \(scenario.name)") {
+      study.advance(events: 100_000) ? study.progress : nil
     }
-    bar.clear()
-    try Descriptor.print(arguments.text(.textOrJSON) == "json" ? json(study) : text(study))
+    try Descriptor.print(arguments.wantsJSON ? json(study) : text(study))
     return ExitCode.success
   }
 
   private var actionsLeftOut: [TimedAction] { scenario.configuration.actions.filter { $0.at > at } }
 
   private func json(_ study: ImprovementStudy) -> String {
-    func limit(_ change: Improvement) -> JSONValue { change.limit.map { .string($0.id) } ?? .null }
-    func tested(_ change: Improvement) -> JSONValue {
-      change.testedRate.map { .integer($0) } ?? .null
-    }
     func jobs(_ change: Improvement) -> JSONValue {
       guard let demand = study.jobDemand, let capacity = change.jobCapacity else { return .null }
       return .object([
         ("demand", .number(demand)), ("capacity", .integer(capacity)),
-        ("drain_s", .number(change.drainTime?.seconds ?? .nan)),
+        ("drain_s", .number(change.drainTime?.seconds)),
       ])
     }
     let (baseline, advice) = (study.baseline!, Advice(study)!)
@@ -95,24 +85,23 @@ private struct ImproveCommand {
       return .object([
         actions.count == 1 ? ("action", actions[0]) : ("actions", .array(actions)),
         ("capacity", .integer(change.capacity)),
-        ("price", .integer(change.price)), ("ready_s", .number(change.readyAfter?.seconds ?? .nan)),
+        ("price", .integer(change.price)), ("ready_s", .number(change.readyAfter?.seconds)),
         ("catch", .string(change.catchText)), ("meets_demand", .bool(change.meetsDemand)),
-        ("helps", .bool(change.helps)), ("limit", limit(change)),
-        ("throughput", .integer(change.throughput)), ("capacity_at_least", tested(change)),
+        ("helps", .bool(change.helps)), ("limit", .string(change.limit?.id)),
+        ("throughput", .integer(change.throughput)),
+        ("capacity_at_least", .integer(change.testedRate)),
         ("jobs", jobs(change)),
-        (
-          "reason", advice.others.contains(change) ? .string(advice.reason(against: change)) : .null
-        ),
+        ("reason", .string(advice.others.contains(change) ? advice.reason(against: change) : nil)),
       ])
     }
     return JSONValue.object([
       ("scenario", .string(scenario.name)), ("seed", .unsigned(scenario.configuration.seed)),
       ("at", .number(at.seconds)), ("demand", .number(study.demand)),
       ("goal", .string(study.goal.text)),
-      ("bottleneck", study.bottleneck.map { .string($0.id) } ?? .null),
+      ("bottleneck", .string(study.bottleneck?.id)),
       ("capacity", .integer(baseline.capacity)), ("meets_demand", .bool(baseline.meetsDemand)),
-      ("limit", limit(baseline)), ("throughput", .integer(baseline.throughput)),
-      ("capacity_at_least", tested(baseline)), ("jobs", jobs(baseline)),
+      ("limit", .string(baseline.limit?.id)), ("throughput", .integer(baseline.throughput)),
+      ("capacity_at_least", .integer(baseline.testedRate)), ("jobs", jobs(baseline)),
       ("problem", .string(advice.problem)),
       ("actions_left_out", .array(actionsLeftOut.map { .string($0.action.text) })),
       ("changes", .array(study.changes.filter { actions($0).count == 1 }.map(row))),

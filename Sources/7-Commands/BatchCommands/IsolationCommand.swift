@@ -41,7 +41,7 @@ private struct IsolationCommand {
 
   init(_ arguments: Arguments) throws(Failure) {
     path = arguments.operands.first
-    isJSON = arguments.text(.textOrJSON) == "json"
+    isJSON = arguments.wantsJSON
     guard let name = arguments.text(.isolationLevel) else {
       levels = Level.allCases
       return

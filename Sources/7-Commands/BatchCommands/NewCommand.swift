@@ -136,9 +136,7 @@ extension Command {
     var cluster = start
     for (option, _, apply) in answers {
       guard let text = arguments.text(option) else { continue }
-      do throws(AnswerError) { try apply(&cluster, text) } catch {
-        throw Failure("--\(option.name): \(error.message)")
-      }
+      do { try apply(&cluster, text) } catch { throw Failure("--\(option.name): \(error)") }
     }
     _ = try scenario(of: cluster)
     return cluster
@@ -154,47 +152,27 @@ extension Command {
     Product.Kind.allCases.map { "\($0.rawValue): \($0.products.map(\.id).joined(separator: ", "))" }
   }
 
-  typealias Answer = @Sendable (inout UserCluster, String) throws(AnswerError) -> Void
+  typealias Answer = @Sendable (inout UserCluster, String) throws -> Void
 
   /// The options that describe the user's cluster. Most have a matching question for interactive
   /// mode. The order matters, because later answers depend on earlier ones.
   fileprivate static let answers:
     [(option: Option, question: UserCluster.Question?, apply: Answer)] = [
-      (.kind, .product, { cluster, text throws(AnswerError) in try cluster.apply(product: text) }),
-      (
-        .nodeCounts, .nodes, { cluster, text throws(AnswerError) in try cluster.apply(nodes: text) }
-      ),
-      (.voters, .voters, { cluster, text throws(AnswerError) in try cluster.apply(voters: text) }),
-      (.racks, .racks, { cluster, text throws(AnswerError) in try cluster.apply(racks: text) }),
-      (
-        .replicationFactor, .replicas,
-        { cluster, text throws(AnswerError) in try cluster.apply(replicas: text) }
-      ),
-      (.shardLayout, nil, { cluster, text throws(AnswerError) in try cluster.apply(shards: text) }),
-      (.read, .read, { cluster, text throws(AnswerError) in try cluster.apply(read: text) }),
-      (.write, .write, { cluster, text throws(AnswerError) in try cluster.apply(write: text) }),
-      (
-        .minInSync, .minInSync,
-        { cluster, text throws(AnswerError) in try cluster.apply(minInSync: text) }
-      ),
-      (
-        .minReplicas, nil,
-        { cluster, text throws(AnswerError) in try cluster.apply(minReplicas: text) }
-      ),
-      (
-        .neverPromote, nil,
-        { cluster, text throws(AnswerError) in try cluster.apply(neverPromote: text) }
-      ),
-      (.noVote, nil, { cluster, text throws(AnswerError) in try cluster.apply(noVote: text) }),
-      (
-        .uncleanElection, nil,
-        { cluster, text throws(AnswerError) in try cluster.apply(uncleanElection: text) }
-      ),
-      (
-        .failoverTimeout, .timeout,
-        { cluster, text throws(AnswerError) in try cluster.apply(timeout: text) }
-      ),
-      (.between, .ping, { cluster, text throws(AnswerError) in try cluster.apply(ping: text) }),
+      (.kind, .product, { try $0.apply(product: $1) }),
+      (.nodeCounts, .nodes, { try $0.apply(nodes: $1) }),
+      (.voters, .voters, { try $0.apply(voters: $1) }),
+      (.racks, .racks, { try $0.apply(racks: $1) }),
+      (.replicationFactor, .replicas, { try $0.apply(replicas: $1) }),
+      (.shardLayout, nil, { try $0.apply(shards: $1) }),
+      (.read, .read, { try $0.apply(read: $1) }),
+      (.write, .write, { try $0.apply(write: $1) }),
+      (.minInSync, .minInSync, { try $0.apply(minInSync: $1) }),
+      (.minReplicas, nil, { try $0.apply(minReplicas: $1) }),
+      (.neverPromote, nil, { try $0.apply(neverPromote: $1) }),
+      (.noVote, nil, { try $0.apply(noVote: $1) }),
+      (.uncleanElection, nil, { try $0.apply(uncleanElection: $1) }),
+      (.failoverTimeout, .timeout, { try $0.apply(timeout: $1) }),
+      (.between, .ping, { try $0.apply(ping: $1) }),
     ]
 
   private static func checked(_ name: String) throws(Failure) -> String {
@@ -222,9 +200,9 @@ private struct Questionnaire: ~Copyable {
   func ask(_ cluster: inout UserCluster) throws(Failure) {
     StopSignal.watch()
     var lines = TypedLines(terminal)
-    for case (let option, let question?, let apply) in Command.answers
+    for case (_, let question?, let apply) in Command.answers
     where !cluster.isAnswered(question) {
-      guard let (words, choices, defaultAnswer) = prompt(option, cluster) else { continue }
+      guard let (words, choices, defaultAnswer) = prompt(question, cluster) else { continue }
       try say("\(words)\n" + choices.map { "     \($0)\n" }.joined())
       while true {
         try say("   [\(defaultAnswer)] ")
@@ -233,11 +211,11 @@ private struct Questionnaire: ~Copyable {
           return try say("\n")
         }
         let answer = line.split(separator: " ").joined(separator: " ")
-        do throws(AnswerError) {
+        do {
           try apply(&cluster, answer.isEmpty ? defaultAnswer : answer)
           if let problem = cluster.problem { throw AnswerError(problem) }
           break
-        } catch { try say("  \(error.message)\n") }
+        } catch { try say("  \(error)\n") }
       }
     }
   }
@@ -246,24 +224,22 @@ private struct Questionnaire: ~Copyable {
     try Descriptor.write(text, to: terminal, what: "the terminal")
   }
 
-  /// Returns the question, its choices and its default answer, or nil if there is nothing to
-  /// choose.
-  private func prompt(_ option: Option, _ cluster: UserCluster) -> (String, [String], String)? {
+  private typealias Prompt = (words: String, choices: [String], defaultAnswer: String)
+
+  /// Returns nil if there is nothing to choose.
+  private func prompt(_ question: UserCluster.Question, _ cluster: UserCluster) -> Prompt? {
     let product = cluster.product
-    func choice(
-      _ question: String, _ all: [ConsistencyChoice], _ defaultAnswer: ConsistencyChoice
-    ) -> (String, [String], String)? {
-      all.count > 1 ? (question, [all.map(\.id).joined(separator: ", ")], defaultAnswer.id) : nil
+    func choice(_ words: String, _ all: [ConsistencyChoice], _ usual: ConsistencyChoice) -> Prompt?
+    {
+      all.count > 1 ? (words, [all.map(\.id).joined(separator: ", ")], usual.id) : nil
     }
-    switch option.name {
-    case Option.kind.name:
-      return ("1. Which kind of database?", Command.productLists, product.id)
-    case Option.nodeCounts.name:
+    switch question {
+    case .product: return ("1. Which kind of database?", Command.productLists, product.id)
+    case .nodes:
       let locations = cluster.locations.map { "\($0.name)=\($0.nodes)" }.joined(separator: ",")
       return ("2. Where are the nodes? (\(product.nodesFrom))", [], locations)
-    case Option.racks.name:
-      return cluster.askedRacks.map { ("   Racks in each data center?", [], "\($0)") }
-    case Option.voters.name:
+    case .racks: return cluster.askedRacks.map { ("   Racks in each data center?", [], "\($0)") }
+    case .voters:
       let counts = cluster.voters.map { "\($0.name)=\($0.nodes)" }.joined(separator: ",")
       return product.voters.map {
         (
@@ -272,23 +248,19 @@ private struct Questionnaire: ~Copyable {
           counts.isEmpty ? "0" : counts
         )
       }
-    case Option.minInSync.name:
+    case .minInSync:
       return cluster.value(of: "replication.min_in_sync").map {
         ("   min.insync.replicas?", [], $0)
       }
-    case Option.replicationFactor.name:
+    case .replicas:
       guard !product.isFullyReplicated else { return nil }
       return (
         "3. Replication factor? (\(product.replicasFrom))", [], cluster.replicas.description
       )
-    case Option.read.name:
-      return choice(
-        "4. Read consistency level?", product.reads, cluster.read)
-    case Option.write.name:
-      return choice(
-        "   Write consistency level?", product.writes, cluster.write)
-    case Option.failoverTimeout.name: return nil
-    default:
+    case .read: return choice("4. Read consistency level?", product.reads, cluster.read)
+    case .write: return choice("   Write consistency level?", product.writes, cluster.write)
+    case .timeout: return nil
+    case .ping:
       guard cluster.locations.count > 1 else { return nil }
       return ("5. Round-trip time between data centers?", [], cluster.ping.description)
     }

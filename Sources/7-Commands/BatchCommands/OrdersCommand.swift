@@ -18,36 +18,29 @@ struct OrdersCommand {
     StopSignal.watch()
     let played = try playedRun()
     let search: OrderSearch
-    do { search = try OrderSearch(OrderPlan(played)) } catch { throw failure(error.message) }
-    var bar = ProgressBar("orders of \(scenario.name)")
-    do {
-      defer { bar.clear() }
-      while search.advance(effort: 1000) {
-        bar.show(search.progress)
-        try StopSignal.check()
-      }
+    do { search = try OrderSearch(OrderPlan(played)) } catch {
+      throw scenario.failure(error.message)
     }
-    let isJSON = arguments.text(.textOrJSON) == "json"
-    let lines = isJSON ? [json(search).text] : text(search)
+    try ProgressBar.repeating("orders of \(scenario.name)") {
+      search.advance(effort: 1000) ? search.progress : nil
+    }
+    let lines = arguments.wantsJSON ? [json(search).text] : text(search)
     try Descriptor.print(lines.map { $0 + "\n" }.joined())
     return ExitCode.success
   }
 
-  private func failure(_ reason: String) -> Failure { Failure("\(scenario.name): \(reason)") }
-
   /// The scenario's own run, which decides each request's coordinator.
   private func playedRun() throws(Failure) -> Simulation {
     let configuration = scenario.configuration
-    var simulation: Simulation
-    do { simulation = try Simulation(configuration) } catch { throw failure(error.message) }
+    var simulation = try scenario.newSimulation()
     let end = (configuration.actions.last?.at ?? .zero) + configuration.settings.client.timeout
     for moment in [.zero] + configuration.actions.map(\.at) + [end] {
-      while !simulation.run(until: moment, maxEvents: 100_000) { try StopSignal.check() }
-      if let reason = OrderPlan.refusal(of: simulation.settings) { throw failure(reason) }
+      try simulation.runUnlessStopped(until: moment)
+      if let reason = OrderPlan.refusal(of: simulation.settings) { throw scenario.failure(reason) }
     }
     let requests = configuration.actions.filter { $0.action.requestedKey != nil }.map(\.action.text)
     if let refused = simulation.refusedActions.first(where: { requests.contains($0.action) }) {
-      throw failure("\(refused.action) at \(refused.at): \(refused.reason)")
+      throw scenario.failure("\(refused.action) at \(refused.at): \(refused.reason)")
     }
     return simulation
   }

@@ -37,7 +37,7 @@ extension Command {
       It also accepts a distribution, which is then used for all four delays:
         \(Distribution.forms.joined(separator: ", "))
       """,
-    run: { arguments throws(Failure) in try PredictCommand(arguments).run() })
+    run: { arguments throws(Failure) in try PredictCommand(arguments: arguments).run() })
 }
 
 /// Implements `clustertop predict`.
@@ -45,8 +45,6 @@ private struct PredictCommand {
   let arguments: Arguments
   private static let shares = [0.99, 0.999]
   private static let versions = [1, 2, 3, 5, 10]
-
-  init(_ arguments: Arguments) { self.arguments = arguments }
 
   private struct Result {
     var n: Int
@@ -75,14 +73,11 @@ private struct PredictCommand {
       n: n, r: r, w: w, model: model, seed: try arguments.seed() ?? 1)
 
     StopSignal.watch()
-    var bar = ProgressBar("predict")
-    while prediction.trials < trials {
+    try ProgressBar.repeating("predict") {
+      guard prediction.trials < trials else { return nil }
       prediction.run(trials: min(20_000, trials - prediction.trials))
-      bar.show(Double(prediction.trials) / Double(trials))
-      if StopSignal.pending != nil { bar.clear() }
-      try StopSignal.check()
+      return Double(prediction.trials) / Double(trials)
     }
-    bar.clear()
     let reads = QuorumLatency(readOf: model, n: n, r: r)
     let writes = QuorumLatency(writeOf: model, n: n, w: w)
     let quantiles = [0.5, 0.99, 0.999]
@@ -95,8 +90,7 @@ private struct PredictCommand {
       stale: Self.versions.map {
         ($0, Self.rounded(VersionStaleness.stale(n: n, r: r, w: w, k: $0)))
       })
-    try Descriptor.print(
-      arguments.text(.textOrJSON) == "json" ? Self.json(result) : Self.text(result))
+    try Descriptor.print(arguments.wantsJSON ? Self.json(result) : Self.text(result))
     return ExitCode.success
   }
 
@@ -152,10 +146,7 @@ extension PredictCommand {
         "consistent",
         .array(result.consistent.map { .object([("t_ms", .number($0.t)), ("p", .number($0.p))]) })
       ),
-      (
-        "t_ms_for",
-        .object(zip(shares, result.timeFor).map { ("\($0)", .number($1)) })
-      ),
+      ("t_ms_for", .object(zip(shares, result.timeFor).map { ("\($0)", .number($1)) })),
       (
         "k_stale",
         .array(result.stale.map { .object([("k", .integer($0.k)), ("p", .number($0.p))]) })
@@ -203,17 +194,14 @@ extension DelayModel {
   }
 
   private static func shape(_ shape: Distribution.Shape) -> Shape {
-    func milliseconds(_ span: SimDuration) -> Double { Double(span.nanoseconds) / 1e6 }
     switch shape {
-    case .constant(let span): return .constant(milliseconds(span))
-    case .uniform(let low, let high): return .uniform(milliseconds(low), milliseconds(high))
-    case .exponential(let mean): return .exponential(mean: milliseconds(mean))
+    case .constant(let span): .constant(span.milliseconds)
+    case .uniform(let low, let high): .uniform(low.milliseconds, high.milliseconds)
+    case .exponential(let mean): .exponential(mean: mean.milliseconds)
     case .normal(let mean, let deviation):
-      return .normal(mean: milliseconds(mean), deviation: milliseconds(deviation))
-    case .lognormal(let median, let sigma):
-      return .lognormal(median: milliseconds(median), sigma: sigma)
-    case .pareto(let lowest, let alpha):
-      return .pareto(lowest: milliseconds(lowest), alpha: alpha)
+      .normal(mean: mean.milliseconds, deviation: deviation.milliseconds)
+    case .lognormal(let median, let sigma): .lognormal(median: median.milliseconds, sigma: sigma)
+    case .pareto(let lowest, let alpha): .pareto(lowest: lowest.milliseconds, alpha: alpha)
     }
   }
 }

@@ -130,7 +130,7 @@ struct RingCommand {
     bound = try arguments.number(.bound, in: 1...1000)
     path = arguments.text(.keys)
     column = arguments.text(.column)
-    isJSON = arguments.text(.textOrJSON) == "json"
+    isJSON = arguments.wantsJSON
     nodesAfter = try Self.change(nodes, arguments)
     if bound != nil && scheme != .ring {
       throw Failure("--bound needs --scheme ring, not \(schemeName)")
@@ -246,7 +246,7 @@ struct RingCommand {
   }
 
   private mutating func finish(_ tally: RingTally) throws(Failure) {
-    let report = RingReport(tally, product: product, virtualNodes: virtualNodes)
+    let report = RingReport(tally: tally, product: product, virtualNodes: virtualNodes)
     if isJSON {
       if let moves = report.movesJSON {
         output.append(JSONValue.object([("moves", moves)]).text.utf8)
@@ -265,6 +265,6 @@ struct RingCommand {
   private func shares() throws(Failure) -> RingReport {
     var tally = try self.tally(keys: nil, count: 0)
     if nodesAfter != nil { tally.placeSample(of: Self.sampleSize) }
-    return RingReport(tally, product: product, virtualNodes: virtualNodes, isSample: true)
+    return RingReport(tally: tally, product: product, virtualNodes: virtualNodes, isSample: true)
   }
 }

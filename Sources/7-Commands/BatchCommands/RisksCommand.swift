@@ -4,6 +4,7 @@ import FileFormats
 import Formatting
 import Platform
 import Products
+import Reports
 import ScenarioFiles
 import Studies
 
@@ -40,9 +41,7 @@ extension Command {
       With --orders, it counts the orders that are not linearizable, and prints the shortest.
       The exit code is 1 if any single failure makes the scenario miss an objective.
       """,
-    run: { arguments throws(Failure) in
-      try RisksCommand(arguments).run()
-    })
+    run: { arguments throws(Failure) in try RisksCommand(arguments).run() })
 }
 
 private struct RisksCommand {
@@ -70,22 +69,24 @@ private struct RisksCommand {
     var tested = scenario
     tested.configuration.actions = plannedActions(before: true)
     StopSignal.watch()
-    let simulation = try start(tested.configuration)
-    if let overload = simulation.overload { throw Failure("\(scenario.name): \(overload)") }
-    let refused = try removeRefused(from: &tested.configuration, asIn: simulation)
+    let simulation = try start(tested)
+    if let overload = simulation.overload { throw scenario.failure(overload) }
+    let refused = try removeRefused(from: &tested, asIn: simulation)
     var study = FailureStudy(try study(of: simulation), on: simulation, of: tested, span: span)
     let events = 100_000
-    try finish("risks") { study.measure(events: events) ? study.risks.progress : nil }
+    try ProgressBar.repeating("risks of \(scenario.name)") {
+      study.measure(events: events) ? study.risks.progress : nil
+    }
     while study.tryAssumptions(events: events) { try StopSignal.check() }
     if arguments.has(.sequences) {
-      try finish("sequences") {
+      try ProgressBar.repeating("sequences of \(scenario.name)") {
         study.searchSequences(events: events) ? study.sequenceProgress : nil
       }
     }
     let risks = study.results.risks.filter { $0.cost != nil }.worstFirst { $0 }
     let missed = missedObjectives(risks, inBaseline: study.risks.baselineMissedObjectives)
     let findings = arguments.has(.sequences) ? study.results.sequences : nil
-    if arguments.text(.textOrJSON) == "json" {
+    if arguments.wantsJSON {
       try Descriptor.print(json(risks, study, findings, refused: refused))
     } else {
       for row in RisksText.rowsToFix(study.results) {
@@ -111,39 +112,26 @@ private struct RisksCommand {
   }
 
   /// Runs the cluster up to the time of the failure.
-  private func start(_ configuration: ClusterConfiguration) throws(Failure) -> Simulation {
-    var simulation: Simulation
-    do { simulation = try Simulation(configuration) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
-    }
-    while !simulation.run(until: .zero + at, maxEvents: 100_000) { try StopSignal.check() }
+  private func start(_ tested: Scenario) throws(Failure) -> Simulation {
+    var simulation = try tested.newSimulation()
+    try simulation.runUnlessStopped(until: .zero + at)
     return simulation
   }
 
   /// Takes the actions that the cluster refuses out of its plan, and returns them. A run records only
   /// its first refusals, so the rest of the plan is run again.
-  private func removeRefused(from cluster: inout ClusterConfiguration, asIn run: Simulation)
+  private func removeRefused(from tested: inout Scenario, asIn run: Simulation)
     throws(Failure) -> [RefusedAction]
   {
-    let count = cluster.actions.count
+    let count = tested.configuration.actions.count
     for refused in run.refusedActions {
-      let index = cluster.actions.lastIndex {
+      let index = tested.configuration.actions.lastIndex {
         $0.at == refused.at && $0.action.text == refused.action
       }
-      if let index { cluster.actions.remove(at: index) }
+      if let index { tested.configuration.actions.remove(at: index) }
     }
-    guard cluster.actions.count < count else { return [] }
-    return try run.refusedActions + removeRefused(from: &cluster, asIn: start(cluster))
-  }
-
-  /// Repeats `step` behind a progress bar. It returns the progress, or nil when it is done.
-  private func finish(_ work: String, _ step: () -> Double?) throws(Failure) {
-    var bar = ProgressBar("\(work) of \(scenario.name)")
-    defer { bar.clear() }
-    while let progress = step() {
-      bar.show(progress)
-      try StopSignal.check()
-    }
+    guard tested.configuration.actions.count < count else { return [] }
+    return try run.refusedActions + removeRefused(from: &tested, asIn: start(tested))
   }
 
   private func study(of simulation: Simulation) throws(Failure) -> RiskStudy {
@@ -185,7 +173,7 @@ private struct RisksCommand {
     let fields: [(String, JSONValue)] = [
       ("scenario", .string(scenario.name)), ("seed", .unsigned(scenario.configuration.seed)),
       ("at", .number(at.seconds)), ("for", .number(span.seconds)),
-      ("answered_without_failure", .number(healthy ?? .nan)), ("sampled", .bool(results.isSampled)),
+      ("answered_without_failure", .number(healthy)), ("sampled", .bool(results.isSampled)),
       ("already_down", results.outage?.json ?? .null),
       ("actions_applied", .array(applied.map { .string($0.action.text) })),
       ("actions_refused", .array(refused.map { .string($0.action) })),
@@ -197,23 +185,21 @@ private struct RisksCommand {
   }
 
   private func json(_ risk: Risk, _ results: FailureResults) -> JSONValue {
-    func number(_ value: Double?) -> JSONValue { .number(value ?? .nan) }
-    func string(_ text: String?) -> JSONValue { text.map { .string($0) } ?? .null }
     let (cost, evidence) = (risk.cost!, results.evidence(for: risk))
     let recoveries = zip(cost.locations, cost.settlement.recoveryTimes).map {
-      ($0, number($1?.seconds))
+      ($0, JSONValue.number($1?.seconds))
     }
     return .object([
-      ("action", .string(risk.text)), ("answered", number(cost.clients.availability)),
-      ("read_availability", number(cost.clients[.read].availability)),
-      ("write_availability", number(cost.clients[.write].availability)),
+      ("action", .string(risk.text)), ("answered", .number(cost.clients.availability)),
+      ("read_availability", .number(cost.clients[.read].availability)),
+      ("write_availability", .number(cost.clients[.write].availability)),
       ("unanswered", .integer(cost.loss.failed)), ("old", .integer(cost.staleBeyondGrace)),
       ("stale_reads", .integer(cost.loss.stale)), ("lost_writes", .integer(cost.loss.writes)),
       ("lost_writes_exact", .bool(cost.areLostWritesExact)),
-      ("depends_on", .array(results.conditions(of: risk).map(string))),
-      ("basis", string(evidence?.basis.rawValue)), ("difference", string(evidence?.difference)),
-      ("noticed_s", number(scenario.modelsDetection ? cost.detectionTime?.seconds : nil)),
-      ("recovered_s", number(cost.recoveryTime?.seconds)),
+      ("depends_on", .strings(results.conditions(of: risk))),
+      ("basis", .string(evidence?.basis.rawValue)), ("difference", .string(evidence?.difference)),
+      ("noticed_s", .number(scenario.modelsDetection ? cost.detectionTime?.seconds : nil)),
+      ("recovered_s", .number(cost.recoveryTime?.seconds)),
       ("recovered_s_by_location", .object(recoveries)),
       ("worst", cost.worstJSON), ("end", cost.endJSON),
     ])

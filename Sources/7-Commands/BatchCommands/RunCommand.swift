@@ -34,7 +34,7 @@ extension Command {
       The exit code is 1 if the scenario misses an objective. Objectives are checked when the \
       scenario ends. If --for stops the run earlier, unmet objectives are reported as "not judged".
       """,
-    run: { arguments throws(Failure) in try RunCommand(arguments).run() })
+    run: { arguments throws(Failure) in try RunCommand(arguments: arguments).run() })
 }
 
 /// Implements `clustertop run`.
@@ -44,17 +44,12 @@ private struct RunCommand {
   /// the run fails. A history record stays in the buffer until it can no longer change.
   static let recordLimit = 2_000_000
 
-  init(_ arguments: Arguments) { self.arguments = arguments }
-
   public func run() throws(Failure) -> Int32 {
     let length = try arguments.duration(.length, in: .milliseconds(1)...Scenario.maxDuration)
     _ = try arguments.seed()
     let streamed = try RunFiles.streamed(arguments)
     let scenario = try ScenarioLoader.load(arguments.operands[0], arguments)
-    var run: ScenarioRun
-    do { run = try ScenarioRun(scenario, for: length) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
-    }
+    var run = try scenario.newRun(for: length)
     StopSignal.watch()
     var files: RunFiles
     do { files = try RunFiles(arguments, &run.simulation, limit: Self.recordLimit) } catch {
@@ -62,19 +57,10 @@ private struct RunCommand {
       try StopSignal.check()
       throw error
     }
-    var bar = ProgressBar(scenario.name)
     // Hide the progress bar if output streams to the same terminal, because the two would be
     // interleaved.
     let isQuiet = streamed != nil && FileDescriptor.standardOutput.isTerminal
-    while !run.isFinished {
-      run.advance()
-      try files.writePending(&run)
-      if !isQuiet { bar.show(run.simulation.now.seconds / run.end.seconds) }
-      if StopSignal.pending != nil { bar.clear() }
-      try StopSignal.check()
-    }
-    bar.clear()
-    if let overload = run.simulation.overload { throw Failure("\(scenario.name): \(overload)") }
+    try run.play(isQuiet: isQuiet) { run throws(Failure) in try files.writePending(&run) }
     try files.finish(&run)
     if streamed == nil {
       var review = RunReview(scenario, finished: run.simulation)
@@ -86,9 +72,7 @@ private struct RunCommand {
     }
     // Warn about actions that are scheduled after the end of the run. Skip the warning if the text
     // report went to the terminal, because the report includes it.
-    if streamed != nil || arguments.text(.textOrJSON) == "json"
-      || !FileDescriptor.standardOutput.isTerminal
-    {
+    if streamed != nil || arguments.wantsJSON || !FileDescriptor.standardOutput.isTerminal {
       ScenarioLoader.warnOfLateActions(scenario, for: length)
     }
     guard run.holds == false else { return ExitCode.success }
@@ -105,7 +89,7 @@ private struct RunCommand {
   }
 
   private func report(_ run: ScenarioRun) -> String {
-    arguments.text(.textOrJSON) == "json"
+    arguments.wantsJSON
       ? RunReport.json(run, build: Build.id) + "\n" : RunReport.text(run, build: Build.id)
   }
 }

@@ -14,8 +14,7 @@ extension Command {
           if let scenario = try Catalog.builtIn(name) { scenarios.append(scenario) }
         }
       } catch { throw Failure(error.description) }
-      let isJSON = arguments.text(.textOrJSON) == "json"
-      try Descriptor.print(isJSON ? json(scenarios) : text(scenarios))
+      try Descriptor.print(arguments.wantsJSON ? json(scenarios) : text(scenarios))
       return ExitCode.success
     })
 

@@ -27,27 +27,20 @@ extension Command {
     run: { arguments throws(Failure) in
       let plan = try plan(arguments)
       let (shard, shards) = try shardOf(arguments)
-      let jobs =
-        try arguments.integer(.jobs, in: 1...1024) ?? WorkerPool.cores
+      let jobs = try arguments.integer(.jobs, in: 1...1024)
       let first = shard - 1
       let count = first < plan.count ? (plan.count - first + shards - 1) / shards : 0
       var summary = SweepSummary()
       StopSignal.watch()
-      var bar = ProgressBar("sweep")
-      defer { bar.clear() }
-      try WorkerPool.run(
-        count, threads: jobs, job: { line(plan, first + $0 * shards) },
-        idle: { done throws(Failure) in
-          bar.show(Double(done) / Double(count))
-          try StopSignal.check()
-        },
-        each: { result throws(Failure) in
-          let line = try result.get()
-          summary.add(line)
-          bar.clear()
-          try Descriptor.print(line.json.text + "\n")
-        })
-      bar.clear()
+      try WorkerPool.run("sweep", count: count, threads: jobs) { job throws(Failure) in
+        do throws(ScenarioError) { return try plan.line(first + job * shards) } catch {
+          throw Failure(error.description)
+        }
+      } each: { line, bar throws(Failure) in
+        summary.add(line)
+        bar.clear()
+        try Descriptor.print(line.json.text + "\n")
+      }
       let last =
         arguments.has(.shard)
         ? SweepSummary.shardLine(shard, of: shards, plan.identityJSON)
@@ -105,12 +98,6 @@ extension Command {
     return text
   }
 
-  private static func line(_ plan: SweepPlan, _ index: Int) -> Result<SweepLine, Failure> {
-    do throws(ScenarioError) { return .success(try plan.line(index)) } catch {
-      return .failure(Failure(error.description))
-    }
-  }
-
   private static func plan(_ arguments: Arguments) throws(Failure) -> SweepPlan {
     let length = try arguments.duration(.length, in: .milliseconds(1)...Scenario.maxDuration)
     let scenario = try ScenarioLoader.load(arguments.operands[0], arguments)
@@ -118,10 +105,9 @@ extension Command {
     do throws(ScenarioError) {
       var variations: [SweepPlan.Variation] = []
       for text in arguments.all(.vary) { variations.append(try .init(text)) }
-      let plan = try SweepPlan(
+      return try SweepPlan(
         scenario, seeds: try arguments.seeds(), variations: variations,
         changes: arguments.all(.set), length: length, build: Build.id)
-      return plan
     } catch { throw Failure(error.description) }
   }
 

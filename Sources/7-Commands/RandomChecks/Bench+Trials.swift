@@ -31,10 +31,7 @@ extension Bench {
     var hash = StateHash()
     var metrics: [(String, Double)] = []
     for check in RaftElectionStudy(trials: operations!, seed: seed).checks() {
-      guard check.holds else {
-        throw .checkFailed(
-          "\(check.name): \(check.measured) instead of \(check.expected), within \(check.within)")
-      }
+      guard check.holds else { throw .checkFailed(check.mismatch) }
       hash.mix(check.measured.bitPattern)
       metrics.append((check.name, check.measured))
     }
@@ -47,19 +44,10 @@ extension Bench {
     name: "wars", sizes: [3], range: 3...3, operations: 600_000
   ) { _, operations, seed throws(Failure) in
     var hash = StateHash()
-    let times = [0.0, 1, 5, 10, 50]
-    for (delays, fit) in [
-      (ReplicaDelays.linkedInSSD, PublishedFit.linkedInSSD), (.linkedInDisk, .linkedInDisk),
-    ] {
-      for (r, w) in [(1, 1), (1, 2), (2, 1)] {
-        let run = WARSRun(
-          delays, n: 3, r: r, w: w, after: times.map { .milliseconds(Int64($0)) },
-          trials: max(1, operations! / 6 / times.count), seed: seed)
-        if let difference = WARSComparison.difference(run, fit, r: r, w: w, times) {
-          throw .checkFailed("\(fit.rawValue) R=\(r) W=\(w): \(difference)")
-        }
-        hash.mix(UInt64(run.stateHash, radix: 16)!)
-      }
+    for (stateHash, difference) in WARSComparison.all(trials: max(1, operations! / 30), seed: seed)
+    {
+      if let difference { throw .checkFailed(difference) }
+      hash.mix(UInt64(stateHash, radix: 16)!)
     }
     return Outcome(operations: operations!, stateHash: hash.hex)
   }

@@ -63,15 +63,13 @@ public struct VerdictTrial {
   }
 
   private static func difference(inReport run: ScenarioRun, _ own: Verdict) -> String? {
-    guard case .object(let fields) = JSONValue.object(VerdictJSON.fields(run.verdict)) else {
-      return "the report has no verdict"
-    }
+    let fields = VerdictJSON.fields(run.verdict)
     var answers = [("linearizable", own.linearizable), ("causal", own.causal)]
     for guarantee in SessionGuarantee.allCases {
       answers.append((guarantee.rawValue, own[guarantee]))
     }
     for (name, answer) in answers
-    where fields.first(where: { $0.key == name })?.value != .string(answer.rawValue) {
+    where fields.first(where: { $0.0 == name })?.1 != .string(answer.rawValue) {
       return "\(name): the report's answer is not \(answer)"
     }
     return nil
@@ -151,15 +149,11 @@ public struct VerdictTrial {
       settings.client.retries = 3
       settings.client.attemptTimeout = .milliseconds(150)
     }
-    var actions: [TimedAction] = []
-    for _ in 0..<6 {
+    let actions = (0..<6).map { _ in
       let at = stream.unit() * Double(seconds)
-      actions.append(
-        TimedAction(
-          at: .zero + .milliseconds(Int64(at * 1000)),
-          action: action(&stream, nodes)))
-    }
-    actions.sort { $0.at < $1.at }
+      return TimedAction(
+        at: .zero + .milliseconds(Int64(at * 1000)), action: action(&stream, nodes))
+    }.sorted { $0.at < $1.at }
     return ClusterConfiguration(
       name: "verdict-trial", seed: seed, locations: [.init(name: "east"), .init(name: "west")],
       nodes: nodes, settings: settings, actions: actions)

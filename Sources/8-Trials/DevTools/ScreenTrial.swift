@@ -64,10 +64,9 @@ struct ScreenTrial {
     story = [command + " --size \(size.width)x\(size.height)"]
   }
 
-  /// Returns a scenario, and the command that shows it.
-  private static func builtIn(_ seed: UInt64, _ random: inout RandomStream) throws -> (
-    Scenario, String
-  ) {
+  private typealias Subject = (scenario: Scenario, command: String)
+
+  private static func builtIn(_ seed: UInt64, _ random: inout RandomStream) throws -> Subject {
     let name = scenarios[Int(seed % UInt64(scenarios.count))]
     let scenario = try Catalog.find(name, folder: nil)
     let command = "clustertop picture \(name)"
@@ -80,9 +79,7 @@ struct ScreenTrial {
     return (changed, "\(command) --set \(change)")
   }
 
-  private static func product(_ seed: UInt64, _ random: inout RandomStream) throws -> (
-    Scenario, String
-  ) {
+  private static func product(_ seed: UInt64, _ random: inout RandomStream) throws -> Subject {
     let (product, nodes) = (
       Product.all[Int(seed % UInt64(Product.all.count))].id, random.pick(productNodes)
     )
@@ -96,7 +93,7 @@ struct ScreenTrial {
     )
   }
 
-  private static func generated(_ seed: UInt64) throws -> (Scenario, String) {
+  private static func generated(_ seed: UInt64) throws -> Subject {
     var configuration = RandomCluster(seed: seed).configuration
     // Shares of fewer requests say little.
     configuration.settings.workload.rate = max(100, configuration.settings.workload.rate)

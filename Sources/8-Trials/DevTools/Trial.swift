@@ -71,9 +71,7 @@ struct Trial: Sendable {
   ) { seed in
     let checks = RaftElectionStudy(trials: 40_000, seed: seed).checks()
     return Outcome(
-      violations: checks.filter { !$0.holds }.map {
-        "\($0.name): \($0.measured) instead of \($0.expected), within \($0.within)"
-      }, counts: [("checks", checks.count)])
+      violations: checks.filter { !$0.holds }.map(\.mismatch), counts: [("checks", checks.count)])
   }
 
   private static let members = preset(
@@ -121,31 +119,13 @@ struct Trial: Sendable {
         ])
     }
   }
-}
 
-extension Trial {
   private static let wars = Trial(
     name: "wars", about: "staleness and latency of the whole simulation against `predict`", seeds: 1
   ) { seed in
-    var outcome = Outcome()
-    let times = [0.0, 1, 5, 10, 50]
-    for (delays, fit) in [
-      (ReplicaDelays.linkedInSSD, PublishedFit.linkedInSSD), (.linkedInDisk, .linkedInDisk),
-    ] {
-      for (r, w) in [(1, 1), (1, 2), (2, 1)] {
-        let run = WARSRun(
-          delays, n: 3, r: r, w: w, after: times.map { .milliseconds(Int64($0)) }, trials: 20_000,
-          seed: seed)
-        if let difference = WARSComparison.difference(run, fit, r: r, w: w, times) {
-          outcome.violations.append("\(fit.rawValue) R=\(r) W=\(w): \(difference)")
-        }
-      }
-    }
-    return outcome
+    Outcome(violations: WARSComparison.all(trials: 20_000, seed: seed).compactMap(\.difference))
   }
-}
 
-extension Trial {
   private static let path = Trial(
     name: "path", about: "the request path against known results, one per seed",
     seeds: UInt64(PathTrial.all.count)
@@ -154,9 +134,7 @@ extension Trial {
     let trial = PathTrial.all[Int((seed % count + count - 1) % count)]
     return Outcome(violations: trial.difference().map { [$0] } ?? [])
   }
-}
 
-extension Trial {
   private static let lessons = Trial(
     name: "lessons", about: "one lesson per seed: 50 timings of its keys change no graded answer",
     seeds: UInt64(Catalog.lessonNames.count)

@@ -95,8 +95,7 @@ struct CacheReport {
   }
 
   var json: JSONValue {
-    func number(_ value: Double?) -> JSONValue { value.map { .number($0) } ?? .null }
-    return .object([
+    .object([
       ("requests", .integer(requests)), ("keys", .integer(keys)),
       ("source", source.map { .string($0) } ?? .null),
       (
@@ -123,9 +122,9 @@ struct CacheReport {
             .object([
               ("policy", .string(row.policy)), ("size", .integer(row.size)),
               ("hits", .integer(row.hits)), ("misses", .integer(requests - row.hits)),
-              ("hit_ratio", number(ratio(row.hits))),
+              ("hit_ratio", .number(ratio(row.hits))),
               ("optimum_hits", .integer(row.best)),
-              ("optimum_hit_ratio", number(ratio(row.best))),
+              ("optimum_hit_ratio", .number(ratio(row.best))),
             ])
           })
       ),

@@ -20,7 +20,7 @@ struct DurabilityTable {
 
   init(_ arguments: Arguments) throws(Failure) {
     failures = try arguments.integer(.failures, in: 1...1_000_000) ?? 100
-    isJSON = arguments.text(.textOrJSON) == "json"
+    isJSON = arguments.wantsJSON
   }
 
   public func run() throws(Failure) -> Int32 {
@@ -30,24 +30,14 @@ struct DurabilityTable {
       throw Failure("database error: \(error)")
     }
     let (trials, failures, count) = (rows, failures, rows.count * failures)
-    var bar = ProgressBar("simulating power failures")
-    defer { bar.clear() }
     var done = 0
-    try WorkerPool.run(
-      count, threads: WorkerPool.cores,
-      job: { job in
-        let row = trials[job / failures]
-        return row.trial.failOnce(row.failure, seed: 1 + job % failures)
-      },
-      idle: { done throws(Failure) in
-        bar.show(Double(done) / Double(count))
-        try StopSignal.check()
-      },
-      each: { outcome in
-        rows[done / failures].outcome += outcome
-        done += 1
-      })
-    bar.clear()
+    try WorkerPool.run("simulating power failures", count: count) { job in
+      let row = trials[job / failures]
+      return row.trial.failOnce(row.failure, seed: 1 + job % failures)
+    } each: { outcome, _ in
+      rows[done / failures].outcome += outcome
+      done += 1
+    }
     try Descriptor.print(isJSON ? rows.map { object($0).text + "\n" }.joined() : text(rows))
     return ExitCode.success
   }

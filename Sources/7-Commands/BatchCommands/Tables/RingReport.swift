@@ -7,18 +7,11 @@ import Reports
 /// The summary that `clustertop ring` prints: how evenly the keys are spread over the nodes, and
 /// how many keys move.
 struct RingReport {
-  private let tally: RingTally
-  private let product: ProductPlacement?
-  private let virtualNodes: Int
+  let tally: RingTally
+  let product: ProductPlacement?
+  let virtualNodes: Int
   /// True if the user gave no keys. The report then shows each node's share of the whole key space.
-  private let isSample: Bool
-
-  init(_ tally: RingTally, product: ProductPlacement?, virtualNodes: Int, isSample: Bool = false) {
-    self.product = product
-    self.tally = tally
-    self.virtualNodes = virtualNodes
-    self.isSample = isSample
-  }
+  var isSample = false
 
   private var before: Placement { tally.before }
 
@@ -226,9 +219,9 @@ struct RingReport {
       (
         "spread",
         .object([
-          ("deviation", spread.map { .number($0.deviation) } ?? .null),
-          ("expected_deviation", expectedDeviation.map { .number($0) } ?? .null),
-          ("largest", spread.map { .number($0.largest) } ?? .null),
+          ("deviation", .number(spread?.deviation)),
+          ("expected_deviation", .number(expectedDeviation)),
+          ("largest", .number(spread?.largest)),
         ])
       ),
     ]
@@ -240,8 +233,8 @@ struct RingReport {
   var movesJSON: JSONValue? {
     guard let moves = tally.moves, let after = tally.after else { return nil }
     return .object([
-      ("join", .array(names.joined.map { .string($0) })),
-      ("leave", .array(names.left.map { .string($0) })),
+      ("join", .strings(names.joined)),
+      ("leave", .strings(names.left)),
       ("keys", .integer(moves.keys)), ("made_up_keys", .bool(isSample)),
       ("moved", .integer(moves.moved)),
       ("share", moves.keys > 0 ? .number(share(moves.moved)) : .null),
@@ -250,7 +243,7 @@ struct RingReport {
       ("from_leaving_nodes", .integer(moves.fromRemovedNodes)),
       ("between_old_nodes", .integer(moves.betweenExistingNodes)),
       ("copies", .integer(moves.replicas)), ("copies_moved", .integer(moves.replicasMoved)),
-      ("reweighted", .array(reweighted.map { .string($0) })),
+      ("reweighted", .strings(reweighted)),
     ])
   }
 }

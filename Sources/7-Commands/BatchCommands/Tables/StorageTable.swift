@@ -85,22 +85,13 @@ struct StorageTable {
 
   public static func run(asJSON: Bool) throws(Failure) -> Int32 {
     StopSignal.watch()
-    let all = sections.flatMap { section in section.rows.map { (section, $0) } }
+    let all = sections.flatMap(\.rows)
     var results: [[JSONValue]] = []
-    var bar = ProgressBar("measuring")
-    defer { bar.clear() }
-    try WorkerPool.run(
-      all.count, threads: WorkerPool.cores,
-      job: { job -> Result<[JSONValue], Failure> in
-        do { return .success(try all[job].1()) } catch {
-          return .failure(Failure("database error: \(error)"))
-        }
-      },
-      idle: { done throws(Failure) in
-        bar.show(Double(done) / Double(all.count))
-        try StopSignal.check()
-      }, each: { row throws(Failure) in results.append(try row.get()) })
-    bar.clear()
+    try WorkerPool.run("measuring", count: all.count) { job throws(Failure) in
+      do { return try all[job]() } catch { throw Failure("database error: \(error)") }
+    } each: { row, _ in
+      results.append(row)
+    }
     try Descriptor.print(asJSON ? json(results) : text(results))
     return ExitCode.success
   }

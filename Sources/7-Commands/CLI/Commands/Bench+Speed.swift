@@ -111,9 +111,7 @@ extension Bench {
       throw Failure(error.description)
     }
   }
-}
 
-extension Bench {
   /// Measures client operations on the leaderless engine, with the network, queueing and all
   /// metrics enabled.
   ///
@@ -151,9 +149,7 @@ extension Bench {
     }
     return Outcome(operations: simulation.metrics.operations, stateHash: simulation.stateHash)
   }
-}
 
-extension Bench {
   /// Measures the memory of idle clusters of `size` nodes after ten simulated seconds, once for
   /// each failure detector. Reports final and peak resident bytes per node, after subtracting the
   /// memory of a ten-node cluster. All clusters stay in memory until the end, so that no cluster

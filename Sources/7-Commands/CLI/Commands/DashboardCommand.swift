@@ -47,14 +47,11 @@ extension Command {
     run: { arguments throws(Failure) in
       if arguments.has(.printConfig) {
         try Descriptor.print(
-          Preferences.commented(
-            colors: Option.color.choices,
-            glyphs: Option.glyphs.choices))
+          Preferences.commented(colors: Option.color.choices, glyphs: Option.glyphs.choices))
         return ExitCode.success
       }
       if arguments.has(.printTheme) {
-        let theme = try themeOrDefault(
-          chosenTheme(arguments, try preferences(arguments)).get(), .dark)
+        let theme = try themeOrDefault(chosenTheme(arguments, preferences(arguments)), .dark)
         for note in theme.notes {
           Descriptor.printError("clustertop: note: \(theme.name): \(note)\n")
         }
@@ -63,7 +60,7 @@ extension Command {
       }
       if arguments.has(.probe) {
         let preferences = try preferences(arguments)
-        let theme = try themeOrDefault(chosenTheme(arguments, preferences).get(), .dark)
+        let theme = try themeOrDefault(chosenTheme(arguments, preferences), .dark)
         let options = terminalOptions(arguments, preferences)
         try Descriptor.print(try TerminalProbe.text(options, theme), isTrusted: true)
         return ExitCode.success
@@ -117,10 +114,7 @@ extension Command {
     if arguments.has(.plain) {
       let session = PlainSession(start.simulation, scenario, seed: start.seed)
       session.recordingPath = arguments.text(.record)
-      let outcome: Result<Int32, Failure>
-      do throws(Failure) {
-        outcome = .success(try session.run(start))
-      } catch { outcome = .failure(error) }
+      let outcome = Result { () throws(Failure) in try session.run(start) }
       // Save the session even if the terminal is gone and printing has failed.
       defer { session.savedClusterNotes.forEach(Descriptor.note) }
       try session.saveRecordings()
@@ -130,7 +124,7 @@ extension Command {
     // An unreadable theme must not keep the dashboard from opening.
     var chosen: ThemeStore.Entry?
     var problem: String?
-    do throws(Failure) { chosen = try chosenTheme(arguments, preferences).get() } catch {
+    do throws(Failure) { chosen = try chosenTheme(arguments, preferences) } catch {
       problem = error.message
     }
     let terminal: NcursesTerminal
@@ -198,14 +192,12 @@ extension Command {
   /// then the configuration file, and then the theme of the last session.
   private static func chosenTheme(
     _ arguments: Arguments, _ preferences: Preferences
-  ) -> Result<ThemeStore.Entry?, Failure> {
+  ) throws(Failure) -> ThemeStore.Entry? {
     let last = StateFolder.read(ThemeStore.stateFile)?.split(separator: "\n").first.map(String.init)
     guard let name = arguments.text(.theme) ?? preferences.theme ?? last,
       !ThemeStore.isAutomatic(name)
-    else {
-      return .success(nil)
-    }
-    return Result { () throws(Failure) in try ThemeStore.find(name) }
+    else { return nil }
+    return try ThemeStore.find(name)
   }
 
   /// Returns the chosen theme, or the default theme for the terminal's background.

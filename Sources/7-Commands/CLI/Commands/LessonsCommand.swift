@@ -40,7 +40,7 @@ extension Command {
         throw Failure(
           Nearest.message("learning path", Sanitized.line(path), among: course.paths.map(\.id)))
       }
-      let isJSON = arguments.text(.textOrJSON) == "json"
+      let isJSON = arguments.wantsJSON
       if arguments.has(.notes) {
         guard !isJSON else { throw Failure("--notes prints Markdown; leave out --format json") }
         try Descriptor.print(

@@ -1,3 +1,4 @@
+import BatchCommands
 import ClusterSim
 import CommandSupport
 import Platform
@@ -41,10 +42,7 @@ extension Command {
   private static func replay(
     _ scenario: Scenario, _ arguments: Arguments
   ) throws(Failure) -> Int32 {
-    var run: ScenarioRun
-    do { run = try ScenarioRun(scenario) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
-    }
+    var run = try scenario.newRun()
     var isReportReplaced = false
     if let file = arguments.text(.metrics) {
       isReportReplaced = try OutputTarget(file).isStandardOutput
@@ -52,15 +50,7 @@ extension Command {
       try OutputFile.check(file)
     }
     StopSignal.watch()
-    var bar = ProgressBar(scenario.name)
-    while !run.isFinished {
-      run.advance()
-      bar.show(run.simulation.now.seconds / run.end.seconds)
-      if StopSignal.pending != nil { bar.clear() }
-      try StopSignal.check()
-    }
-    bar.clear()
-    if let overload = run.simulation.overload { throw Failure("\(scenario.name): \(overload)") }
+    try run.play()
     if let file = arguments.text(.metrics) {
       try OutputFile.replace(file, with: OpenMetrics.text(run.simulation))
       if isReportReplaced, outcome(run) == ExitCode.checkFailed {
@@ -72,8 +62,7 @@ extension Command {
       if isReportReplaced { return ExitCode.success }
     }
     let report = ReplayReport(run, build: Build.id)
-    try Descriptor.print(
-      arguments.text(.textOrJSON) == "json" ? report.json.text + "\n" : report.text)
+    try Descriptor.print(arguments.wantsJSON ? report.json.text + "\n" : report.text)
     return outcome(run)
   }
 

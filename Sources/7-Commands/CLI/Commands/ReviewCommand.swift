@@ -3,6 +3,7 @@ import CommandSupport
 import FileFormats
 import Formatting
 import Lessons
+import Reports
 import ScenarioFiles
 import Sessions
 import TextSearch
@@ -16,11 +17,10 @@ extension Command {
     run: { arguments throws(Failure) in
       var topics = Catalog.review + LessonStore.userReviewTopics()
       if let name = arguments.operands.first { topics = [try topic(name, among: topics)] }
-      let isJSON = arguments.text(.textOrJSON) == "json"
       var last = ""
       try MeasuredStatement.each(topics.flatMap(\.statements)) { measured throws(Failure) in
         let topic = topics.first { $0.statements.contains(measured.statement) }!
-        if isJSON { return try Descriptor.print(measured.json(topic.name) + "\n") }
+        if arguments.wantsJSON { return try Descriptor.print(measured.json(topic.name) + "\n") }
         if topic.name != last {
           try Descriptor.print("\(last.isEmpty ? "" : "\n")\(topic.name): \(topic.about)\n")
           last = topic.name
@@ -56,15 +56,12 @@ struct MeasuredStatement: Sendable {
   static func each(
     _ statements: [Statement], _ body: (MeasuredStatement) throws(Failure) -> Void
   ) throws(Failure) {
-    var bar = ProgressBar("statements")
-    try WorkerPool.run(
-      statements.count, threads: WorkerPool.cores, job: { MeasuredStatement(statements[$0]) },
-      idle: { done throws(Failure) in bar.show(Double(done) / Double(max(1, statements.count))) },
-      each: { measured throws(Failure) in
-        bar.clear()
-        try body(measured)
-      })
-    bar.clear()
+    try WorkerPool.run("statements", count: statements.count) {
+      MeasuredStatement(statements[$0])
+    } each: { measured, bar throws(Failure) in
+      bar.clear()
+      try body(measured)
+    }
   }
 
   init(_ statement: Statement) {
@@ -105,25 +102,19 @@ struct MeasuredStatement: Sendable {
   func json(_ topic: String) -> String {
     let trial = statement.trial
     let sides = trial.map { [$0.sides[0], $0.sides[$0.sides.count - 1]] } ?? []
+    let changes = sides.map { $0.changes.joined(separator: ", ") }
     return JSONValue.object([
       ("topic", .string(topic)), ("id", .string(statement.id)),
       ("statement", .string(statement.sentence)),
-      (
-        "settings",
-        trial == nil
-          ? .null : .array(sides.map { .string($0.changes.joined(separator: ", ")) })
-      ),
-      ("figure", trial.map { .string($0.metric.text) } ?? .null),
-      ("values", trial == nil ? .null : .array(values.map { $0.map { .number($0) } ?? .null })),
+      ("settings", trial == nil ? .null : .strings(changes)),
+      ("figure", .string(trial?.metric.text)),
+      ("values", trial == nil ? .null : .array(values.map { .number($0) })),
       ("holds", holds.map { .bool($0) } ?? .null), ("why", .string(statement.why)),
-      ("names", .array(sides.map { .string($0.name) })),
-      ("differences", .array(trial?.differences.map { .string($0.name) } ?? [])),
-      ("tradeoff", trial?.secondary.map { .string($0.metric.text) } ?? .null),
-      (
-        "tradeoff_values",
-        trial?.secondary == nil ? .null : .array(tradeoffs.map { $0.map { .number($0) } ?? .null })
-      ),
-      ("assumed", statement.assumed.map { .string($0) } ?? .null),
+      ("names", .strings(sides.map(\.name))),
+      ("differences", .strings(trial?.differences.map(\.name) ?? [])),
+      ("tradeoff", .string(trial?.secondary?.metric.text)),
+      ("tradeoff_values", trial?.secondary == nil ? .null : .array(tradeoffs.map { .number($0) })),
+      ("assumed", .string(statement.assumed)),
     ]).text
   }
 }

@@ -73,22 +73,15 @@ extension Command {
         scenarios.flatMap(draws), statements.filter { $0.trial != nil && timings == nil }
       )
       var allHold = true
-      var bar = ProgressBar("lessons")
-      try WorkerPool.run(
-        jobs.count + proved.count, threads: WorkerPool.cores,
-        job: {
-          $0 < jobs.count
-            ? report(jobs[$0], timings: timings, showsAnswers: showsAnswers)
-            : report(proved[$0 - jobs.count])
-        },
-        idle: { done throws(Failure) in
-          bar.show(Double(done) / Double(max(1, jobs.count + proved.count)))
-        },
-        each: { report throws(Failure) in
-          bar.clear()
-          allHold = allHold && report.holds
-          try Descriptor.print(report.text)
-        })
+      try WorkerPool.run("lessons", count: jobs.count + proved.count) {
+        $0 < jobs.count
+          ? report(jobs[$0], timings: timings, showsAnswers: showsAnswers)
+          : report(proved[$0 - jobs.count])
+      } each: { report, bar throws(Failure) in
+        bar.clear()
+        allHold = allHold && report.holds
+        try Descriptor.print(report.text)
+      }
       return allHold ? ExitCode.success : ExitCode.checkFailed
     })
 
@@ -100,6 +93,8 @@ extension Command {
     if paths.isEmpty { throw Failure("\(folder): no file in this folder has a `lesson` section") }
     return paths
   }
+
+  private typealias Report = (holds: Bool, text: String)
 
   /// A lesson with one of its sets of numbers.
   private struct Draw {
@@ -121,9 +116,7 @@ extension Command {
     }
   }
 
-  private static func report(_ draw: Draw, timings: Int?, showsAnswers: Bool) -> (
-    holds: Bool, text: String
-  ) {
+  private static func report(_ draw: Draw, timings: Int?, showsAnswers: Bool) -> Report {
     let (id, scenario) = (draw.name, draw.scenario)
     do {
       let timed = try LessonProof(scenario, timings: timings ?? LessonProof.sampleTimings)
@@ -147,7 +140,7 @@ extension Command {
     return Catalog.review.first { ReviewSearch(name).isName([$0.names]) }
   }
 
-  private static func report(_ statement: Statement) -> (holds: Bool, text: String) {
+  private static func report(_ statement: Statement) -> Report {
     let name = statement.sentence
     do {
       guard let trial = statement.trial, let proof = try StatementProof(statement) else {
@@ -168,9 +161,7 @@ extension Command {
   /// Formats a lesson's result, one line per step.
   private static func lesson(
     _ id: String, _ proof: LessonProof, _ scenario: Scenario, answers: [Int: String]
-  ) -> (
-    holds: Bool, text: String
-  ) {
+  ) -> Report {
     var text = "\(id): \(proof.holds ? "holds" : "DOES NOT HOLD"), \(proof.trials) trials\n"
     for (step, measures) in proof.measures.enumerated() {
       let estimate = (scenario.lesson?.steps[step].estimate).map {
@@ -187,9 +178,7 @@ extension Command {
   }
 
   /// Formats an on-call scenario's result, one line per fault.
-  private static func onCallShifts(_ id: String, _ proof: OnCallProof) -> (
-    holds: Bool, text: String
-  ) {
+  private static func onCallShifts(_ id: String, _ proof: OnCallProof) -> Report {
     func words(_ counts: [Int]) -> String { counts.map(String.init).joined(separator: " ") }
     var text = "\(id): \(proof.holds ? "holds" : "DOES NOT HOLD")\n"
     for row in proof.rows {

@@ -98,6 +98,8 @@ public struct Arguments: Sendable {
   public func text(_ option: Option) -> String? { values[option.name]?.last }
 
   public func all(_ option: Option) -> [String] { values[option.name] ?? [] }
+
+  public var wantsJSON: Bool { text(.textOrJSON) == "json" }
 }
 
 extension Command {

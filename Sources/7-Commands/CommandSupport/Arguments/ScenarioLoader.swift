@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import ScenarioFiles
 
 /// Loads the scenario that the arguments name and applies their overrides.
@@ -43,22 +44,19 @@ public enum ScenarioLoader {
         let settings = scenario.configuration.settings
         let setting = SettingCatalog.find(path, for: String(change.dropFirst(path.count + 1)))
         guard let ignored = setting?.ignored(in: settings) else { continue }
-        let note = "clustertop: note: \(path) has no effect here: \(ignored)\n"
-        if !messages.contains(note) { messages.append(note) }
+        messages.append("\(path) has no effect here: \(ignored)")
       }
       let paths = changes.map { String($0.prefix { $0 != "=" }) }
       for (setting, reason) in isUserDefined ? scenario.ignoredSettings : []
       where !paths.contains(where: { SettingCatalog.find($0)?.path == setting.path }) {
-        let note = "clustertop: note: \(setting.standardPath) has no effect here: \(reason)\n"
-        if !messages.contains(note) { messages.append(note) }
+        messages.append("\(setting.standardPath) has no effect here: \(reason)")
       }
       for warning in scenario.configuration.warnings
       where isUserDefined || paths.contains(where: warning.paths.contains) {
-        let note = "clustertop: note: \(warning.text)\n"
-        if !messages.contains(note) { messages.append(note) }
+        messages.append(warning.text)
       }
     }
-    for note in messages { Descriptor.printError(note) }
+    messages.uniqued.forEach(Descriptor.note)
   }
 
   /// Warns on standard error about actions that are scheduled after the end of the run. There is no

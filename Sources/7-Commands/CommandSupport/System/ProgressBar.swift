@@ -13,6 +13,18 @@ public struct ProgressBar {
 
   public init(_ label: String) { self.label = label }
 
+  /// Repeats `step` behind a bar, unless a signal asks the program to stop.
+  ///
+  /// - Parameter step: Returns the share of the work that is done, or nil if there was none left.
+  public static func repeating(_ label: String, _ step: () -> Double?) throws(Failure) {
+    var bar = ProgressBar(label)
+    defer { bar.clear() }
+    while let share = step() {
+      bar.show(share)
+      try StopSignal.check()
+    }
+  }
+
   /// Shows that `share` (0 to 1) of the work is done.
   public mutating func show(_ share: Double) {
     guard isDue else { return }

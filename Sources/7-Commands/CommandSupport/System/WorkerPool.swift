@@ -4,19 +4,24 @@ import Synchronization
 /// Runs jobs on several threads and returns their results in order. Each job has its own
 /// simulation, so threads share only the next job's number and the results.
 public enum WorkerPool {
-  /// The number of online CPU cores.
-  public static var cores: Int { SystemThread.cores }
-
-  /// Runs jobs `0..<count` on the given number of threads, and passes each result to `each`, in
-  /// order, on the calling thread. Calls `idle` regularly while waiting for results.
+  /// Runs jobs `0..<count` behind a progress bar, and passes each result to `each`, in order, on the
+  /// calling thread. `each` must clear the bar before it prints.
   ///
-  /// If `each` or `idle` throws, no more jobs start, and the function exits once the running jobs
+  /// If a job or `each` throws, no more jobs start, and the function exits once the running jobs
   /// have ended. After a stop signal it doesn't wait for them, because the process is about to exit.
-  public static func run<Result: Sendable>(
-    _ count: Int, threads: Int, job: @escaping @Sendable (Int) -> Result,
-    idle: (_ done: Int) throws(Failure) -> Void, each: (Result) throws(Failure) -> Void
+  ///
+  /// - Parameter threads: Nil for one on each core.
+  public static func run<Value: Sendable>(
+    _ label: String, count: Int, threads: Int? = nil,
+    job: @escaping @Sendable (Int) throws(Failure) -> Value,
+    each: (Value, inout ProgressBar) throws(Failure) -> Void
   ) throws(Failure) {
-    let work = Work(count: count, ahead: 64 + 8 * threads, job: job)
+    var bar = ProgressBar(label)
+    defer { bar.clear() }
+    let threads = threads ?? SystemThread.cores
+    let work = Work(count: count, ahead: 64 + 8 * threads) { index in
+      Result { () throws(Failure) in try job(index) }
+    }
     let workers = (0..<min(threads, count)).map { _ in SystemThread { work.loop() } }
     defer {
       work.stop()
@@ -25,21 +30,22 @@ public enum WorkerPool {
     var done = 0
     while done < count {
       if let result = work.pop(done) {
-        try each(result)
+        try each(result.get(), &bar)
         done += 1
         if done % 64 != 0 { continue }
       } else {
         Clock.sleep(milliseconds: 2)
       }
-      try idle(done)
+      bar.show(Double(done) / Double(count))
+      try StopSignal.check()
     }
   }
 
   private final class Work<Result: Sendable>: Sendable {
     private struct State {
-      public var next = 0
+      var next = 0
       /// The results that are ready but not yet consumed, by job index.
-      public var ready: [Int: Result] = [:]
+      var ready: [Int: Result] = [:]
       var consumed = 0
       var isStopped = false
     }
@@ -50,13 +56,13 @@ public enum WorkerPool {
     private let ahead: Int
     private let job: @Sendable (Int) -> Result
 
-    public init(count: Int, ahead: Int, job: @escaping @Sendable (Int) -> Result) {
+    init(count: Int, ahead: Int, job: @escaping @Sendable (Int) -> Result) {
       self.count = count
       self.ahead = ahead
       self.job = job
     }
 
-    public func stop() { state.withLock { $0.isStopped = true } }
+    func stop() { state.withLock { $0.isStopped = true } }
 
     func pop(_ index: Int) -> Result? {
       state.withLock { state in
@@ -89,5 +95,4 @@ public enum WorkerPool {
       }
     }
   }
-
 }

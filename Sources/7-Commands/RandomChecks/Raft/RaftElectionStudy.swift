@@ -24,6 +24,7 @@ public struct RaftElectionStudy {
     /// plus four standard errors of the sample.
     public let within: Double
     public var holds: Bool { abs(measured - expected) <= within }
+    public var mismatch: String { "\(name): \(measured) instead of \(expected), within \(within)" }
   }
 
   public let trials: Int

@@ -16,25 +16,17 @@ extension Command {
       do throws(ScenarioError) { range = try arguments.seeds() } catch {
         throw Failure(error.description)
       }
-      let jobs = try arguments.integer(.jobs, in: 1...1024) ?? WorkerPool.cores
+      let jobs = try arguments.integer(.jobs, in: 1...1024)
       var tally = SwarmTally()
       StopSignal.watch()
-      var bar = ProgressBar("swarm")
-      defer { bar.clear() }
-      try WorkerPool.run(
-        range.count, threads: jobs,
-        job: { SwarmTally.play(range.lowerBound + UInt64($0)) },
-        idle: { done throws(Failure) in
-          bar.show(Double(done) / Double(range.count))
-          try StopSignal.check()
-        },
-        each: { run throws(Failure) in
-          tally.add(run.outcome)
-          guard let report = run.report else { return }
-          bar.clear()
-          try Descriptor.print(report)
-        })
-      bar.clear()
+      try WorkerPool.run("swarm", count: range.count, threads: jobs) {
+        SwarmTally.play(range.lowerBound + UInt64($0))
+      } each: { run, bar throws(Failure) in
+        tally.add(run.outcome)
+        guard let report = run.report else { return }
+        bar.clear()
+        try Descriptor.print(report)
+      }
       try Descriptor.print(tally.text)
       return tally.failed == 0 ? ExitCode.success : ExitCode.checkFailed
     })
