@@ -187,7 +187,7 @@ struct HeadlessTests {
       "mkdir -p .local/state/clustertop; echo 'nobody-noticed 2' > .local/state/clustertop/progress; "
         + "\"$CT\" lessons --format json")
     #expect(done.output.contains(#""steps": 4, "steps_done": 2"#))
-    #expect(done.output.contains(#""paths": ["cap", "interview"]"#))
+    #expect(done.output.contains(#""paths": ["cap", "interview", "ddia"]"#))
   }
 
   @Test func progress_inAMergedLesson_countsForItsSuccessor() {

@@ -42,6 +42,7 @@ struct LearnerRecordTests {
       actions: [{at: 0s, kill: n1}, {at: 0s, kill: n2}]
       lesson:
         title: Heal
+        topic: Availability
         steps:
           - say: Serve everybody.
             goal: {served: availability(recent) > 99%}
