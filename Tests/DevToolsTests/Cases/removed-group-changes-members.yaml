@@ -7,7 +7,7 @@ cluster:
     - {name: n1, location: east}
     - {name: n2, location: west}
     - {name: n3, location: west}
-  members: {n1: {acknowledges: false, lag: 2s}}
+  members: {n1: {lag: 2s}}
 storage: {engine: primary-replica, shards: 3}
 replication: {mode: majority}
 membership: {detector: swim, suspect_after: 1.5s}
