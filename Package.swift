@@ -6,6 +6,10 @@ import PackageDescription
 /// newer compiler, and is never edited.
 let isStrict = Context.environment["CLUSTERTOP_STRICT"] != nil
 
+/// `CLUSTERTOP_OPTIMIZE=1` optimizes every module. `.ci/package` sets it, since nobody who installs a
+/// package waits for the compiler.
+let isOptimized = Context.environment["CLUSTERTOP_OPTIMIZE"] != nil
+
 let warnings: [SwiftSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
 
 /// A release build compiles a whole module again after any edit. These flags limit that to the files
@@ -24,7 +28,8 @@ let common: [SwiftSetting] =
 let coldPath: [SwiftSetting] =
   common + [
     .unsafeFlags(
-      ["-Onone", "-assert-config", "Release"] + fileByFile, .when(configuration: .release))
+      isOptimized ? ["-Osize"] : ["-Onone", "-assert-config", "Release"] + fileByFile,
+      .when(configuration: .release))
   ]
 
 /// For the loops over events, keys, lines and cells, which debug builds optimize too, with assertions on. The

@@ -15,10 +15,17 @@ jobs:
       options: --privileged
     steps:
       - uses: actions/checkout@v7
-      - name: Check, and build the packages
+      - name: Check
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run
+      - name: Build and try the optimized packages
+        if: startsWith(github.ref, 'refs/tags/v')
+        run: |
+          package=$(.ci/package | tail -n 1)
+          .ci/try-package "$package" .build/clustertop-*.tar.xz
+          .build/optimized/release/clustertop verify-lessons
+        shell: bash
       - if: startsWith(github.ref, 'refs/tags/v')
         uses: actions/upload-artifact@v7
         with:
