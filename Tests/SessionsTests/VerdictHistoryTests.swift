@@ -149,8 +149,12 @@ private struct Clause {
         }
       }
       let last = min(stop, max(stop - 5, 5.5 + (clause.until ?? 0)))..<stop
-      if let end = clause.end ?? (clause.until == nil ? clause.worst : nil) {
-        check(end, in: last, isSample: clause.end == nil)
+      if let end = clause.end {
+        check(end, in: last)
+      } else if clause.until == nil {
+        // Five seconds have so few requests that one of the many seeds would differ by chance.
+        check(
+          clause.worst, in: max(stop - 10, min(stop - 5, 6 + clause.from))..<stop, isSample: true)
       }
       if isOutage, clause.until != nil, clause.end == nil || clause.end?.verb == "take over 100ms" {
         expectFew("fail or wait", of: ["reads", "writes"], in: last, below: 1.5)
