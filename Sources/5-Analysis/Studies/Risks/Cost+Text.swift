@@ -13,7 +13,22 @@ extension Risk.Cost {
     case retried
   }
 
-  public typealias Cells = (worst: String, end: String)
+  /// One line of the columns "at worst" and "in the end".
+  public struct Cells {
+    public var worst: String
+    public var end: String
+    /// The harm that `end` names.
+    public internal(set) var endKind: Harm.Kind?
+    /// Whether `end` says only that all is well.
+    public internal(set) var endsWell = false
+    /// Whether `worst` says only that the harm of `end` lasts from the failure on.
+    public internal(set) var isConstant = false
+
+    public init(_ worst: String, end: String = "") {
+      self.worst = worst
+      self.end = end
+    }
+  }
 
   /// If there is a symptom, it is the whole verdict. It lasts if `isLasting` is true.
   public var symptom: Symptom? {
@@ -40,10 +55,16 @@ extension Risk.Cost {
   /// `effect` as the columns "at worst" and "in the end", with a line for each clause.
   public var cells: [Cells] {
     var cells = harms.map(\.cells)
-    if cells.isEmpty { cells = [symptom != nil && isLasting ? ("", effect) : (effect, "")] }
-    if isNoisy { cells[0].worst += " (noisy)" }
+    if cells.isEmpty {
+      cells = [symptom != nil && isLasting ? Cells("", end: effect) : Cells(effect)]
+    }
+    if isNoisy {
+      cells[0].worst += " (noisy)"
+      cells[0].isConstant = false
+    }
     if cells.allSatisfy(\.end.isEmpty) {
       cells[cells.count - 1].end = isHarmedAnyway ? "as before" : "ok"
+      cells[cells.count - 1].endsWell = !isHarmedAnyway
     }
     return cells
   }

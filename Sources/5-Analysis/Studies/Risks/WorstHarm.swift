@@ -45,7 +45,11 @@ public struct WorstHarm: Equatable, Sendable {
   /// The two facts as the cells of a table. Of a single fact, the first cell has only the period.
   var cells: Risk.Cost.Cells {
     let last = end.map { "\($0.subject(true)) \($0.kind.verb)\($0.afterWait)" }
-    return (isOneFact ? period : "\(worst.subject(true)) \(kind.verb) \(period)", last ?? "")
+    let first = isOneFact ? period : "\(worst.subject(true)) \(kind.verb) \(period)"
+    var cells = Risk.Cost.Cells(first, end: last ?? "")
+    cells.endKind = end?.kind
+    cells.isConstant = isOneFact && from < .seconds(1) && !isUnsettled
+    return cells
   }
 
   private var period: String {

@@ -28,7 +28,7 @@ struct FailureTable {
   init(_ results: FailureResults, width: Int) {
     let single = results.rows.map {
       Row(
-        title: $0.title, facts: $0.worst.cost?.cells ?? [("simulating", "")],
+        title: $0.title, facts: $0.worst.cost?.cells ?? [.init("simulating")],
         style: $0.worst.cost.map(Style.outcome) ?? .soft, cost: $0.worst.cost, evidence: $0.evidence
       )
     }
@@ -56,12 +56,12 @@ struct FailureTable {
       let isStarted = finding.tries > 0 || results.scenario.product != nil
       return Row(
         title: title,
-        facts: [(isOpen ? isStarted ? "searching" : "select to search" : finding.summary(), "")],
+        facts: [.init(isOpen ? isStarted ? "searching" : "select to search" : finding.summary())],
         style: .soft)
     }
     let isMild = [.nothing, .crashesOrPartitions].contains(example.need)
     return Row(
-      title: title, facts: [(example.need.text, "")],
+      title: title, facts: [.init(example.need.text)],
       style: isMild ? Style(finding.harm == .lostWrites ? .failed : .stale, .bold) : .text)
   }
 
@@ -69,15 +69,23 @@ struct FailureTable {
   /// they don't fit side by side, the end goes on the next line.
   private func cells(_ row: Row) -> (title: [String], facts: [Risk.Cost.Cells]) {
     let room = ends.facts - factsStart
-    let facts = row.facts.flatMap { worst, end -> [Risk.Cost.Cells] in
+    let facts = row.facts.flatMap { fact -> [Risk.Cost.Cells] in
       // "ok" gets no line of its own, and the strip says "from then on" as well.
-      let space = end == "ok" ? 1 : 3
-      let shown = worst == "from then on" ? "" : worst
-      var left = TextWrap.lines(shown, width: room - (end == "ok" ? 3 : 0)).filter { !$0.isEmpty }
-      let right = TextWrap.lines(end, width: room)
-      let fits = left.last.map { end.isEmpty || $0.columns + space + right[0].columns <= room }
-      let shared = (fits == true ? left.removeLast() : "", right[0])
-      return left.map { ($0, "") } + [shared] + right.dropFirst().map { ("", $0) }
+      let space = fact.endsWell ? 1 : 3
+      let shown = fact.isConstant ? "" : fact.worst
+      var left = TextWrap.lines(shown, width: room - (fact.endsWell ? 3 : 0)).filter { !$0.isEmpty }
+      var right = TextWrap.lines(fact.end, width: room).map { end in
+        var line = fact
+        line.worst = ""
+        line.end = end
+        return line
+      }
+      if let last = left.last,
+        fact.end.isEmpty || last.columns + space + right[0].end.columns <= room
+      {
+        right[0].worst = left.removeLast()
+      }
+      return left.map { .init($0) } + right
     }
     return (TextWrap.lines(row.title, width: ends.title - Self.left, hanging: 2), facts)
   }
@@ -123,11 +131,11 @@ struct FailureTable {
         canvas.text(Self.left, y, cells.title[line], Style.text.on(background))
       }
       if line < cells.facts.count {
-        let (worst, end) = cells.facts[line]
+        let fact = cells.facts[line]
         let lasts = row.cost.map { $0.isLasting || $0.harms.contains { $0.end != nil } } == true
-        canvas.text(factsStart, y, worst, (lasts ? .text : row.style).on(background))
-        let style = end.hasSuffix("stale") ? Style(.stale) : lasts ? row.style : .soft
-        canvas.textRight(ends.facts, y, end, style.on(background))
+        canvas.text(factsStart, y, fact.worst, (lasts ? .text : row.style).on(background))
+        let style = fact.endKind == .stale ? Style(.stale) : lasts ? row.style : .soft
+        canvas.textRight(ends.facts, y, fact.end, style.on(background))
       }
       guard line == 0 else { continue }
       if isChosen {
