@@ -114,8 +114,7 @@ review:
       see: risks
     What-if run:
       means: >
-        Here, a copy of the simulation that runs with one change, to measure what the change would gain or
-        cost. The original run is not affected.
+        Here, a copy of the simulation that runs with one change, and leaves the original run as it is.
       synonyms: [what-if]
       see: compare --help
     Fork:
