@@ -68,9 +68,9 @@ public enum Catalog {
   /// The YAML source of a built-in scenario or lesson, for users to copy and edit.
   public static func bytes(of name: String) -> [UInt8]? {
     let name = canonicalName(name)
-    return [
-      EmbeddedFile.scenarios, EmbeddedFile.lessons, EmbeddedFile.figures, EmbeddedFile.published,
-    ].joined().first { $0.name == name }?.bytes
+    func find(_ files: [EmbeddedFile]) -> [UInt8]? { files.first { $0.name == name }?.bytes }
+    return find(EmbeddedFile.scenarios) ?? find(EmbeddedFile.lessons) ?? find(EmbeddedFile.figures)
+      ?? find(EmbeddedFile.published)
   }
 
   /// The built-in lessons with their names, in the order of the menu.
