@@ -31,11 +31,14 @@ public final class DrawCache {
   public func advanceDial(_ simulation: Simulation, _ state: AppState, product: String? = nil)
     -> Bool
   {
-    let inputs: [any Equatable] = [
-      state.isZoomed, state.focus, state.dial, product, simulation.now, simulation.actionLog.count,
-      simulation.settings,
-    ]
-    let dial = memo.value(for: inputs) { OpenDial(state, simulation, product: product)?.dial }
+    var dial: Dial?
+    if state.isZoomed {
+      let inputs: [any Equatable] = [
+        state.focus, state.dial, product, simulation.now, simulation.actionLog.count,
+        simulation.settings,
+      ]
+      dial = memo.value(for: inputs) { OpenDial(state, simulation, product: product)?.dial }
+    }
     let progress = dialStudy.advance(dial, in: simulation)
     if progress == .foundFigures { pictures.metricsChanged() }
     return progress != .idle
@@ -124,10 +127,15 @@ final class PictureCache {
     let regions: [Region]
   }
   private var panels: [Part: Drawn] = [:]
+  /// The wordings of the top row, which last as long as the panels' drawings.
+  var topRow: (health: [Phrase], extras: [Phrase])?
 
   /// Discards the cached drawing of every panel. Call this whenever the metrics are sampled, and
   /// after each user action.
-  func metricsChanged() { panels = panels.filter { $0.key == .footer } }
+  func metricsChanged() {
+    panels = panels.filter { $0.key == .footer }
+    topRow = nil
+  }
 
   /// Discards the footer and what is known about its keys, if their inputs have changed.
   func update(_ inputs: KeyInputs?) {

@@ -13,13 +13,13 @@ enum StatusLine {
     let time = time(scene, isNarrow: canvas.width < 56)
     let parts = scene.location
     let room = canvas.width - time.columns - 1
-    let health = health(scene)
+    let (health, extras) = scene.pictures.topRow ?? (health(scene), extras(scene))
+    scene.pictures.topRow = (health, extras)
     let fitting = health.first { location(parts).columns + $0.columns <= room } ?? health.last!
     let place = location(parts, within: max(minLocation, room - fitting.columns))
     let x = canvas.phrase(0, 0, time + place + fitting, on: .bar)
     canvas.phraseRight(
-      canvas.width - 1, 0, .longest(extras(scene), within: canvas.width - x - 4),
-      on: .bar)
+      canvas.width - 1, 0, .longest(extras, within: canvas.width - x - 4), on: .bar)
   }
 
   /// Draws the top row of a page that fills the screen.
