@@ -66,8 +66,7 @@ extension KeyTopic {
     var row = MessageRow(
       "acknowledged write \(value) " + (holder.map { "is stranded on \($0)" } ?? "is lost"),
       .failed,
-      because: "The client was told that \(value) was written. \(reason)"
-        + (holder.map { " \($0) will discard it when it rejoins." } ?? ""))
+      because: "The client was told that \(value) was written. \(reason)")
     row.harm = .lostWrite
     row.value = write.value
     guard let lost = writes[write.value] else { return row }
