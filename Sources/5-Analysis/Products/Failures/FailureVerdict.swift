@@ -80,7 +80,7 @@ extension FailureVerdict {
       tone = .unknown
     } else {
       let which = results.hasDeadNode ? "one more node" : "any one node"
-      let verb = isBad ? "It recovers from losing" : "You can lose"
+      let verb = isBad || cost.mayMissLoss ? "It recovers from losing" : "You can lose"
       conclusion = "\(verb) \(which)" + (others.map { ", but not \($0)." } ?? ".")
       tone = isBad ? .bad : .reassuring
     }
