@@ -42,8 +42,7 @@ enum HostEffect: Sendable {
 }
 
 /// Defines one action that the user can apply to the cluster: its key binding, menu entry, help
-/// text, `:` command and scenario verb. A host fault or link fault needs no code beyond its
-/// definition.
+/// text, `:` command and scenario verb. A fault that reuses an effect needs only a definition.
 public struct FaultDefinition: Sendable {
   /// First word of the action's text.
   public let verb: String

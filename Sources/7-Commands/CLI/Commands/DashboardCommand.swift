@@ -73,7 +73,7 @@ extension Command {
     options: screenOptions,
     notes: """
       ID is a lesson name from `clustertop lessons`, a lesson file, a folder of them, or a learning \
-      path (cap, instruments, interview, on-call, break-it or classics).
+      path (cap, instruments, interview, on-call, break-it, classics or ddia).
       """,
     run: { arguments throws(Failure) in
       guard var id = arguments.operands.first else { return try open(.menu, arguments) }
