@@ -179,8 +179,8 @@ import Testing
     let ring = try #require(canvas.regions.first { $0.meaning as? ClickTarget == .panel(.ring) })
     let picture = canvas.picture(of: ring.frame)
     let location = simulation.host(state.selectedHost!).location
-    #expect(picture.text.contains("keys that fail"))
-    #expect(picture.text.contains("in " + simulation.locationNames[location]))
+    #expect(picture.text.contains(" fail") && !picture.text.contains("stale"))
+    #expect(picture.text.contains("keys in " + simulation.locationNames[location]))
     func dots(_ role: Role) -> Double {
       let cells = picture.cells.filter {
         $0.style.role == role && (0x2801...0x28FF).contains($0.code)

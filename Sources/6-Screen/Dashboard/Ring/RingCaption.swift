@@ -117,7 +117,7 @@ struct RingCaption {
     guard location < scene.keyAccess.count else { return nil }
     let access = scene.keyAccess[location]
     let stale = swatch(.stale, glyphs) + .bold("can be stale", .stale)
-    let (failing, fail) = (swatch(.unavailable, glyphs), Phrase.bold("fail", .failed))
+    let fail = swatch(.unavailable, glyphs) + .bold("fail", .failed)
     let names = scene.simulation.shortLocationNames
     let name = Phrase.bold(scene.short(names[location], 8), .location(location))
     let place = names.count == 1 ? [] : [.soft("in ") + name]
@@ -125,9 +125,9 @@ struct RingCaption {
     let lines: [Phrase]
     switch (access.contains(.stale), access.contains(.unavailable)) {
     case (false, false): return nil
-    case (false, true): lines = [failing + .soft("keys that ") + fail] + place
+    case (false, true): lines = [heading, fail]
     case (true, false): lines = [heading, stale]
-    case (true, true): lines = [heading, stale, failing + fail]
+    case (true, true): lines = [heading, stale, fail]
     }
     var caption = RingCaption(lines)
     caption.marking = .access(access)
