@@ -85,19 +85,4 @@ import Testing
     #expect(histogram.quantile(0.5) == .max)
     #expect(histogram.mean == Double(Int64.max))
   }
-
-  @Test func recentLatencies_fewOrMany_haveTheSame99thPercentile() {
-    var stream = RandomStream(seed: 1, purpose: 1)
-    var recent = RecentLatencies()
-    var samples: [Int64] = []
-    #expect(recent.p99 == nil)
-    for _ in 0..<300 {
-      samples.append(1000 + Int64(stream.below(1_000_000)))
-      recent.record(samples.last!)
-      let exact = Double(nearestRank(samples.sorted(), 0.99))
-      #expect(abs(Double(recent.p99!) / exact - 1) <= 0.0079)
-    }
-    recent.reset()
-    #expect(recent.p99 == nil)
-  }
 }

@@ -14,7 +14,6 @@ public struct LostItem: Sendable, Equatable {
   public let key: String
   /// The number of the write that added the item.
   public let value: UInt64
-  public let at: Instant
   public let cause: Cause
   /// The item of the append that won, if there is one.
   public let rival: String?
@@ -202,7 +201,7 @@ public struct Items: Sendable {
   }
 
   /// Lists the loss of the item that `value` added. `winner` is the key's value on the disks now.
-  mutating func record(lossOf value: UInt64, key: String, to winner: UInt64, at now: Instant) {
+  mutating func record(lossOf value: UInt64, key: String, to winner: UInt64) {
     let lost = self[value]!
     // The rival is the first write of the winning line that was sent after the lost one.
     var rival = winner
@@ -218,7 +217,7 @@ public struct Items: Sendable {
     recorded += 1
     latest.append(
       LostItem(
-        name: name(of: value)!, key: key, value: value, at: now, cause: cause,
+        name: name(of: value)!, key: key, value: value, cause: cause,
         rival: cause == .destroyed ? nil : name(of: rival)))
   }
 

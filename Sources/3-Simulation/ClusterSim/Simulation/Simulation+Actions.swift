@@ -213,7 +213,7 @@ extension Simulation.State {
       PastAction(
         action: action, at: world.now, isPlanned: isPlanned, before: world.metrics.outcomes.total,
         differingKeys: differingKeys, pendingHints: hintsWaiting,
-        lostWrites: world.ledger.lost.count, loss: loss, keysMoved: world.keysMoved))
+        loss: loss, keysMoved: world.keysMoved))
   }
 
   /// Starts a request from the clients of the first location, without logging an action.

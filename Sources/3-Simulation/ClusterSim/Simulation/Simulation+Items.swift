@@ -25,7 +25,7 @@ extension Simulation.State {
       if !values.isSubset(of: world.values(in: newest)) { world.items.unsettled.append(key) }
       let lost = world.items.setCopies(values.sorted(), of: key, unhinted: unhinted[key] ?? [])
       for value in lost.suffix(LostWrites.kept) {
-        world.items.record(lossOf: value, key: world.keyName(key), to: newest.value, at: world.now)
+        world.items.record(lossOf: value, key: world.keyName(key), to: newest.value)
         guard world.items[value]!.item != Items.unnamed else { continue }
         world.note(
           .storage,

@@ -16,7 +16,6 @@ extension Simulation.State {
     for node in world.storageNodes {
       let index = node.index
       world.hosts[index].lastRate = Double(world.hosts[index].coordinated) / seconds
-      world.hosts[index].lastP99 = world.hosts[index].coordinationTimes.p99
       world.hosts[index].coordinated = 0
       let served = world.hosts[index].readsServed + world.hosts[index].writesServed
       for age in (1..<6).reversed() {
@@ -29,7 +28,6 @@ extension Simulation.State {
         world.hosts[index].lastServed =
           Double(world.hosts[index].recentlyServed.wrappedSum()) / (seconds * Double(recent))
       }
-      world.hosts[index].coordinationTimes.reset()
       if world.hosts[index].isDrained, world.hosts[index].state != .left { retire(node) }
     }
     if world.metrics.samples.isMultiple(of: 2) { noteWork() }

@@ -33,8 +33,6 @@ extension World {
     traces.replied(coordinations[handle].trace, at: now.nanoseconds)
     let node = NodeID(coordinations[handle].coordinator)
     hosts[node.index].coordinated += 1
-    hosts[node.index].coordinationTimes.record(
-      now.nanoseconds - coordinations[handle].began)
     let firstAnswer = coordinations[handle].firstReplyAt
     let waited = failure == nil && firstAnswer > 0 ? now.nanoseconds - firstAnswer : nil
     let messages = coordinations[handle].messages

@@ -142,9 +142,6 @@ extension InjectedFaults {
     // first node to suspect `subject`.
     if world.census.suspecting(subject) + world.census.believingDead(subject) == 1 {
       world.note(.membership, subject, .suspected(by: world.name(observer)))
-      if isProbedAsHealthy(subject, by: observer, &world) {
-        world.metrics.probe?.healthyNodesSuspected += 1
-      }
     }
     var expected = false
     for index in activeFaults.indices

@@ -80,9 +80,6 @@ public struct HostView: Sendable {
   /// The requests per second that this node completed as coordinator, over the last sampling
   /// interval.
   public let operationsPerSecond: Double
-  /// The p99 latency in milliseconds of the requests that this node coordinated during the last
-  /// sampling interval, or nil if none completed.
-  public let p99: Double?
 
   /// Clears this view's slowness, gray failure and clock skew. Other hosts can't observe these
   /// faults directly.
@@ -94,7 +91,6 @@ public struct HostView: Sendable {
 /// A cache server's metrics.
 public struct CacheView: Sendable {
   public let host: NodeID
-  public let location: Int
   public let objects: Int
   public let capacity: Int
   public let hits: Int

@@ -74,11 +74,9 @@ package struct Host {
   /// Whether an event is already scheduled that will send this host's stored hints.
   var hintDrainArmed = false
   /// The number of requests that this host has finished coordinating since metrics were last
-  /// sampled. `coordinationTimes` holds their latencies.
+  /// sampled.
   var coordinated = 0
-  var coordinationTimes = RecentLatencies()
   var lastRate = 0.0
-  var lastP99: Int64?
   /// The fraction of time that the host's workers spent working rather than waiting, over roughly
   /// the last second.
   var utilization = 0.0

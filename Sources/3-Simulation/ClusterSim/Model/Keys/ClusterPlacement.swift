@@ -23,11 +23,6 @@ public final class ClusterPlacement: Equatable, Sendable {
   private let shares: [Double]
   /// The number of nodes in each precomputed preference list.
   let depth: Int
-  /// The tokens that the ring diagram draws, in ascending order. `owners` holds each token's node.
-  /// With the `ring` scheme, there is one token per virtual node. With other schemes, each key's
-  /// hash is drawn as a token.
-  public let tokens: ContiguousArray<UInt64>
-  public let owners: ContiguousArray<UInt16>
 
   /// The settings that determine which nodes store each key, given the cluster's members and keys.
   struct Rules: Equatable, Sendable {
@@ -88,7 +83,6 @@ public final class ClusterPlacement: Equatable, Sendable {
     }
     if scheme == .ring || ring.members.isEmpty {
       (replicas, slotCount, shares, selector) = ([], 0, [], nil)
-      (tokens, owners) = scheme == .ring ? (ring.tokens, ring.owners) : ([], [])
       return
     }
     let selector = known?.selector ?? ReplicaSelector(ring: ring, rules: rules, ranges: self.ranges)
@@ -100,10 +94,6 @@ public final class ClusterPlacement: Equatable, Sendable {
     self.replicas = replicas
     slotCount = keys.count
     shares = selector.shares(of: replicas, depth: depth)
-    let order = (0..<keys.count).sorted { (keys.tokens[$0], $0) < (keys.tokens[$1], $1) }
-    tokens = ContiguousArray(order.map { keys.tokens[$0] })
-    let depth = depth
-    owners = ContiguousArray(order.map { replicas[$0 * depth] })
   }
 
   /// Returns this placement extended with the replicas of any keys that were added since it was

@@ -7,9 +7,8 @@ public struct ForkProbe: Sendable {
   public private(set) var databaseWrites = LatencyHistogram()
   /// For each read that a cache made stale, how long its value had been out of date.
   public internal(set) var cacheStaleness = LatencyHistogram()
-  /// How often a running node without a fault of its own came under suspicion, or was declared dead.
-  /// Only the first node that thinks so counts.
-  public internal(set) var healthyNodesSuspected = 0
+  /// How often a running node without a fault of its own was declared dead. Only the first node
+  /// that thinks so counts.
   public internal(set) var healthyNodesDeclaredDead = 0
 
   private struct Request: Hashable {

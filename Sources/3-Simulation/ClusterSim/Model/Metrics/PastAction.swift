@@ -11,8 +11,6 @@ public struct PastAction: Sendable {
   public let differingKeys: Int
   /// The number of hints that were waiting for delivery just before the action.
   public let pendingHints: Int
-  /// The number of acknowledged writes that had been lost before the action.
-  public let lostWrites: Int
   /// The harm to clients just before the action. It includes work that was lost outside the
   /// database, such as the jobs of a message queue.
   public let loss: Loss

@@ -22,10 +22,8 @@ public struct QuorumRules: Equatable, Sendable {
   /// The number of hosts that elect a leader, including those without data, such as arbiters. It is
   /// 0 if nobody does.
   public private(set) var voters = 0
-  /// The members of a replica group by their roles. The lists are empty on a ring.
+  /// The members of a replica group that vote. The list is empty on a ring.
   public private(set) var votingMembers: [NodeID] = []
-  public private(set) var acknowledgingMembers: [NodeID] = []
-  public private(set) var promotableMembers: [NodeID] = []
   public private(set) var write = WriteWait.nobody
   /// How many replicas, whichever they are, may stay dead while reads or writes succeed again
   /// without an operator. Nil if no number can be promised, as with R above N.
@@ -56,11 +54,10 @@ extension QuorumRules {
 
   init(of members: [ReplicationTerms.Member], _ terms: ReplicationTerms) {
     replicas = members.count
-    acknowledgingMembers = members.filter(\.acknowledges).map(\.host)
     switch terms.storage.engine {
     case .primaryReplica: setPrimaryRules(members, terms)
     case .raft:
-      (votingMembers, promotableMembers) = (members.map(\.host), members.map(\.host))
+      votingMembers = members.map(\.host)
       (voters, write) = (replicas, .majority(replicas / 2 + 1))
       tolerate(reads: replicas - votesNeeded, writes: replicas - votesNeeded)
     default: tolerate(reads: replicas - 1, writes: replicas - 1)
@@ -72,7 +69,6 @@ extension QuorumRules {
   ) {
     let (settings, options) = (terms.replication, terms.replication.options)
     let electors = members.contains(where: \.votes) ? members.filter(\.votes) : members
-    promotableMembers = members.filter(\.isPromotable).map(\.host)
     switch settings.decider {
     case .nobody: break
     case .replicas, .members:

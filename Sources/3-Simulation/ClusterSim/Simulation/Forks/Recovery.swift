@@ -1,8 +1,6 @@
 /// Counts the keys whose replicas differ, once a second, during and after a fault. It also projects
 /// the count ahead until the replicas converge.
 public struct Recovery {
-  /// The simulated time of the first entry in `counts`, in seconds.
-  public private(set) var start = 0
   public private(set) var counts: [Int] = []
   /// A forecast, for each coming second, of how many keys will have replicas that disagree. It
   /// comes from a fork that runs ahead of the main run.
@@ -36,11 +34,7 @@ public struct Recovery {
       }
       if counts.isEmpty { return }
     }
-    if counts.isEmpty { start = simulation.now.second }
-    if counts.count == Self.maxCounts {
-      counts.removeFirst()
-      start += 1
-    }
+    if counts.count == Self.maxCounts { counts.removeFirst() }
     counts.append(simulation.differingKeys)
     if !ahead.isEmpty { ahead.removeFirst() }
     guard isDue, isOver, simulation.hasRoom(forForks: 2) else { return }

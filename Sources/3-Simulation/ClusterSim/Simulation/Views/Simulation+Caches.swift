@@ -40,7 +40,7 @@ extension Simulation {
   public func cache(_ index: Int) -> CacheView {
     let cache = caches.servers[index]
     return CacheView(
-      host: cache.host, location: Int(world.hosts[cache.host.index].location),
+      host: cache.host,
       objects: cache.store.count, capacity: world.capacity(ofCache: cache.host),
       hits: cache.store.hits,
       misses: cache.store.misses, evictions: cache.store.evictions, expired: cache.store.expired,

@@ -26,8 +26,6 @@ public struct RaftServerView: Sendable, Equatable {
   public let commit: UInt64
   /// How many of the leader's log entries this server lacks, or nil if there is no leader.
   public let lag: UInt64?
-  /// The number of entries in the server's log since its last snapshot.
-  public let logLength: Int
   /// The terms of the last entries, up to `last`.
   public let terms: [Int]
   static let maxTerms = 64
@@ -145,7 +143,7 @@ extension Simulation {
         lag: leader.map {
           node.disk.log.missingEntries(of: nodes[$0].disk.log, commit: node.commit)
         },
-        logLength: node.disk.log.count, terms: node.disk.log.lastTerms(RaftServerView.maxTerms),
+        terms: node.disk.log.lastTerms(RaftServerView.maxTerms),
         snapshotProgress: groups.servers.snapshotProgress(group, to: groups.servers[server].host))
     }
     return RaftGroupView(

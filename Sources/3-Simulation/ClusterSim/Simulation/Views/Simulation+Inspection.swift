@@ -63,9 +63,6 @@ extension Simulation {
   /// The node that owns the shard directory, which is the first node that has not left.
   public var directoryOwner: NodeID? { world.directoryOwner }
 
-  /// A counter that increases whenever a hot key is split into subkeys or one of the subkeys
-  /// becomes readable.
-  public var splitRevision: Int { clients.splitRevision }
   /// The number of keys sent in snapshot transfers. `copiedBytes` is their total size.
   public var copiedKeys: Int { groups.servers.snapshotKeys }
   public var copiedBytes: Int { groups.servers.snapshotBytes }

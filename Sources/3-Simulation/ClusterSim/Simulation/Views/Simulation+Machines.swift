@@ -23,8 +23,6 @@ public struct MachineView: Sendable, Equatable {
   /// second, divided by this number.
   public let concurrency: Int
   public let phase: Phase
-  /// The fraction of the last second that the workers spent working rather than waiting.
-  public let utilization: Double
   /// The total time that the machine's workers have spent processing requests.
   public let work: SimDuration
 
@@ -44,7 +42,6 @@ extension Simulation {
       return MachineView(
         id: id, name: host.name, tier: tier, location: Int(host.location),
         workers: host.workerCount, concurrency: state.workers(of: id), phase: host.viewPhase,
-        utilization: host.utilization,
         work: SimDuration(nanoseconds: host.sampledWork + host.workers.recentWork))
     }
   }

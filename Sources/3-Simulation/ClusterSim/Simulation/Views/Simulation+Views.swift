@@ -12,8 +12,6 @@ public struct LinksView: Sendable, Equatable {
   public let latency: Double?
   /// The largest extra delay caused by faults, in nanoseconds.
   public let added: Int64
-
-  public var isHealthy: Bool { blocked == 0 && degraded == 0 }
 }
 
 // Read-only views for screens and reports.
@@ -61,7 +59,7 @@ extension Simulation {
       busy: host.workers.busy, utilization: host.utilization,
       messagesIn: host.messagesIn, messagesOut: host.messagesOut,
       reads: host.readsServed, writes: host.writesServed, servedPerSecond: host.lastServed,
-      operationsPerSecond: host.lastRate, p99: host.lastP99.map { Double($0) / 1e6 })
+      operationsPerSecond: host.lastRate)
   }
 
   /// What `observer` believes about `subject`. Nil if the observer has no membership table, because

@@ -3,7 +3,6 @@
 /// A web server's actual state, and its load balancer's view of it.
 public struct WebServerView: Sendable {
   public let host: NodeID
-  public let location: Int
   public let workers: Int
   /// The number of requests that occupy a worker. Of these, `working` counts those that are being
   /// processed rather than waiting for the cache or the database. `queued` counts the requests that
@@ -56,7 +55,6 @@ public struct WebServerView: Sendable {
 /// A location's load balancer.
 public struct BalancerView: Sendable {
   public let host: NodeID
-  public let location: Int
   public let forwarded: Int
   public let responded: Int
   public let noResponse: Int
@@ -102,7 +100,7 @@ extension Simulation {
     let means = server.means(until: world.now.nanoseconds)
     let workers = world.hosts[server.host.index].workerCount
     return WebServerView(
-      host: server.host, location: Int(server.location), workers: workers,
+      host: server.host, workers: workers,
       inService: server.held, working: server.working, queued: server.present - server.held,
       utilization: means.held / Double(workers), workingShare: means.working / Double(workers),
       occupancy: min(1, server.sustainedHeld / Double(workers)),
@@ -120,7 +118,7 @@ extension Simulation {
   public func balancer(_ location: Int) -> BalancerView {
     let balancer = webTier.balancers[location]
     return BalancerView(
-      host: balancer.host, location: location, forwarded: balancer.forwarded,
+      host: balancer.host, forwarded: balancer.forwarded,
       responded: balancer.responded, noResponse: balancer.noResponse,
       rejected: balancer.rejected, open: balancer.pool.inFlight.reduce(0, +),
       used: balancer.pool.healthy.count, servers: balancer.servers.count(where: \.isRegistered))
