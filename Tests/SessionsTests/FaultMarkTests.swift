@@ -10,7 +10,10 @@ import Testing
   @Test func writesDuringARemoval_needTheReplicasThatStay() throws {
     var screen = try ScriptedScreen(builtIn: "bridge")
     screen.expect("+3 P Enter +3 D +4 4", says: ["moving keys also need", "✓ reads  ✗ writes"])
-    #expect(screen.simulation.availableKeys(location: 0) == (reads: 1, writes: 0))
+    let simulation = screen.simulation
+    for key in (0..<UInt32(simulation.settings.workload.keys)).map(simulation.keyName) {
+      #expect(simulation.availability(key: key, location: 0)! == (reads: true, writes: false))
+    }
     #expect(Diagnosis(screen.simulation).byLocation[0][.write].succeeded == 0)
   }
 

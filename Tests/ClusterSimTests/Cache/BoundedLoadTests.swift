@@ -26,7 +26,9 @@ import Testing
       for _ in 0..<400 {
         sim.run(seconds: 0.003)
         for location in 0..<2 {
-          let servers = sim.caches(ofLocation: location)
+          let servers = sim.world.clients[location].caches.map {
+            sim.world.hosts[$0.index].cacheIndex
+          }
           let open = servers.map { sim.openRequests(atCache: $0) }
           let maxLoad = Int((bound * Double(open.reduce(0, +) + 1) / 4).rounded(.up))
           for key in 0..<20 as Range<UInt32> {
@@ -73,7 +75,9 @@ import Testing
     for bound in ["0", "1.1"] {
       var sim = try cluster(bound, seed: 7)
       sim.run(seconds: 30)
-      let gets = sim.caches(ofLocation: 0).map { sim.cache($0).hits + sim.cache($0).misses }
+      let gets = sim.world.clients[0].caches.map { sim.world.hosts[$0.index].cacheIndex }.map {
+        sim.cache($0).hits + sim.cache($0).misses
+      }
       shares.append(Double(gets.max()!) / Double(gets.reduce(0, +)))
     }
     #expect(shares[0] > 0.6 && shares[1] < 0.45, "\(shares)")

@@ -109,3 +109,14 @@ extension Simulation.State {
     groups.engine!.hasRecovered(&groups.servers, &world)
   }
 }
+
+extension Simulation {
+  /// The shares of all keys that a location's clients can read and write.
+  func availableKeys(location: Int) -> (reads: Double, writes: Double) {
+    let keys = (0..<UInt32(settings.workload.keys)).map {
+      availability(key: keyName($0), location: location)!
+    }
+    let count = Double(keys.count)
+    return (Double(keys.count(where: \.reads)) / count, Double(keys.count(where: \.writes)) / count)
+  }
+}

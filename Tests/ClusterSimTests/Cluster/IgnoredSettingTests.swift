@@ -126,7 +126,7 @@ import Testing
     for engine in engines where engine != .leaderless {
       let record = try #require(engine.record)
       #expect(Settings.Engine(rawValue: record.name) == engine)
-      let texts = [record.title, record.about, record.does, record.then]
+      let texts = [record.title, record.about, record.does]
       #expect(texts.allSatisfy { !$0.isEmpty }, "\(record.name)")
       for path in record.settings {
         let exists = SettingCatalog.all.contains {

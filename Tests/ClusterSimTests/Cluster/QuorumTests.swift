@@ -121,7 +121,8 @@ import Testing
       }
       let during = sim.metrics.phases[1]
       for location in 0..<2 {
-        let share = try #require(during.locations[location].servableShare)
+        let clients = during.locations[location]
+        let share = Double(clients.servable) / Double(clients.begun)
         let keys = sim.availableKeys(location: location)
         let expected = (keys.reads + keys.writes) / 2
         #expect(abs(share - expected) < 0.03, "N=\(n) R=\(r) W=\(w) at \(location)")

@@ -30,13 +30,10 @@ import Testing
         #expect(sets[which].map(\.rawValue) == models[which].map(\.rawValue).sorted())
         #expect(sets[which].count == models[which].count)
         #expect(sets[which].contains(node) == models[which].contains(node))
-        #expect(sets[which].first == models[which].min())
         #expect(sets[which].isEmpty == models[which].isEmpty)
         // Equal contents are equal values with equal hashes, whatever led to them.
         let rebuilt = NodeSet(models[which])
         #expect(sets[which] == rebuilt && sets[which].hashValue == rebuilt.hashValue)
-        #expect(sets[0].isSubset(of: sets[1]) == models[0].isSubset(of: models[1]))
-        #expect(sets[0].isDisjoint(with: sets[1]) == models[0].isDisjoint(with: models[1]))
       }
     }
   }

@@ -12,13 +12,11 @@ import Testing
         series.append(Double(step))
         model.append(Double(step))
         let kept = Array(model.suffix(capacity))
-        #expect(series.count == kept.count && series.appended == step)
+        #expect(series.count == kept.count)
         #expect(series.latest == Double(step))
         for length in 0...9 { #expect(series.last(length) == Array(kept.suffix(length))) }
         for ago in 0..<kept.count { #expect(series[ago] == kept[kept.count - 1 - ago]) }
       }
-      series.removeAll()
-      #expect(series == TimeSeries(capacity: capacity))
     }
   }
 

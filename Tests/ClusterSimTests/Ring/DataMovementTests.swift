@@ -5,18 +5,26 @@ import Testing
 @Suite struct DataMovementTests {
   private static let tokens = (0..<10_000).map { RingToken.token("key\($0)") }
 
+  private func moves(_ old: HashRing, _ new: HashRing, replication: Int, keys: [UInt64])
+    -> [DataMovement]
+  {
+    DataMovement.between(
+      keys: keys.count, { old.preferenceList(keys[Int($0)], count: replication) },
+      { new.preferenceList(keys[Int($0)], count: replication) })
+  }
+
   @Test func aJoin_movesTheNewcomersShareAndNothingBetweenOldNodes() {
     let newcomer = NodeID(10)
     let all = members(11, vnodes: 128)
     let old = HashRing(Array(all.prefix(10)))
     let new = old.adding(all[10])
-    let movements = DataMovement.between(old, new, replication: 1, keys: Self.tokens)
+    let movements = moves(old, new, replication: 1, keys: Self.tokens)
     for movement in movements {
       #expect(movement.to == [newcomer])
       #expect(movement.from == movement.drops && movement.from.count == 1)
-      #expect(new.owner(Self.tokens[movement.key]) == newcomer)
+      #expect(new.preferenceList(Self.tokens[movement.key], count: 1)[0] == newcomer)
     }
-    let gained = Self.tokens.count { new.owner($0) == newcomer }
+    let gained = Self.tokens.count { new.preferenceList($0, count: 1)[0] == newcomer }
     #expect(movements.count == gained)
     // The expected share is 1/11, and the keys sample it with a standard deviation of 0.3%.
     let share = new.share(of: newcomer)
@@ -48,7 +56,7 @@ import Testing
       let old = HashRing(all)
       let new = old.removing(NodeID(UInt16(stream.below(9))))
       let keys = Array(Self.tokens.prefix(1000))
-      let movements = DataMovement.between(old, new, replication: replication, keys: keys)
+      let movements = moves(old, new, replication: replication, keys: keys)
       var byKey: [Int: DataMovement] = [:]
       for movement in movements { byKey[movement.key] = movement }
       for (index, token) in keys.enumerated() {
@@ -70,8 +78,8 @@ import Testing
     let all = members(6, vnodes: 32)
     let large = HashRing(all)
     let small = large.removing(NodeID(5))
-    let join = DataMovement.between(small, large, replication: 3, keys: Self.tokens)
-    let leave = DataMovement.between(large, small, replication: 3, keys: Self.tokens)
+    let join = moves(small, large, replication: 3, keys: Self.tokens)
+    let leave = moves(large, small, replication: 3, keys: Self.tokens)
     #expect(join.map(\.key) == leave.map(\.key))
     #expect(join.map(\.to) == leave.map(\.drops) && join.map(\.drops) == leave.map(\.to))
     // Three of six nodes have each key, so the newcomer gets about half of all keys.

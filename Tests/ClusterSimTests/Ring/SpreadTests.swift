@@ -36,7 +36,7 @@ import Testing
           let maxUsed = used.max()!
           let even = used.indices.allSatisfy { used[$0] >= min(sizes[$0], maxUsed - 1) }
           if !even || list.count != count || Set(list.map(\.rawValue)).count != count
-            || list[0] != plain.owner(token)
+            || list[0] != plain.preferenceList(token, count: 1)[0]
           {
             wrong.append("\(spread) key\(index) \(count)")
           }

@@ -110,8 +110,7 @@ struct ShardMoveTests {
     _ = fire(&move, at: 0)
     for _ in 0..<4 { _ = answer(&move, at: 10 * ms, index: 9) }
     #expect(move.phase == .release)
-    var effects: [ShardMove.Effect] = []
-    #expect(!move.undo(now: 20 * ms, &effects) && effects.isEmpty)
+    #expect(!move.canBeCanceled)
     var now = 10 * ms
     for _ in 0..<100 {
       now += 150 * ms

@@ -148,8 +148,8 @@ import Testing
     sim.run(seconds: 1.2)
     #expect(sim.replicasConverged)
     #expect(sim.antiEntropyMetrics.keysSent == 20)
-    #expect(sim.antiEntropyMetrics(of: sim.id("n1")).keysSent == 10)
-    #expect(sim.antiEntropyMetrics(of: sim.id("n2")).keysSent == 10)
+    #expect(sim.quorum.antiEntropy[sim.id("n1")].metrics.keysSent == 10)
+    #expect(sim.quorum.antiEntropy[sim.id("n2")].metrics.keysSent == 10)
   }
 
   /// An exchange interrupted by a partition or a restart is abandoned and retried later.
@@ -178,7 +178,7 @@ import Testing
     try sim.inject(.set(path: "storage.anti_entropy", value: "true"))
     try sim.inject(.join(node: "n6", location: nil, weight: 1))
     sim.run(seconds: 20)
-    #expect(sim.antiEntropyMetrics(of: sim.id("n6")).exchanges > 1)
+    #expect(sim.quorum.antiEntropy[sim.id("n6")].metrics.exchanges > 1)
     #expect(sim.antiEntropyMetrics.exchanges >= 18)
     try sim.inject(.set(path: "storage.anti_entropy", value: "false"))
     sim.run(seconds: 2)

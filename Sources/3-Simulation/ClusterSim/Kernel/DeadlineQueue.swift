@@ -17,8 +17,6 @@ struct DeadlineQueue {
   @inline(__always)
   var first: Entry? { entries.first }
 
-  var count: Int { entries.count }
-
   /// Inserts a deadline in sorted order. It normally goes at the end, unless the timeout was
   /// recently shortened.
   @inline(__always)

@@ -41,10 +41,6 @@ public struct Instant: Comparable, Hashable, Sendable {
   public static func - (later: Instant, earlier: Instant) -> SimDuration {
     SimDuration(nanoseconds: later.nanoseconds - earlier.nanoseconds)
   }
-
-  public static func += (instant: inout Instant, span: SimDuration) {
-    instant.nanoseconds += span.nanoseconds
-  }
 }
 
 extension Instant: CustomStringConvertible {

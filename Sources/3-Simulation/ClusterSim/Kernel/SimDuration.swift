@@ -45,10 +45,6 @@ public struct SimDuration: Comparable, Hashable, Sendable {
     left.nanoseconds += right.nanoseconds
   }
 
-  public static func -= (left: inout SimDuration, right: SimDuration) {
-    left.nanoseconds -= right.nanoseconds
-  }
-
   public static func * (span: SimDuration, factor: Int) -> SimDuration {
     SimDuration(nanoseconds: span.nanoseconds * Int64(factor))
   }

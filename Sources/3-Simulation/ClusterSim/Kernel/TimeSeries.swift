@@ -6,8 +6,6 @@ public struct TimeSeries: Sendable {
   private var samples: ContiguousArray<Double> = []
   /// The index of the oldest sample. Once the buffer is full, the next sample overwrites it.
   private var oldest = 0
-  /// How many samples were ever appended.
-  public private(set) var appended = 0
 
   /// - Parameter capacity: at least 1.
   public init(capacity: Int) {
@@ -24,7 +22,6 @@ public struct TimeSeries: Sendable {
   public var latest: Double { isEmpty ? .nan : self[0] }
 
   public mutating func append(_ sample: Double) {
-    appended += 1
     if samples.count < capacity {
       samples.append(sample)
     } else {
@@ -45,12 +42,6 @@ public struct TimeSeries: Sendable {
   public func last(_ length: Int) -> [Double] {
     let kept = min(max(length, 0), samples.count)
     return (0..<kept).map { self[kept - 1 - $0] }
-  }
-
-  public mutating func removeAll() {
-    samples.removeAll(keepingCapacity: true)
-    oldest = 0
-    appended = 0
   }
 }
 

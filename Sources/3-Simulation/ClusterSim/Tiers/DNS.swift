@@ -23,7 +23,6 @@ struct DNS: Tier {
     ) { dns, _ in dns.move() }
   ]
 
-  static let serves = false
   static let isExternal = true
 
   struct Options: TierOptionSet {
@@ -36,7 +35,6 @@ struct DNS: Tier {
   enum Timer: UInt8 { case check }
 
   private struct Resolver {
-    let host: NodeID
     /// The cached DNS answer. `address` is valid until `expires`, and `revision` is the version of
     /// the DNS record that it came from.
     var address: NodeID?
@@ -73,7 +71,7 @@ struct DNS: Tier {
   mutating func locationAdded(_ world: inout World) {
     let location = resolvers.count
     let host = world.addHost("resolver\(location + 1)", .tier, location: location)
-    resolvers.append(Resolver(host: host))
+    resolvers.append(Resolver())
     failures.append(0)
     world.addEntryPoint([host], in: location)
   }
@@ -206,7 +204,7 @@ struct DNS: Tier {
     case (false, .killed):
       let index = Int(world.hosts[host.index].location)
       flow.leave(.lost, count: resolvers[index].waiting.count)
-      resolvers[index] = Resolver(host: host)
+      resolvers[index] = Resolver()
     case (false, .started): break
     }
   }

@@ -21,8 +21,6 @@ protocol Tier: SendableMetatype {
   /// The names of the tier's hosts, in the order in which `init` adds them.
   static func hostNames(_ configuration: ClusterConfiguration) -> [String]
 
-  /// Whether the tier can answer a request itself, rather than only forward it.
-  static var serves: Bool { get }
   /// Whether a third party runs the tier's hosts. Such hosts survive a data center outage.
   static var isExternal: Bool { get }
   /// Whether web servers call the tier for every request, before the cache and the database.
@@ -73,7 +71,6 @@ extension TierOptionSet {
 
 extension Tier {
   static var verbs: [Verb<Self>] { [] }
-  static var serves: Bool { true }
   static var isExternal: Bool { false }
   static var isCalledByWebServers: Bool { false }
   var lostWork: LostWork? { nil }
@@ -148,12 +145,6 @@ public struct Flow: Sendable, Equatable {
   mutating func count(to now: Instant) {
     waited &+= Int64(waiting) &* (now.nanoseconds - countedTo)
     countedTo = now.nanoseconds
-  }
-
-  /// The time that requests have spent waiting in the tier so far, in nanoseconds, summed over all
-  /// requests.
-  func waited(until now: Instant) -> Int64 {
-    waited &+ Int64(waiting) &* (now.nanoseconds - countedTo)
   }
 
   /// The mean time that a request spends in the tier, in milliseconds.

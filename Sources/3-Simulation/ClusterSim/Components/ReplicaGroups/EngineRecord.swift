@@ -14,9 +14,8 @@ public struct EngineRecord: Sendable {
   /// accepts writes". If nil, the summary begins with the size of a majority, such as "2 of 3".
   let who: String?
   /// The main verb phrase of the engine's on-screen summary, such as "accepts writes". The summary
-  /// consists of `who`, `does` and `then`, in that order.
+  /// consists of `who` and `does`.
   public let does: String
-  public let then: String
 
   /// A function that formats a version's timestamp as text. It is nil for engines whose version
   /// timestamps are ordinary clock times.

@@ -68,17 +68,6 @@ public struct NodeSet: Hashable, Sendable {
     return true
   }
 
-  public mutating func removeAll() {
-    low = 0
-    high = []
-  }
-
-  /// The host with the lowest number.
-  public var first: NodeID? {
-    var iterator = makeIterator()
-    return iterator.next()
-  }
-
   private mutating func trim() {
     while high.last == 0 { high.removeLast() }
   }
@@ -121,10 +110,6 @@ extension NodeSet {
     result.subtract(other)
     return result
   }
-
-  public func isSubset(of other: NodeSet) -> Bool { subtracting(other).isEmpty }
-
-  public func isDisjoint(with other: NodeSet) -> Bool { intersection(other).isEmpty }
 }
 
 extension NodeSet: Sequence {

@@ -109,8 +109,6 @@ public struct ClientMetrics: Equatable, Sendable {
     all.merge(writeLatency)
     return all
   }
-  /// The share of all started operations whose client could reach enough replicas.
-  public var servableShare: Double? { begun == 0 ? nil : Double(servable) / Double(begun) }
   /// The share of successful reads that were stale; nil if no read succeeded.
   public var staleShare: Double? {
     readLatency.count == 0 ? nil : Double(stale) / Double(readLatency.count)

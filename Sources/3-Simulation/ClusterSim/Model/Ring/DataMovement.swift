@@ -35,14 +35,4 @@ struct DataMovement: Equatable, Sendable {
     }
     return movements
   }
-
-  /// Returns the data movements needed to change from one hash ring to another. `keys` holds each
-  /// key's token, which is its position on the ring.
-  static func between(
-    _ old: HashRing, _ new: HashRing, replication: Int, keys: [UInt64]
-  ) -> [DataMovement] {
-    between(
-      keys: keys.count, { old.preferenceList(keys[Int($0)], count: replication) },
-      { new.preferenceList(keys[Int($0)], count: replication) })
-  }
 }

@@ -100,10 +100,6 @@ public struct HashRing: Equatable, Sendable {
     return index == tokens.count ? 0 : index
   }
 
-  /// The node a key belongs to. The ring must not be empty.
-  @inline(__always)
-  func owner(_ token: UInt64) -> NodeID { NodeID(owners[index(of: token)]) }
-
   /// Returns the node at position `rank` in the preference list of the ring token at `index`.
   /// `rank` counts from 0 and must be below `depth`.
   @inline(__always)

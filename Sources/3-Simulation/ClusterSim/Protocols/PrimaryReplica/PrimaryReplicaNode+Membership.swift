@@ -13,8 +13,6 @@ extension PrimaryReplicaNode {
   /// Stops replicating to a non-voting server.
   mutating func removeLearner(_ slot: Int) { learners.remove(slot) }
 
-  func isLearner(_ slot: Int) -> Bool { learners.contains(slot) }
-
   /// Whether a server is responsive and has received the whole log except for at most one batch of
   /// entries.
   func hasReceived(_ slot: Int, now: Int64) -> Bool {

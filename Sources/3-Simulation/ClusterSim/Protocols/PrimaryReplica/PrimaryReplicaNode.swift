@@ -121,7 +121,6 @@ package struct PrimaryReplicaNode {
   /// Whether the primary waits for replicas to acknowledge writes. It is false while
   /// semi-synchronous replication has fallen back to asynchronous.
   var waitsForReplicas = true
-  var fallbacks = 0
   var heartbeatDue = Int64.max
   /// When the replica next checks whether the primary is alive.
   var checkDue: Int64
@@ -249,7 +248,6 @@ package struct PrimaryReplicaNode {
   private mutating func tickPrimary(_ now: Int64, _ effects: inout [PrimaryReplicaEffect]) {
     if waitDue <= now {
       waitsForReplicas = false
-      fallbacks += 1
       effects.append(.fellBack)
     }
     if startDue <= now { startDue = .max }

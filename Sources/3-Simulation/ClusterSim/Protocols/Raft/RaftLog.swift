@@ -82,8 +82,6 @@ package struct RaftLog {
 
   package var lastIndex: UInt64 { start + UInt64(entries.count) }
   var lastTerm: UInt32 { entries.last?.term ?? startTerm }
-  /// The number of entries after the snapshot.
-  var count: Int { Int(lastIndex - base) }
 
   package subscript(index: UInt64) -> RaftEntry { entries[Int(index - start - 1)] }
 

@@ -2,9 +2,7 @@
 extension RaftNode {
   /// Starts a pre-vote, which asks whether a majority would vote for this server. The server
   /// increments its term only if they would.
-  mutating func startPreVote(
-    _ now: Int64, _ stream: inout RandomStream, _ effects: inout [RaftEffect]
-  ) {
+  mutating func startPreVote(_ now: Int64, _ effects: inout [RaftEffect]) {
     role = .preCandidate
     votes = [Int(me)]
     if hasWon {

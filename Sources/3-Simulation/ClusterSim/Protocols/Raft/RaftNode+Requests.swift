@@ -71,7 +71,7 @@ extension RaftNode {
       return true
     }
     let isIdle = reads.isEmpty
-    reads.append(PendingRead(tag: tag, index: commit, round: round + 1))
+    reads.append(PendingRead(tag: tag, round: round + 1))
     if isIdle {
       round += 1
       broadcast(now, &effects)

@@ -28,7 +28,6 @@ package struct RaftNode {
   }
   struct PendingRead {
     var tag: UInt64
-    var index: UInt64
     var round: UInt64
   }
 
@@ -158,7 +157,7 @@ package struct RaftNode {
       leader = nil
       guard mayCampaign else { return }
       if options.preVote {
-        startPreVote(now, &stream, &effects)
+        startPreVote(now, &effects)
       } else {
         campaign(now, transfer: false, &effects)
       }

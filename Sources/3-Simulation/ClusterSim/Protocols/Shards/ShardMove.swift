@@ -130,14 +130,6 @@ struct ShardMove {
     due = min(due, now + 10_000_000)
   }
 
-  /// Cancels the shard move. Returns false if the move has gone too far to be canceled.
-  mutating func undo(now: Int64, _ effects: inout [Effect]) -> Bool {
-    guard canBeCanceled else { return false }
-    enter(.undoSource, now)
-    sendRequest(now, &effects)
-    return true
-  }
-
   mutating func receive(_ answer: Answer, now: Int64, _ effects: inout [Effect]) {
     guard !isOver, answer.request >> 32 == number else { return }
     stream.acknowledge(Int(answer.request), sentAt: answer.sentAt, now: now)

@@ -70,19 +70,4 @@ extension Simulation {
     }
     return (min(1, reads), clients.splits.isEmpty ? min(1, writes) : min(1, writes / written))
   }
-
-  /// Returns the shares of all keys that clients in the location can read and write. Every key
-  /// counts equally, however often it is requested.
-  public func availableKeys(location: Int) -> (reads: Double, writes: Double) {
-    let state = state
-    var world = world
-    var reads = 0
-    var writes = 0
-    for key in 0..<UInt32(world.settings.workload.keys) {
-      if state.isAvailable(.read, key: key, location: location, &world) { reads += 1 }
-      if state.isAvailable(.write, key: key, location: location, &world) { writes += 1 }
-    }
-    let count = Double(world.settings.workload.keys)
-    return (Double(reads) / count, Double(writes) / count)
-  }
 }

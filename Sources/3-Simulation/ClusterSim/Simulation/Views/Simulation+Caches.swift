@@ -60,11 +60,6 @@ extension Simulation {
       lastEvicted: store.lastEvicted.flatMap { store.peek($0) == nil ? world.keyName($0) : nil })
   }
 
-  /// Returns a location's cache servers, as indexes into `cacheServers`.
-  public func caches(ofLocation location: Int) -> [Int] {
-    world.clients[location].caches.map { world.hosts[$0.index].cacheIndex }
-  }
-
   /// The number of acknowledged writes that were lost because a write-back cache server died before
   /// flushing them.
   public var writesLostWithCaches: Int { world.ledger.lost.count(.cache) }

@@ -159,12 +159,6 @@ extension Simulation {
 
   /// The anti-entropy metrics, summed over all nodes.
   public var antiEntropyMetrics: AntiEntropyMetrics { quorum.antiEntropy.total }
-
-  /// One node's anti-entropy metrics: the comparisons that it started, and the bytes and keys that
-  /// it sent.
-  public func antiEntropyMetrics(of node: NodeID) -> AntiEntropyMetrics {
-    quorum.antiEntropy[node].metrics
-  }
 }
 
 extension Simulation.State {

@@ -9,7 +9,7 @@ extension MultiPrimaryEngine {
       servers write the same key concurrently, the later timestamp wins and the
       other write is lost. With storage.versions=vector, both are kept as siblings.
       """,
-    who: "every replica", does: "accepts writes", then: "and replicates later",
+    who: "every replica", does: "accepts writes",
     settings: [
       "replication.ship_delay", "replication.heartbeat", "replication.log_limit", "storage.fsync",
       "storage.page_cache",

@@ -11,7 +11,7 @@ extension PrimaryReplicaEngine {
       of its replicas, but in plain MySQL and PostgreSQL only an operator. Without
       replication.fencing, a partition can produce two primaries: split brain.
       """,
-    who: "1 primary", does: "accepts a key's writes", then: "and sends them to its replicas",
+    who: "1 primary", does: "accepts a key's writes",
     version: { time in
       let logPosition = LogPosition(time: time.nanoseconds)
       return time == .zero

@@ -10,7 +10,7 @@ package struct RaftEngine: LeaderEngine {
       raft.reads sets how a leader confirms its leadership before it serves
       a read.
       """,
-    who: nil, does: "nodes must agree", then: "and one is the leader",
+    who: nil, does: "nodes must agree",
     version: { "log index \($0.nanoseconds)" },
     settings: [
       "raft.", "storage.fsync", "storage.sync_interval", "storage.page_cache", "ring.move_rate",
