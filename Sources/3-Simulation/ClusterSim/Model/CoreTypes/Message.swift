@@ -1,8 +1,8 @@
 /// A message in flight. It is a trivial value, small enough to share one cache line with the
 /// metadata of the table entry that stores it. The fields are ordered to leave no padding.
 ///
-/// Each kind of message uses the storage `a` to `e` in its own way, through the named properties
-/// below. One message must never use two properties that share their storage.
+/// Each kind of message uses the fields `handle` to `slot` in its own way, through the
+/// properties below. One message must never use two properties that share a field.
 package struct Message: BitwiseCopyable {
   /// Why a reply was sent without the request reaching the database.
   enum Shortcut: UInt8 { case cacheHit, rejected }
@@ -14,11 +14,15 @@ package struct Message: BitwiseCopyable {
   package var to: UInt16
   var shortcut: Shortcut?
   private var flag = false
-  private var a: UInt64
-  private var b: UInt64
-  private var c: UInt32
-  private var d: UInt16
-  private var e: UInt8
+  /// The handle of the trace, coordinated request, hint or transfer that the message belongs to.
+  package var handle: UInt64
+  /// A number chosen by the sender, such as a handle, which comes back in the reply.
+  package var tag: UInt64
+  package var key: UInt32
+  /// A third host, which the message names.
+  var other: UInt16
+  /// The replica's index among those that the coordinator contacted for this request.
+  package var slot: UInt8
   /// How many times the message has been retransmitted over its connection.
   package var attempt: UInt8 = 0
   package var entry: Versioned
@@ -35,34 +39,13 @@ package struct Message: BitwiseCopyable {
     self.from = from
     self.to = to
     self.shortcut = shortcut
-    (a, b, c, d, e) = (handle, tag, key, other, slot)
+    self.handle = handle
+    self.tag = tag
+    self.key = key
+    self.other = other
+    self.slot = slot
     self.entry = entry
     fill(&self)
-  }
-
-  /// The handle of the trace, coordinated request, hint or transfer that the message belongs to.
-  package var handle: UInt64 {
-    get { a }
-    set { a = newValue }
-  }
-  /// A number chosen by the sender, such as a handle, which comes back in the reply.
-  package var tag: UInt64 {
-    get { b }
-    set { b = newValue }
-  }
-  package var key: UInt32 {
-    get { c }
-    set { c = newValue }
-  }
-  /// A third host, which the message names.
-  var other: UInt16 {
-    get { d }
-    set { d = newValue }
-  }
-  /// The replica's index among those that the coordinator contacted for this request.
-  package var slot: UInt8 {
-    get { e }
-    set { e = newValue }
   }
 }
 
@@ -86,13 +69,13 @@ extension Message {
   /// after the first one replied. Nil if the request failed, or if the engine doesn't wait for
   /// several replicas.
   var waited: Int64? {
-    get { a > 0 ? Int64(truncatingIfNeeded: a) - 1 : nil }
-    set { a = newValue.map { UInt64($0 + 1) } ?? 0 }
+    get { handle > 0 ? Int64(truncatingIfNeeded: handle) - 1 : nil }
+    set { handle = newValue.map { UInt64($0 + 1) } ?? 0 }
   }
   /// In a coordinator's reply, how many messages the request needed.
   var messageCount: UInt8 {
-    get { e }
-    set { e = newValue }
+    get { slot }
+    set { slot = newValue }
   }
   /// In a successful reply to a write, whether the write is still in the message queue.
   var isQueued: Bool { entry.version == .none }
@@ -109,39 +92,39 @@ extension Message {
   }
   /// The client process that sent a request. It is valid until the request reaches a load balancer.
   var process: UInt32 {
-    get { UInt32(truncatingIfNeeded: a) }
-    set { a = UInt64(truncatingIfNeeded: newValue) }
+    get { UInt32(truncatingIfNeeded: handle) }
+    set { handle = UInt64(truncatingIfNeeded: newValue) }
   }
   /// The user who sent a request.
   var user: UInt16 {
-    get { d }
-    set { d = newValue }
+    get { other }
+    set { other = newValue }
   }
   /// The data center to which DNS directed a client's request. It is valid until the request
   /// reaches a load balancer.
   var origin: Int? {
-    get { e == 0 ? nil : Int(e) - 1 }
-    set { e = newValue.map { UInt8($0 + 1) } ?? 0 }
+    get { slot == 0 ? nil : Int(slot) - 1 }
+    set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }
   }
   /// At a web server, the index in `TierCatalog` of the first tier that the request may still call.
   var nextTier: UInt8 {
-    get { e }
-    set { e = newValue }
+    get { slot }
+    set { slot = newValue }
   }
   /// For a message that is internal to a tier, the index of that tier.
   var tier: UInt16 {
-    get { d }
-    set { d = newValue }
+    get { other }
+    set { other = newValue }
   }
   /// For a message that is internal to a tier, the tier's own kind of message.
   var tierMessage: UInt8 {
-    get { e }
-    set { e = newValue }
+    get { slot }
+    set { slot = newValue }
   }
   /// In the delivery of a queued write, where the write's client is.
   var clientLocation: Int {
-    get { Int(truncatingIfNeeded: a) }
-    set { a = UInt64(truncatingIfNeeded: newValue) }
+    get { Int(truncatingIfNeeded: handle) }
+    set { handle = UInt64(truncatingIfNeeded: newValue) }
   }
 }
 
@@ -154,15 +137,15 @@ extension Message {
   var writeTrace: UInt64 { tag }
   /// In a replica's reply, the time at which the reply was sent, in nanoseconds.
   var repliedAt: Int64 {
-    get { Int64(truncatingIfNeeded: b) }
-    set { b = UInt64(truncatingIfNeeded: newValue) }
+    get { Int64(truncatingIfNeeded: tag) }
+    set { tag = UInt64(truncatingIfNeeded: newValue) }
   }
   var hint: UInt64 { handle }
   /// In an anti-entropy message, the handle of the Merkle tree exchange.
   var exchange: UInt64 { handle }
   var exchangeStep: UInt32 {
-    get { c }
-    set { c = newValue }
+    get { key }
+    set { key = newValue }
   }
 }
 
@@ -170,8 +153,8 @@ extension Message {
 extension Message {
   /// The group that a request or its reply belongs to.
   var group: Int {
-    get { Int(truncatingIfNeeded: b) }
-    set { b = UInt64(truncatingIfNeeded: newValue) }
+    get { Int(truncatingIfNeeded: tag) }
+    set { tag = UInt64(truncatingIfNeeded: newValue) }
   }
   /// In a refusal, the host that the server believes to be the leader, or `.max` if it knows of none.
   package var leader: UInt16 { other }
@@ -186,17 +169,17 @@ extension Message {
   }
   /// The group whose servers exchange this message.
   package var logGroup: Int {
-    get { Int(truncatingIfNeeded: c) }
-    set { c = UInt32(truncatingIfNeeded: newValue) }
+    get { Int(truncatingIfNeeded: key) }
+    set { key = UInt32(truncatingIfNeeded: newValue) }
   }
   /// In a primary's announcement, its timeline.
   var timeline: TimelineID {
-    get { TimelineID(bits: a) }
-    set { a = UInt64(newValue.bits) }
+    get { TimelineID(bits: handle) }
+    set { handle = UInt64(newValue.bits) }
   }
   var replayingServer: Int {
-    get { Int(truncatingIfNeeded: b) }
-    set { b = UInt64(truncatingIfNeeded: newValue) }
+    get { Int(truncatingIfNeeded: tag) }
+    set { tag = UInt64(truncatingIfNeeded: newValue) }
   }
 }
 
@@ -205,16 +188,16 @@ extension Message {
   /// The handle of the snapshot that is being sent.
   var snapshot: UInt64 { handle }
   /// In a ring move, the index of the key's transfer.
-  var transfer: Int { Int(truncatingIfNeeded: a) }
+  var transfer: Int { Int(truncatingIfNeeded: handle) }
   /// When the chunk or probe was sent, in nanoseconds. The acknowledgment repeats it.
   var chunkSentAt: Int64 {
-    get { Int64(truncatingIfNeeded: b) }
-    set { b = UInt64(truncatingIfNeeded: newValue) }
+    get { Int64(truncatingIfNeeded: tag) }
+    set { tag = UInt64(truncatingIfNeeded: newValue) }
   }
   /// How many of a snapshot's keys the receiver has once it has stored this chunk.
   var chunkEnd: Int {
-    get { Int(truncatingIfNeeded: c) }
-    set { c = UInt32(truncatingIfNeeded: newValue) }
+    get { Int(truncatingIfNeeded: key) }
+    set { key = UInt32(truncatingIfNeeded: newValue) }
   }
   package var isProbe: Bool {
     get { flag }
@@ -236,26 +219,26 @@ extension Message {
   package var subject: UInt16 { other }
   /// In a SWIM message, the node that is being probed.
   package var probed: UInt16 {
-    get { UInt16(truncatingIfNeeded: c) }
-    set { c = UInt32(truncatingIfNeeded: newValue) }
+    get { UInt16(truncatingIfNeeded: key) }
+    set { key = UInt32(truncatingIfNeeded: newValue) }
   }
   /// In a SWIM message, the sequence number that matches an ack to its ping.
   package var sequence: UInt64 {
-    get { a }
-    set { a = newValue }
+    get { handle }
+    set { handle = newValue }
   }
   /// In a confirmation, the subject's incarnation number and heartbeat counter.
   var incarnation: UInt32 {
-    get { UInt32(truncatingIfNeeded: a) }
-    set { a = UInt64(truncatingIfNeeded: newValue) }
+    get { UInt32(truncatingIfNeeded: handle) }
+    set { handle = UInt64(truncatingIfNeeded: newValue) }
   }
   package var counter: UInt32 {
-    get { c }
-    set { c = newValue }
+    get { key }
+    set { key = newValue }
   }
   /// In a heartbeat to a voter and in its acknowledgment, when the heartbeat was sent.
   var heartbeatSentAt: Instant {
-    get { Instant(nanoseconds: Int64(a)) }
-    set { a = UInt64(newValue.nanoseconds) }
+    get { Instant(nanoseconds: Int64(handle)) }
+    set { handle = UInt64(newValue.nanoseconds) }
   }
 }
