@@ -191,10 +191,7 @@ extension Simulation.State {
     world.hosts[index].coordinators.clear()
     world.hosts[index].hintDrainArmed = false
     world.hosts[index].hints.reclaim(before: .max)
-    var dead: [UInt64] = []
-    world.coordinations.visit { handle, entry in
-      if entry.coordinator == id.rawValue { dead.append(handle) }
-    }
+    let dead = world.coordinations.handles { $0.coordinator == id.rawValue }
     for handle in dead { world.coordinations.remove(handle) }
     switch world.hosts[index].kind {
     case .storage:

@@ -49,12 +49,9 @@ extension Simulation.State: LedgerEvidence {
   }
 
   func isRequestInFlight(_ value: UInt64) -> Bool {
-    var isFound = false
-    world.messages.visit { _, message in
-      guard message.kind.isWriteRequest || message.kind.changesDisk else { return }
-      if message.entry.value == value { isFound = true }
+    world.messages.contains {
+      ($0.kind.isWriteRequest || $0.kind.changesDisk) && $0.entry.value == value
     }
-    return isFound
   }
 
   func isDiscarded(_ version: Version, key: UInt32) -> Bool {

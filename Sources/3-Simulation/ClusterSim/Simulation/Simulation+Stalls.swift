@@ -28,9 +28,7 @@ extension Simulation.State {
   /// samples, so that every run has the same causes, and before a host stops, which erases the evidence.
   mutating func explainStalls() {
     countStalls()
-    var unexplained: [UInt64] = []
-    world.operations.visit { if $1.isStalled, $1.stallCause == nil { unexplained.append($0) } }
-    for handle in unexplained {
+    for handle in world.operations.handles(where: { $0.isStalled && $0.stallCause == nil }) {
       let cause = explainStall(of: world.operations[handle])
       world.operations[handle].stallCause = cause
     }

@@ -114,9 +114,7 @@ extension MessageQueue {
 
   /// Forgets the writes that a killed consumer was working on.
   mutating func abandonCalls(at consumer: NodeID, _ world: inout World) {
-    var abandoned: [UInt64] = []
-    calls.visit { handle, call in if call.consumer == consumer { abandoned.append(handle) } }
-    for handle in abandoned {
+    for handle in calls.handles(where: { $0.consumer == consumer }) {
       let call = calls.remove(handle)
       reportIfLost(call.write, job: call.job, &world)
     }
@@ -124,8 +122,7 @@ extension MessageQueue {
 
   /// Reports a write as lost if neither the queue nor a consumer has it anymore.
   func reportIfLost(_ write: Write, job: UInt64, _ world: inout World) {
-    var isHeld = jobs.contains(job)
-    calls.visit { _, call in if call.job == job { isHeld = true } }
+    let isHeld = jobs.contains(job) || calls.contains { $0.job == job }
     if !isHeld { world.dropQueuedWrite(key: write.key, value: write.value) }
   }
 }

@@ -196,9 +196,7 @@ struct MessageQueue: ScalableTier {
       backlog.removeAll()
       if !world.settings.tiers.queue.durable { drop(&world) }
     case (true, .started):
-      var remaining: [UInt64] = []
-      jobs.visit { job, _ in remaining.append(job) }
-      for job in remaining {
+      for job in jobs.handles(where: { _ in true }) {
         jobs[job].isInFlight = false
         backlog.append(job)
       }

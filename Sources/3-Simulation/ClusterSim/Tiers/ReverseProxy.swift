@@ -267,8 +267,7 @@ struct ReverseProxy: Tier {
     let index = index(of: host)
     switch change {
     case .killed:
-      var gone: [UInt64] = []
-      pending.visit { id, entry in if entry.request.to == host.rawValue { gone.append(id) } }
+      let gone = pending.handles { $0.request.to == host.rawValue }
       for handle in gone { pending.remove(handle) }
       flow.leave(.lost, count: gone.count)
       proxies[index] = Proxy(host: host, hasAddress: !isPair)

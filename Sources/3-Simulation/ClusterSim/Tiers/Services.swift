@@ -367,24 +367,18 @@ struct Services: ScalableTier {
     switch change {
     case .started: world.setTimer(host, Timer.scale, after: Autoscaler.period.nanoseconds)
     case .killed:
-      var gone: [UInt64] = []
-      jobs.visit { id, job in if job.index == index { gone.append(id) } }
-      for job in gone { jobs.remove(job) }
+      for job in jobs.handles(where: { $0.index == index }) { jobs.remove(job) }
       services[index].pool.crash()
     }
   }
 
   /// Drops the pending calls of a caller that was killed.
   private mutating func forget(_ caller: NodeID) {
-    var gone: [UInt64] = []
-    waits.visit { id, wait in if wait.caller == caller { gone.append(id) } }
-    for id in gone {
+    for id in waits.handles(where: { $0.caller == caller }) {
       let wait = waits.remove(id)
       if wait.job == nil { flow.leave(.lost) }
     }
-    gone = []
-    calls.visit { id, call in if !waits.contains(call.wait) { gone.append(id) } }
-    for id in gone { calls.remove(id) }
+    for id in calls.handles(where: { !waits.contains($0.wait) }) { calls.remove(id) }
     for index in services.indices { services[index].breakers[caller.rawValue] = nil }
   }
 }

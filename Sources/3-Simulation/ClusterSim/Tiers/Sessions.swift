@@ -168,8 +168,7 @@ struct Sessions: ScalableTier {
       activeSessions -= 1
       loggedOut += 1
     }
-    var gone: [UInt64] = []
-    waiting.visit { id, request in if request.to == host.rawValue { gone.append(id) } }
+    let gone = waiting.handles { $0.to == host.rawValue }
     for id in gone { waiting.remove(id) }
     flow.leave(.lost, count: gone.count)
   }

@@ -170,9 +170,7 @@ extension RingMoves {
     guard world.now.nanoseconds <= since + world.settings.storage.timeout.nanoseconds else {
       return false
     }
-    var isFound = false
-    world.coordinations.visit { if $1.began <= time, !$1.replied { isFound = true } }
-    return isFound
+    return world.coordinations.contains { $0.began <= time && !$0.replied }
   }
 
   /// Returns the replicas whose latest version the new replica receives, or nil if too few of them

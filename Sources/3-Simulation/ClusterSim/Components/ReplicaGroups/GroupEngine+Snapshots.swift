@@ -27,7 +27,7 @@ extension GroupEngine {
   ) {
     let receiver = servers.groups[servers[server].group][Int(slot)]
     // A replica follows one leader at a time, whereas each of several primaries sends its own.
-    for handle in servers.snapshots(where: {
+    for handle in servers.snapshots.handles(where: {
       $0.receiver == receiver && ($0.sender == server || Self.self is any LeaderEngine.Type)
     }) {
       let replaced = removeSnapshot(handle, &servers)
@@ -46,7 +46,7 @@ extension GroupEngine {
   mutating func endSnapshots(
     _ servers: inout GroupServers, where isOver: (SnapshotTransfer) -> Bool
   ) {
-    for handle in servers.snapshots(where: isOver) { endSnapshot(handle, &servers) }
+    for handle in servers.snapshots.handles(where: isOver) { endSnapshot(handle, &servers) }
   }
 
   private mutating func endSnapshot(_ handle: UInt64, _ servers: inout GroupServers) {
@@ -123,31 +123,22 @@ extension GroupEngine {
 }
 
 extension GroupServers {
-  /// Returns the handles of the snapshots in flight that match.
-  func snapshots(where matches: (SnapshotTransfer) -> Bool) -> [UInt64] {
-    var found: [UInt64] = []
-    snapshots.visit { if matches($1) { found.append($0) } }
-    return found
-  }
-
   /// Returns the fraction of a snapshot's keys that has arrived at the host, or nil if the host is
   /// not receiving a snapshot of this group.
   func snapshotProgress(_ group: Int, to host: NodeID) -> Double? {
     let receiver = server(of: group, on: host)
-    guard let handle = snapshots(where: { $0.receiver == receiver && $0.payload != nil }).last
-    else { return nil }
+    let incoming = snapshots.handles { $0.receiver == receiver && $0.payload != nil }
+    guard let handle = incoming.last else { return nil }
     return Double(snapshots[handle].receivedKeys) / Double(max(1, snapshots[handle].total))
   }
 
   /// Whether a running server is sending a snapshot to this one, over a link that isn't blocked.
   func isReceivingSnapshot(_ server: Int, _ world: inout World) -> Bool {
-    for handle in snapshots(where: { $0.receiver == server && $0.payload != nil }) {
-      let from = self[snapshots[handle].sender].host
-      if world.hosts[from.index].state == .up, world.reachable(from, self[server].host) {
-        return true
-      }
+    snapshots.contains {
+      let from = self[$0.sender].host
+      return $0.receiver == server && $0.payload != nil && world.hosts[from.index].state == .up
+        && world.reachable(from, self[server].host)
     }
-    return false
   }
 
   /// Sends a chunk or a probe if one is due, and sets the timer for the next.

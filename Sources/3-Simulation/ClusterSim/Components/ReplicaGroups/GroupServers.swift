@@ -224,9 +224,7 @@ extension GroupServers {
   }
 
   mutating func dropPending(of own: [Int]) {
-    var gone: [UInt64] = []
-    pending.visit { if own.contains($1.server) { gone.append($0) } }
-    for handle in gone { pending.remove(handle) }
+    for handle in pending.handles(where: { own.contains($0.server) }) { pending.remove(handle) }
   }
 
   /// Records that a pending write has been replicated to another host.

@@ -58,8 +58,7 @@ struct ShardMoves {
   /// Drops the unsent messages of servers that have crashed or left.
   mutating func forget(_ servers: [Int]) {
     heldMessages.removeAll { servers.contains($0.server) }
-    var gone: [UInt64] = []
-    pendingReplies.visit { if servers.contains($1.server) { gone.append($0) } }
+    let gone = pendingReplies.handles { servers.contains($0.server) }
     for handle in gone { pendingReplies.remove(handle) }
   }
 }

@@ -88,9 +88,7 @@ extension WebTier {
 
   /// Drops all requests of a killed web server without responding.
   mutating func stopWebServer(_ id: NodeID, _ world: inout World) {
-    var gone: [UInt64] = []
-    calls.visit { handle, call in if call.web == id.rawValue { gone.append(handle) } }
-    for handle in gone {
+    for handle in calls.handles(where: { $0.web == id.rawValue }) {
       let open = calls.remove(handle).openAt
       if open != .max {
         world.endCacheLoad(at: NodeID(open), location: Int(world.hosts[id.index].location))
@@ -101,11 +99,7 @@ extension WebTier {
 
   mutating func stopBalancer(_ id: NodeID, _ world: inout World) {
     let location = world.hosts[id.index].location
-    var gone: [UInt64] = []
-    forwards.visit { handle, forward in
-      if forward.location == location { gone.append(handle) }
-    }
-    for handle in gone { forwards.remove(handle) }
+    for handle in forwards.handles(where: { $0.location == location }) { forwards.remove(handle) }
     balancers[Int(location)].crash()
   }
 

@@ -217,9 +217,7 @@ package struct HintStore {
   mutating func removeAll(for target: NodeID) -> [Hint] {
     guard count(for: target) > 0, let queueIndex = queueIndex(target.rawValue) else { return [] }
     var removed: [Hint] = []
-    var inFlight: [UInt64] = []
-    sent.visit { handle, entry in if entry.target == target.rawValue { inFlight.append(handle) } }
-    for handle in inFlight {
+    for handle in sent.handles(where: { $0.target == target.rawValue }) {
       removed.append(sent.remove(handle).hint)
       queues[queueIndex].outstanding -= 1
     }

@@ -211,8 +211,6 @@ extension Simulation.State {
   /// Whether the node is still coordinating any request. A request counts even after its response
   /// was sent, because the coordinator may still store a hint for it.
   private func coordinates(_ node: NodeID) -> Bool {
-    var found = false
-    world.coordinations.visit { if $1.coordinator == node.rawValue { found = true } }
-    return found
+    world.coordinations.contains { $0.coordinator == node.rawValue }
   }
 }

@@ -18,11 +18,7 @@ extension Simulation {
 
   /// Whether the named client has a request without a result.
   public func isWaiting(client name: String) -> Bool {
-    var isWaiting = false
-    world.operations.visit { _, operation in
-      isWaiting = isWaiting || world.namedClients.name(ofProcess: operation.process) == name
-    }
-    return isWaiting
+    world.operations.contains { world.namedClients.name(ofProcess: $0.process) == name }
   }
 
   /// Whether every message of a request has been handled or is held. Gossip, heartbeats and timers

@@ -234,9 +234,8 @@ extension RaftEngine {
       guard held.ownership == .receiving, held.move == batch.move else { return }
       // Check whether the batch is already in the log, because the sender may retry before a large
       // batch commits. Appending it twice would delay the next batch even more.
-      var isInLog = false
-      servers.moves.pendingReplies.visit {
-        if $1.server == server, $1.answer.request == batch.answer.request { isInLog = true }
+      let isInLog = servers.moves.pendingReplies.contains {
+        $0.server == server && $0.answer.request == batch.answer.request
       }
       if isInLog { return }
     }
