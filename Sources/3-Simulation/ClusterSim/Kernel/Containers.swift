@@ -24,3 +24,17 @@ extension HandleTable {
 extension Slab: HandleTable {}
 extension PayloadSlab: HandleTable {}
 extension ExclusiveSlab: HandleTable {}
+
+extension RandomAccessCollection where Index == Int {
+  /// Finds the first element that matches by binary search, or returns `endIndex`. The elements
+  /// that match must follow all that don't.
+  @inline(__always)
+  func partitioningIndex(where matches: (Element) -> Bool) -> Int {
+    var (low, high) = (startIndex, endIndex)
+    while low < high {
+      let middle = (low + high) / 2
+      if matches(self[middle]) { high = middle } else { low = middle + 1 }
+    }
+    return low
+  }
+}

@@ -225,11 +225,6 @@ struct OpenWrites {
 
   /// The index of the first write that is not older than `version`.
   private func position(of version: Version) -> Int {
-    var (low, high) = (0, writes.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if writes[middle].entry.version < version { low = middle + 1 } else { high = middle }
-    }
-    return low
+    writes.partitioningIndex { $0.entry.version >= version }
   }
 }

@@ -90,16 +90,10 @@ extension Clients {
     let (sorted, names) = (queries.sortedKeys, world.keys.names)
     let name = names[sampler.draw(&queries.stream)].utf8
     let count = min(world.settings.workload.fanOut, sorted.count)
-    var (low, high) = (0, sorted.count - count)
-    while low < high {
-      let middle = (low + high) / 2
-      if names[Int(sorted[middle])].utf8.lexicographicallyPrecedes(name) {
-        low = middle + 1
-      } else {
-        high = middle
-      }
+    let first = sorted.dropLast(count).partitioningIndex {
+      !names[Int($0)].utf8.lexicographicallyPrecedes(name)
     }
-    let range = sorted[low..<low + count]
+    let range = sorted[first..<first + count]
     guard world.sharded != nil else { return ContiguousArray(range) }
     var asked = Set<Int>()
     return ContiguousArray(range.filter { asked.insert(world.shardGroup(of: $0)).inserted })

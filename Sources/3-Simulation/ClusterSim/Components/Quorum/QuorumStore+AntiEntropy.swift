@@ -244,14 +244,7 @@ extension QuorumStore {
     UInt32
   > {
     func first(from wanted: UInt32) -> Int {
-      var low = 0
-      var high = exchange.keys.count
-      while low < high {
-        let middle = (low + high) / 2
-        let found = exchange.mine.leaf(of: treeHash(of: exchange.keys[middle], &world))
-        if found < wanted { low = middle + 1 } else { high = middle }
-      }
-      return low
+      exchange.keys.partitioningIndex { exchange.mine.leaf(of: treeHash(of: $0, &world)) >= wanted }
     }
     return ArraySlice(exchange.keys[first(from: leaf)..<first(from: leaf + 1)])
   }

@@ -31,12 +31,8 @@ public struct KeySpace: Sendable {
 
   /// The index of the range that contains a position.
   public func index(at position: Double) -> Int {
-    var (low, high) = (0, ranges.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if ranges[middle].end < position { low = middle + 1 } else { high = middle }
-    }
-    return low == ranges.count ? 0 : low
+    let index = ranges.partitioningIndex { $0.end >= position }
+    return index == ranges.count ? 0 : index
   }
 
   /// A token's position on the ring, from 0 to 1.

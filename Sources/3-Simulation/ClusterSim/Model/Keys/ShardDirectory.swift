@@ -72,12 +72,7 @@ struct ShardDirectory: Equatable, Sendable {
 
   /// The number of the shard that contains a position.
   func shard(at position: ShardPosition) -> Int {
-    var (low, high) = (0, order.count)
-    while high - low > 1 {
-      let middle = (low + high) / 2
-      if position < shards[order[middle]].start { high = middle } else { low = middle }
-    }
-    return order[low]
+    order[order.dropFirst().partitioningIndex { position < shards[$0].start } - 1]
   }
 
   /// Returns the replica group that owns a shard. If this directory is too stale to list the shard,

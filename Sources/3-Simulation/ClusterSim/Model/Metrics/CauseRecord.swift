@@ -22,7 +22,7 @@ struct CauseRecord: Equatable, Sendable {
     if let first = entries.first, Int(first.slice) < kept.lowerBound - OutcomeRecord.capacity / 4 {
       entries.removeAll { Int($0.slice) < kept.lowerBound }
     }
-    let end = endIndex(of: slice)
+    let end = entries.partitioningIndex { $0.slice > slice }
     for index in (0..<end).reversed() {
       guard entries[index].slice == slice else { break }
       if entries[index].cause == cause, entries[index].location == location {
@@ -33,16 +33,6 @@ struct CauseRecord: Equatable, Sendable {
     entries.insert(
       Entry(cause: cause, slice: Int32(clamping: slice), location: location, count: Int32(change)),
       at: end)
-  }
-
-  /// The index of the first entry of a slice after `slice`.
-  private func endIndex(of slice: Int) -> Int {
-    var (low, high) = (0, entries.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if entries[middle].slice <= slice { low = middle + 1 } else { high = middle }
-    }
-    return low
   }
 
   func causes(in slices: Range<Int>, of location: Int?) -> [CauseCount] {

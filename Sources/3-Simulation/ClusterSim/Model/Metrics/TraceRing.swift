@@ -204,12 +204,8 @@ public struct TraceRing: Sendable {
   }
 
   private func lingeringIndex(_ number: UInt64) -> Int? {
-    var (low, high) = (0, lingering.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if lingering[middle].number < number { low = middle + 1 } else { high = middle }
-    }
-    return low < lingering.count && lingering[low].number == number ? low : nil
+    let index = lingering.partitioningIndex { $0.number >= number }
+    return index < lingering.count && lingering[index].number == number ? index : nil
   }
 
   @inline(never)

@@ -87,12 +87,8 @@ struct KetamaPlacement: PlacementTable {
   @inline(__always)
   func appendOwners(of key: KeyBytes, _ count: Int, to list: inout [Int]) {
     let wanted = hash?.value(of: key) ?? Self.word(Self.md5(key), 0)
-    var (low, high) = (0, points.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if points[middle].point < wanted { low = middle + 1 } else { high = middle }
-    }
-    var index = low == points.count ? 0 : low
+    var index = points.partitioningIndex { $0.point >= wanted }
+    if index == points.count { index = 0 }
     list.append(Int(points[index].node))
     var seen = NodeSet()
     if count > 4 { seen.insert(NodeID(points[index].node)) }

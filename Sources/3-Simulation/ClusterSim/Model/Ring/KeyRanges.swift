@@ -40,12 +40,7 @@ struct KeyRanges: Equatable, Sendable {
 
   /// Returns the index of the range that contains a key name.
   func range(of name: String) -> Int {
-    var (low, high) = (0, starts.count)
-    while high - low > 1 {
-      let middle = (low + high) / 2
-      if Self.isOrdered(name, starts[middle]) { high = middle } else { low = middle }
-    }
-    return low
+    starts.dropFirst().partitioningIndex { Self.isOrdered(name, $0) } - 1
   }
 
   /// Returns the first `count` distinct nodes for a key name, starting with its owner.

@@ -47,13 +47,10 @@ struct RangePlacement: PlacementTable {
   }
 
   func appendOwners(of key: KeyBytes, _ count: Int, to list: inout [Int]) {
-    var (low, high) = (0, bounds.count)
-    while low < high {
-      let middle = (low + high) / 2
-      let isBelow = bounds[middle].withUnsafeBytes { ByteOrder.isOrdered(key, before: $0) }
-      if isBelow { high = middle } else { low = middle + 1 }
+    let owner = bounds.partitioningIndex { bound in
+      bound.withUnsafeBytes { ByteOrder.isOrdered(key, before: $0) }
     }
-    for rank in 0..<count { list.append((low + rank) % (bounds.count + 1)) }
+    for rank in 0..<count { list.append((owner + rank) % (bounds.count + 1)) }
   }
 }
 

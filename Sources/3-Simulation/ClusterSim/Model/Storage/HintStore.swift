@@ -159,15 +159,7 @@ package struct HintStore {
     return index < targets.count ? NodeID(targets[index]) : nil
   }
 
-  private func index(from target: UInt16) -> Int {
-    var low = 0
-    var high = targets.count
-    while low < high {
-      let middle = (low + high) / 2
-      if targets[middle] < target { low = middle + 1 } else { high = middle }
-    }
-    return low
-  }
+  private func index(from target: UInt16) -> Int { targets.partitioningIndex { $0 >= target } }
 
   private func queueIndex(_ target: UInt16) -> Int? {
     let index = index(from: target)

@@ -98,15 +98,7 @@ package struct ReplicaStore {
 // MARK: The list
 extension ReplicaStore {
   /// Returns the key's index in the sorted list, or the index at which the key would be inserted.
-  private func itemIndex(_ key: UInt32) -> Int {
-    var low = 0
-    var high = items.count
-    while low < high {
-      let middle = (low + high) / 2
-      if items[middle].key < key { low = middle + 1 } else { high = middle }
-    }
-    return low
-  }
+  private func itemIndex(_ key: UInt32) -> Int { items.partitioningIndex { $0.key >= key } }
 
   @inline(never)
   private func search(_ key: UInt32) -> Versioned {

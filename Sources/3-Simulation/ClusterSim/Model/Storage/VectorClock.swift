@@ -39,17 +39,7 @@ public struct VectorClock: Equatable, Sendable {
 
   /// Where this write is in `dots`, or would be inserted. A long partition leaves thousands of dots.
   private func dotIndex(_ node: NodeID, _ counter: UInt32) -> Int {
-    var (low, high) = (0, dots.count)
-    while low < high {
-      let middle = (low + high) / 2
-      let dot = dots[middle]
-      if dot.node < node || dot.node == node && dot.counter < counter {
-        low = middle + 1
-      } else {
-        high = middle
-      }
-    }
-    return low
+    dots.partitioningIndex { ($0.node, $0.counter) >= (node, counter) }
   }
 
   /// Whether this clock has seen every write that the other has.
