@@ -38,3 +38,12 @@ extension RandomAccessCollection where Index == Int {
     return low
   }
 }
+
+extension ContiguousArray {
+  /// Makes `index` valid by appending `filler`. An array that grows at least doubles.
+  @inline(__always)
+  mutating func grow(toInclude index: Int, with filler: Element) {
+    guard index >= count else { return }
+    append(contentsOf: repeatElement(filler, count: Swift.max(index + 1, 2 * count) - count))
+  }
+}

@@ -74,13 +74,9 @@ package struct AcknowledgedWrites {
   ) -> Outcome {
     let version = write.version
     let index = Int(key)
-    if index >= counts.count {
-      let size = max(index + 1, counts.count * 2)
-      counts.append(contentsOf: repeatElement(0, count: size - counts.count))
-      advances.append(
-        contentsOf: repeatElement(
-          Advance(write: .none, at: 0, ordinal: 0), count: size * Self.kept - advances.count))
-    }
+    counts.grow(toInclude: index, with: 0)
+    advances.grow(
+      toInclude: counts.count * Self.kept - 1, with: Advance(write: .none, at: 0, ordinal: 0))
     let unrecorded = latest(key)?.unrecorded ?? 0
     guard frontier(key) < version else {
       if counts[index] > 0 { advances[slot(index, counts[index] - 1)].unrecorded &+= 1 }

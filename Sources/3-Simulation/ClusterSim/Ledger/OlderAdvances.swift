@@ -26,9 +26,7 @@ struct OlderAdvances {
   private var count: UInt64 = 0
 
   mutating func append(_ advance: AcknowledgedWrites.Advance, key index: Int) {
-    if index >= last.count {
-      last.append(contentsOf: repeatElement(0, count: max(index + 1, 2 * last.count) - last.count))
-    }
+    last.grow(toInclude: index, with: 0)
     let chunk = Int(count / Self.chunkSize % Self.chunkLimit)
     if count % Self.chunkSize == 0 {
       var fresh = ContiguousArray<Entry>()

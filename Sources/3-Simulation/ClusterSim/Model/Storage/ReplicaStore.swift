@@ -56,8 +56,7 @@ package struct ReplicaStore {
     } else if entry.version == .none {
       removeItem(key)
     } else if items.isEmpty, (count + 1) * Self.maxSlotsPerKey > slot {
-      cells.append(
-        contentsOf: repeatElement(.none, count: max(slot + 1, cells.count * 2) - cells.count))
+      cells.grow(toInclude: slot, with: .none)
       cells[slot] = entry
       count += 1
     } else {

@@ -21,7 +21,7 @@ package struct VectorVersions {
 
   mutating func learn(_ set: UInt32, _ location: Int, _ key: UInt32) {
     while contexts.count <= location { contexts.append([]) }
-    Self.grow(&contexts[location], to: Int(key), with: 0)
+    contexts[location].grow(toInclude: Int(key), with: 0)
     contexts[location][Int(key)] = table.join(contexts[location][Int(key)], set)
   }
 
@@ -29,7 +29,7 @@ package struct VectorVersions {
   /// client there is already merging them.
   mutating func beginMerge(_ location: Int, _ key: UInt32) -> Bool {
     while merging.count <= location { merging.append([]) }
-    Self.grow(&merging[location], to: Int(key), with: false)
+    merging[location].grow(toInclude: Int(key), with: false)
     defer { merging[location][Int(key)] = true }
     return !merging[location][Int(key)]
   }
@@ -46,7 +46,7 @@ package struct VectorVersions {
   /// Records that a write was acknowledged. Returns true if the key now has several concurrent
   /// acknowledged versions (siblings).
   mutating func acknowledge(_ write: Versioned, key: UInt32, at now: Int64) -> Bool {
-    Self.grow(&acknowledged, to: Int(key), with: 0)
+    acknowledged.grow(toInclude: Int(key), with: 0)
     table.change(write.set, value: write.value) { $0.acknowledged = now }
     acknowledged[Int(key)] = table.join(acknowledged[Int(key)], write.set)
     return table.size(acknowledged[Int(key)]) > 1
@@ -57,14 +57,6 @@ package struct VectorVersions {
   func visit(_ body: (UInt32) -> Void) {
     for location in contexts { location.forEach(body) }
     acknowledged.forEach(body)
-  }
-
-  private static func grow<Value>(
-    _ array: inout ContiguousArray<Value>, to index: Int, with value: Value
-  ) {
-    if index < array.count { return }
-    array.append(
-      contentsOf: repeatElement(value, count: max(index + 1, 2 * array.count) - array.count))
   }
 }
 

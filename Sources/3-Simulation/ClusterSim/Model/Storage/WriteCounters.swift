@@ -7,11 +7,7 @@ struct WriteCounters {
   func counter(of key: UInt32) -> UInt32 { Int(key) < counters.count ? counters[Int(key)] : 0 }
 
   mutating func set(_ counter: UInt32, of key: UInt32) {
-    if Int(key) >= counters.count {
-      counters.append(
-        contentsOf: repeatElement(
-          0, count: max(Int(key) + 1, 2 * counters.count) - counters.count))
-    }
+    counters.grow(toInclude: Int(key), with: 0)
     counters[Int(key)] = counter
   }
 }
