@@ -92,7 +92,7 @@ struct ReplicaMembershipTests {
   // MARK: Two memberships at once
 
   /// Three servers, and one that has caught up and is about to count as the fourth.
-  private func growing(_ mode: PrimaryReplicaOptions.Mode) -> ReplicaGroup {
+  private func growing(_ mode: Settings.ReplicationMode) -> ReplicaGroup {
     var group = ReplicaGroup(3) { $0.mode = mode }
     group.join()
     group.act(0) { $0.addLearner(3, now: $1, &$2) }
@@ -105,7 +105,7 @@ struct ReplicaMembershipTests {
   /// acknowledgment of a write is not enough. (Seed 22135 of the primary-replica-shards trial lost
   /// a write that way.)
   @Test func newVoterAck_isNotEnough_untilTheOldVotersKnowTheChange() {
-    for mode in [PrimaryReplicaOptions.Mode.semiSync, .sync] {
+    for mode in [Settings.ReplicationMode.semiSync, .sync] {
       var group = growing(mode)
       group.isolated = [0, 3]
       group.act(0) { _ = $0.change(voters: [0, 1, 2, 3], now: $1, &$2) }

@@ -156,7 +156,7 @@ struct RaftScriptTests {
   }
 
   @Test func read_byIndexAsksAMajority_byLeaseDoesNot() {
-    for (reads, expected) in [(RaftOptions.Reads.readIndex, 0), (.lease, 1)] {
+    for (reads, expected) in [(Settings.RaftReads.index, 0), (.lease, 1)] {
       var network = group { $0.reads = reads }
       network.timeOut(0)
       network.run(for: 10 * ms)

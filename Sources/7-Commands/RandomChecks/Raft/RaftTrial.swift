@@ -86,7 +86,7 @@ public struct RaftTrial {
     var options = RaftOptions()
     if stream.chance(1, 2) { options.electionMax = options.electionMin + 5_000_000 }
     options.preVote = stream.chance(1, 2)
-    options.reads = [.log, .readIndex, .lease][stream.below(3)]
+    options.reads = [.log, .index, .lease][stream.below(3)]
     options.snapshotAfter = stream.chance(1, 2) ? 8 : 1024
     options.batch = 1 + stream.below(8)
     for server in 0..<servers {
@@ -173,7 +173,7 @@ public struct RaftTrial {
       act(server) { node, now, _, effects in
         switch node.options.reads {
         case .log: _ = node.propose(.read, tag: number, now: now, &effects)
-        case .readIndex, .lease, .local: _ = node.read(tag: number, now: now, &effects)
+        case .index, .lease, .local: _ = node.read(tag: number, now: now, &effects)
         }
       }
     }

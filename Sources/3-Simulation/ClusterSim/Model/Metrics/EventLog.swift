@@ -16,7 +16,7 @@ public struct LogEntry: Sendable, Equatable {
     case refused
   }
 
-  public enum Kind: UInt8, Sendable {
+  public enum Kind: String, Sendable {
     /// An action that the user took.
     case you
     /// An action that the scenario scheduled.
@@ -24,18 +24,7 @@ public struct LogEntry: Sendable, Equatable {
     case membership, storage, ring, cache, client, path
 
     /// The name used in exported files.
-    public var name: String {
-      switch self {
-      case .you: "you"
-      case .plan: "plan"
-      case .membership: "membership"
-      case .storage: "storage"
-      case .ring: "ring"
-      case .cache: "cache"
-      case .client: "client"
-      case .path: "path"
-      }
-    }
+    public var name: String { rawValue }
   }
 }
 

@@ -85,8 +85,7 @@ extension PrimaryReplicaMessage: Equatable {}
 
 /// The options of one replica group. Durations are in nanoseconds on the server's own clock.
 struct PrimaryReplicaOptions {
-  enum Mode: UInt8 { case async, semiSync, sync, majority }
-  var mode = Mode.async
+  var mode = Settings.ReplicationMode.async
   /// Whether dedicated voter hosts decide which replica to promote and which replicas are in sync.
   /// If false, the group's own servers decide.
   var hasVoters = false

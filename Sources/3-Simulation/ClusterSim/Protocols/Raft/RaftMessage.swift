@@ -63,7 +63,6 @@ enum RaftEffect {
 
 /// The options of one Raft group. Durations are in nanoseconds on the server's own clock.
 package struct RaftOptions {
-  enum Reads: UInt8 { case log, readIndex, lease, local }
   /// Each election timeout is a random value between `electionMin` and `electionMax`, in
   /// nanoseconds.
   var electionMin: Int64 = 150_000_000
@@ -79,7 +78,7 @@ package struct RaftOptions {
   /// different moments, so one may start an election while the others are still ignoring vote
   /// requests.
   var ticks = false
-  var reads = Reads.readIndex
+  var reads = Settings.RaftReads.index
   /// The length of a lease, in thousandths of the shortest election timeout.
   var leaseThousandths: Int64 = 900
   /// The maximum number of entries per message.

@@ -231,13 +231,7 @@ extension Settings.Replication {
   /// The settings, converted to options for the primary-replica state machine.
   var options: PrimaryReplicaOptions {
     var options = PrimaryReplicaOptions()
-    options.mode =
-      switch mode {
-      case .async: .async
-      case .semiSync: .semiSync
-      case .sync: .sync
-      case .majority: .majority
-      }
+    options.mode = mode
     options.hasVoters = decider.hasVoters
     options.arbiters = decider == .members ? voterCount : 0
     options.minInSync = decider.hasVoters ? minInSync : 1

@@ -126,13 +126,7 @@ extension Settings.Raft {
       options.leaseThousandths = min(options.leaseThousandths, 1000 * (whole - 1) / whole)
     }
     options.snapshotAfter = snapshotAfter
-    options.reads =
-      switch reads {
-      case .log: .log
-      case .index: .readIndex
-      case .lease: .lease
-      case .local: .local
-      }
+    options.reads = reads
     return options
   }
 }
