@@ -39,9 +39,7 @@ extension Simulation.State {
     if service == 0 {
       completeJob(handle, at: host)
     } else {
-      world.queue.push(
-        time: world.now.nanoseconds + service, kind: .jobDone, node: host.rawValue,
-        a: world.hosts[host.index].epoch, b: handle)
+      world.setTimer(host, .jobDone, value: handle, after: service)
     }
   }
 

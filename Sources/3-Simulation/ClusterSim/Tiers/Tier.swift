@@ -254,9 +254,7 @@ extension World {
     var onward = request
     onward.nextTier += 1
     onward.failure = failure.map { $0.rawValue + 1 } ?? 0
-    queue.push(
-      time: now.nanoseconds, kind: .jobDone, node: request.to, a: hosts[Int(request.to)].epoch,
-      b: messages.insert(onward))
+    setTimer(NodeID(request.to), .jobDone, value: messages.insert(onward), after: 0)
   }
 
   /// Returns the one-way delay between two hosts, in nanoseconds. It includes delays added by
@@ -267,10 +265,5 @@ extension World {
     return network.rules.reduce(base) { sum, rule in
       if case .delay(let time) = rule.effect, rule.covers(from, to) { sum + time } else { sum }
     }
-  }
-
-  /// Samples a service time in nanoseconds, scaled by the host's slow factor.
-  mutating func work(_ time: Distribution, at host: NodeID) -> Int64 {
-    time.sample(&hosts[host.index].stream) &* Int64(hosts[host.index].slowFactor)
   }
 }

@@ -56,6 +56,11 @@ extension World {
   /// balancer of the closest location that does.
   func balancer(for location: Int) -> NodeID { balancerHosts[servingLocations[location]] }
 
+  /// Samples a service time in nanoseconds, scaled by the host's slow factor.
+  mutating func work(_ time: Distribution, at host: NodeID) -> Int64 {
+    time.sample(&hosts[host.index].stream) &* Int64(hosts[host.index].slowFactor)
+  }
+
   /// Charges `work` nanoseconds of CPU time to a host without scheduling an event. This is meant
   /// for very short requests. Returns false and does nothing if the host's backlog is already 100ms
   /// or more.

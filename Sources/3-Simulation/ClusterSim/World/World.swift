@@ -155,9 +155,10 @@ package struct World {
 
   /// Sets a timer on a host, with `delay` in nanoseconds. Killing the host cancels the timer.
   @inline(__always)
-  mutating func setTimer(_ node: NodeID, _ kind: EventKind, after delay: Int64) {
+  mutating func setTimer(_ node: NodeID, _ kind: EventKind, value: UInt64 = 0, after delay: Int64) {
     queue.push(
-      time: now.nanoseconds + delay, kind: kind, node: node.rawValue, a: hosts[node.index].epoch)
+      time: now.nanoseconds + delay, kind: kind, node: node.rawValue, a: hosts[node.index].epoch,
+      b: value)
   }
 
   mutating func note(_ kind: LogEntry.Kind, _ text: String, milestone: LogEntry.Milestone? = nil) {

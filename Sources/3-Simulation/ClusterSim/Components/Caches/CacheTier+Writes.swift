@@ -75,9 +75,7 @@ extension CacheTier {
 
   /// Called when a server's flush timer fires. Sends all dirty keys to the database in one batch.
   mutating func flushDue(_ host: NodeID, epoch: UInt32, _ world: inout World) {
-    guard epoch == world.hosts[host.index].epoch, world.hosts[host.index].state == .up else {
-      return
-    }
+    guard world.hosts[host.index].isRunning(in: epoch) else { return }
     let index = world.hosts[host.index].cacheIndex
     servers[index].flushArmed = false
     for dirty in servers[index].dirty.all { flush(dirty.key, index, &world) }

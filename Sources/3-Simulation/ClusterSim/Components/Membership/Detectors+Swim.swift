@@ -6,8 +6,7 @@ extension Detectors {
   /// Handles a timer of the SWIM failure detector. `marked` holds the kind of timer and the
   /// detector's generation, packed into one integer by `mark(_:)`.
   mutating func swimDue(_ node: NodeID, epoch: UInt32, marked: UInt64, _ world: inout World) {
-    guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up,
-      marked >> 48 == UInt64(detectorGeneration)
+    guard world.hosts[node.index].isRunning(in: epoch), marked >> 48 == UInt64(detectorGeneration)
     else { return }
     let timer: SwimTimer =
       switch marked >> 32 & 0xFFFF {
@@ -55,9 +54,7 @@ extension Detectors {
       switch effect {
       case .send(let packet): send(packet, by: node, &world)
       case .wake(let timer, let delay):
-        world.queue.push(
-          time: world.now.nanoseconds + delay, kind: .swim, node: node.rawValue,
-          a: world.hosts[node.index].epoch, b: mark(timer))
+        world.setTimer(node, .swim, value: mark(timer), after: delay)
       }
     }
   }

@@ -74,16 +74,12 @@ extension Detectors {
   }
 
   private mutating func wakeGossip(_ node: NodeID, after delay: Int64, _ world: inout World) {
-    world.queue.push(
-      time: world.now.nanoseconds + delay, kind: .gossip, node: node.rawValue,
-      a: world.hosts[node.index].epoch,
-      b: UInt64(detectorGeneration))
+    world.setTimer(node, .gossip, value: UInt64(detectorGeneration), after: delay)
   }
 
   mutating func gossipRound(_ node: NodeID, epoch: UInt32, generation: UInt64, _ world: inout World)
   {
-    guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up,
-      generation == UInt64(detectorGeneration)
+    guard world.hosts[node.index].isRunning(in: epoch), generation == UInt64(detectorGeneration)
     else { return }
     let settings = world.settings.membership
     changes.removeAll(keepingCapacity: true)

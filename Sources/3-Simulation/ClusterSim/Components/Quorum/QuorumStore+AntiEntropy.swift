@@ -42,9 +42,7 @@ extension QuorumStore {
   /// tree leaves.
   mutating func antiEntropyDue(_ node: NodeID, epoch: UInt32, marked: UInt64, _ world: inout World)
   {
-    guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up else {
-      return
-    }
+    guard world.hosts[node.index].isRunning(in: epoch) else { return }
     guard marked == 0 else {
       let handle = marked - 1
       if antiEntropy.exchanges.contains(handle) { requestKeys(handle, &world) }
@@ -293,10 +291,7 @@ extension QuorumStore {
       antiEntropy.end(handle)
       return
     }
-    world.queue.push(
-      time: world.now.nanoseconds + Self.keyPeriod, kind: .antiEntropy,
-      node: exchange.initiator.rawValue,
-      a: exchange.initiatorEpoch, b: handle + 1)
+    world.setTimer(exchange.initiator, .antiEntropy, value: handle + 1, after: Self.keyPeriod)
   }
 
   private mutating func sendNewer(

@@ -2,9 +2,7 @@ extension QuorumStore {
   /// Runs one step of hinted handoff. The node `holder` sends its stored hints to every replica
   /// that it believes alive, within the rate limit.
   mutating func drainHints(_ holder: NodeID, epoch: UInt32, _ world: inout World) {
-    guard epoch == world.hosts[holder.index].epoch, world.hosts[holder.index].state == .up else {
-      return
-    }
+    guard world.hosts[holder.index].isRunning(in: epoch) else { return }
     world.hosts[holder.index].hintDrainArmed = false
     let start =
       world.settings.storage.hintWindowKeeps == .first

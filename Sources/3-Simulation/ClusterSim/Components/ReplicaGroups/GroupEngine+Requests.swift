@@ -99,10 +99,8 @@ extension GroupEngine {
     // The delay grows with the request's age. Otherwise the requests that pile up under a long
     // timeout would overload the server that keeps refusing them.
     let age = world.now.nanoseconds - world.coordinations[handle].began
-    world.queue.push(
-      time: world.now.nanoseconds + max(retryDelay, min(age / 10, 1_000_000_000)),
-      kind: .groupRetry, node: node.rawValue,
-      a: world.hosts[node.index].epoch, b: handle)
+    let delay = max(retryDelay, min(age / 10, 1_000_000_000))
+    world.setTimer(node, .groupRetry, value: handle, after: delay)
   }
 
   mutating func retryDue(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {

@@ -18,15 +18,13 @@ extension GroupEngine {
       after: due - world.clock(of: host), from: world.now.nanoseconds)
     guard time < servers[server].timerDeadline else { return }
     servers[server].timerDeadline = time
-    world.queue.push(
-      time: time, kind: .serverTimer, node: host.rawValue, a: world.hosts[host.index].epoch,
-      b: UInt64(server))
+    world.setTimer(host, .serverTimer, value: UInt64(server), after: time - world.now.nanoseconds)
   }
 
   mutating func timerDue(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     let server = Int(event.b)
-    guard event.a == world.hosts[Int(event.node)].epoch, world.hosts[Int(event.node)].state == .up,
-      !servers[server].isRetired, event.time >= servers[server].timerDeadline
+    guard world.hosts[Int(event.node)].isRunning(in: event.a), !servers[server].isRetired,
+      event.time >= servers[server].timerDeadline
     else { return }
     servers[server].timerDeadline = .max
     fire(server, &servers, &world)

@@ -82,8 +82,8 @@ extension GroupEngine {
       event.time >= servers.moves.timerDeadline
     else { return }
     servers.moves.timerDeadline = .max
-    guard event.a == world.hosts[host.index].epoch, world.hosts[host.index].state == .up,
-      world.directoryOwner == host, servers.moves.current != nil
+    guard world.hosts[host.index].isRunning(in: event.a), world.directoryOwner == host,
+      servers.moves.current != nil
     else { return }
     driveMove(&servers, &world) { move, now, effects in move.fire(now: now, &effects) }
   }

@@ -3,8 +3,7 @@
 extension WebTier {
   /// Probes every web server in the location, and schedules the end of the round.
   mutating func checkHealth(_ balancer: NodeID, epoch: UInt32, _ world: inout World) {
-    guard epoch == world.hosts[balancer.index].epoch, world.hosts[balancer.index].state == .up
-    else { return }
+    guard world.hosts[balancer.index].isRunning(in: epoch) else { return }
     guard world.settings.path.checks else {
       // Keep the timer running, because health checks may be turned on at any time.
       world.setTimer(balancer, .healthRound, after: Self.disabledPollInterval)
@@ -18,9 +17,9 @@ extension WebTier {
         Message(
           kind: .probe, from: balancer.rawValue, to: server.host.rawValue, tag: UInt64(round)))
     }
-    world.queue.push(
-      time: world.now.nanoseconds + world.settings.path.checkTimeout.nanoseconds, kind: .healthDue,
-      node: balancer.rawValue, a: epoch, b: UInt64(round))
+    world.setTimer(
+      balancer, .healthDue, value: UInt64(round),
+      after: world.settings.path.checkTimeout.nanoseconds)
   }
 
   private static var disabledPollInterval: Int64 { 500_000_000 }
@@ -74,8 +73,7 @@ extension WebTier {
   mutating func finishHealthRound(
     _ balancer: NodeID, epoch: UInt32, round: UInt32, _ world: inout World
   ) {
-    guard epoch == world.hosts[balancer.index].epoch, world.hosts[balancer.index].state == .up,
-      world.settings.path.checks
+    guard world.hosts[balancer.index].isRunning(in: epoch), world.settings.path.checks
     else { return }
     let location = Int(world.hosts[balancer.index].location)
     for index in balancers[location].servers.indices {

@@ -109,6 +109,8 @@ package struct Host {
   var ringRole: RingRole { lifecycle.ringRole }
   var isDrained: Bool { lifecycle.role == .drained }
   var isRunning: Bool { state == .up }
+  /// Whether the process that set a timer in this epoch is still running.
+  func isRunning(in epoch: UInt32) -> Bool { self.epoch == epoch && state == .up }
 
   /// An error message that says why the host is unavailable, or nil if the host is up or frozen.
   /// Most faults cannot be injected into an unavailable host.

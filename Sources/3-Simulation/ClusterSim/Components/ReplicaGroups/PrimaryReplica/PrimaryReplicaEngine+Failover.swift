@@ -75,15 +75,13 @@ extension PrimaryReplicaEngine {
           kind: .logAnnounce, from: host.rawValue, to: node.rawValue
         ) { ($0.timeline, $0.logGroup) = (timeline, servers[server].group) })
     }
-    world.queue.push(
-      time: world.now.nanoseconds + Self.announcePeriod, kind: .logAnnounce, node: host.rawValue,
-      a: world.hosts[host.index].epoch, b: UInt64(server) << 32 | UInt64(timeline.bits))
+    let value = UInt64(server) << 32 | UInt64(timeline.bits)
+    world.setTimer(host, .logAnnounce, value: value, after: Self.announcePeriod)
   }
 
   mutating func announceDue(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     let server = Int(event.b >> 32)
-    guard event.a == world.hosts[Int(event.node)].epoch, world.hosts[Int(event.node)].state == .up,
-      nodes[server].role == .primary,
+    guard world.hosts[Int(event.node)].isRunning(in: event.a), nodes[server].role == .primary,
       !servers[server].isRetired,
       nodes[server].disk.timeline == TimelineID(bits: event.b),
       nodes[server].isReady
@@ -110,11 +108,9 @@ extension PrimaryReplicaEngine {
       let server = servers.server(of: group, on: primary)
     else { return }
     addresses[group][node.index].pendingTimeline = timeline
-    world.queue.push(
-      time: world.now.nanoseconds + world.settings.replication.redirect.nanoseconds,
-      kind: .addressMoves,
-      node: node.rawValue, a: world.hosts[node.index].epoch,
-      b: UInt64(server) << 32 | UInt64(timeline.bits))
+    world.setTimer(
+      node, .addressMoves, value: UInt64(server) << 32 | UInt64(timeline.bits),
+      after: world.settings.replication.redirect.nanoseconds)
   }
 
   mutating func addressMoves(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {

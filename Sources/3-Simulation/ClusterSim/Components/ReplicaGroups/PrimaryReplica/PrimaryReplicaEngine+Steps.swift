@@ -64,22 +64,13 @@ extension PrimaryReplicaEngine {
       entry.adopted != nil
       && !nodes[server].applied.isMultiple(of: UInt64(nodes[server].options.batch))
     if isInBatch {
-      scheduleReplay(server, on: host, after: 0, &world)
+      world.setTimer(host, .replay, value: UInt64(server), after: 0)
     } else if world.settings.replication.replayOnWorkers {
       world.beginReplayJob(of: server, at: host)
     } else {
-      let service = world.settings.host.writeService.sample(&world.hosts[host.index].stream)
-      scheduleReplay(
-        server, on: host, after: service &* Int64(world.hosts[host.index].slowFactor), &world)
+      let service = world.work(world.settings.host.writeService, at: host)
+      world.setTimer(host, .replay, value: UInt64(server), after: service)
     }
-  }
-
-  private func scheduleReplay(
-    _ server: Int, on host: NodeID, after delay: Int64, _ world: inout World
-  ) {
-    world.queue.push(
-      time: world.now.nanoseconds + delay, kind: .replay, node: host.rawValue,
-      a: world.hosts[host.index].epoch, b: UInt64(server))
   }
 
   private mutating func finishReplay(
@@ -88,7 +79,7 @@ extension PrimaryReplicaEngine {
     let host = servers[server].host
     guard world.hosts[host.index].state == .up, !servers[server].isRetired else { return }
     if world.hosts[host.index].gray {
-      scheduleReplay(server, on: host, after: 100_000_000, &world)
+      world.setTimer(host, .replay, value: UInt64(server), after: 100_000_000)
       return
     }
     nodes[server].isReplaying = false
