@@ -108,9 +108,6 @@ extension GroupEngine {
   /// leader, if the engine uses leaders. Every running server must also have all the log entries
   /// that its group had when the fault ended.
   func hasRecovered(_ servers: inout GroupServers, _ world: inout World) -> Bool {
-    for (group, marks) in servers.marks.enumerated() {
-      if !hasRecovered(group, since: marks, &servers, &world) { return false }
-    }
-    return true
+    servers.marks.enumerated().allSatisfy { hasRecovered($0, since: $1, &servers, &world) }
   }
 }

@@ -172,7 +172,7 @@ extension GroupServers {
     let (receiver, bytes) = (self[server], keys * world.settings.workload.valueSize)
     snapshotKeys += keys
     snapshotBytes += bytes
-    let arrival = arrivals.lastIndex { $0.group == receiver.group && $0.host == receiver.host }
+    let arrival = arrivalIndex(of: server)
     if let arrival {
       arrivals[arrival].keys += keys
       arrivals[arrival].bytes += bytes

@@ -22,6 +22,11 @@ public struct ReplicaArrival: Sendable, Equatable {
 
 // Records the progress of new servers.
 extension GroupServers {
+  /// The index in `arrivals` of the latest arrival of this server's group on its host.
+  func arrivalIndex(of server: Int) -> Int? {
+    arrivals.lastIndex { $0.group == self[server].group && $0.host == self[server].host }
+  }
+
   mutating func noteArrival(of server: Int, at now: Instant) {
     if arrivals.count == ReplicaArrival.maxHistory { arrivals.removeFirst() }
     arrivals.append(ReplicaArrival(group: self[server].group, host: self[server].host, began: now))
@@ -33,21 +38,14 @@ extension GroupServers {
   mutating func recordLag(
     of server: Int, backlog: (entries: Int, age: SimDuration?)?, at now: Instant
   ) {
-    guard
-      let index = arrivals.lastIndex(where: {
-        $0.group == self[server].group && $0.host == self[server].host
-      }),
-      let backlog
-    else { return }
+    guard let index = arrivalIndex(of: server), let backlog else { return }
     if arrivals[index].copiedAt == nil { arrivals[index].copiedAt = now }
     arrivals[index].maxLagEntries = max(arrivals[index].maxLagEntries, backlog.entries)
     if let age = backlog.age { arrivals[index].maxLag = max(arrivals[index].maxLag, age) }
   }
 
   mutating func recordActivation(of server: Int, at now: Instant) {
-    let index = arrivals.lastIndex {
-      $0.group == self[server].group && $0.host == self[server].host
-    }
-    if let index, arrivals[index].countsAt == nil { arrivals[index].countsAt = now }
+    guard let index = arrivalIndex(of: server), arrivals[index].countsAt == nil else { return }
+    arrivals[index].countsAt = now
   }
 }

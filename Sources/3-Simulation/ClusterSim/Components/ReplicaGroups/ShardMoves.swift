@@ -104,6 +104,16 @@ extension ShardMoves {
     world.send(Message(kind: isWork ? .shardCopy : .shard, from: from, to: to, tag: handle))
   }
 
+  /// Rejects a request of a shard move, and names the group's leader if the host knows it.
+  mutating func refuse(
+    _ request: UInt64, group: Int, leader: NodeID? = nil, from host: NodeID, to owner: UInt16,
+    _ world: inout World
+  ) {
+    let refusal = ShardMessage.refusal(
+      request: request, group: group, leader: leader?.rawValue ?? .max)
+    send(refusal, from: host.rawValue, to: owner, &world)
+  }
+
   /// Counts a request that was rejected because its shard is moving.
   mutating func noteRefused(_ key: UInt32, _ keys: ShardedKeys) {
     if let move = current, Int(keys.shardOfKey[Int(key)]) == move.shard { current!.refused += 1 }

@@ -89,16 +89,8 @@ extension PrimaryReplicaEngine {
     announce(server, &servers, &world)
   }
 
-  /// Handles a new primary's announcement. The node keeps using the old primary until the
+  /// Tells a node of a new primary. The node keeps using the old primary until the
   /// `replication.redirect` delay has passed.
-  mutating func receiveAnnouncement(
-    _ message: Message, _ servers: inout GroupServers, _ world: inout World
-  ) {
-    learnPrimary(
-      of: NodeID(message.from), group: message.logGroup, timeline: message.timeline,
-      at: NodeID(message.to), &servers, &world)
-  }
-
   mutating func learnPrimary(
     of primary: NodeID, group: Int, timeline: TimelineID, at node: NodeID,
     _ servers: inout GroupServers, _ world: inout World

@@ -269,7 +269,9 @@ extension PrimaryReplicaEngine {
 
   mutating func receive(_ message: Message, _ servers: inout GroupServers, _ world: inout World) {
     if message.kind == .logAnnounce {
-      receiveAnnouncement(message, &servers, &world)
+      learnPrimary(
+        of: NodeID(message.from), group: message.logGroup, timeline: message.timeline,
+        at: NodeID(message.to), &servers, &world)
       return
     }
     if message.kind == .voterHeartbeat || message.kind == .voterAck {

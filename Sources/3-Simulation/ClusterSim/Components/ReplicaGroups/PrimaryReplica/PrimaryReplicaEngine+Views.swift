@@ -40,10 +40,8 @@ extension PrimaryReplicaEngine {
         isDivergent ? log.end(of: node.disk.log.lastTimeline, upTo: node.last) : node.applied
       var lag = node.lag(from: min(common, node.applied), behind: log, at: world.now)
       // A new server's lag can't exceed the time since the server was added.
-      if node.disk.isBlank, !server.counts,
-        let arrival = servers.arrivals.last(where: { $0.group == group && $0.host == server.host })
-      {
-        lag.age = min(lag.age, max(.microseconds(1), world.now - arrival.began))
+      if node.disk.isBlank, !server.counts, let arrival = servers.arrivalIndex(of: number) {
+        lag.age = min(lag.age, max(.microseconds(1), world.now - servers.arrivals[arrival].began))
       }
       return ReplicaServerView(
         host: server.host, isRunning: runs,

@@ -140,8 +140,7 @@ extension RaftEngine {
     // Without a running majority, the group cannot elect a leader. That outage is due to another
     // fault, so treat recovery from this fault as complete.
     guard running.count > servers.hosts(ofGroup: group).count / 2 else { return true }
-    let leaders = running.filter { nodes[$0].role == .leader }
-    guard let leader = leaders.max(by: { nodes[$0].term < nodes[$1].term }) else { return false }
+    guard let leader = leader(of: group, &servers, &world) else { return false }
     return running.allSatisfy { server in
       world.network.isBlocked(servers[leader].host, servers[server].host)
         || (server == leader || nodes[server].role != .leader) && nodes[server].commit >= marks[0]

@@ -55,8 +55,8 @@ extension RaftEngine {
     _ world: inout World
   ) {
     guard let server = servers.server(of: command.group, on: host) else {
-      refuse(
-        command.request, command.group, at: host, directoryOwner: directoryOwner, &servers, &world)
+      servers.moves.refuse(
+        command.request, group: command.group, from: host, to: directoryOwner, &world)
       return
     }
     let node = nodes[server]
@@ -68,18 +68,6 @@ extension RaftEngine {
     }
     let entry = RaftEntry(term: 0, kind: .shard(command.logged))
     propose([entry], server, owing: answer, to: directoryOwner, &servers, &world)
-  }
-
-  /// Rejects a request because the host no longer belongs to the replica group.
-  private mutating func refuse(
-    _ request: UInt64, _ group: Int, at host: NodeID, directoryOwner: UInt16,
-    _ servers: inout GroupServers,
-    _ world: inout World
-  ) {
-    servers.moves.send(
-      .refusal(request: request, group: group, leader: .max), from: host.rawValue,
-      to: directoryOwner,
-      &world)
   }
 
   /// Proposes a batch of log entries. The last entry must record a step of a shard move. Once that
@@ -99,15 +87,11 @@ extension RaftEngine {
     }
     guard !isAccepted else { return }
     servers.moves.pendingReplies.remove(tag)
-    let node = nodes[server]
-    let group = servers[server].group
-    let host = servers[server].host
-    let leader = node.leader.map { servers.host(at: $0, of: group) }
-    servers.moves.send(
-      .refusal(
-        request: answer.request, group: group,
-        leader: leader == host ? .max : leader?.rawValue ?? .max),
-      from: host.rawValue, to: directoryOwner, &world)
+    let (group, host) = (servers[server].group, servers[server].host)
+    let leader = nodes[server].leader.map { servers.host(at: $0, of: group) }
+    servers.moves.refuse(
+      answer.request, group: group, leader: leader == host ? nil : leader, from: host,
+      to: directoryOwner, &world)
   }
 
   /// Called when a server applies a step of a shard move.
@@ -170,16 +154,15 @@ extension RaftEngine {
     _ world: inout World
   ) {
     guard let server = servers.server(of: order.source, on: host) else {
-      refuse(
-        order.request, order.source, at: host, directoryOwner: directoryOwner, &servers, &world)
+      servers.moves.refuse(
+        order.request, group: order.source, from: host, to: directoryOwner, &world)
       return
     }
     let node = nodes[server]
     guard node.role == .leader else {
-      let leader = node.leader.map { servers.host(at: $0, of: order.source).rawValue } ?? .max
-      servers.moves.send(
-        .refusal(request: order.request, group: order.source, leader: leader),
-        from: host.rawValue, to: directoryOwner, &world)
+      let leader = node.leader.map { servers.host(at: $0, of: order.source) }
+      servers.moves.refuse(
+        order.request, group: order.source, leader: leader, from: host, to: directoryOwner, &world)
       return
     }
     let held = node.shards.entry(of: order.shard, parents: node.parents)
@@ -223,9 +206,8 @@ extension RaftEngine {
     _ batch: CopyBatch, at host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) {
     guard let server = servers.server(of: batch.target, on: host) else {
-      refuse(
-        batch.answer.request, batch.target, at: host, directoryOwner: batch.directoryOwner,
-        &servers, &world)
+      servers.moves.refuse(
+        batch.answer.request, group: batch.target, from: host, to: batch.directoryOwner, &world)
       return
     }
     let node = nodes[server]
