@@ -33,3 +33,9 @@ enum StreamPurpose: UInt64 {
   /// stream.
   case forecast = 42
 }
+
+extension RandomStream {
+  init(seed: UInt64, for purpose: StreamPurpose, index: UInt64 = 0) {
+    self.init(seed: seed, purpose: purpose.rawValue, index: index)
+  }
+}

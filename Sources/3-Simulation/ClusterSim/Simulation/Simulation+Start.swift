@@ -127,8 +127,7 @@ extension Simulation.State {
         host: host, caches: servers, ring: world.cacheRing(of: servers),
         weight: world.locations[location].weight,
         arrivals: RandomStream(
-          seed: world.configuration.seed, purpose: StreamPurpose.arrivals.rawValue,
-          index: UInt64(location))))
+          seed: world.configuration.seed, for: .arrivals, index: UInt64(location))))
   }
 
   mutating func addCacheServer(_ name: String, location: Int) -> NodeID {

@@ -87,13 +87,10 @@ struct BankDatabase: Tier {
   /// How long a transfer takes, excluding disk time.
   private static let work = SimDuration.microseconds(100).nanoseconds
 
-  static func hostNames(_ configuration: ClusterConfiguration) -> [String] { ["bank"] }
-
   init(_ world: inout World) {
     server = world.addHost(Self.name, .tier, location: 0)
     client = world.clientHosts[0]
-    arrivals = RandomStream(
-      seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue, index: 1)
+    arrivals = RandomStream(seed: world.configuration.seed, for: .jobs, index: 1)
     bank = Self.initialState
     world.setTimer(client, Timer.begin, after: 0)
   }

@@ -93,8 +93,6 @@ struct CDN: ScalableTier {
   /// size `small` can serve 20,000 files per second, and rejects requests in excess of that rate.
   private static let workPerFile: Int64 = 100_000
 
-  func workers(of host: Host) -> Int { host.workerCount }
-
   mutating func add(_ host: NodeID, _ world: inout World) {
     if world.settings.tiers.cdn.edges == 0, world.settings.tiers.cdn.staticShare == 0 {
       world.settings.tiers.cdn.staticShare = Self.usualStaticShare

@@ -74,13 +74,10 @@ struct FeedDatabase: Tier {
     }
   }()
 
-  static func hostNames(_ configuration: ClusterConfiguration) -> [String] { ["feed"] }
-
   init(_ world: inout World) {
     server = world.addHost(Self.name, .tier, location: 0)
     client = world.clientHosts[0]
-    arrivals = RandomStream(
-      seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue, index: 2)
+    arrivals = RandomStream(seed: world.configuration.seed, for: .jobs, index: 2)
     world.setTimer(client, Timer.arrival, after: 0)
     world.setTimer(server, Timer.denormalize, after: SimDuration.seconds(1).nanoseconds)
   }

@@ -145,7 +145,7 @@ struct MessageQueue: ScalableTier {
     queue = world.addHost("queue", .tier, location: 0)
     producer = world.clientHosts[0]
     carriesWrites = world.settings.tiers.queue.writes
-    arrivals = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue)
+    arrivals = RandomStream(seed: world.configuration.seed, for: .jobs)
     for number in 0..<count {
       add(world.addMachine("worker\(number + 1)", .consumer, location: 0), &world)
     }
@@ -208,8 +208,6 @@ struct MessageQueue: ScalableTier {
   }
 
   // MARK: Machines
-
-  func workers(of host: Host) -> Int { host.workerCount }
 
   mutating func add(_ host: NodeID, _ world: inout World) {
     // The initial consumers get the default machine size, and so does a consumer added to an empty

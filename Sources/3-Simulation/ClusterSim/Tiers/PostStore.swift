@@ -23,6 +23,7 @@ struct PostStore: Tier {
     },
   ]
 
+  // The cases of these two are in the order of `DataModels.all` and of `DataModels.Query`.
   enum Layout: String, CaseIterable, Sendable {
     case tables
     case keyValue = "key_value"
@@ -30,15 +31,6 @@ struct PostStore: Tier {
   }
   enum Question: String, CaseIterable, Sendable {
     case page, tag, friends, average
-
-    var query: DataModels.Query {
-      switch self {
-      case .page: .page
-      case .tag: .tag
-      case .friends: .friends
-      case .average: .average
-      }
-    }
   }
   struct Options: TierOptionSet {
     typealias Owner = PostStore
@@ -63,13 +55,10 @@ struct PostStore: Tier {
   private(set) var queryLatency = RecentMean(of: 20)
   private var kilobytes = RecentMean(of: 20)
 
-  static func hostNames(_ configuration: ClusterConfiguration) -> [String] { ["posts"] }
-
   init(_ world: inout World) {
     server = world.addHost(Self.name, .tier, location: 0)
     client = world.clientHosts[0]
-    arrivals = RandomStream(
-      seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue, index: 4)
+    arrivals = RandomStream(seed: world.configuration.seed, for: .jobs, index: 4)
     world.setTimer(client, Timer.arrival, after: 0)
   }
 
@@ -92,7 +81,8 @@ struct PostStore: Tier {
     flow.enter()
     let options = world.settings.tiers.posts
     let shape = Self.shapes[Layout.allCases.firstIndex(of: options.shape)!]
-    let cost = DataModels.run(options.question.query, of: shape, about: Int(message.tag)).cost
+    let query = DataModels.Query.allCases[Question.allCases.firstIndex(of: options.question)!]
+    let cost = DataModels.run(query, of: shape, about: Int(message.tag)).cost
     kilobytes.add(Double(cost.bytes) / 1000)
     let time = Int64(cost.milliseconds * 1e6) * Int64(world.hosts[server.index].slowFactor)
     world.setTimer(server, Timer.done, UInt64(time), after: time)

@@ -71,7 +71,7 @@ struct Realtime: Tier {
   init(_ world: inout World) {
     server = world.addHost("news", .tier, location: 0)
     browsers = world.clientHosts[0]
-    random = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.deferred.rawValue)
+    random = RandomStream(seed: world.configuration.seed, for: .deferred)
     seen = [Int](repeating: -1, count: world.settings.tiers.realtime.browserCount)
     pollCounts = [UInt32](repeating: 0, count: seen.count)
     world.setTimer(browsers, Timer.publish, after: 0)

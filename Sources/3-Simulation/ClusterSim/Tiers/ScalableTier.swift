@@ -20,6 +20,7 @@ protocol ScalableTier: Tier {
 
 extension ScalableTier {
   static var needsWebTier: Bool { true }
+  func workers(of host: Host) -> Int { host.workerCount }
 }
 
 extension TierCatalog {

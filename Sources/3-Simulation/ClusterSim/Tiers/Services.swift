@@ -85,8 +85,6 @@ struct Services: ScalableTier {
 
   // MARK: Machines
 
-  func workers(of host: Host) -> Int { host.workerCount }
-
   /// Makes the host a new instance of whichever service has the fewest pods in the host's location.
   mutating func add(_ host: NodeID, _ world: inout World) {
     if world.machines(.service) == [host] {

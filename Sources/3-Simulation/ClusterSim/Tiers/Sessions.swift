@@ -63,8 +63,6 @@ struct Sessions: ScalableTier {
 
   // MARK: Machines
 
-  func workers(of host: Host) -> Int { host.workerCount }
-
   mutating func add(_ host: NodeID, _ world: inout World) {}
 
   mutating func machinesChanged(_ world: inout World) {

@@ -60,13 +60,10 @@ struct TicketDatabase: Tier {
     LostWork(soldTwice, "ticket was sold twice", "tickets were sold twice")
   }
 
-  static func hostNames(_ configuration: ClusterConfiguration) -> [String] { ["tickets"] }
-
   init(_ world: inout World) {
     server = world.addHost(Self.name, .tier, location: 0)
     client = world.clientHosts[0]
-    arrivals = RandomStream(
-      seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue, index: 3)
+    arrivals = RandomStream(seed: world.configuration.seed, for: .jobs, index: 3)
     world.setTimer(client, Timer.buyer, after: 0)
   }
 

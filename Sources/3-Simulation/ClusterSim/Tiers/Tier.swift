@@ -71,6 +71,7 @@ extension TierOptionSet {
 
 extension Tier {
   static var verbs: [Verb<Self>] { [] }
+  static func hostNames(_ configuration: ClusterConfiguration) -> [String] { [name] }
   static var isExternal: Bool { false }
   static var isCalledByWebServers: Bool { false }
   var lostWork: LostWork? { nil }

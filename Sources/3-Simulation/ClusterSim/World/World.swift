@@ -132,10 +132,8 @@ package struct World {
     self.configuration = configuration
     self.settings = settings
     locations = configuration.locations
-    networkStream = RandomStream(
-      seed: configuration.seed, purpose: StreamPurpose.network.rawValue)
-    replicaDelayStream = RandomStream(
-      seed: configuration.seed, purpose: StreamPurpose.replicaDelays.rawValue)
+    networkStream = RandomStream(seed: configuration.seed, for: .network)
+    replicaDelayStream = RandomStream(seed: configuration.seed, for: .replicaDelays)
     keys =
       configuration.trace.map { KeyTable(names: $0.names, scale: settings.ringScale) }
       ?? KeyTable(settings.workload, scale: settings.ringScale)
@@ -178,8 +176,7 @@ package struct World {
     hosts.append(
       Host(
         name: name, kind: kind, location: location, weight: weight, role: role,
-        stream: RandomStream(
-          seed: configuration.seed, purpose: StreamPurpose.host.rawValue, index: UInt64(id.index))))
+        stream: RandomStream(seed: configuration.seed, for: .host, index: UInt64(id.index))))
     switch kind {
     case .storage:
       hosts[id.index].machineKind = .replica

@@ -7,7 +7,7 @@ package struct CacheTier {
   package var servers: ContiguousArray<CacheServer> = []
 
   init(seed: UInt64) {
-    cacheStream = RandomStream(seed: seed, purpose: StreamPurpose.cacheLifetimes.rawValue)
+    cacheStream = RandomStream(seed: seed, for: .cacheLifetimes)
   }
 }
 

@@ -13,7 +13,7 @@ struct ClientRetries {
   private var tokens: ContiguousArray<Int?>
 
   init(seed: UInt64, locations: Int) {
-    stream = RandomStream(seed: seed, purpose: StreamPurpose.retries.rawValue)
+    stream = RandomStream(seed: seed, for: .retries)
     tokens = ContiguousArray(repeating: nil, count: locations)
   }
 

@@ -31,8 +31,8 @@ package struct Clients {
 
   init(_ configuration: ClusterConfiguration) {
     let seed = configuration.seed
-    splitStream = RandomStream(seed: seed, purpose: StreamPurpose.split.rawValue)
-    workloadStream = RandomStream(seed: seed, purpose: StreamPurpose.workload.rawValue)
+    splitStream = RandomStream(seed: seed, for: .split)
+    workloadStream = RandomStream(seed: seed, for: .workload)
     queries = Queries(seed: seed)
     retries = ClientRetries(seed: seed, locations: configuration.locations.count)
     sampler = Self.sampler(for: configuration.settings, configuration.trace)

@@ -31,7 +31,7 @@ struct Queries {
   var greedy = FamilyMetrics()
 
   init(seed: UInt64) {
-    stream = RandomStream(seed: seed, purpose: StreamPurpose.queries.rawValue)
+    stream = RandomStream(seed: seed, for: .queries)
   }
 
   /// Draws a random index into the keys of one family, such as users or orders. If the workload has

@@ -61,7 +61,7 @@ extension Detectors {
   /// and each detector gets a different stream.
   private func membershipStream(of node: NodeID, _ world: inout World) -> RandomStream {
     RandomStream(
-      seed: world.configuration.seed, purpose: StreamPurpose.membership.rawValue,
+      seed: world.configuration.seed, for: .membership,
       index: UInt64(node.rawValue) << 48 | UInt64(detectorGeneration) << 32
         | UInt64(world.hosts[node.index].epoch))
   }

@@ -9,7 +9,7 @@ struct QuorumStore {
   var readsWrittenBack = 0
 
   init(seed: UInt64) {
-    targetStream = RandomStream(seed: seed, purpose: StreamPurpose.targets.rawValue)
+    targetStream = RandomStream(seed: seed, for: .targets)
   }
 }
 

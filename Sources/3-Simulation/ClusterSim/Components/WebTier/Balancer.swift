@@ -170,7 +170,7 @@ struct WebTier {
   var stream: RandomStream
 
   init(seed: UInt64) {
-    stream = RandomStream(seed: seed, purpose: StreamPurpose.balancing.rawValue)
+    stream = RandomStream(seed: seed, for: .balancing)
   }
 
   mutating func makeUnique() {

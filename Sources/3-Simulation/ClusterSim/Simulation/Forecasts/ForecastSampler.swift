@@ -14,8 +14,7 @@ struct ForecastSampler {
   private static let steps = 2048
 
   init(_ simulation: Simulation) {
-    stream = RandomStream(
-      seed: simulation.world.configuration.seed, purpose: StreamPurpose.forecast.rawValue)
+    stream = RandomStream(seed: simulation.world.configuration.seed, for: .forecast)
     locations = simulation.world.clients.count
     pairs = locations * locations + 1
     let workload = simulation.world.settings.workload

@@ -44,7 +44,7 @@ package struct RaftEngine: LeaderEngine {
   var hasAppliedLateWrite = false
 
   init(_ servers: inout GroupServers, _ world: inout World) {
-    stream = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.raft.rawValue)
+    stream = RandomStream(seed: world.configuration.seed, for: .raft)
     size = servers.groups[0].count
     for _ in servers.groups { addGroup(&servers, &world) }
     guard world.settings.raft.startsWithLeader else { return }
