@@ -120,12 +120,7 @@ package struct AcknowledgedWrites {
   /// Returns the time in nanoseconds at which the write of this value was acknowledged. Returns nil
   /// if the write was never acknowledged or is no longer on record.
   func acknowledgedAt(_ value: UInt64, key: UInt32) -> Int64? {
-    var at: Int64?
-    visit(key) { advance in
-      if advance.write.value == value { at = advance.at }
-      return at == nil
-    }
-    return at
+    newest(of: key) { $0.write.value == value }?.at
   }
 
   /// Returns the time, in nanoseconds, at which this version was overtaken, or nil if it never was.
@@ -138,12 +133,12 @@ package struct AcknowledgedWrites {
   }
 
   private func overtakenAt(_ version: Version, _ key: UInt32) -> Int64? {
-    var since: Int64?
-    visit(key) { advance in
-      if advance.version == version, advance.overtakenAt < .max { since = advance.overtakenAt }
-      return advance.version > version
-    }
-    return since
+    advance(at: version, key: key).flatMap { $0.overtakenAt < .max ? $0.overtakenAt : nil }
+  }
+
+  /// The record of the write with exactly this version, if it is still kept.
+  private func advance(at version: Version, key: UInt32) -> Advance? {
+    newest(of: key) { $0.version <= version }.flatMap { $0.version == version ? $0 : nil }
   }
 
   /// Measures how stale a read was. `version` is what the read returned, and `frontier` is the
@@ -198,12 +193,7 @@ package struct AcknowledgedWrites {
 
   /// The value of the write with this version, if that is on record and counted as lost.
   func lostValue(at version: Version, key: UInt32) -> UInt64? {
-    var value: UInt64?
-    visit(key) { advance in
-      if advance.version == version, advance.isLost { value = advance.write.value }
-      return advance.version > version
-    }
-    return value
+    advance(at: version, key: key).flatMap { $0.isLost ? $0.write.value : nil }
   }
 
   /// Whether writes that may be newer than `version` have dropped out of the history.

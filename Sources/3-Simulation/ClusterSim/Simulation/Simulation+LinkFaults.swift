@@ -62,7 +62,7 @@ extension Simulation.State {
     if let location, !names.contains(location) {
       throw ActionError(Nearest.message("location", location, among: names))
     }
-    endLoad { if case .coldCache = $0 { true } else { false } }
+    endLoad(\.isColdCache)
     world.note(source, action.text)
     var emptied: [ActiveFault.Emptied] = []
     for index in caches.servers.indices
@@ -108,7 +108,7 @@ extension Simulation.State {
     _ factor: Double, _ length: SimDuration, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
     guard factor >= 0, factor <= 1000 else { throw ActionError("burst: expected x0 to x1000") }
-    endLoad { if case .burst = $0 { true } else { false } }
+    endLoad(\.isBurst)
     world.note(source, action.text)
     clients.burst = factor
     clients.retimeArrivals(&world)
@@ -121,7 +121,7 @@ extension Simulation.State {
     guard share > 0, share <= 1 else {
       throw ActionError("hot-key: the share of requests must be above 0% and at most 100%")
     }
-    endLoad { if case .hotKey = $0 { true } else { false } }
+    endLoad(\.isHotKey)
     world.note(source, action.text)
     clients.hotShare = share
     beginLoadFault(for: length, action)

@@ -99,21 +99,12 @@ extension Simulation.State {
       .transfer, .treeRequest, .treeKeys, .raftRequest, .logAppend, .logRead, .logWrite, .logShip,
       .transferProbe, .snapshotChunk, .shardCopy, .logReplay:
       acceptJob(handle, at: host)
-    case .clientReply:
-      if world.isProbed { world.probe(handle) }
+    case .clientReply, .cacheReply:
+      if world.isProbed, kind == .clientReply { world.probe(handle) }
       let message = world.messages.remove(handle)
       if world.hosts[host.index].kind == .cache {
         caches.finishFetch(message, &world)
       } else if world.hosts[host.index].kind == .clients {
-        clients.finishOperation(message, &groups, &world)
-      } else if world.hosts[host.index].kind == .tier {
-        receiveBehindWebTier(message)
-      } else {
-        webTier.finishCall(message, &world)
-      }
-    case .cacheReply:
-      let message = world.messages.remove(handle)
-      if world.hosts[host.index].kind == .clients {
         clients.finishOperation(message, &groups, &world)
       } else if world.hosts[host.index].kind == .tier {
         receiveBehindWebTier(message)

@@ -60,16 +60,6 @@ extension Simulation.State {
     beginSteadyPeriod()
   }
 
-  /// Whether the key is available to clients in this location. `world` is a copy of the
-  /// simulation's world. The caller passes it in so that repeated calls share one copy.
-  func isAvailable(
-    _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World
-  ) -> Bool {
-    world.hasGroups
-      ? groups.canServe(kind, world.shardGroup(of: key), location: location, &world)
-      : world.isAvailableOnRing(kind, key: key, location: location)
-  }
-
   /// Records, for each fault, when the last client stopped using the affected servers.
   mutating func noteTrafficMoved() {
     world.deferred.trafficMoved = false

@@ -241,10 +241,10 @@ extension World {
   }
 
   /// Rejects a client's request immediately.
-  mutating func refuse(_ request: Message) {
+  mutating func refuse(_ request: Message, with kind: MessageKind = .pathReply) {
     send(
       Message(
-        kind: .pathReply, from: request.to, to: request.from,
+        kind: kind, from: request.to, to: request.from,
         failure: FailureReason.overloaded.rawValue + 1, shortcut: .rejected, tag: request.tag,
         key: request.key, entry: .rejected(by: request.to)))
   }

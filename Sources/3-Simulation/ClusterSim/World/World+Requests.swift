@@ -68,18 +68,7 @@ extension World {
   /// the request isn't traced.
   @inline(__always)
   mutating func traceCoordination(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
-    guard !traces.hasEnded(request.trace) else {
-      return traceLate(request, by: node, needed: needed)
-    }
-    traces.coordinated(request.trace, by: node, needed: needed, at: now.nanoseconds)
-    return request.trace
-  }
-
-  /// Traces a request that a node handles after the client has given up. This trace appears only in
-  /// an exported history.
-  @inline(never)
-  private mutating func traceLate(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
-    guard traces.ledger != nil else { return 0 }
+    guard !traces.hasEnded(request.trace) || traces.ledger != nil else { return 0 }
     traces.coordinated(request.trace, by: node, needed: needed, at: now.nanoseconds)
     return request.trace
   }

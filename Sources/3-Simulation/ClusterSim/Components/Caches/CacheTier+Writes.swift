@@ -102,10 +102,6 @@ extension CacheTier {
         entry: entry))
   }
 
-  mutating func finishFlush(_ fetch: CacheFetch, _ index: Int, succeeded: Bool) {
-    servers[index].dirty.endFlush(fetch.key, succeeded: succeeded)
-  }
-
   /// Flushes the dirty objects that a full cache has just evicted. The write buffer keeps each
   /// object until the database has stored it.
   mutating func flushEvicted(_ index: Int, _ world: inout World) {

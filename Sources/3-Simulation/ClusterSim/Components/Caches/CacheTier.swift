@@ -134,7 +134,7 @@ extension CacheTier {
     guard fetch.epoch == world.hosts[cache.index].epoch else { return }
     let index = world.hosts[cache.index].cacheIndex
     switch fetch.kind {
-    case .flush: finishFlush(fetch, index, succeeded: message.failure == 0)
+    case .flush: servers[index].dirty.endFlush(fetch.key, succeeded: message.failure == 0)
     case .put:
       finishWriteThrough(fetch, index, message, &world)
       respond(fetch, message, shared: false, &world)
@@ -199,7 +199,7 @@ extension CacheTier {
     }
     let index = world.hosts[cache.index].cacheIndex
     switch fetch.kind {
-    case .flush: finishFlush(fetch, index, succeeded: false)
+    case .flush: servers[index].dirty.endFlush(fetch.key, succeeded: false)
     case .put:
       // The database may or may not have applied the write, so drop the cached value.
       servers[index].store.invalidate(fetch.key)

@@ -155,7 +155,7 @@ extension Clients {
       build(&operation, on: basis ?? .nothing, &world)
     }
     world.metrics.began(
-      operation, servable: isAvailable(kind, key: key, location: location, &groups, &world))
+      operation, servable: groups.isAvailable(kind, key: key, location: location, &world))
     if readRecorder != nil, kind == .read, via == nil, !isStatic { readRecorder!.append(key) }
     observeInvocation(&operation, &world)
     if world.settings.path.isEnabled, via == nil {
@@ -190,16 +190,6 @@ extension Clients {
     world.operationDeadlines.arm(.operations, of: world.operations, &world.queue, at: world.now)
     if world.settings.client.retries > 0 { scheduleAttemptTimeout(handle, &world) }
     sendRequest(operation, handle, toCache: cache != nil, coordinator ?? .max, &world)
-  }
-
-  /// Whether the cluster could serve this request right now.
-  mutating func isAvailable(
-    _ kind: Operation.Kind, key: UInt32, location: Int, _ groups: inout ReplicaGroups,
-    _ world: inout World
-  ) -> Bool {
-    world.hasGroups
-      ? groups.canServe(kind, world.shardGroup(of: key), location: location, &world)
-      : world.isAvailableOnRing(kind, key: key, location: location)
   }
 
   @inline(__always)

@@ -162,7 +162,7 @@ extension Clients {
     operation.outranked = world.ledger.acknowledged.lastOutranked(key)
     operation.query = query
     world.metrics.began(
-      operation, servable: isAvailable(.read, key: key, location: location, &groups, &world))
+      operation, servable: groups.isAvailable(.read, key: key, location: location, &world))
     observeInvocation(&operation, &world)
     if world.settings.path.isEnabled {
       let handle = beginThroughPath(operation, &world)

@@ -10,7 +10,7 @@ extension QuorumStore {
     _ chosen: [NodeID], _ coordination: inout Coordination, at node: NodeID, _ world: inout World
   ) -> Int {
     let (storage, replicas) = (world.settings.storage, world.ringReplicas(of: coordination.key))
-    let isLocal = storage.readLevel == .localOne || storage.readLevel == .localQuorum
+    let isLocal = storage.readLevel.isLocal
     coordination.waitsForEach = storage.readLevel == .eachQuorum
     for replica in chosen
     where replicas.contains(replica)

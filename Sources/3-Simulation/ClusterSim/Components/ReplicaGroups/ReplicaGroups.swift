@@ -50,6 +50,15 @@ package struct ReplicaGroups {
     }
   }
 
+  /// Whether the cluster could serve a request from a location's clients now, with any engine.
+  @inline(__always)
+  func isAvailable(_ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World) -> Bool
+  {
+    world.hasGroups
+      ? canServe(kind, world.shardGroup(of: key), location: location, &world)
+      : world.isAvailableOnRing(kind, key: key, location: location)
+  }
+
   /// Whether a replica group can serve a request from a location's clients, across the present
   /// partitions. Inlining this method would make the caller copy the whole `World`.
   @inline(never)

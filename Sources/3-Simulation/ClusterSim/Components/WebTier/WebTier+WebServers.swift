@@ -15,11 +15,7 @@ extension WebTier {
       world.messages.remove(handle)
       servers[index].refuse()
       world.traceStep(request.handle, .queueFull, by: host)
-      world.send(
-        Message(
-          kind: .webReply, from: request.to, to: request.from,
-          failure: FailureReason.overloaded.rawValue + 1, shortcut: .rejected, tag: request.tag,
-          key: request.key, entry: .rejected(by: request.to)))
+      world.refuse(request, with: .webReply)
       return
     }
     servers[index].arrive(at: world.now.nanoseconds)
@@ -55,12 +51,7 @@ extension WebTier {
     let location = Int(world.hosts[host.index].location)
     let call = calls[handle]
     if message.failure > 0 {
-      respond(
-        handle,
-        Message(
-          kind: .clientReply, from: message.to, to: message.to, failure: message.failure,
-          shortcut: .rejected,
-          tag: handle, key: call.key), &world)
+      fail(handle, FailureReason(rawValue: message.failure - 1)!, shortcut: .rejected, &world)
       return
     }
     let queue = call.isRead ? nil : world.queueHost(forWriteTo: call.key)
@@ -71,13 +62,7 @@ extension WebTier {
       goesToCache ? world.chooseCache(for: call.key, location: location, isRead: call.isRead) : nil
     let coordinator = queue?.rawValue ?? world.clients[location].chooseCoordinator()
     guard let server = cache?.rawValue ?? coordinator else {
-      respond(
-        handle,
-        Message(
-          kind: .clientReply, from: message.to, to: message.to,
-          failure: FailureReason.noCoordinator.rawValue + 1, shortcut: .rejected, tag: handle,
-          key: call.key),
-        &world)
+      fail(handle, .noCoordinator, shortcut: .rejected, &world)
       return
     }
     calls[handle].sentTo = server
@@ -138,13 +123,7 @@ extension WebTier {
     let call = calls[handle]
     closeCacheLoad(ofCall: handle, &world)
     guard message.coordinator != .max else {
-      respond(
-        handle,
-        Message(
-          kind: .clientReply, from: message.from, to: message.to,
-          failure: FailureReason.noCoordinator.rawValue + 1, shortcut: .rejected, tag: handle,
-          key: call.key),
-        &world)
+      fail(handle, .noCoordinator, shortcut: .rejected, &world)
       return
     }
     calls[handle].missedAt = message.from
@@ -172,6 +151,16 @@ extension WebTier {
       at: NodeID(server), location: Int(world.hosts[Int(calls[handle].web)].location))
   }
 
+  /// Responds with a failure that the web server found itself.
+  private mutating func fail(
+    _ handle: UInt64, _ reason: FailureReason, shortcut: Message.Shortcut?, _ world: inout World
+  ) {
+    let response = Message(
+      kind: .webReply, from: calls[handle].web, to: calls[handle].balancer,
+      failure: reason.rawValue + 1, shortcut: shortcut, key: calls[handle].key)
+    respond(handle, response, &world)
+  }
+
   /// Sends a response to the load balancer and frees the worker.
   mutating func respond(_ handle: UInt64, _ response: Message, _ world: inout World) {
     closeCacheLoad(ofCall: handle, &world)
@@ -188,17 +177,12 @@ extension WebTier {
     reply.tag = call.forward
     reply.attempt = 0
     world.send(reply)
-    releaseWebWorker(at: host, &world)
-  }
-
-  /// Frees a worker and starts the next queued request. No request starts if the server is still at
-  /// its worker limit, which can happen after the limit is lowered.
-  private mutating func releaseWebWorker(at host: NodeID, _ world: inout World) {
     world.hosts[host.index].workers.busy -= 1
     startWaiting(at: host, &world)
   }
 
-  /// Starts queued requests until no worker is free.
+  /// Starts queued requests until no worker is free. None starts if the server is still at its
+  /// worker limit, which can happen after the limit is lowered.
   mutating func startWaiting(at host: NodeID, _ world: inout World) {
     while world.hosts[host.index].workers.busy < world.hosts[host.index].workerCount,
       let next = world.hosts[host.index].workers.popWaiting(at: world.now.nanoseconds)
@@ -219,11 +203,7 @@ extension WebTier {
       world.queue.push(time: world.now.nanoseconds, kind: .webDue, node: call.web, b: handle)
       return
     }
-    respond(
-      handle,
-      Message(
-        kind: .clientReply, from: call.web, to: call.web,
-        failure: FailureReason.timeout.rawValue + 1, tag: handle, key: call.key), &world)
+    fail(handle, .timeout, shortcut: nil, &world)
   }
 
   /// Handles a timeout that expired while the web server was frozen.

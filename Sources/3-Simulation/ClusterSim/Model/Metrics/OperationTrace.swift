@@ -62,14 +62,14 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   }
 
   /// The operation's number, counted from 1 in order of invocation.
-  public internal(set) var number: UInt64
+  public internal(set) var number: UInt64 = 0
   /// The value that was written or read. A value is the sequence number of the write that created
   /// it, or 0 for the initial value.
-  public internal(set) var value: UInt64
+  public internal(set) var value: UInt64 = 0
   /// The version's timestamp in nanoseconds, on the clock of the write's coordinator; negative if
   /// there is none.
   public internal(set) var version: Int64 = -1
-  public internal(set) var invoked: Int64
+  public internal(set) var invoked: Int64 = 0
   public internal(set) var ended: Int64 = 0
   public internal(set) var coordinatedAt: Int64 = 0
   /// When the coordinator replied; 0 if it has not.
@@ -77,15 +77,15 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   /// For a stale read, how long the value had been out of date when the read began, in nanoseconds.
   /// `versionsBehind` counts the newer versions that had been acknowledged.
   public internal(set) var staleBy: Int64 = -1
-  public internal(set) var process: UInt32
-  public internal(set) var key: UInt32
+  public internal(set) var process: UInt32 = 0
+  public internal(set) var key: UInt32 = 0
   public internal(set) var versionsBehind: Int32 = 0
   public internal(set) var hints: Int32 = 0
   public internal(set) var repairs: Int32 = 0
   /// The server that the client sent the request to, or nil if the client found no server.
   public internal(set) var server: NodeID?
   public internal(set) var coordinator: NodeID?
-  public internal(set) var location: UInt8
+  public internal(set) var location: UInt8 = 0
   /// The number of replies needed: R or W.
   public internal(set) var needed: UInt8 = 0
   /// How many replicas were contacted; only the first `Self.maxTargets` are recorded.
@@ -98,7 +98,7 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var failure: FailureReason?
   /// Why the operation failed, is stalled or was stale.
   public internal(set) var cause: Cause.Kind?
-  public internal(set) var isRead: Bool
+  public internal(set) var isRead = false
   /// Whether the operation reads a static file instead of its key's value.
   var isStatic = false
   /// The cache server that the client or a web server sent the request to.
@@ -127,16 +127,6 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   /// The operation's latency, or nil while it is in progress.
   public var latency: SimDuration? {
     outcome == .pending ? nil : SimDuration(nanoseconds: ended - invoked)
-  }
-
-  init() {
-    number = 0
-    isRead = false
-    location = 0
-    process = 0
-    key = 0
-    value = 0
-    invoked = 0
   }
 
   /// Resets the trace so that another operation can reuse it. The records of contacted replicas are

@@ -60,9 +60,7 @@ public struct PlacementMoves: Sendable {
   /// all old and new nodes belongs to both placements. The same is approximately true of `maglev`.
   /// `modulo`, `jump` and `range` each have their own calculation.
   public static func expectedShare(from old: Placement, to new: Placement) -> Double {
-    let oldIndices = Dictionary(
-      uniqueKeysWithValues: old.nodes.enumerated().map { ($1.name, $0) })
-    let before = new.nodes.map { oldIndices[$0.name] ?? -1 }
+    let before = PlacementMoves(from: old, to: new).before
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
       // Changing a node's weight adds or removes some of its ring points and leaves the rest in

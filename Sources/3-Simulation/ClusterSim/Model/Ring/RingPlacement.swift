@@ -11,14 +11,7 @@ struct RingPlacement: PlacementTable {
     ring = HashRing(members)
   }
 
-  var shares: [Double] {
-    if ring.members.count == 1 { return [1] }
-    var points = Array(repeating: 0 as UInt128, count: ring.members.count)
-    for index in ring.tokens.indices {
-      points[Int(ring.owners[index])] += UInt128(ring.arc(at: index))
-    }
-    return points.map { Double($0) * 0x1p-64 }
-  }
+  var shares: [Double] { ring.members.map { ring.share(of: $0.node) } }
 
   @inline(__always)
   func appendOwners(of key: KeyBytes, _ count: Int, to list: inout [Int]) {

@@ -42,9 +42,7 @@ struct MerkleTree: Equatable {
   /// different outputs.
   @inline(__always)
   static func mix(_ word: UInt64) -> UInt64 {
-    var z = word &+ 0x9e37_79b9_7f4a_7c15
-    z = (z ^ (z >> 30)) &* 0xbf58_476d_1ce4_e5b9
-    z = (z ^ (z >> 27)) &* 0x94d0_49bb_1331_11eb
-    return z ^ (z >> 31)
+    var mixer = SplitMix64(seed: word)
+    return mixer.next()
   }
 }

@@ -168,7 +168,7 @@ extension Simulation.State {
   private mutating func isStaleInDatabase(_ operation: Operation, _ read: StaleRead) -> Bool {
     let location = Int(operation.location)
     guard world.hosts[read.writer.index].kind == .storage,
-      clients.isAvailable(.read, key: operation.key, location: location, &groups, &world)
+      groups.isAvailable(.read, key: operation.key, location: location, &world)
     else { return false }
     return !groups.servers.replicaNodes(of: operation.key, world).contains {
       world.reach[location].contains($0)

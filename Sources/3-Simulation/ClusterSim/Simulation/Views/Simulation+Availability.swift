@@ -34,15 +34,15 @@ extension Simulation {
   /// Returns the share of requests for which the location can reach enough replicas, given the
   /// workload's key distribution. With a sloppy quorum, any node counts as a replica.
   public func availableShare(location: Int) -> (reads: Double, writes: Double) {
-    // Each use of the property `state` would copy it again.
-    let state = state
+    // Each use of the property `groups` would copy them again.
+    let groups = groups
     var world = world
     if !world.hasGroups, clients.splits.isEmpty, world.reachesAllNodes(for: location) {
       // If the clients can reach every node, all keys are equally available, so checking one key is
       // enough.
       return (
-        state.isAvailable(.read, key: 0, location: location, &world) ? 1 : 0,
-        state.isAvailable(.write, key: 0, location: location, &world) ? 1 : 0
+        groups.isAvailable(.read, key: 0, location: location, &world) ? 1 : 0,
+        groups.isAvailable(.write, key: 0, location: location, &world) ? 1 : 0
       )
     }
     var reads = 0.0
@@ -52,18 +52,20 @@ extension Simulation {
       let probability = clients.sampler.probability(of: Int(key))
       guard !clients.splits.isEmpty, let split = clients.splits.first(where: { $0.key == key })
       else {
-        if state.isAvailable(.read, key: key, location: location, &world) { reads += probability }
-        if state.isAvailable(.write, key: key, location: location, &world) { writes += probability }
+        if groups.isAvailable(.read, key: key, location: location, &world) { reads += probability }
+        if groups.isAvailable(.write, key: key, location: location, &world) {
+          writes += probability
+        }
         written += probability
         continue
       }
       // A read of a split key goes to one of its subkeys, and a write goes to all of them.
       for subkey in split.filled
-      where state.isAvailable(.read, key: subkey, location: location, &world) {
+      where groups.isAvailable(.read, key: subkey, location: location, &world) {
         reads += probability / Double(split.filled.count)
       }
       for subkey in split.subkeys
-      where state.isAvailable(.write, key: subkey, location: location, &world) {
+      where groups.isAvailable(.write, key: subkey, location: location, &world) {
         writes += probability
       }
       written += probability * Double(split.subkeys.count)

@@ -34,6 +34,9 @@ extension Simulation {
     servers == 1 ? ["c-\(location)"] : (1...servers).map { "c-\(location)-\($0)" }
   }
 
+  /// The journal of the cache server at this index in `cacheServers`.
+  public func cacheJournal(_ index: Int) -> CacheJournal { caches.servers[index].journal }
+
   // MARK: Metrics
 
   /// The metrics of the cache server at this index in `cacheServers`.

@@ -190,17 +190,10 @@ extension Simulation {
       return StalenessForecast(
         stale: 0, error: 0, trials: 0, delays: DelaySamples.Leg.allCases.map { sampler.mean($0) })
     }
-    var sum = 0.0
-    var squares = 0.0
-    for _ in 0..<trials {
-      let stale = sampler.staleness(of: self, r: r, w: w)
-      sum += stale
-      squares += stale * stale
-    }
-    let mean = sum / Double(trials)
-    let variance = max(0, squares / Double(trials) - mean * mean)
+    var stale = TrialMean()
+    for _ in 0..<trials { stale.add(sampler.staleness(of: self, r: r, w: w)) }
     return StalenessForecast(
-      stale: mean, error: 2 * (variance / Double(trials)).squareRoot(), trials: trials,
+      stale: stale.mean ?? .nan, error: stale.twoStandardErrors, trials: trials,
       delays: DelaySamples.Leg.allCases.map { sampler.mean($0) })
   }
 

@@ -132,8 +132,8 @@ extension Simulation.State {
     _ key: UInt32, _ location: Int, _ unreachableNodes: NodeSet, diverges: Bool,
     _ world: inout World
   ) -> KeyAccess {
-    let reads = isAvailable(.read, key: key, location: location, &world)
-    let writes = isAvailable(.write, key: key, location: location, &world)
+    let reads = groups.isAvailable(.read, key: key, location: location, &world)
+    let writes = groups.isAvailable(.write, key: key, location: location, &world)
     guard reads || writes else { return .unavailable }
     guard !unreachableNodes.isEmpty,
       groups.servers.replicaNodes(of: key, world).contains(where: { unreachableNodes.contains($0) })

@@ -113,8 +113,8 @@ extension Simulation {
     guard let number = world.keys.number(of: key) else { return nil }
     var world = world
     return (
-      state.isAvailable(.read, key: number, location: location, &world),
-      state.isAvailable(.write, key: number, location: location, &world)
+      groups.isAvailable(.read, key: number, location: location, &world),
+      groups.isAvailable(.write, key: number, location: location, &world)
     )
   }
 
