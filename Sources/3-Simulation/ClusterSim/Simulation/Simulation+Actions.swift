@@ -41,78 +41,79 @@ extension Simulation.State {
   }
 
   private mutating func perform(_ action: Action, by source: LogEntry.Kind) throws(ActionError) {
+    let issued = IssuedAction(action: action, source: source)
     switch action {
-    case .kill(let host): try kill(host, action, source)
+    case .kill(let host): try kill(host, issued)
     case .restart(let host):
-      try endHostFault(host, in: [.killed], action, source, otherwise: "is not dead")
-    case .freeze(let host): try freeze(host, action, source)
+      try endHostFault(host, in: [.killed], issued, otherwise: "is not dead")
+    case .freeze(let host): try freeze(host, issued)
     case .thaw(let host):
-      try endHostFault(host, in: [.frozen], action, source, otherwise: "is not frozen")
-    case .fault(_, let host, let amounts): try begin(host, amounts, action, source)
-    case .recover(let host): try recover(host, action, source)
-    case .partition(let shape): try partition(shape, action, source)
-    case .wipe(let host): try wipe(host, action, source)
-    case .outage(let location): try outage(location, action, source)
-    case .heal(let number): try heal(number, action, source)
-    case .coldCache(let location): try emptyCaches(location, action, source)
-    case .burst(let factor, let length): try startBurst(factor, length, action, source)
-    case .hotKey(let share, let length): try startHotKey(share, length, action, source)
+      try endHostFault(host, in: [.frozen], issued, otherwise: "is not frozen")
+    case .fault(_, let host, let amounts): try begin(host, amounts, issued)
+    case .recover(let host): try recover(host, issued)
+    case .partition(let shape): try partition(shape, issued)
+    case .wipe(let host): try wipe(host, issued)
+    case .outage(let location): try outage(location, issued)
+    case .heal(let number): try heal(number, issued)
+    case .coldCache(let location): try emptyCaches(location, issued)
+    case .burst(let factor, let length): try startBurst(factor, length, issued)
+    case .hotKey(let share, let length): try startHotKey(share, length, issued)
     case .join(let node, let location, let weight, let position):
-      try atomically(action, source) { run throws(ActionError) in
+      try atomically(issued) { run throws(ActionError) in
         try run.join(node, in: location, weight: weight, at: position)
       }
     case .decommission(let node):
-      try atomically(action, source) { run throws(ActionError) in try run.decommission(node) }
-    case .reshard: try reshard(action, source)
+      try atomically(issued) { run throws(ActionError) in try run.decommission(node) }
+    case .reshard: try reshard(issued)
     case .transfer(let node, let group):
       guard var raft = groups.raft else {
         throw ActionError("`transfer` needs storage.engine to be raft")
       }
-      try raft.transfer(to: node, group: group, action, source, &groups.servers, &world)
+      try raft.transfer(to: node, group: group, issued, &groups.servers, &world)
       groups.engine = raft
     case .split(let key, let replicas):
-      try clients.split(key, replicas, action, source, &groups, &world)
+      try clients.split(key, replicas, issued, &groups, &world)
     case .splitShard where groups.engine == nil, .moveShard where groups.engine == nil:
       throw ActionError(
         "a leaderless cluster has no shards; use `join`, `decommission` or `split` instead")
     case .splitShard(let shard):
-      try groups.engine!.splitShard(shard, action, source, &groups.servers, &world)
+      try groups.engine!.splitShard(shard, issued, &groups.servers, &world)
     case .moveShard(let shard, let group):
-      try groups.engine!.moveShard(shard, group, action, source, &groups.servers, &world)
+      try groups.engine!.moveShard(shard, group, issued, &groups.servers, &world)
     case .add(let kind, let count, let location):
-      try atomically(action, source) { run throws(ActionError) in
+      try atomically(issued) { run throws(ActionError) in
         try run.add(kind, count: count, in: location)
       }
     case .remove(let host):
-      try atomically(action, source) { run throws(ActionError) in try run.remove(host) }
+      try atomically(issued) { run throws(ActionError) in try run.remove(host) }
     case .resize(let host, let size):
-      try atomically(action, source) { run throws(ActionError) in try run.resize(host, to: size) }
-    case .tier(let verb): try actOnTier(verb, action, source)
-    case .ramp(let rate, let length): try startRamp(to: rate, over: length, action, source)
-    case .set(let path, let value): try change(path, to: value, action, source)
+      try atomically(issued) { run throws(ActionError) in try run.resize(host, to: size) }
+    case .tier(let verb): try actOnTier(verb, issued)
+    case .ramp(let rate, let length): try startRamp(to: rate, over: length, issued)
+    case .set(let path, let value): try change(path, to: value, issued)
     case .promote(let node, let group):
       guard var engine = groups.primaryReplica else {
         throw ActionError("`promote` needs storage.engine to be primary-replica")
       }
-      try engine.promote(node, group, action, source, &groups.servers, &world)
+      try engine.promote(node, group, issued, &groups.servers, &world)
       groups.engine = engine
     case .read(let key, let via, let script):
-      try sendByHand(.read, key, via: via, script, action, source)
+      try sendByHand(.read, key, via: via, script, issued)
     case .write(let key, let via, let script):
-      try sendByHand(.write, key, via: via, script, action, source)
+      try sendByHand(.write, key, via: via, script, issued)
     case .append(let key, let item, let via, let script):
       guard Items.isName(item) else { throw ActionError("expected \(Items.nameRule)") }
-      try sendByHand(.read, key, adding: item, via: via, script, action, source)
-    case .release: try release(action, source)
-    case .releaseMessage(let number): try release(message: number, action, source)
-    case .dropMessage(let number): try drop(message: number, action, source)
+      try sendByHand(.read, key, adding: item, via: via, script, issued)
+    case .release: try release(issued)
+    case .releaseMessage(let number): try release(message: number, issued)
+    case .dropMessage(let number): try drop(message: number, issued)
     }
   }
 
   // MARK: Settings
 
   private mutating func change(
-    _ path: String, to value: String, _ action: Action, _ source: LogEntry.Kind
+    _ path: String, to value: String, _ issued: IssuedAction
   ) throws(ActionError) {
     var changed = world.settings
     do { try changed.set(path, to: value) } catch { throw ActionError(error.message) }
@@ -156,7 +157,7 @@ extension Simulation.State {
     world.settings = changed
     if path == "workload.rate" { ramp = nil }
     let ignored = SettingCatalog.find(path)!.ignored(in: changed)
-    world.note(source, action.text + (ignored.map { ": no effect, \($0)" } ?? ""))
+    world.note(issued.source, issued.action.text + (ignored.map { ": no effect, \($0)" } ?? ""))
     if previous.storage.n != changed.storage.n { world.deepenPlacement() }
     // A replica that is no longer needed may be the only one that has a write.
     if previous.storage.n > changed.storage.n { ring.scheduleCleanup(&world) }

@@ -1,38 +1,32 @@
 // These methods inject faults that affect a single host.
 extension Simulation.State {
-  mutating func kill(
-    _ host: String, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func kill(_ host: String, _ issued: IssuedAction) throws(ActionError) {
     let id = try liveHost(host)
     if world.hosts[id.index].state == .frozen { endFaults(on: id) }
     explainStalls()
-    world.note(source, action.text)
+    world.note(issued)
     stop(id)
-    beginFault(action, .down(id))
+    beginFault(issued.action, .down(id))
   }
 
   /// Kills a host and wipes its disk, including the hints that it kept for other nodes.
-  mutating func wipe(
-    _ host: String, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func wipe(_ host: String, _ issued: IssuedAction) throws(ActionError) {
     let id = try world.server(host)
     if world.hosts[id.index].state == .left { throw ActionError("\(host) has left the cluster") }
     if world.hosts[id.index].state == .frozen { endFaults(on: id) }
     explainStalls()
-    world.note(source, action.text)
+    world.note(issued)
     let wasKilled = world.hosts[id.index].state == .killed
     if !wasKilled { stop(id) }
     noteLostDisk(of: id)
     wipeDisk(id)
     noteWipedMember(id)
-    if !wasKilled { beginFault(action, .down(id)) }
+    if !wasKilled { beginFault(issued.action, .down(id)) }
   }
 
   /// Kills every running host in a location or zone. The whole outage is recorded as a single
   /// fault.
-  mutating func outage(
-    _ location: String, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func outage(_ location: String, _ issued: IssuedAction) throws(ActionError) {
     let zones = world.zoneNames
     let locationIndex = world.locationNames.firstIndex(of: location)
     let zone = zones.firstIndex(of: location)
@@ -50,52 +44,50 @@ extension Simulation.State {
     }
     guard !running.isEmpty else { throw ActionError("nothing is running in \(location)") }
     explainStalls()
-    world.note(source, action.text)
+    world.note(issued)
     for id in running where world.hosts[id.index].state == .frozen { endFaults(on: id) }
     for id in running where world.hosts[id.index].state != .killed { stop(id) }
     world.breakConnections(from: NodeSet(servers))
     if world.settings.storage.pageCache { for id in servers { loseUnsynced(id) } }
-    beginFault(action, .outage(running))
+    beginFault(issued.action, .outage(running))
   }
 
-  mutating func freeze(
-    _ host: String, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func freeze(_ host: String, _ issued: IssuedAction) throws(ActionError) {
     let id = try liveHost(host)
     guard world.hosts[id.index].state == .up else { throw ActionError("\(host) is already frozen") }
     explainStalls()
-    world.note(source, action.text)
+    world.note(issued)
     world.transition(id, .freeze)
     if let member = world.members[id.index] {
       world.census.leave(member.table, now: world.now.nanoseconds)
     }
-    beginFault(action, .down(id))
+    beginFault(issued.action, .down(id))
   }
 
   /// Starts a generic host fault or link fault, whose effect is specified by its `FaultDefinition`.
   mutating func begin(
-    _ host: String, _ amounts: [Amount], _ action: Action, _ source: LogEntry.Kind
+    _ host: String, _ amounts: [Amount], _ issued: IssuedAction
   ) throws(ActionError) {
     let id = try world.server(host)
-    guard let record = action.record, let effect = record.effect,
+    guard let record = issued.action.record, let effect = record.effect,
       record.amounts.count == amounts.count
-    else { throw ActionError("unknown fault '\(action.text)'") }
+    else { throw ActionError("unknown fault '\(issued.action.text)'") }
     for case let problem? in amounts.map(\.problem) { throw ActionError("expected \(problem)") }
     let numbers = amounts.map(\.number)
     switch effect {
     case .host(let refusal, let begin, let end):
       if let refusal = refusal(world.hosts[id.index], numbers) { throw ActionError(refusal) }
-      if let last = replaced(by: action) { endFault(number: last.number) }
-      world.note(source, action.text)
+      if let last = replaced(by: issued.action) { endFault(number: last.number) }
+      world.note(issued)
       let now = world.now.nanoseconds
       begin(&world.hosts[id.index], numbers, now)
-      beginFault(action, .degraded(id, end: end))
+      beginFault(issued.action, .degraded(id, end: end))
     case .links(let effect):
-      if let last = replaced(by: action) { endFault(number: last.number) }
-      world.note(source, action.text)
+      if let last = replaced(by: issued.action) { endFault(number: last.number) }
+      world.note(issued)
       let one: NodeSet = [id]
       let others = world.everyServerAndClient.subtracting(one)
-      applyLinkFault(world.bothWays((one, others)), effect(numbers), action)
+      applyLinkFault(world.bothWays((one, others)), effect(numbers), issued.action)
     }
   }
 
@@ -110,7 +102,7 @@ extension Simulation.State {
 
   /// Implements `restart` and `thaw` by ending the fault that keeps the host from running.
   mutating func endHostFault(
-    _ host: String, in states: [HostState], _ action: Action, _ source: LogEntry.Kind,
+    _ host: String, in states: [HostState], _ issued: IssuedAction,
     otherwise: String
   ) throws(ActionError) {
     let id = try world.server(host)
@@ -118,7 +110,7 @@ extension Simulation.State {
     guard states.contains(state) else {
       throw ActionError("\(host) \(state == .left ? "has left the cluster" : otherwise)")
     }
-    world.note(source, action.text)
+    world.note(issued)
     endFaults(on: id) { fault in if case .down = fault.effect { true } else { false } }
     bringUpAlone(id)
   }
@@ -136,15 +128,13 @@ extension Simulation.State {
     world.topologyChanged()
   }
 
-  mutating func recover(
-    _ host: String, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func recover(_ host: String, _ issued: IssuedAction) throws(ActionError) {
     let id = try world.server(host)
     guard
       injected.activeFaults.contains(where: { affectsOnly($0, id) })
         || world.hosts[id.index].state == .killed
     else { throw ActionError("\(host) has no fault to recover from") }
-    world.note(source, action.text)
+    world.note(issued)
     endFaults(on: id)
     bringUpAlone(id)
   }

@@ -1,13 +1,11 @@
 // This extension implements link faults and load faults. It also has the shared code for beginning
 // and ending any fault.
 extension Simulation.State {
-  mutating func partition(
-    _ shape: PartitionShape, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func partition(_ shape: PartitionShape, _ issued: IssuedAction) throws(ActionError) {
     let links = try blockedLinks(of: shape)
-    world.note(source, action.text)
+    world.note(issued)
     world.divergentWrites.beginPartition(injected.nextFault, at: world.now.nanoseconds)
-    applyLinkFault(links, .blocked, action)
+    applyLinkFault(links, .blocked, issued.action)
     let members = world.storageNodes.filter(world.isMember)
     injected.activeFaults[injected.activeFaults.count - 1].timeline.sides =
       links.prefix(1).flatMap { [$0.from, $0.to] }.map { members.filter($0.contains) }
@@ -25,9 +23,7 @@ extension Simulation.State {
     beginFault(action, .links(rules))
   }
 
-  mutating func heal(
-    _ number: Int?, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func heal(_ number: Int?, _ issued: IssuedAction) throws(ActionError) {
     if let number {
       guard injected.activeFaults.contains(where: { $0.timeline.number == number }) else {
         let numbers = injected.activeFaults.map {
@@ -38,7 +34,7 @@ extension Simulation.State {
             + (numbers.isEmpty
               ? "there are no active faults" : "active faults: " + numbers.joined(separator: ", ")))
       }
-      world.note(source, action.text)
+      world.note(issued)
       endFault(number: number)
       return
     }
@@ -49,21 +45,19 @@ extension Simulation.State {
       }
     }
     if healing.isEmpty { throw ActionError("there is no link fault or outage to heal") }
-    world.note(source, action.text)
+    world.note(issued)
     for fault in healing { endFault(number: fault.timeline.number) }
   }
 
   // MARK: Load
 
-  mutating func emptyCaches(
-    _ location: String?, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func emptyCaches(_ location: String?, _ issued: IssuedAction) throws(ActionError) {
     let names = world.locationNames
     if let location, !names.contains(location) {
       throw ActionError(Nearest.message("location", location, among: names))
     }
     endLoad(\.isColdCache)
-    world.note(source, action.text)
+    world.note(issued)
     var emptied: [ActiveFault.Emptied] = []
     for index in caches.servers.indices
     where location == nil
@@ -72,7 +66,7 @@ extension Simulation.State {
       emptied.append(ActiveFault.Emptied(cache: index, keys: caches.servers[index].store.keys))
       caches.servers[index].store.clear()
     }
-    beginFault(action, .cold(emptied))
+    beginFault(issued.action, .cold(emptied))
   }
 
   /// Ends each cold-cache fault once its caches have refilled to 90% of their previous object
@@ -105,26 +99,26 @@ extension Simulation.State {
   }
 
   mutating func startBurst(
-    _ factor: Double, _ length: SimDuration, _ action: Action, _ source: LogEntry.Kind
+    _ factor: Double, _ length: SimDuration, _ issued: IssuedAction
   ) throws(ActionError) {
     guard factor >= 0, factor <= 1000 else { throw ActionError("burst: expected x0 to x1000") }
     endLoad(\.isBurst)
-    world.note(source, action.text)
+    world.note(issued)
     clients.burst = factor
     clients.retimeArrivals(&world)
-    beginLoadFault(for: length, action)
+    beginLoadFault(for: length, issued.action)
   }
 
   mutating func startHotKey(
-    _ share: Double, _ length: SimDuration, _ action: Action, _ source: LogEntry.Kind
+    _ share: Double, _ length: SimDuration, _ issued: IssuedAction
   ) throws(ActionError) {
     guard share > 0, share <= 1 else {
       throw ActionError("hot-key: the share of requests must be above 0% and at most 100%")
     }
     endLoad(\.isHotKey)
-    world.note(source, action.text)
+    world.note(issued)
     clients.hotShare = share
-    beginLoadFault(for: length, action)
+    beginLoadFault(for: length, issued.action)
   }
 
   private mutating func endLoad(_ same: (Action) -> Bool) {

@@ -4,7 +4,7 @@ import Formatting
 extension Simulation.State {
   mutating func sendByHand(
     _ kind: Operation.Kind, _ key: String, adding item: String? = nil, via: String?,
-    _ script: RequestScript, _ action: Action, _ source: LogEntry.Kind
+    _ script: RequestScript, _ issued: IssuedAction
   ) throws(ActionError) {
     guard !key.isEmpty, key.utf8.count <= 256 else {
       throw ActionError("a key must be 1 to 256 bytes long")
@@ -63,8 +63,9 @@ extension Simulation.State {
       injected.promiseRecord.incidents.insert(.replicaRead)
     }
     clients.userOperations.append(trace)
-    clients.requestsByHand.append((action, trace))
-    world.log.append(LogEntry(at: world.now, kind: source, text: action.text, operation: trace))
+    clients.requestsByHand.append((issued.action, trace))
+    world.log.append(
+      LogEntry(at: world.now, kind: issued.source, text: issued.action.text, operation: trace))
     if sender.client == 0 { world.clients[location].offerReservedProcess() }
     if let item { world.items.appends.append(.init(name: item, via: coordinator, read: trace)) }
     clients.beginOperation(
@@ -73,34 +74,30 @@ extension Simulation.State {
       &world)
   }
 
-  mutating func release(_ action: Action, _ source: LogEntry.Kind) throws(ActionError) {
+  mutating func release(_ issued: IssuedAction) throws(ActionError) {
     guard world.scripts.isHolding else {
       throw ActionError("no message is held; hold one with `write KEY holding NODE`")
     }
-    world.note(source, action.text)
+    world.note(issued)
     world.releaseHeldMessages()
   }
 
-  mutating func release(message number: Int, _ action: Action, _ source: LogEntry.Kind)
-    throws(ActionError)
-  {
+  mutating func release(message number: Int, _ issued: IssuedAction) throws(ActionError) {
     let message = try heldMessage(number)
     if let earlier = world.scripts.predecessor(of: message) {
       throw ActionError("a log arrives in order; release message \(earlier.number) first")
     }
-    world.note(source, action.text)
+    world.note(issued)
     world.release(message)
   }
 
-  mutating func drop(message number: Int, _ action: Action, _ source: LogEntry.Kind)
-    throws(ActionError)
-  {
+  mutating func drop(message number: Int, _ issued: IssuedAction) throws(ActionError) {
     let message = try heldMessage(number)
     guard message.shipment == nil else {
       throw ActionError(
         "message \(number) is part of a log, which can be late but is never dropped")
     }
-    world.note(source, action.text)
+    world.note(issued)
     world.drop(message)
   }
 

@@ -10,16 +10,16 @@ struct TrafficRamp {
 // setting always holds the current rate.
 extension Simulation.State {
   mutating func startRamp(
-    to rate: Double, over length: SimDuration, _ action: Action, _ source: LogEntry.Kind
+    to rate: Double, over length: SimDuration, _ issued: IssuedAction
   ) throws(ActionError) {
     guard (0...1_000_000).contains(rate), length > .zero else {
       throw ActionError(
         "ramp: expected 0 to 1,000,000 requests per second, and a duration above 0s")
     }
-    world.note(source, action.text)
+    world.note(issued)
     ramp = TrafficRamp(
       startRate: world.settings.workload.rate, targetRate: rate, start: world.now, length: length)
-    world.metrics.beginPhase(changed: action.text, at: world.now)
+    world.metrics.beginPhase(changed: issued.action.text, at: world.now)
   }
 
   /// Moves the request rate one step along the ramp. Called whenever metrics are sampled.

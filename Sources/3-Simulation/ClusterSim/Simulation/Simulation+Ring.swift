@@ -105,7 +105,7 @@ extension Simulation.State {
 
   /// Splits the key range that has the most keys, and moves one half. Client requests continue
   /// during the move.
-  mutating func reshard(_ action: Action, _ source: LogEntry.Kind) throws(ActionError) {
+  mutating func reshard(_ issued: IssuedAction) throws(ActionError) {
     if world.hasGroups {
       throw ActionError(
         "`reshard` requires storage.engine to be leaderless, not "
@@ -119,7 +119,7 @@ extension Simulation.State {
       throw ActionError(
         "nothing to split: no key range has more than \(limit) keys (ring.range_limit)")
     }
-    world.note(source, action.text)
+    world.note(issued)
     ring.beginMove(.reshard, &world)
   }
 }

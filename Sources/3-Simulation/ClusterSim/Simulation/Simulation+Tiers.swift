@@ -122,13 +122,11 @@ extension Simulation.State {
   }
 
   /// Applies a tier-specific action, such as `purge-queue`.
-  mutating func actOnTier(
-    _ verb: String, _ action: Action, _ source: LogEntry.Kind
-  ) throws(ActionError) {
+  mutating func actOnTier(_ verb: String, _ issued: IssuedAction) throws(ActionError) {
     let record = TierCatalog.verbs.first { $0.fault.verb == verb }!
     guard record.act(&self) else {
       throw ActionError("this cluster has no \(record.tier) tier; enable it in the settings")
     }
-    world.note(source, action.text)
+    world.note(issued)
   }
 }

@@ -163,6 +163,9 @@ package struct World {
     log.append(LogEntry(at: now, kind: kind, text: text, milestone: milestone))
   }
 
+  /// Logs an action. Call this once the action is known to be valid.
+  mutating func note(_ issued: IssuedAction) { note(issued.source, issued.action.text) }
+
   mutating func note(_ kind: LogEntry.Kind, _ host: NodeID, _ what: HostEvent.Kind) {
     let event = HostEvent(kind: what, hosts: [name(host)])
     log.append(LogEntry(at: now, kind: kind, text: event.text, hostEvent: event))
@@ -191,4 +194,10 @@ package struct World {
     streams.grow(to: hosts.count)
     return id
   }
+}
+
+/// An action that is being applied, and who issued it: the user or the scenario's plan.
+struct IssuedAction {
+  let action: Action
+  let source: LogEntry.Kind
 }

@@ -45,7 +45,8 @@ extension Swarm {
       }
       let (hosts, leaving) = (layout.map(nodes), nodes(leavers))
       guard hosts.map(\.count) == layout.map(\.count),
-        (try? simulation.state.atomically(action, .you) { state throws(ActionError) in
+        (try? simulation.state.atomically(IssuedAction(action: action, source: .you)) {
+          state throws(ActionError) in
           try state.setMembers(
             hosts, removing: leaving, by: action.verb == "remove" ? .scale : .rebalance)
         }) != nil

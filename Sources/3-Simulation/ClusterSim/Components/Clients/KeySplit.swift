@@ -22,7 +22,7 @@ extension Clients {
   /// Splits a key into `count` subkeys and writes to each new subkey. A count of 1 undoes the split
   /// but does not delete the old subkeys.
   mutating func split(
-    _ key: String, _ count: Int, _ action: Action, _ source: LogEntry.Kind,
+    _ key: String, _ count: Int, _ issued: IssuedAction,
     _ groups: inout ReplicaGroups, _ world: inout World
   ) throws(ActionError) {
     guard let number = world.keys.number(of: key) else {
@@ -42,7 +42,7 @@ extension Clients {
       throw ActionError(
         "the split would exceed the limit of \(NumberFormat.count(KeyTable.limit)) keys")
     }
-    world.note(source, action.text)
+    world.note(issued)
     splits = others
     splitRevision += 1
     if count == 1 { return }

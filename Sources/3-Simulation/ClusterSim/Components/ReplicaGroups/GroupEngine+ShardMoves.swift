@@ -6,7 +6,7 @@ extension GroupEngine {
   // MARK: Operator commands
 
   mutating func splitShard(
-    _ number: Int?, _ action: Action, _ who: LogEntry.Kind, _ servers: inout GroupServers,
+    _ number: Int?, _ issued: IssuedAction, _ servers: inout GroupServers,
     _ world: inout World
   ) throws(ActionError) {
     let shard = try world.chosenShard(number)
@@ -19,7 +19,7 @@ extension GroupEngine {
     guard let upper = world.sharded!.split(shard, world.keys) else {
       throw ActionError("can't split shard \(shard + 1): it has fewer than two keys")
     }
-    world.note(who, action.text)
+    world.note(issued)
     noteSplit(of: shard, upper: upper, &servers, &world)
   }
 
@@ -35,7 +35,7 @@ extension GroupEngine {
   }
 
   mutating func moveShard(
-    _ number: Int?, _ group: Int?, _ action: Action, _ who: LogEntry.Kind,
+    _ number: Int?, _ group: Int?, _ issued: IssuedAction,
     _ servers: inout GroupServers, _ world: inout World
   ) throws(ActionError) {
     let shard = try world.chosenShard(number)
@@ -53,7 +53,7 @@ extension GroupEngine {
     guard world.sharded!.generation(of: shard) < Self.maxShardMoves else {
       throw ActionError("shard \(shard + 1) has moved \(Self.maxShardMoves) times, the limit")
     }
-    world.note(who, action.text)
+    world.note(issued)
     beginMove(of: shard, to: target, rate: world.settings.storage.shardCopyRate, &servers, &world)
   }
 

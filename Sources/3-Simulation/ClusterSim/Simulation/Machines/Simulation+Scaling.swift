@@ -5,11 +5,11 @@ extension Simulation.State {
   /// Logs the action and applies a multi-step change. If any step throws, all steps are undone.
   /// Each setting that the action changes is logged as a `set`.
   mutating func atomically(
-    _ action: Action, _ source: LogEntry.Kind, _ change: (inout Self) throws(ActionError) -> Void
+    _ issued: IssuedAction, _ change: (inout Self) throws(ActionError) -> Void
   ) throws(ActionError) {
     let before = self
     makeTablesUnique()
-    world.note(source, action.text)
+    world.note(issued)
     do {
       try change(&self)
     } catch {

@@ -144,7 +144,7 @@ extension PrimaryReplicaEngine {
   /// each group whose primary it believes to be dead. If there is no such group, promotes the node
   /// in every group in which it is a replica.
   mutating func promote(
-    _ nodeName: String, _ number: Int?, _ action: Action, _ who: LogEntry.Kind,
+    _ nodeName: String, _ number: Int?, _ issued: IssuedAction,
     _ servers: inout GroupServers, _ world: inout World
   ) throws(ActionError) {
     let node = try world.storageNode(nodeName)
@@ -177,7 +177,7 @@ extension PrimaryReplicaEngine {
       throw ActionError(
         "can't promote until the old primary's lease (replication.lease) expires; try again later")
     }
-    world.note(who, action.text)
+    world.note(issued)
     for server in chosen {
       if let primary = primaryInReach(of: server, &servers, &world) {
         let slot = servers[server].slot

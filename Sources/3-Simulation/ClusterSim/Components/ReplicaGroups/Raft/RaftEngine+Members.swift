@@ -90,7 +90,7 @@ extension RaftEngine {
   /// Makes the node leader of one group, or of every group it belongs to (Ongaro's Raft
   /// dissertation, section 3.10).
   mutating func transfer(
-    to name: String, group: Int?, _ action: Action, _ who: LogEntry.Kind,
+    to name: String, group: Int?, _ issued: IssuedAction,
     _ servers: inout GroupServers, _ world: inout World
   ) throws(ActionError) {
     let node = try world.storageNode(name)
@@ -104,7 +104,7 @@ extension RaftEngine {
     guard !led.isEmpty else { throw ActionError("can't transfer leadership: there is no leader") }
     let others = led.filter { servers[leader(of: $0, &servers, &world)!].host != node }
     guard !others.isEmpty else { throw ActionError("\(name) is already the leader") }
-    world.note(who, action.text)
+    world.note(issued)
     for group in others {
       guard let leader = leader(of: group, &servers, &world),
         let successor = servers.server(of: group, on: node)
