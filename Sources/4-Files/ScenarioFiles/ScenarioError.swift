@@ -20,10 +20,9 @@ public struct ScenarioError: Error, Equatable, Sendable, CustomStringConvertible
     self.message = message
   }
 
-  init(file: String, _ error: ReadError) {
+  public init(file: String, at position: TextPosition?, _ message: String) {
     self.init(
-      file: file, line: error.position?.line ?? 0, column: error.position?.column ?? 0,
-      message: error.message)
+      file: file, line: position?.line ?? 0, column: position?.column ?? 0, message: message)
   }
 
   /// One line: `FILE:LINE:COLUMN: message`, without the position if there is none.

@@ -27,20 +27,19 @@ struct FailoverTimer: Sendable {
 
   static let range = SimDuration.milliseconds(100)...SimDuration.seconds(300)
 
-  init(_ node: YAMLNode, _ reader: FieldReader) throws(ScenarioError) {
-    let fields = try reader.fields(
-      node, "`timeout`",
+  init(_ node: YAMLNode) throws(ScenarioError) {
+    let fields = try node.fields(
+      "`timeout`",
       known: [
         "name", "default", "least", "most", "floor", "setting", "companion", "round_trips",
         "shifts",
         "half_shifts", "scales",
       ])
     func words(_ name: String) throws(ScenarioError) -> [String] {
-      guard let node = fields.node(name) else { return [] }
-      return try reader.line(node, name, limit: 200)[...].words.map(String.init)
+      try fields[name]?.line(limit: 200)[...].words.map(String.init) ?? []
     }
-    name = try reader.line(reader.require(fields, "name"), "name", limit: 64)
-    defaultValue = try reader.span(reader.require(fields, "default"), "default", Self.range)
+    name = try fields.require("name").line(limit: 64)
+    defaultValue = try fields.require("default").span(in: Self.range)
     func duration(_ word: String?) -> SimDuration? {
       word.flatMap { try? SimDuration.parse($0).get() }
     }

@@ -141,33 +141,31 @@ public struct Product: Equatable, Sendable {
   }()
 
   public static func read(_ bytes: [UInt8], file: String) throws(ScenarioError) -> [Product] {
-    let reader = FieldReader(file: file)
-    let root = try YAMLParser.parse(bytes, file: file)
-    return try reader.entries(root, "the file", example: "cassandra")
-      .map { entry throws(ScenarioError) in try Product(entry, reader) }
+    try YAMLParser.parse(bytes, file: file).mapping("the file", example: "cassandra")
+      .map(Product.init)
   }
 
-  private init(_ entry: YAMLNode.Entry, _ reader: FieldReader) throws(ScenarioError) {
-    let fields = try reader.fields(
-      entry.value, "a product",
+  private init(_ entry: YAMLNode.Entry) throws(ScenarioError) {
+    let fields = try entry.value.fields(
+      "a product",
       known: [
         "name", "kind", "aliases", "nodes", "replicas", "racks", "voters", "timeout", "reads",
         "writes", "sources", "known", "differs", "settings", "assumes", "terms", "tunable",
       ])
     func line(_ node: YAMLNode) throws(ScenarioError) -> String {
-      try reader.line(node, "a field", limit: 200)
+      try node.line("a field", limit: 200)
     }
     func halves(_ node: YAMLNode, at separator: String) throws(ScenarioError) -> (String, String) {
       let parts = try line(node).split(separator: separator, maxSplits: 1)
       guard parts.count == 2 else {
-        throw reader.fail(node.position, "expected two values separated by '\(separator)'")
+        throw node.fail("expected two values separated by '\(separator)'")
       }
       return (String(parts[0]), String(parts[1]))
     }
     func levels(
       _ name: String, _ access: ConsistencyChoice.Access, _ engine: Settings.Engine
     ) throws(ScenarioError) -> [ConsistencyChoice] {
-      guard let node = fields.node(name) else {
+      guard let node = fields[name] else {
         return ConsistencyChoice.all(access, of: engine)
       }
       guard case .mapping(let entries) = node.content else {
@@ -181,62 +179,51 @@ public struct Product: Equatable, Sendable {
       }
     }
     id = entry.key
-    name = try line(reader.require(fields, "name"))
-    guard let kind = Kind(rawValue: try line(reader.require(fields, "kind"))) else {
-      throw reader.fail(fields.position, "`kind` must be one of \(Kind.allCases.map(\.rawValue))")
+    name = try line(fields.require("name"))
+    guard let kind = Kind(rawValue: try line(fields.require("kind"))) else {
+      throw entry.value.fail("`kind` must be one of \(Kind.allCases.map(\.rawValue))")
     }
     self.kind = kind
-    aliases = try fields.node("aliases").map(line)?[...].words.map(String.init) ?? []
-    nodesFrom = try line(reader.require(fields, "nodes"))
-    replicasSource = try fields.node("replicas").map(line)
-    rackSpread = try fields.node("racks").map(line).flatMap(Spread.init(rawValue:)) ?? .zone
-    voters = try fields.node("voters").map { node throws(ScenarioError) in
+    aliases = try fields["aliases"].map(line)?[...].words.map(String.init) ?? []
+    nodesFrom = try line(fields.require("nodes"))
+    replicasSource = try fields["replicas"].map(line)
+    rackSpread = try fields["racks"].map(line).flatMap(Spread.init(rawValue:)) ?? .zone
+    voters = try fields["voters"].map { node throws(ScenarioError) in
       let (count, name) = try halves(node, at: ", ")
       return Voters(name: name, defaultCount: Int(count) ?? 0)
     }
-    timeout = try fields.node("timeout").map { node throws(ScenarioError) in
-      try FailoverTimer(node, reader)
-    }
-    sources = try reader.list(reader.require(fields, "sources"), "sources", limit: 8).map(line)
-    differences = try reader.line(reader.require(fields, "differs"), "differs", limit: 400)
-    settings = try reader.entries(
-      reader.require(fields, "settings"), "`settings`", example: "ring.vnodes"
-    ).map {
-      entry throws(ScenarioError) in
+    timeout = try fields["timeout"].map(FailoverTimer.init)
+    sources = try fields.require("sources").list(limit: 8).map(line)
+    differences = try fields.require("differs").line(limit: 400)
+    let listed = try fields.require("settings").mapping(example: "ring.vnodes")
+    settings = try listed.map { entry throws(ScenarioError) in
       let (value, meaning) = try halves(entry.value, at: ", ")
       return Setting(path: entry.key, value: value, meaning: meaning)
     }
     let own = settings
-    let known = try fields.node("known").map { node throws(ScenarioError) in
-      try reader.list(node, "known", limit: 32)
+    knowledge = try (fields["known"]?.list(limit: 32) ?? []).map { node throws(ScenarioError) in
+      try Knowledge(node, settings: own)
     }
-    knowledge = try (known ?? []).map { node throws(ScenarioError) in
-      try Knowledge(node, settings: own, reader)
-    }
-    let assumed = try fields.node("assumes").map { node throws(ScenarioError) in
-      try reader.entries(node, "`assumes`", example: "storage.fsync")
-    }
-    assumptions = try (assumed ?? []).map { entry throws(ScenarioError) in
+    let assumed = try fields["assumes"]?.mapping(example: "storage.fsync") ?? []
+    assumptions = try assumed.map { entry throws(ScenarioError) in
       var (note, doubt) = (entry.value, Doubt?.none)
       if case .mapping = note.content {
-        let fields = try reader.fields(
-          note, "an assumption", known: ["note", "assuming", "otherwise", "try", "after"])
-        (note, doubt) = (try reader.require(fields, "note"), try Doubt.read(fields, reader))
+        let fields = try note.fields(
+          "an assumption", known: ["note", "assuming", "otherwise", "try", "after"])
+        (note, doubt) = try (fields.require("note"), Doubt.read(fields))
       }
       if entry.key == "cluster" { return Assumption(try line(note), doubt: doubt) }
       guard let setting = own.first(where: { $0.path == entry.key }) else {
-        throw reader.fail(entry.value.position, "`settings` has no \(entry.key)")
+        throw entry.value.fail("`settings` has no \(entry.key)")
       }
       return Assumption(try line(note), setting: setting.path, value: setting.value, doubt: doubt)
     }
     var terms: [String: String] = [:]
-    if let node = fields.node("terms") {
-      for entry in try reader.entries(node, "`terms`", example: "replication.min_replicas") {
-        terms[entry.key] = try line(entry.value)
-      }
+    for entry in try fields["terms"]?.mapping(example: "replication.min_replicas") ?? [] {
+      terms[entry.key] = try line(entry.value)
     }
     self.terms = terms
-    tunable = try fields.node("tunable").map(line)?[...].words.map(String.init) ?? []
+    tunable = try fields["tunable"].map(line)?[...].words.map(String.init) ?? []
     reads = try levels("reads", .read, engine)
     writes = try levels("writes", .write, engine)
   }

@@ -5,7 +5,6 @@ import FileFormats
 /// entry from a recorded session also has a field such as `after: 8123`, which is the number of
 /// simulation events that preceded the action.
 struct ActionListReader {
-  let reader: FieldReader
   /// If true, times are relative to the start of a lesson's step, and an action without a time
   /// happens immediately.
   var isRelativeToStep = false
@@ -68,15 +67,14 @@ struct ActionListReader {
   ) throws(ScenarioError) -> (planned: [TimedAction], recorded: [Recording.Entry]) {
     var items: [(at: Instant, node: YAMLNode)] = []
     var recorded: [Recording.Entry] = []
-    for item in try reader.list(node, "actions", limit: Self.actionLimit) {
+    for item in try node.list("actions", limit: Self.actionLimit) {
       let at = try time(item)
-      guard let after = try reader.integer(try fields(item), "after") else {
+      guard let after = try fields(item).integer("after") else {
         items.append((at, item))
         continue
       }
       if let last = recorded.last, last.after > after || last.done.at > at {
-        throw reader.fail(
-          try reader.require(try fields(item), "after").position,
+        throw try fields(item).require("after").fail(
           "recorded actions must be listed in the order they happened")
       }
       // Don't check the target of a recorded action here, because the target is checked during the
@@ -96,13 +94,13 @@ struct ActionListReader {
       for action in new {
         guard let problem = check?.problem(with: action) else { continue }
         let entry = items[index].node.entries?.first { $0.key != "at" }
-        throw reader.fail(entry?.value.position ?? items[index].node.position, problem)
+        throw (entry?.value ?? items[index].node).fail(problem)
       }
       actions += new.map { TimedAction(at: items[index].at, action: $0) }
       names = Self.names(names, after: actions.suffix(new.count))
     }
     guard actions.count + recorded.count <= Self.actionLimit else {
-      throw reader.fail(node.position, "`actions` has more than \(Self.actionLimit) entries")
+      throw node.fail("`actions` has more than \(Self.actionLimit) entries")
     }
     return (actions, recorded)
   }
@@ -121,32 +119,30 @@ struct ActionListReader {
     return names
   }
 
-  private func fields(_ item: YAMLNode) throws(ScenarioError) -> FieldReader.Fields {
-    try reader.fields(item, isRelativeToStep ? Self.stepFields : Self.plannedFields)
+  private func fields(_ item: YAMLNode) throws(ScenarioError) -> YAMLFields {
+    try item.fields(isRelativeToStep ? Self.stepFields : Self.plannedFields)
   }
 
   private func time(_ item: YAMLNode) throws(ScenarioError) -> Instant {
-    guard let node = try fields(item).node("at") else { return .zero }
-    return .zero + (try reader.span(node, "at", .zero...Scenario.maxDuration))
+    try .zero + (fields(item)["at"]?.span(in: .zero...Scenario.maxDuration) ?? .zero)
   }
 
   /// Reads one entry of the action list. An entry such as `kill: [n1, n2]` gives several actions.
   private func actions(in item: YAMLNode, _ names: ActionNames?) throws(ScenarioError) -> [Action] {
     let parts = try fields(item).entries.filter { $0.key != "at" && $0.key != "after" }
     guard let part = parts.first else {
-      throw reader.fail(item.position, "this entry has no action; add one, such as `kill: n3`")
+      throw item.fail("this entry has no action; add one, such as `kill: n3`")
     }
     if parts.count > 1 {
-      throw reader.fail(
-        parts[1].keyPosition,
+      throw parts[1].fail(
         "an entry can have only one action, and this one already has '\(part.key)'")
     }
     let record = FaultCatalog.find(part.key)
     if part.key == "set", let settings = part.value.entries {
       return try settings.map { entry throws(ScenarioError) in
-        let text = "set \(entry.key) \(try reader.scalar(entry.value, entry.key))"
+        let text = "set \(entry.key) \(try entry.value.scalar(entry.key))"
         return try parse(text, names) {
-          $0 > "set \(entry.key) ".count ? entry.value.position : entry.keyPosition
+          ($0.column > "set \(entry.key) ".count ? entry.value : entry.keyNode).fail($0.message)
         }
       }
     }
@@ -165,26 +161,24 @@ struct ActionListReader {
   ) throws(ScenarioError) -> Action {
     let record = FaultCatalog.find(part.key)
     if value.entries != nil, let record {
-      throw reader.fail(
-        value.position,
+      throw value.fail(
         "`\(part.key)` takes plain arguments, not a mapping; write "
           + record.syntax.replacing(" ", with: ": ", maxReplacements: 1))
     }
-    var text = value.isEmpty ? "" : try reader.scalar(value, "`\(part.key)`")
+    var text = value.isEmpty ? "" : try value.scalar("`\(part.key)`")
     // A YAML field needs a value, so people write `heal: true` for an action that takes no
     // argument.
     if record?.target == .noTarget, text.lowercased() == "true" { text = "" }
     let words = text.split { $0 == " " || $0 == "," }.map(String.init)
     if record?.takesList == true, words.count > 1, let names, words.allSatisfy(names.hosts.contains)
     {
-      throw reader.fail(
-        value.position,
+      throw value.fail(
         "write the hosts as a list: `\(part.key): [\(words.joined(separator: ", "))]`")
     }
     // Rebuild the action's text from the YAML field. For example, `kill: n1` becomes `kill n1`.
     let verb = record == nil ? "" : part.key + " "
-    return try parse(verb + text, names) { column in
-      column > verb.count ? reader.inside(value, column - verb.count) : part.keyPosition
+    return try parse(verb + text, names) {
+      $0.column > verb.count ? value.fail($0, offset: -verb.count) : part.fail($0.message)
     }
   }
 
@@ -192,32 +186,38 @@ struct ActionListReader {
   private func partition(_ list: YAMLNode, _ names: ActionNames?) throws(ScenarioError) -> Action {
     let items = list.items ?? []
     let sides = try (items[0].items == nil ? [list] : items).map { side throws(ScenarioError) in
-      try reader.list(side, "a side", limit: ClusterReader.nodeLimit).map {
-        item throws(ScenarioError) in
-        try reader.scalar(item, "a node")
+      try side.list("a side", limit: ClusterReader.nodeLimit).map { item throws(ScenarioError) in
+        try item.scalar("a node")
       }
     }
     if sides.count > 1, let names {
       let members = sides.joined().map { names.node(calledBy: $0) ?? $0 }.sorted()
       guard sides.count == 2, members == names.nodes.sorted() || members == names.locations.sorted()
       else {
-        throw reader.fail(
-          list.position,
+        throw list.fail(
           "a partition must have two sides, with every node on exactly one side; "
             + "to partition some nodes from the others, list only those nodes")
       }
     }
-    return try parse((["partition"] + sides[0]).joined(separator: " "), names) { _ in list.position
+    return try parse((["partition"] + sides[0]).joined(separator: " "), names) {
+      list.fail($0.message)
     }
   }
 
-  /// Parses an action. `position` converts a column in `text` to a position in the file.
+  /// Parses an action. `locate` gives a mistake in `text` its position in the file.
   private func parse(
-    _ text: String, _ names: ActionNames?, position: (Int) -> TextPosition
+    _ text: String, _ names: ActionNames?, locate: (LineError) -> ScenarioError
   ) throws(ScenarioError) -> Action {
     do { return try ActionGrammar.parse(text, names: names, hosts: hosts, isInFile: true) } catch {
-      throw reader.fail(position(error.column), error.message)
+      throw locate(error)
     }
+  }
+}
+
+extension YAMLNode {
+  /// Reads a list of actions that are timed from the start of a lesson's step or of a measurement.
+  func stepActions(_ names: ActionNames) throws(ScenarioError) -> [TimedAction] {
+    try ActionListReader(isRelativeToStep: true).actions(self, names).planned
   }
 }
 

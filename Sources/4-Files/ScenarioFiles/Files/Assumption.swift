@@ -74,32 +74,26 @@ public struct Assumption: Equatable, Sendable {
     return ["- setting: \(setting)", "  value: \(YAMLText.value(value))", "  \(note)"] + rest
   }
 
-  static func list(_ node: YAMLNode?, _ reader: FieldReader) throws(ScenarioError) -> [Assumption] {
+  static func list(_ node: YAMLNode?) throws(ScenarioError) -> [Assumption] {
     guard let node, !node.isEmpty else { return [] }
-    return try reader.list(node, "assumptions", limit: maxCount).map { item throws(ScenarioError) in
-      let fields = try reader.fields(item, fields)
-      let note = try reader.line(reader.require(fields, "note"), "note", limit: maxNoteLength)
-      let doubt = try Doubt.read(fields, reader)
-      let isGeneric =
-        try fields.node("generic").map { node throws(ScenarioError) in
-          try reader.flag(node, "generic")
-        } ?? false
-      if fields.node("setting") == nil, fields.node("value") == nil {
+    return try node.list(limit: maxCount).map { item throws(ScenarioError) in
+      let fields = try item.fields(fields)
+      let note = try fields.require("note").line(limit: maxNoteLength)
+      let doubt = try Doubt.read(fields)
+      let isGeneric = try fields["generic"]?.flag() ?? false
+      if fields["setting"] == nil, fields["value"] == nil {
         return Assumption(note, doubt: doubt, isGeneric: isGeneric)
       }
-      let (path, value) = (
-        try reader.require(fields, "setting"), try reader.require(fields, "value")
-      )
-      let setting = try reader.line(path, "setting", limit: 100)
-      let text = try SettingFields.text(of: value, setting, reader)
+      let (path, value) = try (fields.require("setting"), fields.require("value"))
+      let setting = try path.line(limit: 100)
+      let text = try SettingFields.text(of: value, setting)
       var settings = Settings()
       do throws(SettingError) {
         if ![racks.setting, leader, shards].contains(setting) {
           try settings.set(setting, to: text)
         }
       } catch {
-        throw reader.fail(
-          (SettingCatalog.find(setting) == nil ? path : value).position, error.message)
+        throw (SettingCatalog.find(setting) == nil ? path : value).fail(error.message)
       }
       return Assumption(note, setting: setting, value: text, doubt: doubt, isGeneric: isGeneric)
     }

@@ -3,7 +3,7 @@ import FileFormats
 
 /// Reads the `cluster` section: the locations and their nodes.
 struct ClusterReader {
-  let reader: FieldReader
+  private var cluster = ClusterConfiguration(name: "", locations: [], nodes: [])
 
   static let locationLimit = 8
   static let nodeLimit = 10_000
@@ -75,112 +75,93 @@ struct ClusterReader {
   static let defaultNodes: [(location: String, nodes: Int)] = [("east", 5), ("west", 3)]
 
   /// Reads the locations and nodes. The caller sets the name, seed, settings and actions.
-  func cluster(_ node: YAMLNode?) throws(ScenarioError) -> ClusterConfiguration {
-    var cluster = ClusterConfiguration(name: "", locations: [], nodes: [])
-    guard let node else {
-      for (location, count) in Self.defaultNodes { Self.add(count, in: location, to: &cluster) }
-      cluster.locations = Self.defaultNodes.map { .init(name: $0.location) }
-      return cluster
+  static func cluster(_ node: YAMLNode?) throws(ScenarioError) -> ClusterConfiguration {
+    var reader = ClusterReader()
+    if let node {
+      try reader.read(node.fields(fields))
+    } else {
+      for (location, count) in defaultNodes { reader.add(count, in: location) }
+      reader.cluster.locations = defaultNodes.map { .init(name: $0.location) }
     }
-    let fields = try reader.fields(node, Self.fields)
-    let nodes = try reader.require(fields, "nodes")
-    if let list = fields.node("locations") { cluster.locations = try locations(list) }
+    return reader.cluster
+  }
+
+  private mutating func read(_ fields: YAMLFields) throws(ScenarioError) {
+    let nodes = try fields.require("nodes")
+    if let list = fields["locations"] { cluster.locations = try locations(list) }
     let mayAddLocations = cluster.locations.isEmpty
     switch nodes.content {
     case .mapping(let entries):
       for entry in entries {
-        try check(entry.key, at: entry.keyPosition, &cluster, mayAdd: mayAddLocations)
-        let count = try reader.integer(entry.value, "nodes in \(entry.key)", 0...Self.nodeLimit)
-        Self.add(count, in: entry.key, to: &cluster)
+        try check(entry.key, at: entry.keyNode, mayAdd: mayAddLocations)
+        let count = try entry.value.integer("nodes in \(entry.key)", in: 0...Self.nodeLimit)
+        add(count, in: entry.key)
       }
-      if let zones = fields.node("zones") { try self.zones(zones, &cluster) }
     case .sequence:
-      if let zones = fields.node("zones") {
-        throw reader.fail(
-          zones.position,
+      if let zones = fields["zones"] {
+        throw zones.fail(
           "`zones` can't be used when `nodes` is a list; set `zone` on each node instead")
       }
-      let items = try reader.list(nodes, "nodes", limit: Self.nodeLimit)
-      if mayAddLocations, items.allSatisfy({ Self.field("location", of: $0) == nil }) {
+      let items = try nodes.list(limit: Self.nodeLimit)
+      if mayAddLocations, items.allSatisfy({ $0["location"] == nil }) {
         cluster.locations = [.init(name: "here")]
       }
       let only = cluster.locations.count == 1 ? cluster.locations[0].name : nil
       for item in items {
-        try add(item, to: &cluster, onlyLocation: only, mayAddLocations: mayAddLocations)
+        try add(item, onlyLocation: only, mayAddLocations: mayAddLocations)
       }
     case .scalar(let text, _):
       guard Int(text) != nil, cluster.locations.count <= 1 else {
-        throw reader.fail(
-          nodes.position,
+        throw nodes.fail(
           "`nodes` must be a node count per location, such as `{east: 3}`, or a list of nodes")
       }
       if mayAddLocations { cluster.locations = [.init(name: "here")] }
-      let count = try reader.integer(nodes, "nodes", 1...Self.nodeLimit)
-      Self.add(count, in: cluster.locations[0].name, to: &cluster)
-      if let zones = fields.node("zones") { try self.zones(zones, &cluster) }
+      add(try nodes.integer(in: 1...Self.nodeLimit), in: cluster.locations[0].name)
     }
+    if let zones = fields["zones"] { try self.zones(zones) }
     guard (1...Self.nodeLimit).contains(cluster.nodes.count) else {
-      throw reader.fail(
-        nodes.position, "\(cluster.nodes.count) nodes; expected 1 to \(Self.nodeLimit)")
+      throw nodes.fail("\(cluster.nodes.count) nodes; expected 1 to \(Self.nodeLimit)")
     }
-    if let shards = fields.node("shards") {
-      for shard in try reader.list(shards, "shards", limit: 64) {
-        cluster.shards.append(
-          try reader.list(shard, "a shard", limit: 16).map { node throws(ScenarioError) in
-            try reader.name(node, "a node")
-          })
-      }
+    for shard in try fields["shards"]?.list(limit: 64) ?? [] {
+      cluster.shards.append(
+        try shard.list("a shard", limit: 16).map { node throws(ScenarioError) in
+          try node.name("a node")
+        })
     }
-    if let aliases = fields.node("aliases") { try self.aliases(aliases, &cluster) }
-    if let members = fields.node("members") { try self.members(members, &cluster) }
-    return cluster
+    if let aliases = fields["aliases"] { try self.aliases(aliases) }
+    if let members = fields["members"] { try self.members(members) }
   }
 
-  private func members(
-    _ node: YAMLNode, _ cluster: inout ClusterConfiguration
-  ) throws(ScenarioError) {
-    let names = cluster.nodes.map(\.name)
-    for entry in try reader.entries(node, "`members`", example: "n1") {
-      guard let index = names.firstIndex(of: entry.key) else {
-        throw reader.fail(
-          entry.keyPosition, Nearest.message("node", Sanitized.line(entry.key), among: names))
-      }
-      let fields = try reader.fields(entry.value, Self.memberFields)
-      func flag(_ name: String) throws(ScenarioError) -> Bool {
-        guard let node = fields.node(name) else { return true }
-        return try reader.flag(node, name)
-      }
+  /// The index of the node that the entry's key names.
+  private func index(of entry: YAMLNode.Entry) throws(ScenarioError) -> Int {
+    if let index = cluster.nodes.firstIndex(where: { $0.name == entry.key }) { return index }
+    throw entry.keyNode.unknown("node", entry.key, among: cluster.nodes.map(\.name))
+  }
+
+  private mutating func members(_ node: YAMLNode) throws(ScenarioError) {
+    for entry in try node.mapping(example: "n1") {
+      let index = try index(of: entry)
+      let fields = try entry.value.fields(Self.memberFields)
       var properties = MemberProperties()
-      properties.votes = try flag("votes")
-      properties.isPromotable = try flag("promotable")
-      properties.acknowledges = try flag("acknowledges")
-      if let lag = fields.node("lag") {
-        properties.lag = try reader.span(lag, "lag", MemberProperties.lags)
-      }
-      if let shards = fields.node("shards") {
-        for shard in try reader.list(shards, "shards", limit: 64) {
-          properties.shards.append(try reader.integer(shard, "a shard", 1...64))
-        }
+      properties.votes = try fields["votes"]?.flag() ?? true
+      properties.isPromotable = try fields["promotable"]?.flag() ?? true
+      properties.acknowledges = try fields["acknowledges"]?.flag() ?? true
+      if let lag = fields["lag"] { properties.lag = try lag.span(in: MemberProperties.lags) }
+      for shard in try fields["shards"]?.list(limit: 64) ?? [] {
+        properties.shards.append(try shard.integer("a shard", in: 1...64))
       }
       cluster.nodes[index].properties = properties
     }
   }
 
-  private func aliases(
-    _ node: YAMLNode, _ cluster: inout ClusterConfiguration
-  ) throws(ScenarioError) {
-    let names = cluster.nodes.map(\.name)
-    var taken = Set(names)
-    for entry in try reader.entries(node, "`aliases`", example: "n1") {
-      guard let index = names.firstIndex(of: entry.key) else {
-        throw reader.fail(
-          entry.keyPosition, Nearest.message("node", Sanitized.line(entry.key), among: names))
-      }
-      for item in try reader.list(entry.value, "a node's aliases", limit: 8) {
-        let alias = try reader.line(item, "an alias", limit: 255)
+  private mutating func aliases(_ node: YAMLNode) throws(ScenarioError) {
+    var taken = Set(cluster.nodes.map(\.name))
+    for entry in try node.mapping(example: "n1") {
+      let index = try index(of: entry)
+      for item in try entry.value.list("a node's aliases", limit: 8) {
+        let alias = try item.line("an alias", limit: 255)
         guard Name.isAlias(alias), taken.insert(alias).inserted else {
-          throw reader.fail(
-            item.position, "'\(alias)' must be one or two words that name no other node")
+          throw item.fail("'\(alias)' must be one or two words that name no other node")
         }
         cluster.nodes[index].aliases.append(alias)
       }
@@ -188,8 +169,7 @@ struct ClusterReader {
   }
 
   /// Adds `count` nodes, numbered after the existing ones: n1, n2, …
-  private static func add(_ count: Int, in location: String, to cluster: inout ClusterConfiguration)
-  {
+  private mutating func add(_ count: Int, in location: String) {
     for _ in 0..<count {
       cluster.nodes.append(.init(name: "n\(cluster.nodes.count + 1)", location: location))
     }
@@ -199,99 +179,79 @@ struct ClusterReader {
     _ node: YAMLNode
   ) throws(ScenarioError) -> [ClusterConfiguration.Location] {
     var locations: [ClusterConfiguration.Location] = []
-    for item in try reader.list(node, "locations", limit: Self.locationLimit) {
-      var weight = 1.0
-      var nameNode = item
-      if case .mapping = item.content {
-        let fields = try reader.fields(item, Self.locationFields)
-        nameNode = try reader.require(fields, "name")
-        weight = try reader.number(fields, "weight") ?? 1
-      }
-      let name = try reader.name(nameNode, "a location")
+    for item in try node.list("locations", limit: Self.locationLimit) {
+      let fields = item.entries == nil ? nil : try item.fields(Self.locationFields)
+      let nameNode = try fields?.require("name") ?? item
+      let weight = try fields?.number("weight") ?? 1
+      let name = try nameNode.name("a location")
       guard !locations.contains(where: { $0.name == name }) else {
-        throw reader.fail(nameNode.position, "there is already a location named '\(name)'")
+        throw nameNode.fail("there is already a location named '\(name)'")
       }
-      try checkNotReserved(name, at: nameNode.position)
+      try checkNotReserved(name, at: nameNode)
       locations.append(.init(name: name, weight: weight))
     }
     guard locations.contains(where: { $0.weight > 0 }) else {
-      throw reader.fail(node.position, "at least one location must have a weight above 0")
+      throw node.fail("at least one location must have a weight above 0")
     }
     return locations
   }
 
-  private func checkNotReserved(_ name: String, at position: TextPosition) throws(ScenarioError) {
+  private func checkNotReserved(_ name: String, at node: YAMLNode) throws(ScenarioError) {
     if MetricWindow.reserves(name) {
-      throw reader.fail(
-        position, "'\(name)' is a reserved word in conditions; rename the location")
+      throw node.fail("'\(name)' is a reserved word in conditions; rename the location")
     }
   }
 
-  private func add(
-    _ item: YAMLNode, to cluster: inout ClusterConfiguration, onlyLocation: String?,
-    mayAddLocations: Bool
+  private mutating func add(
+    _ item: YAMLNode, onlyLocation: String?, mayAddLocations: Bool
   ) throws(ScenarioError) {
-    let fields = try reader.fields(item, Self.nodeFields)
-    let nameNode = try reader.require(fields, "name")
-    let name = try reader.name(nameNode, "a node")
+    let fields = try item.fields(Self.nodeFields)
+    let nameNode = try fields.require("name")
+    let name = try nameNode.name("a node")
     guard !cluster.nodes.contains(where: { $0.name == name }) else {
-      throw reader.fail(nameNode.position, "there is already a node named '\(name)'")
+      throw nameNode.fail("there is already a node named '\(name)'")
     }
     guard !name.hasPrefix("c-") else {
-      throw reader.fail(
-        nameNode.position, "'\(name)': names that start with c- are reserved for cache servers")
+      throw nameNode.fail("'\(name)': names that start with c- are reserved for cache servers")
     }
     let location: String
-    if let onlyLocation, fields.node("location") == nil {
+    if let onlyLocation, fields["location"] == nil {
       location = onlyLocation
     } else {
-      let node = try reader.require(fields, "location")
-      location = try reader.name(node, "a location")
-      try check(location, at: node.position, &cluster, mayAdd: mayAddLocations)
+      let node = try fields.require("location")
+      location = try node.name("a location")
+      try check(location, at: node, mayAdd: mayAddLocations)
     }
-    let weight = try reader.integer(fields, "weight") ?? 1
-    var zone: String?
-    if let node = fields.node("zone") { zone = try self.zone(node, in: location, cluster) }
-    cluster.nodes.append(.init(name: name, location: location, zone: zone, weight: weight))
-    guard let list = fields.node("tokens") else { return }
-    let tokens = try reader.list(list, "`tokens`", limit: 4096).map { item throws(ScenarioError) in
-      Int64(try reader.integer(item, "a token", Int.min...Int.max))
+    let weight = try fields.integer("weight") ?? 1
+    let zone = try fields["zone"].map { node throws(ScenarioError) in
+      try self.zone(node, in: location)
     }
-    guard !tokens.isEmpty else {
-      throw reader.fail(list.position, "`tokens` needs at least one position, such as `[0]`")
+    var node = ClusterConfiguration.Node(name: name, location: location, zone: zone, weight: weight)
+    if let list = fields["tokens"] {
+      for item in try list.list("`tokens`", limit: 4096) {
+        node.tokens.append(Int64(try item.integer("a token", in: Int.min...Int.max)))
+      }
+      guard !node.tokens.isEmpty else {
+        throw list.fail("`tokens` needs at least one position, such as `[0]`")
+      }
     }
-    cluster.nodes[cluster.nodes.count - 1].tokens = tokens
-  }
-
-  private static func field(_ name: String, of node: YAMLNode?) -> YAMLNode? {
-    node?.entries?.first { $0.key == name }?.value
-  }
-
-  /// Where the `cluster` section lists a node's token or, if `token` is nil, the node.
-  static func position(ofToken token: Int?, ofNode index: Int, in section: YAMLNode?)
-    -> TextPosition?
-  {
-    let node = field("nodes", of: section)?.items?[index]
-    return (token.flatMap { field("tokens", of: node)?.items?[$0] } ?? node)?.position
+    cluster.nodes.append(node)
   }
 
   /// Reads `zones: {east: [a, b]}` and assigns each location's nodes to its zones round-robin.
-  private func zones(
-    _ node: YAMLNode, _ cluster: inout ClusterConfiguration
-  ) throws(ScenarioError) {
+  private mutating func zones(_ node: YAMLNode) throws(ScenarioError) {
     guard case .mapping(let entries) = node.content else {
-      throw reader.fail(
-        node.position, "`zones` must map locations to lists, such as `{east: [e1, e2]}`")
+      throw node.fail("`zones` must map locations to lists, such as `{east: [e1, e2]}`")
     }
     for entry in entries {
-      try check(entry.key, at: entry.keyPosition, &cluster, mayAdd: false)
+      try check(entry.key, at: entry.keyNode, mayAdd: false)
       let nodeIndices = cluster.nodes.indices.filter { cluster.nodes[$0].location == entry.key }
-      let names = try reader.list(entry.value, "zones", limit: Self.nodeLimit)
+      let names = try entry.value.list("zones", limit: Self.nodeLimit)
       var seen: [String] = []
       for (zoneIndex, name) in names.enumerated() {
-        let zone = try self.zone(name, in: entry.key, cluster)
+        let zone = try self.zone(name, in: entry.key)
         guard !seen.contains(zone) else {
-          throw reader.fail(name.position, "zone '\(zone)' is listed twice")
+          throw name.fail("zone '\(zone)' is listed twice")
         }
         seen.append(zone)
         for rank in nodeIndices.indices where rank % names.count == zoneIndex {
@@ -303,41 +263,32 @@ struct ClusterReader {
 
   /// Reads a zone's name. Throws if the zone is already in another location. Also throws if a
   /// location has the same name, which would make the `outage` action ambiguous.
-  private func zone(
-    _ node: YAMLNode, in location: String, _ cluster: ClusterConfiguration
-  ) throws(ScenarioError) -> String {
-    let zone = try reader.name(node, "a zone")
+  private func zone(_ node: YAMLNode, in location: String) throws(ScenarioError) -> String {
+    let zone = try node.name("a zone")
     if let other = cluster.zones.first(where: { $0.name == zone && $0.location != location }) {
-      throw reader.fail(
-        node.position,
+      throw node.fail(
         "zone '\(zone)' is already in \(other.location); a zone belongs to one location")
     }
     guard !cluster.locations.contains(where: { $0.name == zone }) else {
-      throw reader.fail(node.position, "'\(zone)' is already a location name; rename the zone")
+      throw node.fail("'\(zone)' is already a location name; rename the zone")
     }
     return zone
   }
 
   /// Checks that a node's location exists. If `mayAdd` is true, an unknown location is added
   /// instead of rejected. Pass true when the file lists no locations.
-  private func check(
-    _ location: String, at position: TextPosition, _ cluster: inout ClusterConfiguration,
-    mayAdd: Bool
+  private mutating func check(
+    _ location: String, at node: YAMLNode, mayAdd: Bool
   ) throws(ScenarioError) {
-    if cluster.locations.contains(where: { $0.name == location }) { return }
-    guard mayAdd else {
-      throw reader.fail(
-        position,
-        Nearest.message(
-          "location", Sanitized.line(location), among: cluster.locations.map(\.name)))
-    }
+    let known = cluster.locations.map(\.name)
+    if known.contains(location) { return }
+    guard mayAdd else { throw node.unknown("location", location, among: known) }
     guard Name.isName(location) else {
-      throw reader.fail(
-        position, "'\(Sanitized.line(location))' is not a valid name for a location; \(Name.rule)")
+      throw node.fail(Name.problem(with: location, for: "a location"))
     }
-    try checkNotReserved(location, at: position)
-    guard cluster.locations.count < Self.locationLimit else {
-      throw reader.fail(position, "more than \(Self.locationLimit) locations")
+    try checkNotReserved(location, at: node)
+    guard known.count < Self.locationLimit else {
+      throw node.fail("more than \(Self.locationLimit) locations")
     }
     cluster.locations.append(.init(name: location))
   }

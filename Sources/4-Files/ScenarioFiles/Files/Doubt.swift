@@ -71,17 +71,14 @@ public struct Doubt: Equatable, Sendable {
   }
 
   /// Reads the doubt among the fields of an assumption. Returns nil if there is none.
-  public static func read(_ fields: FieldReader.Fields, _ reader: FieldReader)
-    throws(ScenarioError) -> Doubt?
-  {
-    guard Self.fields.contains(where: { fields.node($0.name) != nil }) else { return nil }
+  public static func read(_ fields: YAMLFields) throws(ScenarioError) -> Doubt? {
+    guard Self.fields.contains(where: { fields[$0.name] != nil }) else { return nil }
     func line(_ name: String) throws(ScenarioError) -> String {
-      try reader.line(reader.require(fields, name), name, limit: Assumption.maxNoteLength)
+      try fields.require(name).line(limit: Assumption.maxNoteLength)
     }
     func list(_ name: String) throws(ScenarioError) -> [String] {
-      guard let node = fields.node(name) else { return [] }
-      return try reader.list(node, name, limit: maxChanges).map { item throws(ScenarioError) in
-        try reader.line(item, name, limit: 200)
+      try (fields[name]?.list(limit: maxChanges) ?? []).map { item throws(ScenarioError) in
+        try item.line(name, limit: 200)
       }
     }
     return Doubt(

@@ -17,6 +17,6 @@ public enum FileBytes {
         }
       }
       return bytes
-    } catch { throw ScenarioError(file: path, error) }
+    } catch { throw ScenarioError(file: path, at: error.position, error.message) }
   }
 }

@@ -30,7 +30,7 @@ struct MistakeSearch {
       guard let error = next.take(), found.count < Self.maxReported else { break }
       let position = TextPosition(line: error.line, column: error.column)
       let isConsequence = incomplete.contains(position)
-      guard error.file == Sanitized.line(reader.reader.file),
+      guard error.file == Sanitized.line(root.file),
         let removal = removing(at: position, from: root, isExact: isConsequence)
       else {
         if !isConsequence { found.append(error) }
@@ -96,22 +96,17 @@ struct MistakeSearch {
       isExact && value.position == position
       || key.map { $0 == "locations" || Self.dependents.contains($0) } == true
     let inner = isWhole ? nil : removing(at: position, from: value, isExact: isExact)
-    if inner == nil { incomplete.append(node.position) }
-    let content: YAMLNode.Content
-    if var entries = node.entries {
-      let entry = entries.remove(at: index)
-      if let inner {
-        entries.insert(
-          .init(key: entry.key, keyPosition: entry.keyPosition, value: inner.rest), at: index)
-      }
-      content = .mapping(entries)
+    var (entries, items) = (node.entries, node.items)
+    if let inner {
+      entries?[index].value = inner.rest
+      items?[index] = inner.rest
     } else {
-      var items = node.items ?? []
-      if let inner { items[index] = inner.rest } else { items.remove(at: index) }
-      content = .sequence(items)
+      incomplete.append(node.position)
+      entries?.remove(at: index)
+      items?.remove(at: index)
     }
     return Removal(
-      rest: YAMLNode(position: node.position, content: content),
+      rest: node.with(entries.map { .mapping($0) } ?? .sequence(items ?? [])),
       path: (key.map { [$0] } ?? []) + (inner?.path ?? []), removed: inner?.removed ?? value)
   }
 }

@@ -35,19 +35,12 @@ extension Scenario {
         Field("sandbox", .flag, "whether you are the network in the message view, on the key x"),
       ])
 
-    init(_ node: YAMLNode, _ reader: FieldReader) throws(ScenarioError) {
-      let fields = try reader.fields(node, Self.fields)
-      screen = try reader.choice(fields, "screen").flatMap(Instrument.init) ?? .cluster
-      after =
-        try fields.node("at").map { node throws(ScenarioError) in
-          try reader.span(node, "at", .zero ... .seconds(60))
-        } ?? .zero
-      func flag(_ name: String) throws(ScenarioError) -> Bool {
-        try fields.node(name).map { node throws(ScenarioError) in try reader.flag(node, name) }
-          ?? false
-      }
-      isPaused = try flag("paused")
-      isSandbox = try flag("sandbox")
+    init(_ node: YAMLNode) throws(ScenarioError) {
+      let fields = try node.fields(Self.fields)
+      screen = try fields.choice("screen").flatMap(Instrument.init) ?? .cluster
+      after = try fields["at"]?.span(in: .zero ... .seconds(60)) ?? .zero
+      isPaused = try fields["paused"]?.flag() ?? false
+      isSandbox = try fields["sandbox"]?.flag() ?? false
     }
   }
 }

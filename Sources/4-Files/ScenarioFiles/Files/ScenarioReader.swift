@@ -6,7 +6,7 @@ extension Scenario {
   /// a `ScenarioError` that holds all of the file's mistakes.
   public static func read(_ bytes: [UInt8], file: String) throws(ScenarioError) -> Scenario {
     let root = try YAMLParser.parse(bytes, file: file)
-    let reader = ScenarioReader(reader: FieldReader(file: file))
+    let reader = ScenarioReader()
     do { return try reader.scenario(root) } catch {
       var search = MistakeSearch(root, reader)
       throw search.mistakes(startingWith: error)
@@ -36,16 +36,12 @@ extension Scenario {
 
 /// Converts the parsed YAML of a scenario file into typed values, and validates every field.
 public struct ScenarioReader {
-  let reader: FieldReader
-
   /// These are false once `MistakeSearch` has removed a field that decides which hosts exist, or how
   /// they are grouped. The checks that need this knowledge are then skipped.
   var knowsNames = true
   var knowsEngine = true
 
-  private let traces = TraceReader.Cache()
-
-  init(reader: FieldReader) { self.reader = reader }
+  private let traces = TraceReader()
 
   static let fields = FieldTable(
     "a scenario",
@@ -106,102 +102,80 @@ public struct ScenarioReader {
   }
 
   func scenario(_ root: YAMLNode) throws(ScenarioError) -> Scenario {
-    let fields = try reader.fields(root, Self.fields)
-    var about = ""
-    var duration = Scenario.defaultDuration
-    if let node = fields.node("about") { about = try reader.text(node, "about", limit: 1000) }
-    if let node = fields.node("for") {
-      duration = try reader.span(node, "for", SimDuration.milliseconds(1)...Scenario.maxDuration)
-    }
+    let fields = try root.fields(Self.fields)
+    let about = try fields["about"]?.text(limit: 1000) ?? ""
+    let duration = try fields["for"]?.span(in: .milliseconds(1)...Scenario.maxDuration)
     var cluster = try self.cluster(fields)
     var start = ActionNames(of: cluster)
     if !knowsEngine { start.whyNoSingleLeader = nil }
-    var actions = ActionListReader(reader: reader, hosts: start.hosts)
+    var actions = ActionListReader(hosts: start.hosts)
     // Don't check host names in a recording. An action on a missing host did nothing in the
     // recorded run, and it will do nothing in the replay.
-    actions.checksNames = knowsNames && fields.node("state_hash") == nil
+    actions.checksNames = knowsNames && fields["state_hash"] == nil
     if actions.checksNames, knowsEngine { actions.cluster = cluster }
     var recorded: [Recording.Entry] = []
-    if let node = fields.node("actions") {
+    if let node = fields["actions"] {
       (cluster.actions, recorded) = try actions.actions(node, start)
     }
     // Include the nodes that the scenario's actions add later, because conditions may refer to
     // them.
     let names = ActionListReader.names(start, after: cluster.actions + recorded.map(\.done))
-    var lesson: Lesson?
-    let lessons = LessonReader(reader: reader, names: start) { changes throws(ScenarioError) in
+    let lessons = LessonReader(names: start) { changes throws(ScenarioError) in
       try self.cluster(fields, with: [changes])
     }
-    if let node = fields.node("lesson") { lesson = try lessons.lesson(node) }
-    var review: ReviewTopic?
-    if let node = fields.node("review") {
-      let topics = ReviewReader(reader: reader, name: cluster.name, about: about) {
-        changes throws(ScenarioError) in
-        try self.cluster(fields, with: changes)
-      }
-      review = try topics.topic(node)
+    let topics = ReviewReader(name: cluster.name, about: about) { changes throws(ScenarioError) in
+      try self.cluster(fields, with: changes)
     }
-    var onCall: OnCall?
-    if let node = fields.node("on_call") {
-      onCall = try OnCallReader(reader: reader, names: start).onCall(node)
-    }
+    let lesson = try fields["lesson"].map(lessons.lesson)
+    let review = try fields["review"].map(topics.topic)
+    let onCall = try fields["on_call"].map(OnCallReader(names: start).onCall)
     return Scenario(
-      name: cluster.name, about: about, configuration: cluster, duration: duration,
-      objectives: try objectives(fields.node("objectives"), knowsNames ? names : nil),
-      lesson: lesson, review: review,
-      onCall: onCall,
+      name: cluster.name, about: about, configuration: cluster,
+      duration: duration ?? Scenario.defaultDuration,
+      objectives: try objectives(fields["objectives"], knowsNames ? names : nil),
+      lesson: lesson, review: review, onCall: onCall,
       recording: try recording(fields, recorded), notes: traces.notes,
-      product: try fields.node("product").map { node throws(ScenarioError) in
-        try reader.line(node, "product", limit: 64)
-      },
+      product: try fields["product"]?.line(limit: 64),
       source: try source(fields),
-      opening: try fields.node("opens").map { node throws(ScenarioError) in
-        try Scenario.Opening(node, reader)
-      },
-      story: try story(fields, of: cluster, lessons),
-      assumptions: try Assumption.list(fields.node("assumptions"), reader))
+      opening: try fields["opens"].map(Scenario.Opening.init),
+      story: try story(fields, of: cluster),
+      assumptions: try Assumption.list(fields["assumptions"]))
   }
 
   private func story(
-    _ root: FieldReader.Fields, of own: ClusterConfiguration, _ lessons: LessonReader
+    _ root: YAMLFields, of own: ClusterConfiguration
   ) throws(ScenarioError) -> Story? {
-    guard let node = root.node("story"), knowsNames, knowsEngine else { return nil }
-    guard root.node("opens") != nil else {
-      throw reader.fail(
-        node.position, "a `story` needs its screen; add `opens: {screen: messages}`")
+    guard let node = root["story"], knowsNames, knowsEngine else { return nil }
+    guard root["opens"] != nil else {
+      throw node.fail("a `story` needs its screen; add `opens: {screen: messages}`")
     }
-    let stories = StoryReader(lessons: lessons) { setup, added throws(ScenarioError) in
+    let stories = StoryReader { setup, added throws(ScenarioError) in
       var variant = try cluster(root, with: setup.map { [$0] } ?? [])
       var items: [YAMLNode] = []
-      for list in [root.node("actions"), added].compactMap({ $0 }) {
-        items += try reader.list(list, "actions", limit: ActionListReader.actionLimit)
+      for list in [root["actions"], added] {
+        items += try list?.list(limit: ActionListReader.actionLimit) ?? []
       }
       let start = ActionNames(of: variant)
-      var actions = ActionListReader(reader: reader, hosts: start.hosts)
-      actions.cluster = variant
-      let all = YAMLNode(position: node.position, content: .sequence(items))
-      variant.actions = try actions.actions(all, start).planned
+      let actions = ActionListReader(hosts: start.hosts, cluster: variant)
+      variant.actions = try actions.actions(node.with(.sequence(items)), start).planned
       return variant
     }
     return try stories.story(node, of: own)
   }
 
-  private func source(_ fields: FieldReader.Fields) throws(ScenarioError) -> Scenario.Source? {
-    if let node = fields.node("figure") {
-      return .figure(try reader.line(node, "figure", limit: 64))
-    }
-    guard let node = fields.node("published") else { return nil }
-    return .published(try reader.line(node, "published", limit: 64))
+  private func source(_ fields: YAMLFields) throws(ScenarioError) -> Scenario.Source? {
+    if let figure = try fields["figure"]?.line(limit: 64) { return .figure(figure) }
+    return try (fields["published"]?.line(limit: 64)).map(Scenario.Source.published)
   }
 
   /// Reads the cluster and its settings, but not its actions. Each element of `changes` overrides
   /// individual fields of the file.
   private func cluster(
-    _ root: FieldReader.Fields, with changes: [YAMLNode] = []
+    _ root: YAMLFields, with changes: [YAMLNode] = []
   ) throws(ScenarioError) -> ClusterConfiguration {
     var entries = try flattened(root)
     for changes in changes {
-      for change in try flattened(try reader.fields(changes, Self.setupFields)) {
+      for change in try flattened(try changes.fields(Self.setupFields)) {
         if let index = entries.firstIndex(where: { $0.key == change.key }) {
           entries[index] = Self.merged(entries[index], change)
         } else {
@@ -209,31 +183,29 @@ public struct ScenarioReader {
         }
       }
     }
-    let values = FieldReader.Fields(position: root.position, entries: entries)
-    var cluster = try ClusterReader(reader: reader).cluster(values.node("cluster"))
-    cluster.name = fileName
-    if let node = root.node("name") { cluster.name = try reader.line(node, "name", limit: 64) }
-    if let node = root.node("seed") { cluster.seed = try reader.seed(node) }
+    let values = YAMLFields(entries, of: root.owner)
+    var cluster = try ClusterReader.cluster(values["cluster"])
+    cluster.name = try root["name"]?.line(limit: 64) ?? Self.name(ofFile: root.owner.file)
+    if let seed = try root["seed"]?.seed() { cluster.seed = seed }
     cluster.settings = try settings(entries)
-    if values.node("membership.suspect_after") == nil {
+    if values["membership.suspect_after"] == nil {
       cluster.settings.membership.suspectAfter = cluster.defaultSuspectAfter
     }
-    cluster.trace = try TraceReader(reader: reader, cache: traces).trace(entries)
-    if !cluster.shards.isEmpty, values.node("storage.shards") == nil {
+    cluster.trace = try traces.trace(values)
+    if !cluster.shards.isEmpty, values["storage.shards"] == nil {
       cluster.settings.storage.shards = cluster.shards.count
     }
     guard knowsNames, knowsEngine else { return cluster }
-    if let problem = cluster.shardProblem, let node = values.node("cluster") {
-      throw reader.fail(node.position, "cluster.shards: \(problem)")
+    if let problem = cluster.shardProblem, let node = values["cluster"] {
+      throw node.fail("cluster.shards: \(problem)")
     }
     if let problem = cluster.tokenProblem {
-      let position = ClusterReader.position(
-        ofToken: problem.token, ofNode: problem.node, in: values.node("cluster"))
-      throw reader.fail(position ?? root.position, problem.text)
+      let node = values["cluster"]?["nodes"]?.items?[problem.node]
+      let token = problem.token.flatMap { node?["tokens"]?.items?[$0] }
+      throw (token ?? node ?? root.owner).fail(problem.text)
     }
     if let problem = cluster.locationProblem {
-      throw reader.fail(
-        values.node(problem.path)?.position ?? root.position, "\(problem.path): \(problem.text)")
+      throw (values[problem.path] ?? root.owner).fail("\(problem.path): \(problem.text)")
     }
     return cluster
   }
@@ -241,20 +213,18 @@ public struct ScenarioReader {
   /// Flattens the file's sections into entries keyed by full dotted path, such as `cache.ttl`. A
   /// setting gets the same path however it is written in the file. The `cluster` section is
   /// returned unflattened.
-  private func flattened(_ fields: FieldReader.Fields) throws(ScenarioError) -> [YAMLNode.Entry] {
+  private func flattened(_ fields: YAMLFields) throws(ScenarioError) -> [YAMLNode.Entry] {
     var entries: [YAMLNode.Entry] = []
     var written: [String: YAMLNode.Entry] = [:]
     func add(_ entry: YAMLNode.Entry, at path: String, _ type: FieldType?) throws(ScenarioError) {
       if case .record(let table)? = type {
-        for inner in try reader.fields(entry.value, table).entries {
+        for inner in try entry.value.fields(table).entries {
           try add(inner, at: "\(path).\(inner.key)", table[inner.key]?.type)
         }
         return
       }
       let path = SettingCatalog.find(path)?.path ?? path
-      if let first = written.updateValue(entry, forKey: path) {
-        throw reader.repeated(entry, first)
-      }
+      if let first = written.updateValue(entry, forKey: path) { throw entry.duplicates(first) }
       entries.append(.init(key: path, keyPosition: entry.keyPosition, value: entry.value))
     }
     for section in SettingFields.sections {
@@ -264,13 +234,9 @@ public struct ScenarioReader {
     guard let nodes = fields.entry("nodes") else {
       return entries + fields.entries.filter { $0.key == "cluster" }
     }
-    let others = try fields.node("cluster").map { node throws(ScenarioError) in
-      try reader.entries(node, "`cluster`", example: "zones")
-    }
-    if let first = others?.first(where: { $0.key == "nodes" }) {
-      throw reader.repeated(nodes, first)
-    }
-    let cluster = YAMLNode(position: nodes.keyPosition, content: .mapping((others ?? []) + [nodes]))
+    let others = try fields["cluster"]?.mapping(example: "zones") ?? []
+    if let first = others.first(where: { $0.key == "nodes" }) { throw nodes.duplicates(first) }
+    let cluster = nodes.keyNode.with(.mapping(others + [nodes]))
     return entries + [.init(key: "cluster", keyPosition: nodes.keyPosition, value: cluster)]
   }
 
@@ -284,37 +250,35 @@ public struct ScenarioReader {
       after.first { $0.key == entry.key }.map { merged(entry, $0) } ?? entry
     }
     let added = after.filter { entry in !before.contains { $0.key == entry.key } }
-    return .init(
-      key: overlay.key, keyPosition: overlay.keyPosition,
-      value: YAMLNode(position: overlay.value.position, content: .mapping(kept + added)))
+    var result = overlay
+    result.value = overlay.value.with(.mapping(kept + added))
+    return result
   }
 
   /// Reads the fields that are specific to recordings. Returns nil if the file has none of them.
   private func recording(
-    _ fields: FieldReader.Fields, _ entries: [Recording.Entry]
+    _ fields: YAMLFields, _ entries: [Recording.Entry]
   ) throws(ScenarioError) -> Recording? {
     var recording = Recording(entries: entries)
-    recording.events = try reader.integer(fields, "events")
-    if let node = fields.node("state_hash") {
-      let text = try reader.scalar(node, "state_hash")
+    recording.events = try fields.integer("events")
+    if let node = fields["state_hash"] {
+      let text = try node.scalar()
       let isHash =
         text.utf8.count == 16
         && text.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
       guard isHash else {
-        throw reader.fail(node.position, "state_hash must be 16 hexadecimal digits")
+        throw node.fail("state_hash must be 16 hexadecimal digits")
       }
       recording.stateHash = text
     }
-    if let node = fields.node("build") {
-      recording.build = try reader.line(node, "build", limit: 80)
-    }
+    recording.build = try fields["build"]?.line(limit: 80)
     return recording == Recording() ? nil : recording
   }
 
   /// The file's name without its folder and extension. It is used as the scenario's name if the
   /// file doesn't give one.
-  private var fileName: String {
-    let last = reader.file.split(separator: "/").last.map(String.init) ?? reader.file
+  private static func name(ofFile file: String) -> String {
+    let last = file.split(separator: "/").last.map(String.init) ?? file
     return Sanitized.line(last.split(separator: ".").first.map(String.init) ?? last)
   }
 
@@ -322,18 +286,13 @@ public struct ScenarioReader {
     var settings = Settings()
     var written: [String: YAMLNode.Entry] = [:]
     for entry in entries where SettingCatalog.find(entry.key) != nil {
-      let text = try SettingFields.text(of: entry.value, entry.key, reader)
+      let text = try SettingFields.text(of: entry.value, entry.key)
       // Different keys can name the same setting, as `r: quorum` and `read_level` do. Compare the
       // resolved paths to detect duplicates.
       let path = SettingCatalog.find(entry.key, for: text)!.path
-      if let first = written.updateValue(entry, forKey: path) {
-        throw reader.repeated(entry, first)
-      }
-      do {
-        try settings.set(entry.key, to: text)
-      } catch {
-        throw reader.fail(
-          entry.value.position, error.message + SettingFields.advice(forValue: text, of: path))
+      if let first = written.updateValue(entry, forKey: path) { throw entry.duplicates(first) }
+      do { try settings.set(entry.key, to: text) } catch {
+        throw entry.value.fail(error.message + SettingFields.advice(forValue: text, of: path))
       }
     }
     return settings
@@ -344,13 +303,8 @@ public struct ScenarioReader {
   ) throws(ScenarioError) -> [Condition] {
     guard let node else { return [] }
     if let mapping = ([node] + (node.items ?? [])).first(where: { $0.entries != nil }) {
-      throw reader.fail(
-        mapping.position, "`objectives` must list conditions, such as `[availability >= 99%]`")
+      throw mapping.fail("`objectives` must list conditions, such as `[availability >= 99%]`")
     }
-    var objectives: [Condition] = []
-    for item in try reader.list(node, "objectives", limit: 32) {
-      objectives.append(try reader.condition(item, names))
-    }
-    return objectives
+    return try node.list(limit: 32).map { item throws(ScenarioError) in try item.condition(names) }
   }
 }

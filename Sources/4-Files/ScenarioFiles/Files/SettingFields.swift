@@ -51,15 +51,13 @@ enum SettingFields {
 
   /// Returns a setting's value in the syntax of `--set`. The YAML node is a scalar, or may be a
   /// mapping if the setting has a value per location.
-  static func text(of node: YAMLNode, _ path: String, _ reader: FieldReader) throws(ScenarioError)
-    -> String
-  {
+  static func text(of node: YAMLNode, _ path: String) throws(ScenarioError) -> String {
     guard case .mapping(let entries) = node.content,
       case .byLocation? = SettingCatalog.find(path)?.kind
-    else { return try reader.scalar(node, path) }
+    else { return try node.scalar(path) }
     var values: [String] = []
     for entry in entries {
-      values.append("\(entry.key): \(try reader.scalar(entry.value, "\(path) of \(entry.key)"))")
+      values.append("\(entry.key): \(try entry.value.scalar("\(path) of \(entry.key)"))")
     }
     return "{\(values.joined(separator: ", "))}"
   }

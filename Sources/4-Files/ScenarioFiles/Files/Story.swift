@@ -76,73 +76,63 @@ public struct Story: Equatable, Sendable {
 
 /// Reads the `story` section of a scenario file.
 struct StoryReader {
-  /// Reads the texts, which are written as a lesson's are.
-  let lessons: LessonReader
   /// Builds the scenario's cluster with a variant's `setup`, and with its `actions` added.
   let cluster:
     (_ setup: YAMLNode?, _ actions: YAMLNode?) throws(ScenarioError) -> ClusterConfiguration
-
-  private var reader: FieldReader { lessons.reader }
 
   /// The header has two lines for a text.
   private static let maxLength = 150
 
   func story(_ node: YAMLNode, of own: ClusterConfiguration) throws(ScenarioError) -> Story {
-    let fields = try reader.fields(node, Story.fields)
+    let fields = try node.fields(Story.fields)
     func text(_ name: String) throws(ScenarioError) -> LessonText? {
-      try fields.node(name).map { node throws(ScenarioError) in try self.text(node, name, own) }
+      try fields[name].map { node throws(ScenarioError) in try self.text(node, own) }
     }
     return Story(
-      title: try reader.line(try reader.require(fields, "title"), "title", limit: 40),
-      alias: try fields.node("alias").map { node throws(ScenarioError) in
-        try reader.line(node, "alias", limit: 64)
-      },
-      lesson: try fields.node("lesson").map { node throws(ScenarioError) in
-        try reader.line(node, "lesson", limit: 120)
-      },
+      title: try fields.require("title").line(limit: 40),
+      alias: try fields["alias"]?.line(limit: 64), lesson: try fields["lesson"]?.line(limit: 120),
       settings: try text("settings"),
-      question: try self.text(try reader.require(fields, "ask"), "ask", own),
+      question: try self.text(fields.require("ask"), own),
       suggestion: try text("try"), run: try run(fields, on: own),
-      variant: try fields.node("variant").map(variant))
+      variant: try fields["variant"].map(variant))
   }
 
   private func variant(_ node: YAMLNode) throws(ScenarioError) -> Story.Variant {
-    let fields = try reader.fields(node, Story.variantFields)
-    let (setup, actions) = (fields.node("setup"), fields.node("actions"))
+    let fields = try node.fields(Story.variantFields)
+    let (setup, actions) = (fields["setup"], fields["actions"])
     guard setup != nil || actions != nil else {
-      throw reader.fail(
-        node.position, "a `variant` needs a `setup` or `actions` that change the run")
+      throw node.fail("a `variant` needs a `setup` or `actions` that change the run")
     }
     return Story.Variant(
-      name: try reader.line(try reader.require(fields, "with"), "with", limit: 30),
+      name: try fields.require("with").line(limit: 30),
       run: try run(fields, on: try cluster(setup, actions)))
   }
 
-  private func run(_ fields: FieldReader.Fields, on cluster: ClusterConfiguration)
+  private func run(_ fields: YAMLFields, on cluster: ClusterConfiguration)
     throws(ScenarioError) -> Story.Run
   {
-    let until = try reader.span(
-      try reader.require(fields, "until"), "until", .zero ... .seconds(60))
-    let expectation = try fields.node("expect").map { node throws(ScenarioError) in
-      let condition = try reader.condition(node, names(cluster))
+    let until = try fields.require("until").span(in: .zero ... .seconds(60))
+    let expectation = try fields["expect"].map { node throws(ScenarioError) in
+      let condition = try node.condition(names(cluster))
       guard condition.holdDuration == .zero else {
-        throw reader.fail(node.position, "`expect` can't contain `for`; use a later `until`")
+        throw node.fail("`expect` can't contain `for`; use a later `until`")
       }
       return condition
     }
     return Story.Run(
       cluster: cluster, end: .zero + until, expectation: expectation,
-      conclusion: try text(try reader.require(fields, "conclude"), "conclude", cluster))
+      conclusion: try text(fields.require("conclude"), cluster))
   }
 
-  private func text(_ node: YAMLNode, _ name: String, _ cluster: ClusterConfiguration)
-    throws(ScenarioError) -> LessonText
-  {
-    let text = try lessons.text(node, name, names(cluster))
+  /// Reads a text, which is written as a lesson's is.
+  private func text(
+    _ node: YAMLNode, _ cluster: ClusterConfiguration
+  ) throws(ScenarioError) -> LessonText {
+    let text = try node.lessonText(names: names(cluster))
     guard text.words.count <= Self.maxLength else {
-      throw reader.fail(
-        node.position,
-        "\(name) has \(text.words.count) characters; the header has room for \(Self.maxLength)")
+      throw node.fail(
+        "\(node.label) has \(text.words.count) characters; the header has room for \(Self.maxLength)"
+      )
     }
     return text
   }

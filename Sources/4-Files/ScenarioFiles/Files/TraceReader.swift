@@ -6,18 +6,12 @@ import Traces
 /// Reads a workload's trace file, which has one key per line or a table with a column of keys. A
 /// scenario names the file like this: `workload: {trace: FILE, trace_column: key, trace_end:
 /// repeat}`.
-struct TraceReader {
-  let reader: FieldReader
-  let cache: Cache
+final class TraceReader {
+  /// Each trace is read only once, even if the scenario file defines several clusters.
+  private var traces: [Source: KeyTrace] = [:]
+  private(set) var notes: [String] = []
 
-  /// Caches the traces that a scenario file uses. Each trace is read only once, even if the file
-  /// defines several clusters.
-  final class Cache {
-    fileprivate var traces: [Source: KeyTrace] = [:]
-    fileprivate(set) var notes: [String] = []
-  }
-
-  fileprivate struct Source: Hashable {
+  private struct Source: Hashable {
     let path: String
     let column: String?
     let repeats: Bool
@@ -35,48 +29,43 @@ struct TraceReader {
   /// - Parameter settings: the scenario's settings, each keyed by its full dotted path.
   ///
   /// Throws `ScenarioError` with the position in the scenario or in the trace.
-  func trace(_ settings: [YAMLNode.Entry]) throws(ScenarioError) -> KeyTrace? {
+  func trace(_ settings: YAMLFields) throws(ScenarioError) -> KeyTrace? {
     let prefix = "workload."
-    let entries = settings.filter { $0.key.hasPrefix(prefix) }.map {
+    let entries = settings.entries.filter { $0.key.hasPrefix(prefix) }.map {
       YAMLNode.Entry(
         key: String($0.key.dropFirst(prefix.count)), keyPosition: $0.keyPosition, value: $0.value)
     }
-    let workload = FieldReader.Fields(
-      position: .start, entries: entries, table: FieldTable("`workload`", Self.fields))
-    let repeats = try reader.choice(workload, "trace_end") != "stop"
-    guard let node = workload.node("trace") else {
+    let workload = YAMLFields(
+      entries, of: settings.owner, table: FieldTable("`workload`", Self.fields))
+    let repeats = try workload.choice("trace_end") != "stop"
+    guard let node = workload["trace"] else {
       for name in ["trace_end", "trace_column"] {
-        guard let node = workload.node(name) else { continue }
-        throw reader.fail(node.position, "`\(name)` needs a `trace`")
+        if let node = workload[name] { throw node.fail("`\(name)` needs a `trace`") }
       }
       return nil
     }
     for entry in workload.entries where ["keys", "distribution"].contains(entry.key) {
-      throw reader.fail(
-        entry.keyPosition, "`\(entry.key)` can't be used with `trace`, which supplies the keys")
+      throw entry.fail("`\(entry.key)` can't be used with `trace`, which supplies the keys")
     }
-    let path = resolvePath(try reader.line(node, "trace", limit: 1024))
+    let path = resolve(try node.line(limit: 1024), from: node.file)
     guard FileSystem.isFile(path) else {
-      throw reader.fail(node.position, "\(Sanitized.line(path)): no such file")
+      throw node.fail("\(Sanitized.line(path)): no such file")
     }
-    var column: String?
-    if let node = workload.node("trace_column") {
-      column = try reader.line(node, "trace_column", limit: 256)
-    }
+    let column = try workload["trace_column"]?.line(limit: 256)
     let source = Source(path: path, column: column, repeats: repeats)
-    if cache.traces[source] == nil {
-      do { cache.traces[source] = try read(source) } catch {
-        throw ScenarioError(file: path, error)
+    if traces[source] == nil {
+      do { traces[source] = try read(source) } catch {
+        throw ScenarioError(file: path, at: error.position, error.message)
       }
     }
-    return cache.traces[source]
+    return traces[source]
   }
 
-  private func resolvePath(_ path: String) -> String {
-    guard !path.hasPrefix("/"), let end = reader.file.lastIndex(of: "/"),
-      !reader.file.hasPrefix("built-in:"), !reader.file.hasPrefix("/dev/")
+  private func resolve(_ path: String, from file: String) -> String {
+    guard !path.hasPrefix("/"), let end = file.lastIndex(of: "/"),
+      !file.hasPrefix("built-in:"), !file.hasPrefix("/dev/")
     else { return path }
-    return String(reader.file[...end]) + path
+    return String(file[...end]) + path
   }
 
   private func read(_ source: Source) throws(ReadError) -> KeyTrace {
@@ -84,9 +73,9 @@ struct TraceReader {
       try ByteSource(path: source.path, awaitsWriter: false), column: source.column,
       columnOption: "`trace_column`", maxLines: KeyTrace.maxLines)
     let trace = try KeyTrace(reading: &file, repeats: source.repeats)
-    if let note = file.skippedLinesNote { cache.notes.append("\(source.path): \(note)") }
+    if let note = file.skippedLinesNote { notes.append("\(source.path): \(note)") }
     if file.layout?.hasOperations == true {
-      cache.notes.append(
+      notes.append(
         "\(source.path): only the keys are used; workload.read_share decides which requests are reads"
       )
     }

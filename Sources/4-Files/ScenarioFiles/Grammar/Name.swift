@@ -1,7 +1,14 @@
+import FileFormats
+
 /// Valid names of nodes and locations: short words that are safe on any screen and in any file.
 public enum Name {
   public static let rule =
     "a name has 1 to 24 ASCII letters, digits, '-', '_' or '.', and starts with a letter"
+
+  /// The error message for a text that is no name. `what` says what it was meant to name.
+  static func problem(with text: String, for what: String) -> String {
+    "'\(Sanitized.line(text))' is not a valid name for \(what); \(rule)"
+  }
 
   public static func isName(_ text: String) -> Bool {
     guard (1...24).contains(text.utf8.count), let first = text.utf8.first, isLetter(first) else {

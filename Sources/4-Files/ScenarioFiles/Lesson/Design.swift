@@ -170,7 +170,6 @@ private func text(_ value: Double, _ decimals: Int) -> String {
 
 /// Reads the `design` field of a lesson step.
 struct DesignReader {
-  let reader: FieldReader
 
   public static let fields = FieldTable(
     "`design`",
@@ -201,35 +200,28 @@ struct DesignReader {
     ])
 
   func design(_ node: YAMLNode) throws(ScenarioError) -> Design {
-    let fields = try reader.fields(node, Self.fields)
-    var budget: Double?
-    if let node = fields.node("budget") { budget = try reader.number(node, "budget", 0...1e9) }
-    var runsAtOnce = false
-    if let node = fields.node("at_once") { runsAtOnce = try reader.flag(node, "at_once") }
-    let list = try reader.require(fields, "parts")
-    let length = try reader.require(fields, "for")
-    var parts: [Design.Part] = []
-    for item in try reader.list(list, "parts", limit: 9) { parts.append(try part(item)) }
+    let fields = try node.fields(Self.fields)
+    let budget = try fields["budget"]?.number(in: 0...1e9)
+    let runsAtOnce = try fields["at_once"]?.flag() ?? false
+    let parts = try fields.require("parts").list(limit: 9).map(part)
     var trials: [Design.Trial] = []
     for (name, wins) in [("passes", true), ("fails", false)] {
-      guard let node = fields.node(name) else { continue }
-      for entry in try reader.entries(node, "`\(name)`", example: "4 servers") {
+      for entry in try fields[name]?.mapping(example: "4 servers") ?? [] {
         let values = try words(entry.value)
         guard values.count == parts.count else {
-          throw reader.fail(
-            entry.value.position, "expected \(parts.count) values, one per design part")
+          throw entry.value.fail("expected \(parts.count) values, one per design part")
         }
         trials.append(.init(name: Sanitized.line(entry.key), values: values, wins: wins))
       }
     }
     return Design(
       budget: budget, parts: parts,
-      length: try reader.span(length, "for", .seconds(1)...(.seconds(600))), trials: trials,
+      length: try fields.require("for").span(in: .seconds(1)...(.seconds(600))), trials: trials,
       runsAtOnce: runsAtOnce)
   }
 
   private func words(_ node: YAMLNode) throws(ScenarioError) -> [String] {
-    try reader.line(node, "values", limit: 200).split(separator: " ").flatMap { word in
+    try node.line("values", limit: 200).split(separator: " ").flatMap { word in
       let ends = word.split(separator: "..").map { Int($0) }
       guard ends.count == 2, let first = ends[0], let last = ends[1], first >= 0, first <= last,
         last - first < 1000
@@ -239,10 +231,9 @@ struct DesignReader {
   }
 
   private func part(_ node: YAMLNode) throws(ScenarioError) -> Design.Part {
-    let fields = try reader.fields(node, Self.partFields)
-    let what = try reader.require(fields, "name")
-    let set = try reader.require(fields, "set")
-    let values = try reader.require(fields, "values")
+    let fields = try node.fields(Self.partFields)
+    let set = try fields.require("set")
+    let values = try fields.require("values")
     var targets: [Design.Part.Target] = []
     for word in try words(set) {
       switch word {
@@ -252,10 +243,7 @@ struct DesignReader {
       case "peak": targets.append(.peak)
       default:
         guard SettingCatalog.find(word) != nil else {
-          throw reader.fail(
-            set.position,
-            Nearest.message(
-              "setting", word, among: ["servers"] + SettingCatalog.all.map(\.path)))
+          throw set.unknown("setting", word, among: ["servers"] + SettingCatalog.all.map(\.path))
         }
         targets.append(.setting(word))
       }
@@ -263,19 +251,18 @@ struct DesignReader {
     if targets.contains(.servers),
       let word = try words(values).first(where: { !(0...10_000).contains(Int($0) ?? 1) })
     {
-      throw reader.fail(
-        values.position, "'\(word)' is not a valid server count; expected 0 to 10,000")
+      throw values.fail("'\(word)' is not a valid server count; expected 0 to 10,000")
     }
-    let price = try reader.number(fields, "price") ?? 0
+    let price = try fields.number("price") ?? 0
     var start: Int?
-    if let node = fields.node("start") {
-      start = try words(values).firstIndex(of: try reader.line(node, "start", limit: 200))
+    if let node = fields["start"] {
+      start = try words(values).firstIndex(of: try node.line(limit: 200))
       if start == nil {
-        throw reader.fail(node.position, "`start` must be one of the part's `values`")
+        throw node.fail("`start` must be one of the part's `values`")
       }
     }
     return Design.Part(
-      what: try reader.line(what, "name", limit: 40), targets: targets, values: try words(values),
+      what: try fields.require("name").line(limit: 40), targets: targets, values: try words(values),
       price: price, start: start)
   }
 }

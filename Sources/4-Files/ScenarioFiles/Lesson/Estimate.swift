@@ -151,40 +151,37 @@ extension LessonReader {
     ])
 
   func estimate(_ node: YAMLNode) throws(ScenarioError) -> Estimate {
-    let fields = try reader.fields(node, Self.estimateFields)
-    _ = try reader.require(fields, "unit")
-    let unit = try reader.choice(fields, "unit").flatMap(Estimate.Unit.init) ?? .rate
-    let source = try reader.require(fields, "is")
+    let fields = try node.fields(Self.estimateFields)
+    let unit = try fields.choice("unit").flatMap(Estimate.Unit.init) ?? .rate
+    let source = try fields.require("is")
     let calculation = try calculation(source, isSize: unit == .bytes)
     let doubt =
-      "\(calculation.doubts.listed) (\(reader.file):\(source.position.line)); "
+      "\(calculation.doubts.listed) (\(node.file):\(source.position.line)); "
       + "write one plain number per operand, with spaces around `*`, `/` and `+`"
-    var setting: String?
-    if let node = fields.node("set") { setting = try reader.line(node, "set", limit: 80) }
+    let setting = try fields["set"]?.line(limit: 80)
     let estimate = Estimate(
-      name: try numberName(try reader.require(fields, "name")),
-      ask: try reader.line(try reader.require(fields, "ask"), "ask", limit: 120), unit: unit,
+      name: try numberName(fields.require("name")),
+      ask: try fields.require("ask").line(limit: 120), unit: unit,
       operands: calculation.operands, exact: calculation.result,
-      tolerance: try reader.number(fields, "within") ?? 2, setting: setting,
+      tolerance: try fields.number("within") ?? 2, setting: setting,
       doubt: calculation.doubts.isEmpty ? nil : doubt)
-    if let setting, let node = fields.node("set") {
+    if let setting, let node = fields["set"] {
       var settings = Settings()
       do { try settings.set(setting, to: estimate.settingValue) } catch {
-        throw reader.fail(node.position, error.message)
+        throw node.fail(error.message)
       }
     }
     return estimate
   }
 
   private func calculation(_ node: YAMLNode, isSize: Bool) throws(ScenarioError) -> Calculation {
-    let text = try reader.line(node, "is", limit: 300)
+    let text = try node.line(limit: 300)
     let calculation: Calculation
     do { calculation = try Calculation(text, isSize: isSize) } catch {
-      throw reader.fail(
-        node.position, "'\(error.text)' must begin with a number, as in `1M users * 20 requests`")
+      throw node.fail("'\(error.text)' must begin with a number, as in `1M users * 20 requests`")
     }
     guard calculation.result > 0, calculation.result < Estimate.limit else {
-      throw reader.fail(node.position, "the result must be above 0 and below 1e18")
+      throw node.fail("the result must be above 0 and below 1e18")
     }
     return calculation
   }

@@ -75,42 +75,33 @@ extension LessonReader {
     ])
 
   func stage(_ node: YAMLNode, _ names: ActionNames) throws(ScenarioError) -> GrowthStage {
-    let fields = try reader.fields(node, Self.stageFields)
-    let list = ActionListReader(reader: reader, isRelativeToStep: true)
-    let load = try list.actions(try reader.require(fields, "load"), names).planned
+    let fields = try node.fields(Self.stageFields)
+    let load = try fields.require("load").stepActions(names)
     let spans = SimDuration.seconds(1)...(.seconds(600))
-    var period: SimDuration?
-    if let node = fields.node("every") {
-      let every = try reader.span(node, "every", spans)
-      guard load.allSatisfy({ $0.at - .zero < every }) else {
-        throw reader.fail(node.position, "`every` must exceed the last `at` time in `load`")
-      }
-      period = every
+    let period = try fields["every"]?.span(in: spans)
+    if let period, load.contains(where: { $0.at - .zero >= period }) {
+      throw try fields.require("every").fail("`every` must exceed the last `at` time in `load`")
     }
-    _ = try reader.require(fields, "budget")
     return GrowthStage(
-      name: try reader.line(try reader.require(fields, "name"), "name", limit: 30), load: load,
+      name: try fields.require("name").line(limit: 30), load: load,
       period: period,
-      watchDuration: try reader.span(try reader.require(fields, "watch"), "watch", spans),
-      budget: try reader.integer(fields, "budget") ?? 0, par: try reader.integer(fields, "par"),
-      weakestDiesAt: try fields.node("kill_weakest").map { node throws(ScenarioError) in
-        try reader.span(node, "kill_weakest", spans)
-      })
+      watchDuration: try fields.require("watch").span(in: spans),
+      budget: try fields.integer("budget") ?? 0, par: try fields.integer("par"),
+      weakestDiesAt: try fields["kill_weakest"]?.span(in: spans))
   }
 
   /// Reads a YAML mapping from changes to their explanations. Each key is either `resize` or a kind
   /// of machine.
   func explanations(_ node: YAMLNode) throws(ScenarioError) -> [ChangeExplanation] {
-    try reader.entries(node, "`explain`", example: "cache").map { entry throws(ScenarioError) in
+    try node.mapping(example: "cache").map { entry throws(ScenarioError) in
       let kind = MachineKind(rawValue: entry.key)
       guard kind != nil || entry.key == "resize" else {
         let known = ["resize"] + MachineKind.allCases.map(\.rawValue)
-        throw reader.fail(
-          entry.keyPosition, Nearest.message("change", Sanitized.line(entry.key), among: known))
+        throw entry.keyNode.unknown("change", entry.key, among: known)
       }
       return ChangeExplanation(
         change: kind.map { .add($0) } ?? .resize,
-        text: try text(entry.value, "an explanation", names))
+        text: try entry.value.lessonText("an explanation", names: names))
     }
   }
 
@@ -120,15 +111,14 @@ extension LessonReader {
     (SystemTier.allCases.map(Bottleneck.tier) + [.distance]).map { ($0.id, $0) } + [("none", nil)]
 
   func bottleneckChoices(_ node: YAMLNode) throws(ScenarioError) -> [Lesson.Prediction.Choice] {
-    let items = try reader.list(node, "bottleneck", limit: 9)
+    let items = try node.list(limit: 9)
     guard items.count >= 2 else {
-      throw reader.fail(node.position, "a prediction must have 2 to 9 choices")
+      throw node.fail("a prediction must have 2 to 9 choices")
     }
     return try items.map { item throws(ScenarioError) in
-      let id = try reader.line(item, "a bottleneck", limit: 30)
+      let id = try item.line("a bottleneck", limit: 30)
       guard let known = Self.bottlenecks.first(where: { $0.id == id }) else {
-        throw reader.fail(
-          item.position, Nearest.message("bottleneck", id, among: Self.bottlenecks.map(\.id)))
+        throw item.unknown("bottleneck", id, among: Self.bottlenecks.map(\.id))
       }
       return .init(known.bottleneck)
     }

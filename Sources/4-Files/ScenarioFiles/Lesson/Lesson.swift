@@ -38,23 +38,23 @@ public struct Lesson: Equatable, Sendable {
     public let say: LessonText
     /// The new cluster that this lesson step starts. If nil, the step continues with the current
     /// cluster.
-    public let cluster: ClusterConfiguration?
+    public internal(set) var cluster: ClusterConfiguration?
     /// The question asked before the learner acts. The simulation is paused until it is answered.
     public var predict: Prediction?
     /// The setting that the learner can change in this step.
-    public let control: Control?
+    public internal(set) var control: Control?
     /// All goals must hold together for `holdDuration` without a break.
-    public let goals: [Goal]
-    public let holdDuration: SimDuration
+    public internal(set) var goals: [Goal] = []
+    public internal(set) var holdDuration = SimDuration.zero
     /// A hint, which is shown only on request.
     public let hint: String
     public let conclude: LessonText
     /// The actions that the learner is meant to take, timed from the start of the step. They are
     /// also performed by the lesson's automated test, and when the learner skips the step.
-    public let act: [TimedAction]
+    public internal(set) var act: [TimedAction] = []
     /// Wrong approaches that a learner might try. The lesson's automated test checks that none of
     /// them reaches the step's goals.
-    public let bypasses: [Bypass]
+    public internal(set) var bypasses: [Bypass] = []
     /// The design exercise, if this step has one. The learner designs the cluster before the step
     /// runs, and the goals are checked at the end of the run.
     public var design: Design?

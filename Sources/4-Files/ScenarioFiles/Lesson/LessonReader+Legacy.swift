@@ -61,19 +61,18 @@ extension LessonReader {
     ])
 
   func legacyLesson(_ node: YAMLNode) throws(ScenarioError) -> Lesson {
-    let fields = try reader.fields(node, Self.legacyFields)
-    let proof = try self.proof(try reader.require(fields, "proof"))
+    let fields = try node.fields(Self.legacyFields)
+    let proof = try self.proof(fields.require("proof"))
     var known = ActionListReader.names(names, after: proof.actions)
     for bypass in proof.bypasses { known = ActionListReader.names(known, after: bypass.actions) }
-    let items = try reader.list(try reader.require(fields, "steps"), "steps", limit: 32)
+    let items = try fields.require("steps").list(limit: 32)
     guard !items.isEmpty else {
-      throw reader.fail(node.position, "a lesson needs at least one step")
+      throw node.fail("a lesson needs at least one step")
     }
     // The legacy format doesn't say which actions belong to which step. Group the actions by time.
     // If there are as many groups as steps, assume that the first group belongs to the first step,
     // and so on.
-    var times: [Instant] = []
-    for action in proof.actions where times.last != action.at { times.append(action.at) }
+    let times = proof.actions.map(\.at).uniqued
     var steps: [Lesson.Step] = []
     for (index, item) in items.enumerated() {
       let act = proof.actions.filter { times.count == items.count && $0.at == times[index] }
@@ -81,26 +80,23 @@ extension LessonReader {
         try legacyStep(item, known, act.map { TimedAction(at: .zero, action: $0.action) }))
     }
     return Lesson(
-      title: try reader.line(try reader.require(fields, "title"), "title", limit: 60),
-      topic: try reader.line(try reader.require(fields, "topic"), "topic", limit: 60), review: [],
+      title: try fields.require("title").line(limit: 60),
+      topic: try fields.require("topic").line(limit: 60), review: [],
       steps: steps, proof: proof)
   }
 
   private func legacyStep(
     _ node: YAMLNode, _ names: ActionNames, _ act: [TimedAction]
   ) throws(ScenarioError) -> Lesson.Step {
-    let fields = try reader.fields(node, Self.legacyStepFields)
-    let goal = try reader.condition(try reader.require(fields, "goal"), names)
-    var predict: Lesson.Prediction?
-    if let node = fields.node("predict") { predict = try legacyPrediction(node, names) }
+    let fields = try node.fields(Self.legacyStepFields)
+    let goal = try fields.require("goal").condition(names)
+    let predict = try fields["predict"].map { node throws(ScenarioError) in
+      try legacyPrediction(node, names)
+    }
     return Lesson.Step(
-      say: try plain(try reader.require(fields, "say"), "say"), cluster: nil, predict: predict,
-      control: nil,
-      goals: Self.goals(goal), holdDuration: goal.holdDuration,
-      hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
-      conclude: try text(try reader.require(fields, "conclude"), "conclude", names), act: act,
-      bypasses: []
-    )
+      say: try plain(fields.require("say")), predict: predict, goals: Self.goals(goal),
+      holdDuration: goal.holdDuration, hint: try fields.require("hint").text(limit: 200),
+      conclude: try fields.require("conclude").lessonText(names: names), act: act)
   }
 
   /// Makes each clause a separate goal. A condition that contains `or` stays a single goal.
@@ -118,45 +114,44 @@ extension LessonReader {
 
   /// Reads text without expanding placeholders. The legacy format treats `{…}` in a step's `say` or
   /// `ask` field as literal text, not as a metric.
-  private func plain(_ node: YAMLNode, _ what: String) throws(ScenarioError) -> LessonText {
-    LessonText(parts: [.text(try reader.text(node, what, limit: 400))])
+  private func plain(_ node: YAMLNode) throws(ScenarioError) -> LessonText {
+    LessonText(parts: [.text(try node.text(limit: 400))])
   }
 
   private func legacyPrediction(
     _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> Lesson.Prediction {
-    let fields = try reader.fields(node, Self.legacyPredictionFields)
-    let ask = try plain(try reader.require(fields, "ask"), "ask")
-    if let list = fields.node("choices") {
+    let fields = try node.fields(Self.legacyPredictionFields)
+    let ask = try plain(fields.require("ask"))
+    if let list = fields["choices"] {
       var choices: [Lesson.Prediction.Choice] = []
-      for item in try reader.list(list, "choices", limit: 9) {
-        let fields = try reader.fields(item, Self.choiceFields)
+      for item in try list.list(limit: 9) {
+        let fields = try item.fields(Self.choiceFields)
         choices.append(
           .init(
-            text: try reader.line(try reader.require(fields, "text"), "text", limit: 100),
-            when: try reader.condition(try reader.require(fields, "when"), names)))
+            text: try fields.require("text").line(limit: 100),
+            when: try fields.require("when").condition(names)))
       }
       return .init(ask: ask, kind: .choices(choices))
     }
-    let number = try reader.require(fields, "number")
+    let number = try fields.require("number")
     return try self.number(number, ask, names, derivesMaximum: true)
   }
 
   private func proof(_ node: YAMLNode) throws(ScenarioError) -> Lesson.Proof {
-    let fields = try reader.fields(node, Self.proofFields)
-    let list = ActionListReader(reader: reader)
+    let fields = try node.fields(Self.proofFields)
+    let list = ActionListReader()
     var bypasses: [Lesson.Bypass] = []
-    for item in try reader.list(try reader.require(fields, "bypasses"), "bypasses", limit: 16) {
-      let fields = try reader.fields(item, Self.bypassFields)
+    for item in try fields.require("bypasses").list(limit: 16) {
+      let fields = try item.fields(Self.bypassFields)
       bypasses.append(
         .init(
-          name: try reader.line(try reader.require(fields, "name"), "name", limit: 60),
-          actions: try list.actions(try reader.require(fields, "actions"), names).planned))
+          name: try fields.require("name").line(limit: 60),
+          actions: try list.actions(fields.require("actions"), names).planned))
     }
     return .init(
-      length: try reader.span(
-        try reader.require(fields, "for"), "for", .seconds(1)...(.seconds(3600))),
-      actions: try list.actions(try reader.require(fields, "actions"), names).planned,
+      length: try fields.require("for").span(in: .seconds(1)...(.seconds(3600))),
+      actions: try list.actions(fields.require("actions"), names).planned,
       bypasses: bypasses)
   }
 }

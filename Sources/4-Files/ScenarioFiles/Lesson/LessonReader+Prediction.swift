@@ -30,9 +30,9 @@ extension LessonReader {
   func prediction(
     _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> Lesson.Prediction {
-    let fields = try reader.fields(node, Self.predictionFields)
-    let ask = try text(try reader.require(fields, "ask"), "ask", names)
-    switch (fields.node("choices"), fields.node("number"), fields.node("bottleneck")) {
+    let fields = try node.fields(Self.predictionFields)
+    let ask = try fields.require("ask").lessonText(names: names)
+    switch (fields["choices"], fields["number"], fields["bottleneck"]) {
     case (let choices?, nil, nil):
       return .init(ask: ask, kind: .choices(try self.choices(choices, names)))
     case (nil, let number?, nil):
@@ -40,8 +40,7 @@ extension LessonReader {
     case (nil, nil, let bottlenecks?):
       return .init(ask: ask, kind: .choices(try bottleneckChoices(bottlenecks)))
     default:
-      throw reader.fail(
-        node.position, "a prediction needs exactly one of `choices`, `number` and `bottleneck`")
+      throw node.fail("a prediction needs exactly one of `choices`, `number` and `bottleneck`")
     }
   }
 
@@ -49,15 +48,15 @@ extension LessonReader {
     _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> [Lesson.Prediction.Choice] {
     var choices: [Lesson.Prediction.Choice] = []
-    for entry in try reader.entries(node, "`choices`", example: "everybody") {
+    for entry in try node.mapping(example: "everybody") {
       guard entry.key.count <= 100 else {
-        throw reader.fail(entry.keyPosition, "a choice must be at most 100 characters")
+        throw entry.fail("a choice must be at most 100 characters")
       }
       choices.append(
-        .init(text: Sanitized.line(entry.key), when: try reader.condition(entry.value, names)))
+        .init(text: Sanitized.line(entry.key), when: try entry.value.condition(names)))
     }
     guard (2...9).contains(choices.count) else {
-      throw reader.fail(node.position, "a prediction must have 2 to 9 choices")
+      throw node.fail("a prediction must have 2 to 9 choices")
     }
     return choices
   }
@@ -67,30 +66,28 @@ extension LessonReader {
   public func number(
     _ node: YAMLNode, _ ask: LessonText, _ names: ActionNames, derivesMaximum: Bool = false
   ) throws(ScenarioError) -> Lesson.Prediction {
-    let fields = try reader.fields(node, Self.numberFields)
-    let metricNode = try reader.require(fields, "metric")
-    let metric = try self.parseMetric(
-      try reader.scalar(metricNode, "a metric"), names, { reader.inside(metricNode, $0) })
+    let fields = try node.fields(Self.numberFields)
+    let metricNode = try fields.require("metric")
+    let metric = try metricNode.metric(names)
     guard case .measured = metric, metric.unit != .yesOrNo else {
-      throw reader.fail(
-        metricNode.position, "`metric` must name a numeric metric, not a setting or flag")
+      throw metricNode.fail("`metric` must name a numeric metric, not a setting or flag")
     }
     func amount(_ name: String) throws(ScenarioError) -> Double {
-      let node = try reader.require(fields, name)
-      guard let value = metric.unit.parse(try reader.scalar(node, name)), value >= 0 else {
-        throw reader.fail(node.position, "\(name): \(metric.unit.expected) is expected")
+      let node = try fields.require(name)
+      guard let value = metric.unit.parse(try node.scalar()), value >= 0 else {
+        throw node.fail("\(name): \(metric.unit.expected) is expected")
       }
       return value
     }
     let tolerance = try amount("tolerance")
     var maximum = 1.0
-    if fields.node("max") != nil {
+    if fields["max"] != nil {
       maximum = try amount("max")
     } else if metric.unit != .share {
       maximum = derivesMaximum ? tolerance * 20 : try amount("max")
     }
     return .init(
       ask: ask, kind: .number(metric, tolerance: tolerance, maximum: maximum),
-      initialValue: fields.node("start") == nil ? nil : min(maximum, try amount("start")))
+      initialValue: fields["start"] == nil ? nil : min(maximum, try amount("start")))
   }
 }

@@ -50,146 +50,124 @@ extension LessonReader {
   func step(
     _ node: YAMLNode, _ names: inout ActionNames, isFirst: Bool
   ) throws(ScenarioError) -> Lesson.Step {
-    let fields = try reader.fields(node, Self.stepFields)
-    if let kind = ["estimate", "scope", "twin"].first(where: { fields.node($0) != nil }) {
+    let fields = try node.fields(Self.stepFields)
+    if let kind = ["estimate", "scope", "twin"].first(where: { fields[$0] != nil }) {
       return try answeredStep(fields, kind, names)
     }
-    if fields.node("replay") != nil, fields.node("goal") == nil {
+    if fields["replay"] != nil, fields["goal"] == nil {
       return try answeredStep(fields, "replay", names)
     }
     var cluster: ClusterConfiguration?
-    if let node = fields.node("setup") {
+    if let node = fields["setup"] {
       guard !isFirst else {
-        throw reader.fail(
-          node.position,
+        throw node.fail(
           "the first step can't have `setup`; it uses the cluster defined at the top level")
       }
       let fresh = try self.cluster(node)
       names = ActionNames(of: fresh)
       cluster = fresh
     }
-    if let node = fields.node("actions") {
+    if let node = fields["actions"] {
       guard cluster != nil else {
-        throw reader.fail(
-          node.position, "a step's `actions` prepare its `setup`; write the solution under `act`")
+        throw node.fail("a step's `actions` prepare its `setup`; write the solution under `act`")
       }
-      let planned = try ActionListReader(reader: reader).actions(node, names).planned
+      let planned = try ActionListReader().actions(node, names).planned
       cluster?.actions = planned
       names = ActionListReader.names(names, after: planned)
     }
-    let list = ActionListReader(reader: reader, isRelativeToStep: true)
-    var design: Design?
-    if let node = fields.node("design") { design = try DesignReader(reader: reader).design(node) }
+    let design = try fields["design"].map(DesignReader().design)
     var growth: GrowthStage?
-    if let node = fields.node("stage") {
+    if let node = fields["stage"] {
       guard design == nil else {
-        throw reader.fail(node.position, "a step can't have both a `design` and a `stage`")
+        throw node.fail("a step can't have both a `design` and a `stage`")
       }
       growth = try stage(node, names)
     }
-    let act =
-      design == nil ? try list.actions(try reader.require(fields, "act"), names).planned : []
+    let act = design == nil ? try fields.require("act").stepActions(names) : []
     let before = names
     names = ActionListReader.names(names, after: act)
     var known = names
     var bypasses: [Lesson.Bypass] = []
-    if let node = fields.node("instead") {
-      for entry in try reader.entries(node, "`instead`", example: "add a server") {
-        let actions = try list.actions(entry.value, before).planned
-        known = ActionListReader.names(known, after: actions)
-        bypasses.append(.init(name: Sanitized.line(entry.key), actions: actions))
-      }
+    for entry in try fields["instead"]?.mapping(example: "add a server") ?? [] {
+      let actions = try entry.value.stepActions(before)
+      known = ActionListReader.names(known, after: actions)
+      bypasses.append(.init(name: Sanitized.line(entry.key), actions: actions))
     }
     var predict: Lesson.Prediction?
-    if let node = fields.node("predict") { predict = try prediction(node, known) }
-    var control: Lesson.Control?
-    if let node = fields.node("control") { control = try self.control(node) }
-    var holdDuration = SimDuration.zero
-    if let node = fields.node("for") {
-      holdDuration = try reader.span(node, "for", SimDuration.milliseconds(100)...(.seconds(600)))
-    }
+    if let node = fields["predict"] { predict = try prediction(node, known) }
+    let control = try fields["control"].map(control)
+    let holdDuration = try fields["for"]?.span(in: .milliseconds(100) ... .seconds(600)) ?? .zero
     var puzzle: Puzzle?
-    if let node = fields.node("puzzle") { puzzle = try self.puzzle(node, solvedBy: act) }
+    if let node = fields["puzzle"] { puzzle = try self.puzzle(node, solvedBy: act) }
     var expectation: Condition?
-    if let node = fields.node("expect") {
+    if let node = fields["expect"] {
       guard design == nil, growth == nil else {
-        throw reader.fail(
-          node.position, "a step with a `design` or a `stage` can't have `expect`; use a goal")
+        throw node.fail("a step with a `design` or a `stage` can't have `expect`; use a goal")
       }
       expectation = try condition(node, "`expect`", known)
     }
     var published: PublishedResult?
-    if let node = fields.node("published") { published = try self.published(node, known) }
+    if let node = fields["published"] { published = try self.published(node, known) }
     return Lesson.Step(
-      say: try text(try reader.require(fields, "say"), "say", known), cluster: cluster,
-      predict: predict,
-      control: control, goals: try goals(try reader.require(fields, "goal"), known),
+      say: try fields.require("say").lessonText(names: known), cluster: cluster, predict: predict,
+      control: control, goals: try goals(fields.require("goal"), known),
       holdDuration: holdDuration,
-      hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
-      conclude: try text(try reader.require(fields, "conclude"), "conclude", known), act: act,
-      bypasses: bypasses, design: design, isUnguided: try isSet("unguided", in: fields),
+      hint: try fields.require("hint").text(limit: 200),
+      conclude: try fields.require("conclude").lessonText(names: known), act: act,
+      bypasses: bypasses, design: design, isUnguided: try fields["unguided"]?.flag() ?? false,
       instrument: try instrument(fields), expectation: expectation,
-      diagram: try reader.choice(fields, "diagram").flatMap(DiagramEnding.init), puzzle: puzzle,
-      growth: growth, replays: try replays(fields.node("replay")),
-      triesOrders: try isSet("orders", in: fields), published: published,
-      offers: try offers(fields.node("offer"), before))
-  }
-
-  private func isSet(_ flag: String, in fields: FieldReader.Fields) throws(ScenarioError) -> Bool {
-    guard let node = fields.node(flag) else { return false }
-    return try reader.flag(node, flag)
+      diagram: try fields.choice("diagram").flatMap(DiagramEnding.init), puzzle: puzzle,
+      growth: growth, replays: try replays(fields["replay"]),
+      triesOrders: try fields["orders"]?.flag() ?? false, published: published,
+      offers: try offers(fields["offer"], before))
   }
 
   private func offers(
     _ node: YAMLNode?, _ names: ActionNames
   ) throws(ScenarioError) -> [Lesson.Offer] {
     guard let node else { return [] }
-    let entries = try reader.entries(node, "`offer`", example: "write key 65")
+    let entries = try node.mapping(example: "write key 65")
     guard entries.count <= 9 else {
-      throw reader.fail(node.position, "`offer` has room for at most 9 actions")
+      throw node.fail("`offer` has room for at most 9 actions")
     }
     return try entries.map { entry throws(ScenarioError) in
-      let text = try reader.line(entry.value, "an action", limit: 200)
+      let text = try entry.value.line("an action", limit: 200)
       do throws(LineError) {
         return Lesson.Offer(
           label: Sanitized.line(entry.key), action: try ActionGrammar.parse(text, names: names))
-      } catch { throw reader.fail(reader.inside(entry.value, error.column), error.message) }
+      } catch { throw entry.value.fail(error) }
     }
   }
 
   /// Reads a step that ends with the learner's answer. `kind` is the field that makes it one.
   private func answeredStep(
-    _ fields: FieldReader.Fields, _ kind: String, _ names: ActionNames
+    _ fields: YAMLFields, _ kind: String, _ names: ActionNames
   ) throws(ScenarioError) -> Lesson.Step {
-    if let node = fields.node("twin"), try !reader.flag(node, "twin") {
-      throw reader.fail(node.position, "write `twin: true`, or leave it out")
+    if let node = fields["twin"], try !node.flag() {
+      throw node.fail("write `twin: true`, or leave it out")
     }
     let isReplay = kind == "replay"
     let allowed = ["say", "hint", "conclude"] + (isReplay ? ["predict", "expect", "orders"] : [])
     if let other = fields.entries.first(where: { $0.key != kind && !allowed.contains($0.key) }) {
       let list = allowed.dropLast().map { "`\($0)`" }.joined(separator: ", ")
-      throw reader.fail(
-        other.keyPosition,
+      throw other.fail(
         "a step with `\(kind)`\(isReplay ? " and no `goal`" : "") has only \(list) and "
           + "`\(allowed[allowed.count - 1])`; move `\(other.key)` to another")
     }
     var step = Lesson.Step(
-      say: try text(try reader.require(fields, "say"), "say", names), cluster: nil, predict: nil,
-      control: nil, goals: [], holdDuration: .zero,
-      hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
-      conclude: try text(try reader.require(fields, "conclude"), "conclude", names), act: [],
-      bypasses: [], replays: try replays(fields.node("replay")),
-      triesOrders: try isSet("orders", in: fields),
-      estimate: try fields.node("estimate").map(estimate),
-      scope: try fields.node("scope").map(scope) ?? [], comparesTwin: kind == "twin")
+      say: try fields.require("say").lessonText(names: names),
+      hint: try fields.require("hint").text(limit: 200),
+      conclude: try fields.require("conclude").lessonText(names: names),
+      replays: try replays(fields["replay"]),
+      triesOrders: try fields["orders"]?.flag() ?? false,
+      estimate: try fields["estimate"].map(estimate),
+      scope: try fields["scope"].map(scope) ?? [], comparesTwin: kind == "twin")
     guard isReplay else { return step }
-    if step.replays.isEmpty, let node = fields.node("replay") {
-      throw reader.fail(node.position, "`replay` needs a change, as in `R=2: {storage: {r: 2}}`")
+    if step.replays.isEmpty, let node = fields["replay"] {
+      throw node.fail("`replay` needs a change, as in `R=2: {storage: {r: 2}}`")
     }
-    step.predict = try prediction(try reader.require(fields, "predict"), names)
-    if let node = fields.node("expect") {
-      step.expectation = try condition(node, "`expect`", names)
-    }
+    step.predict = try prediction(fields.require("predict"), names)
+    if let node = fields["expect"] { step.expectation = try condition(node, "`expect`", names) }
     return step
   }
 
@@ -197,9 +175,9 @@ extension LessonReader {
   private func condition(
     _ node: YAMLNode, _ what: String, _ names: ActionNames
   ) throws(ScenarioError) -> Condition {
-    let condition = try reader.condition(node, names)
+    let condition = try node.condition(names)
     guard condition.holdDuration == .zero else {
-      throw reader.fail(node.position, "\(what) can't contain `for`; use the step's `for` field")
+      throw node.fail("\(what) can't contain `for`; use the step's `for` field")
     }
     return condition
   }
@@ -209,18 +187,14 @@ extension LessonReader {
   private func goals(
     _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> [Lesson.Goal] {
-    let entries = try reader.entries(node, "`goal`", example: "two servers are dead")
+    let entries = try node.mapping(example: "two servers are dead")
     guard (1...6).contains(entries.count) else {
-      throw reader.fail(
-        node.position, "`goal` needs 1 to 6 entries of the form `DESCRIPTION: CONDITION`")
+      throw node.fail("`goal` needs 1 to 6 entries of the form `DESCRIPTION: CONDITION`")
     }
-    var goals: [Lesson.Goal] = []
-    for entry in entries {
-      let sentence = YAMLNode(position: entry.keyPosition, content: .scalar(entry.key, .plain))
+    return try entries.map { entry throws(ScenarioError) in
       let condition = try condition(entry.value, "a goal", names)
-      goals.append(.init(text: try text(sentence, "a goal", names), condition: condition))
+      return .init(text: try entry.keyNode.lessonText("a goal", names: names), condition: condition)
     }
-    return goals
   }
 
   /// Reads a setting and the values that the learner can choose from, as in `cache.ttl 100ms 10s
@@ -231,20 +205,16 @@ extension LessonReader {
       control.name = entries[0].key
       return control
     }
-    let words = try reader.line(node, "control", limit: 200).split(separator: " ").map(String.init)
+    let words = try node.line("control", limit: 200).split(separator: " ").map(String.init)
     guard let path = words.first, let setting = SettingCatalog.find(path) else {
-      throw reader.fail(
-        node.position,
-        SettingCatalog.message(forUnknown: words.first ?? ""))
+      throw node.fail(SettingCatalog.message(forUnknown: words.first ?? ""))
     }
     guard words.count > 2 else {
-      throw reader.fail(
-        node.position,
-        "`control` needs two or more values after the setting: `\(path) VALUE VALUE`")
+      throw node.fail("`control` needs two or more values after the setting: `\(path) VALUE VALUE`")
     }
     for value in words.dropFirst() {
       do { _ = try setting.kind.parse(value) } catch {
-        throw reader.fail(node.position, "\(path): \(error.message)")
+        throw node.fail("\(path): \(error.message)")
       }
     }
     return .init(path: path, values: Array(words.dropFirst()))

@@ -13,14 +13,12 @@ extension Lesson {
 extension LessonReader {
   func replays(_ node: YAMLNode?) throws(ScenarioError) -> [Lesson.Replay] {
     guard let node else { return [] }
-    let entries = try reader.entries(node, "`replay`", example: "a quorum")
+    let entries = try node.mapping(example: "a quorum")
     guard entries.count <= 4 else {
-      throw reader.fail(node.position, "`replay` has room for at most 4 variants")
+      throw node.fail("`replay` has room for at most 4 variants")
     }
-    var replays: [Lesson.Replay] = []
-    for entry in entries {
-      replays.append(.init(name: Sanitized.line(entry.key), cluster: try cluster(entry.value)))
+    return try entries.map { entry throws(ScenarioError) in
+      .init(name: Sanitized.line(entry.key), cluster: try cluster(entry.value))
     }
-    return replays
   }
 }

@@ -83,25 +83,19 @@ extension Scenario {
       title: "Night \(number)", topic: "On call", review: [],
       steps: [
         .init(
-          say: .init(parts: [.text(onCall.say)]), cluster: nil, predict: nil, control: nil,
-          goals: [Self.shiftEndGoal(at + OnCall.length)], holdDuration: .zero,
+          say: .init(parts: [.text(onCall.say)]), goals: [Self.shiftEndGoal(at + OnCall.length)],
           hint: "There are no hints during a shift. Press w to see failing requests, "
             + "or press 3 and then z to compare servers.",
-          conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, shift: shift)
+          conclude: .init(parts: []), isUnguided: true, shift: shift)
       ])
     return scenario
   }
 
   private static func shiftEndGoal(_ end: Instant) -> Lesson.Goal {
-    let condition = Condition(
-      text: "time",
-      alternatives: [
-        [
-          .init(
-            metric: .measured(name: "time", of: .part(nil, .run)), comparison: .greaterOrEqual,
-            threshold: .number((end - Instant.zero).seconds))
-        ]
-      ], holdDuration: .zero)
+    let clause = Condition.Clause(
+      metric: .measured(name: "time", of: .part(nil, .run)), comparison: .greaterOrEqual,
+      threshold: .number((end - Instant.zero).seconds))
+    let condition = Condition(text: "time", alternatives: [[clause]], holdDuration: .zero)
     return .init(text: .init(parts: [.text("your shift is over")]), condition: condition)
   }
 }
@@ -114,7 +108,6 @@ extension OnCall {
 
 /// Reads the `on_call` section of a scenario file.
 struct OnCallReader {
-  let reader: FieldReader
   let names: ActionNames
 
   public static let fields = FieldTable(
@@ -140,31 +133,26 @@ struct OnCallReader {
     ])
 
   func onCall(_ node: YAMLNode) throws(ScenarioError) -> OnCall {
-    let fields = try reader.fields(node, Self.fields)
-    let say = try reader.require(fields, "say")
-    let list = try reader.require(fields, "incidents")
-    var incidents: [OnCall.Incident] = []
-    for item in try reader.list(list, "incidents", limit: 32) {
-      let fields = try reader.fields(item, Self.incidentFields)
-      let what = try reader.require(fields, "cause")
-      let fault = try reader.require(fields, "fault")
-      let best = try reader.require(fields, "fix")
-      var acts: [String] = []
-      for act in try reader.list(best, "fix", limit: 8) { acts.append(try action(act)) }
-      incidents.append(
-        .init(
-          what: try reader.line(what, "cause", limit: 160), fault: try action(fault), best: acts))
-    }
-    return OnCall(say: try reader.text(say, "say", limit: 400), incidents: incidents)
+    let fields = try node.fields(Self.fields)
+    let incidents = try fields.require("incidents").list(limit: 32).map(incident)
+    return OnCall(say: try fields.require("say").text(limit: 400), incidents: incidents)
+  }
+
+  private func incident(_ node: YAMLNode) throws(ScenarioError) -> OnCall.Incident {
+    let fields = try node.fields(Self.incidentFields)
+    let best = try fields.require("fix").list(limit: 8).map(action)
+    return OnCall.Incident(
+      what: try fields.require("cause").line(limit: 160),
+      fault: try action(fields.require("fault")), best: best)
   }
 
   /// Reads an incident's action and returns its text. Validates the action by parsing it with the
   /// first server's name in place of HOST.
   private func action(_ node: YAMLNode) throws(ScenarioError) -> String {
-    let text = try reader.line(node, "an action", limit: 100)
+    let text = try node.line("an action", limit: 100)
     do {
       _ = try ActionGrammar.parse(OnCall.fill(text, names.nodes.first ?? ""), names: names)
-    } catch { throw reader.fail(node.position, error.message) }
+    } catch { throw node.fail(error.message) }
     return text
   }
 }

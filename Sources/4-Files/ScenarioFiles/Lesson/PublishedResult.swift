@@ -22,16 +22,11 @@ extension LessonReader {
     ])
 
   func published(_ node: YAMLNode, _ names: ActionNames) throws(ScenarioError) -> PublishedResult {
-    let fields = try reader.fields(node, Self.publishedFields)
-    var share: Metric?
-    if let node = fields.node("share") {
-      share = try parseMetric(try reader.scalar(node, "a metric"), names) {
-        reader.inside(node, $0)
-      }
-    }
+    let fields = try node.fields(Self.publishedFields)
+    let share = try fields["share"]?.metric(names)
     return PublishedResult(
-      source: try reader.line(try reader.require(fields, "by"), "by", limit: 20),
-      figure: try reader.line(try reader.require(fields, "figure"), "figure", limit: 80),
-      yours: try text(try reader.require(fields, "yours"), "yours", names), shareOfWrites: share)
+      source: try fields.require("by").line(limit: 20),
+      figure: try fields.require("figure").line(limit: 80),
+      yours: try fields.require("yours").lessonText(names: names), shareOfWrites: share)
   }
 }

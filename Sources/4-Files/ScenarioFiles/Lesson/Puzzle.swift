@@ -42,32 +42,29 @@ extension LessonReader {
     ])
 
   func puzzle(_ node: YAMLNode, solvedBy act: [TimedAction]) throws(ScenarioError) -> Puzzle {
-    let fields = try reader.fields(node, Self.puzzleFields)
-    let allowNode = try reader.require(fields, "allow")
-    var allowed: [String] = []
-    for item in try reader.list(allowNode, "allow", limit: 16) {
-      let verb = try reader.line(item, "an action", limit: 40)
+    let fields = try node.fields(Self.puzzleFields)
+    let allowNode = try fields.require("allow")
+    let allowed = try allowNode.list(limit: 16).map { item throws(ScenarioError) in
+      let verb = try item.line("an action", limit: 40)
       guard FaultCatalog.find(verb) != nil else {
-        throw reader.fail(
-          item.position, Nearest.message("action", verb, among: FaultCatalog.all.map(\.verb)))
+        throw item.unknown("action", verb, among: FaultCatalog.all.map(\.verb))
       }
       guard verb != "set" else {
-        throw reader.fail(item.position, "a puzzle can't allow `set`; put settings in its cluster")
+        throw item.fail("a puzzle can't allow `set`; put settings in its cluster")
       }
-      allowed.append(verb)
+      return verb
     }
     var puzzle = Puzzle(
       allowed: allowed,
       remedy: Lesson.Replay(
-        name: try reader.line(try reader.require(fields, "remedy"), "remedy", limit: 80),
-        cluster: try cluster(try reader.require(fields, "setup"))),
+        name: try fields.require("remedy").line(limit: 80),
+        cluster: try cluster(fields.require("setup"))),
       solution: act.map(\.action))
     if let other = act.first(where: { !puzzle.allows($0.action) }) {
-      throw reader.fail(
-        allowNode.position, "`act` uses `\(other.action.verb)`; add it to `allow`")
+      throw allowNode.fail("`act` uses `\(other.action.verb)`; add it to `allow`")
     }
-    if let node = fields.node("within") {
-      puzzle.longestWait = try reader.span(node, "within", SimDuration.seconds(1)...(.seconds(30)))
+    if let node = fields["within"] {
+      puzzle.longestWait = try node.span(in: SimDuration.seconds(1)...(.seconds(30)))
     }
     return puzzle
   }

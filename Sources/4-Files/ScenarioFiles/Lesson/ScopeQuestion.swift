@@ -18,20 +18,16 @@ extension LessonReader {
     ])
 
   func scope(_ node: YAMLNode) throws(ScenarioError) -> [ScopeQuestion] {
-    var questions: [ScopeQuestion] = []
-    for entry in try reader.entries(node, "`scope`", example: "How many users?") {
-      let fields = try reader.fields(entry.value, Self.scopeFields)
-      var isNeeded = false
-      if let node = fields.node("needed") { isNeeded = try reader.flag(node, "needed") }
-      questions.append(
-        ScopeQuestion(
-          text: Sanitized.line(entry.key),
-          answer: try reader.line(try reader.require(fields, "answer"), "answer", limit: 120),
-          isNeeded: isNeeded))
+    let questions = try node.mapping(example: "How many users?").map {
+      entry throws(ScenarioError) in
+      let fields = try entry.value.fields(Self.scopeFields)
+      let isNeeded = try fields["needed"]?.flag() ?? false
+      return ScopeQuestion(
+        text: Sanitized.line(entry.key), answer: try fields.require("answer").line(limit: 120),
+        isNeeded: isNeeded)
     }
     guard (2...9).contains(questions.count), questions.contains(where: \.isNeeded) else {
-      throw reader.fail(
-        node.position, "`scope` needs 2 to 9 questions, and at least one with `needed: true`")
+      throw node.fail("`scope` needs 2 to 9 questions, and at least one with `needed: true`")
     }
     return questions
   }

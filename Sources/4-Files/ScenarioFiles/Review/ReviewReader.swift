@@ -4,7 +4,6 @@ import FileFormats
 /// Reads the `review` section of a scenario file. The section defines a course topic and the
 /// topic's statements (claims about system design).
 struct ReviewReader {
-  let reader: FieldReader
   /// The scenario's name, which keeps its statements' IDs apart from those of other files.
   let name: String
   /// What the file is about, in a sentence.
@@ -106,202 +105,167 @@ struct ReviewReader {
     ] + SettingFields.paths)
 
   func topic(_ node: YAMLNode) throws(ScenarioError) -> ReviewTopic {
-    let fields = try reader.fields(node, Self.topicFields)
+    let fields = try node.fields(Self.topicFields)
     var topic = ReviewTopic(
-      name: try reader.line(try reader.require(fields, "topic"), "topic", limit: 30), about: about,
+      name: try fields.require("topic").line(limit: 30), about: about,
       keywords: try lines(fields, "keywords"))
-    if let node = fields.node("path") { topic.path = try reader.name(node, "a path") }
-    if let node = fields.node("tour") { topic.tour = try tour(node) }
-    topic.lessons = try entries(fields, "lessons", example: "my-lesson").map(card)
+    topic.path = try fields["path"]?.name("a path")
+    topic.tour = try fields["tour"].map(tour) ?? []
+    topic.lessons = try fields["lessons"]?.mapping(example: "my-lesson").map(card) ?? []
     topic.summary = try lines(fields, "summary", limit: 600)
-    for node in try items(fields, "statements") {
+    for node in try fields["statements"]?.list(limit: 64) ?? [] {
       topic.statements.append(try statement(node, after: topic.statements))
     }
-    topic.terms = try entries(fields, "terms", example: "TTL").map(term)
-    topic.questions = try items(fields, "questions").map(question)
+    topic.terms = try fields["terms"]?.mapping(example: "TTL").map(term) ?? []
+    topic.questions = try fields["questions"]?.list(limit: 64).map(question) ?? []
     return topic
   }
 
-  private func line(
-    _ fields: FieldReader.Fields, _ name: String, limit: Int = 200
-  ) throws(ScenarioError) -> String? {
-    guard let node = fields.node(name) else { return nil }
-    return try reader.line(node, name, limit: limit)
-  }
-
-  private func items(_ fields: FieldReader.Fields, _ name: String) throws(ScenarioError)
-    -> [YAMLNode]
-  {
-    guard let node = fields.node(name) else { return [] }
-    return try reader.list(node, name, limit: 64)
-  }
-
   private func lines(
-    _ fields: FieldReader.Fields, _ name: String, limit: Int = 120
+    _ fields: YAMLFields, _ name: String, limit: Int = 120
   ) throws(ScenarioError) -> [String] {
-    try items(fields, name).map { item throws(ScenarioError) in
-      try reader.line(item, "an entry of `\(name)`", limit: limit)
+    try (fields[name]?.list(limit: 64) ?? []).map { item throws(ScenarioError) in
+      try item.line("an entry of `\(name)`", limit: limit)
     }
-  }
-
-  private func entries(
-    _ fields: FieldReader.Fields, _ name: String, example: String
-  ) throws(ScenarioError) -> [YAMLNode.Entry] {
-    guard let node = fields.node(name) else { return [] }
-    return try reader.entries(node, "`\(name)`", example: example)
   }
 
   /// Reads the lesson IDs of a tour. They are written either as a list, or as a mapping from each
   /// ID to a sentence that introduces the next lesson.
   private func tour(_ node: YAMLNode) throws(ScenarioError) -> [ReviewTopic.Stop] {
     if case .sequence = node.content {
-      return try reader.list(node, "tour", limit: 64).map { item throws(ScenarioError) in
-        .init(lesson: try reader.line(item, "a lesson", limit: 120), next: nil)
+      return try node.list("tour", limit: 64).map { item throws(ScenarioError) in
+        .init(lesson: try item.line("a lesson", limit: 120), next: nil)
       }
     }
-    return try reader.entries(node, "`tour`", example: "my-lesson").map {
-      entry throws(ScenarioError) in
+    return try node.mapping(example: "my-lesson").map { entry throws(ScenarioError) in
       .init(
         lesson: Sanitized.line(entry.key),
-        next: try reader.line(entry.value, "the introduction to the next lesson", limit: 100)
+        next: try entry.value.line("the introduction to the next lesson", limit: 100)
       )
     }
   }
 
   private func card(_ entry: YAMLNode.Entry) throws(ScenarioError) -> LessonCard {
-    let fields = try reader.fields(entry.value, Self.cardFields)
+    let fields = try entry.value.fields(Self.cardFields)
     return LessonCard(
       id: Sanitized.line(entry.key),
-      term: try reader.line(try reader.require(fields, "term"), "term", limit: 30),
-      teaser: try line(fields, "teaser", limit: 60), keywords: try lines(fields, "keywords"),
-      takeaway: try line(fields, "takeaway"), advice: try line(fields, "advice"),
-      tryNow: try line(fields, "try"),
-      target: try line(fields, "select").map(LessonCard.Target.init),
-      next: try line(fields, "next"))
+      term: try fields.require("term").line(limit: 30),
+      teaser: try fields["teaser"]?.line(limit: 60), keywords: try lines(fields, "keywords"),
+      takeaway: try fields["takeaway"]?.line(limit: 200),
+      advice: try fields["advice"]?.line(limit: 200),
+      tryNow: try fields["try"]?.line(limit: 200),
+      target: try (fields["select"]?.line(limit: 200)).map(LessonCard.Target.init),
+      next: try fields["next"]?.line(limit: 200))
   }
 
   /// Reads a glossary term. Its YAML value is either the definition or a mapping with more details.
   private func term(_ entry: YAMLNode.Entry) throws(ScenarioError) -> Term {
     let name = Sanitized.line(entry.key)
     guard case .mapping = entry.value.content else {
-      return Term(name, try reader.line(entry.value, "a definition", limit: 300))
+      return Term(name, try entry.value.line("a definition", limit: 300))
     }
-    let fields = try reader.fields(entry.value, Self.termFields)
-    var isSimulated = true
-    if let node = fields.node("simulated") { isSimulated = try reader.flag(node, "simulated") }
+    let fields = try entry.value.fields(Self.termFields)
+    let isSimulated = try fields["simulated"]?.flag() ?? true
     return Term(
-      name, try reader.line(try reader.require(fields, "means"), "means", limit: 300),
+      name, try fields.require("means").line(limit: 300),
       synonyms: try lines(fields, "synonyms"), related: try lines(fields, "related"),
-      see: try line(fields, "see"),
+      see: try fields["see"]?.line(limit: 200),
       isSimulated: isSimulated)
   }
 
   /// Reads a question, which is either plain text or a mapping that includes a model answer.
   private func question(_ node: YAMLNode) throws(ScenarioError) -> InterviewQuestion {
     guard case .mapping = node.content else {
-      return InterviewQuestion(try reader.line(node, "a question", limit: 120))
+      return InterviewQuestion(try node.line("a question", limit: 120))
     }
-    let fields = try reader.fields(node, Self.questionFields)
+    let fields = try node.fields(Self.questionFields)
     return InterviewQuestion(
-      try reader.line(try reader.require(fields, "ask"), "ask", limit: 120),
-      answer: try line(fields, "answer", limit: 800), lesson: try line(fields, "lesson"))
+      try fields.require("ask").line(limit: 120),
+      answer: try fields["answer"]?.line(limit: 800), lesson: try fields["lesson"]?.line(limit: 200)
+    )
   }
 
   private func statement(_ node: YAMLNode, after earlier: [Statement]) throws(ScenarioError)
     -> Statement
   {
     let kinds = Statement.Kind.allCases
-    let fields = try reader.fields(node, Self.statementFields)
-    let said = kinds.filter { fields.node($0.rawValue) != nil }
-    guard said.count == 1, let kind = said.first, let sentenceNode = fields.node(kind.rawValue)
+    let fields = try node.fields(Self.statementFields)
+    let said = kinds.filter { fields[$0.rawValue] != nil }
+    guard said.count == 1, let kind = said.first, let sentenceNode = fields[kind.rawValue]
     else {
-      throw reader.fail(
-        node.position, "a review statement needs exactly one of `pro`, `con` or `note`")
+      throw node.fail("a review statement needs exactly one of `pro`, `con` or `note`")
     }
-    let sentence = try reader.line(sentenceNode, kind.rawValue, limit: 70)
+    let sentence = try sentenceNode.line(limit: 70)
     var id = sentence
-    if let node = fields.node("id") {
+    if let node = fields["id"] {
       // A statement that has moved keeps its whole ID, as in `availability/short-timeout-suspects`.
-      id = try reader.scalar(node, "a statement's ID")
+      id = try node.scalar("a statement's ID")
       let parts = id.split(separator: "/", omittingEmptySubsequences: false)
       if parts.count != 2 || !parts.allSatisfy({ Name.isName(String($0)) }) {
-        id = "\(name)/\(try reader.name(node, "a statement's ID"))"
+        id = "\(name)/\(try node.name("a statement's ID"))"
       }
       guard !earlier.contains(where: { $0.id == id }) else {
-        throw reader.fail(node.position, "another statement has this `id`; each needs its own")
+        throw node.fail("another statement has this `id`; each needs its own")
       }
     }
-    let why = try reader.line(try reader.require(fields, "why"), "why", limit: 300)
-    let trial = fields.node("measure") == nil ? nil : try trial(fields)
+    let why = try fields.require("why").line(limit: 300)
+    let trial = fields["measure"] == nil ? nil : try trial(fields)
     let labels = trial.map { [$0.label] + $0.sides.map(\.name) } ?? []
     return Statement(
       kind: kind, id: id, sentence: sentence, formerSentences: try lines(fields, "formerly"),
-      why: why, trial: trial, assumed: try line(fields, "assumed"),
-      notSimulated: try line(fields, "not_simulated"), tryLive: try line(fields, "try"),
+      why: why, trial: trial, assumed: try fields["assumed"]?.line(limit: 200),
+      notSimulated: try fields["not_simulated"]?.line(limit: 200),
+      tryLive: try fields["try"]?.line(limit: 200),
       fields: [.text(sentence, 80), .text(labels.joined(separator: " "), 30), .text(why, 20)])
   }
 
-  private func trial(_ fields: FieldReader.Fields) throws(ScenarioError) -> Statement.Trial {
-    let setup = fields.node("setup").map { [$0] } ?? []
+  private func trial(_ fields: YAMLFields) throws(ScenarioError) -> Statement.Trial {
+    let setup = fields["setup"].map { [$0] } ?? []
     let common = try cluster(setup)
-    let compare = try reader.require(fields, "compare")
+    let compare = try fields.require("compare")
     var paths: [String] = []
     var sides: [Statement.Side] = []
-    for entry in try reader.entries(compare, "`compare`", example: "one replica") {
-      sides.append(try side(entry, common, setup, always: fields.node("do"), paths: &paths))
+    for entry in try compare.mapping(example: "one replica") {
+      sides.append(try side(entry, common, setup, always: fields["do"], paths: &paths))
     }
     guard (2...5).contains(sides.count), let first = sides.first, let last = sides.last else {
-      throw reader.fail(compare.position, "a review statement must compare 2 to 5 clusters")
+      throw compare.fail("a review statement must compare 2 to 5 clusters")
     }
-    let larger = try reader.require(fields, "larger")
-    let name = try reader.line(larger, "larger", limit: 40)
+    let larger = try fields.require("larger")
+    let name = try larger.line(limit: 40)
     guard let index = [first.name, last.name, "neither"].firstIndex(of: name) else {
-      throw reader.fail(
-        larger.position,
+      throw larger.fail(
         "larger: '\(name)' is neither the first nor the last cluster in `compare`; expected "
           + "'\(first.name)', '\(last.name)' or 'neither'")
     }
     let known = ActionNames(of: first.cluster)
-    let (label, metric) = try self.parseMetric(
-      try reader.require(fields, "measure"), "measure", known)
-    var secondary: Statement.SecondaryMetric?
-    if let node = fields.node("tradeoff") {
-      let (label, metric) = try self.parseMetric(node, "tradeoff", known)
-      secondary = .init(label: label, metric: metric)
+    let (label, metric) = try labeledMetric(fields.require("measure"), known)
+    let secondary = try fields["tradeoff"].map { node throws(ScenarioError) in
+      try labeledMetric(node, known)
     }
+    let spans = SimDuration.zero ... .seconds(600)
     return .init(
       label: label, metric: metric, sides: sides,
-      larger: index == 2 ? nil : index * (sides.count - 1), secondary: secondary,
-      warmUp: try span(fields, "warm_up", .seconds(3)),
-      length: try span(fields, "for", .seconds(10)),
+      larger: index == 2 ? nil : index * (sides.count - 1),
+      secondary: secondary.map(Statement.SecondaryMetric.init),
+      warmUp: try fields["warm_up"]?.span(in: spans) ?? .seconds(3),
+      length: try fields["for"]?.span(in: spans) ?? .seconds(10),
       differences: first.differences(from: last, paths: paths),
       declared: try lines(fields, "varies").map { SettingCatalog.find($0)?.standardPath ?? $0 })
   }
 
-  private func span(
-    _ fields: FieldReader.Fields, _ name: String, _ defaultValue: SimDuration
-  ) throws(ScenarioError) -> SimDuration {
-    guard let node = fields.node(name) else { return defaultValue }
-    return try reader.span(node, name, .zero...(.seconds(600)))
-  }
-
   /// Reads a label and its metric, as in `{stale reads: stale_share}`.
-  private func parseMetric(
-    _ node: YAMLNode, _ name: String, _ names: ActionNames
+  private func labeledMetric(
+    _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> (String, Metric) {
-    let entries = try reader.entries(node, "`\(name)`", example: "stale reads")
+    let entries = try node.mapping(example: "stale reads")
     guard entries.count == 1 else {
-      throw reader.fail(
-        node.position, "`\(name)` must have exactly one entry, in the form `label: metric`")
+      throw node.fail("`\(node.label)` must have exactly one entry, in the form `label: metric`")
     }
     let value = entries[0].value
-    let text = try reader.scalar(value, "a metric")
-    let metric: Metric
-    do { metric = try Metric.parse(text, names: names) } catch {
-      throw reader.fail(reader.inside(value, error.column), error.message)
-    }
+    let metric = try value.metric(names)
     guard case .measured = metric else {
-      throw reader.fail(value.position, "a review statement must measure a metric, not a setting")
+      throw value.fail("a review statement must measure a metric, not a setting")
     }
     return (Sanitized.line(entries[0].key), metric.sinceStart)
   }
@@ -315,31 +279,25 @@ struct ReviewReader {
   ) throws(ScenarioError) -> Statement.Side {
     var cluster = common
     var changes: [String] = []
-    let fields = try reader.entries(entry.value, "a cluster to compare", example: "cache.enabled")
+    let fields = try entry.value.mapping("a cluster to compare", example: "cache.enabled")
     if let nodes = fields.first(where: { $0.key == "cluster" }) {
-      let change = YAMLNode(position: entry.value.position, content: .mapping([nodes]))
-      cluster = try self.cluster(setup + [change])
+      cluster = try self.cluster(setup + [entry.value.with(.mapping([nodes]))])
       changes.append(cluster.layout)
     }
     for field in fields where field.key != "cluster" && field.key != "do" {
-      let text = try reader.scalar(field.value, Sanitized.line(field.key))
+      let text = try field.value.scalar(Sanitized.line(field.key))
       do { try cluster.settings.set(field.key, to: text) } catch {
         let isKnown = SettingCatalog.find(field.key) != nil
-        throw reader.fail(isKnown ? field.value.position : field.keyPosition, error.message)
+        throw (isKnown ? field.value : field.keyNode).fail(error.message)
       }
       changes.append("\(field.key)=\(text)")
       paths.append(field.key)
     }
     let names = ActionNames(of: cluster)
-    let list = ActionListReader(reader: reader, isRelativeToStep: true)
-    var actions: [TimedAction] = []
-    if let always { actions = try list.actions(always, names).planned }
-    if let own = fields.first(where: { $0.key == "do" }) {
-      let own = try list.actions(own.value, names).planned
-      changes += own.map(\.action.text)
-      actions = (actions + own).enumerated()
-        .sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.map(\.element)
-    }
+    let shared = try always?.stepActions(names) ?? []
+    let own = try entry.value["do"]?.stepActions(names) ?? []
+    changes += own.map(\.action.text)
+    let actions = (shared + own).sorted { $0.at < $1.at }
     return .init(
       name: Sanitized.line(entry.key), changes: changes, cluster: cluster, actions: actions)
   }

@@ -1,7 +1,7 @@
 import ClusterSim
 import Synchronization
 
-/// The fields that a mapping in a file may have. `FieldReader` accepts exactly these, and
+/// The fields that a mapping in a file may have. `YAMLNode.fields` accepts exactly these, and
 /// `ScenarioSchema` describes them to editors. The fields are listed on first use, because a file
 /// needs few of the nested tables, and listing them all would delay the first frame.
 package final class FieldTable: Sendable {

@@ -2,8 +2,11 @@ import FileFormats
 
 /// A value in a YAML document, with its position.
 public struct YAMLNode: Equatable, Sendable {
+  let file: String
   public let position: TextPosition
   public let content: Content
+  /// What error messages call the value. `YAMLFields` sets it to the field's name.
+  var label = "a value"
 
   public enum Content: Equatable, Sendable {
     /// A scalar's text, with quotes removed and escapes decoded.
@@ -17,9 +20,9 @@ public struct YAMLNode: Equatable, Sendable {
 
   /// A field of a mapping.
   public struct Entry: Equatable, Sendable {
-    public let key: String
+    public internal(set) var key: String
     public let keyPosition: TextPosition
-    public let value: YAMLNode
+    public internal(set) var value: YAMLNode
   }
 
   /// The phrase that error messages use for this kind of value.
@@ -46,6 +49,14 @@ extension YAMLNode {
 
   /// The items of a list; nil for any other node.
   var items: [YAMLNode]? { if case .sequence(let items) = content { items } else { nil } }
+
+  /// The value of a mapping's field, whose name is not checked.
+  subscript(key: String) -> YAMLNode? { entries?.first { $0.key == key }?.value }
+
+  /// A node with other content at the same position.
+  func with(_ content: Content) -> YAMLNode {
+    YAMLNode(file: file, position: position, content: content)
+  }
 
   /// The number of nodes in this subtree, including this one.
   var size: Int {

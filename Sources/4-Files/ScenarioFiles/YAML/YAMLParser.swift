@@ -35,8 +35,7 @@ public struct YAMLParser {
     let mark: [UInt8] = [0xef, 0xbb, 0xbf]
     let text = bytes.starts(with: mark) ? Array(bytes.dropFirst(mark.count)) : bytes
     if let (position, message) = YAMLText.firstProblem(in: text) {
-      throw ScenarioError(
-        file: file, line: position.line, column: position.column, message: message)
+      throw ScenarioError(file: file, at: position, message)
     }
     let result = text.withUnsafeBufferPointer { buffer in
       Result { () throws(ScenarioError) in
@@ -75,9 +74,7 @@ public struct YAMLParser {
       case .start: continue
       case .end:
         guard let root else {
-          throw fail(
-            TextPosition(line: 1, column: 1),
-            "the file is empty; expected fields such as `name: …`")
+          throw fail(.start, "the file is empty; expected fields such as `name: …`")
         }
         return root
       // A `---` with nothing after it begins an empty document.
@@ -107,7 +104,7 @@ public struct YAMLParser {
     }
     switch event.kind {
     case .scalar(let text, let style):
-      return YAMLNode(position: event.position, content: .scalar(text, style))
+      return YAMLNode(file: file, position: event.position, content: .scalar(text, style))
     case .alias(let name):
       guard let node = anchors[name] else {
         throw fail(
@@ -124,9 +121,10 @@ public struct YAMLParser {
         if item.kind == .sequenceEnd { break }
         items.append(try node(from: item, depth: depth + 1))
       }
-      return YAMLNode(position: event.position, content: .sequence(items))
+      return YAMLNode(file: file, position: event.position, content: .sequence(items))
     case .mappingStart:
-      return YAMLNode(position: event.position, content: .mapping(try entries(depth: depth)))
+      return YAMLNode(
+        file: file, position: event.position, content: .mapping(try entries(depth: depth)))
     case .start, .end, .sequenceEnd, .mappingEnd:
       throw fail(event.position, ScenarioError.syntaxPrefix + "expected a value here")
     }
@@ -174,7 +172,7 @@ public struct YAMLParser {
   }
 
   private func fail(_ position: TextPosition, _ message: String) -> ScenarioError {
-    ScenarioError(file: file, line: position.line, column: position.column, message: message)
+    ScenarioError(file: file, at: position, message)
   }
 }
 

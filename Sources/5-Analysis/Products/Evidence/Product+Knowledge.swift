@@ -49,20 +49,17 @@ extension Product {
 }
 
 extension Product.Knowledge {
-  init(_ node: YAMLNode, settings: [Product.Setting], _ reader: FieldReader) throws(ScenarioError) {
-    let fields = try reader.fields(
-      node, "an entry of `known`",
+  init(_ node: YAMLNode, settings: [Product.Setting]) throws(ScenarioError) {
+    let fields = try node.fields(
+      "an entry of `known`",
       known: [
         "events", "cluster", "measured", "documented", "needs", "differs",
       ])
     func text(_ name: String) throws(ScenarioError) -> String? {
-      try fields.node(name).map { node throws(ScenarioError) in
-        try reader.line(node, name, limit: 300)
-      }
+      try fields[name]?.line(limit: 300)
     }
     func invalid(_ name: String) -> ScenarioError {
-      reader.fail(
-        (fields.node(name)?.position ?? fields.position), "`\(name)` is missing or invalid")
+      (fields[name] ?? node).fail("`\(name)` is missing or invalid")
     }
     guard let series = try text("events").flatMap(Self.series(in:)) else { throw invalid("events") }
     self.series = series

@@ -40,7 +40,6 @@ struct Preferences: Equatable, Sendable {
   static func read(
     _ bytes: [UInt8], file: String, colors: [String], glyphs: [String]
   ) throws(ScenarioError) -> Preferences {
-    let reader = FieldReader(file: file)
     let table = FieldTable(
       "a configuration",
       [
@@ -52,17 +51,15 @@ struct Preferences: Equatable, Sendable {
         Field("mouse", .flag, "whether mouse input is enabled"),
         Field("motion", .flag, "whether requests are drawn as moving dots in the ring's zoom"),
       ])
-    let fields = try reader.fields(try YAMLParser.parse(bytes, file: file), table)
+    let fields = try YAMLParser.parse(bytes, file: file).fields(table)
     var preferences = Preferences()
-    if let node = fields.node("theme") {
-      preferences.theme = try reader.line(node, "theme", limit: 256)
-    }
-    preferences.speed = try reader.number(fields, "speed")
-    if let node = fields.node("seed") { preferences.seed = try reader.seed(node) }
-    preferences.color = try reader.choice(fields, "color")
-    preferences.glyphs = try reader.choice(fields, "glyphs")
-    if let node = fields.node("mouse") { preferences.mouse = try reader.flag(node, "mouse") }
-    if let node = fields.node("motion") { preferences.motion = try reader.flag(node, "motion") }
+    preferences.theme = try fields["theme"]?.line(limit: 256)
+    preferences.speed = try fields.number("speed")
+    preferences.seed = try fields["seed"]?.seed()
+    preferences.color = try fields.choice("color")
+    preferences.glyphs = try fields.choice("glyphs")
+    preferences.mouse = try fields["mouse"]?.flag()
+    preferences.motion = try fields["motion"]?.flag()
     return preferences
   }
 
