@@ -15,7 +15,7 @@ extension Condition {
     guard text.utf8.count <= textLimit else {
       throw LineError(column: 1, message: "a condition must be at most \(textLimit) bytes long")
     }
-    var parser = ConditionParser(tokens: ConditionTokens(text), names: names)
+    var parser = ConditionParser(text, names: names)
     return try parser.condition(text)
   }
 }
@@ -29,12 +29,11 @@ extension Metric {
     guard text.utf8.count <= Condition.textLimit else {
       throw LineError(column: 1, message: "expected a metric name")
     }
-    var parser = ConditionParser(tokens: ConditionTokens(text), names: names)
+    var parser = ConditionParser(text, names: names)
     let metric = try parser.parseMetric()
-    if let token = parser.tokens.next() {
-      throw LineError(
-        column: token.column,
-        message: "unexpected '\(Sanitized.line(token.text))' after the metric; expected one metric")
+    if let token = parser.tokens.optional() {
+      throw token.fail(
+        "unexpected '\(Sanitized.line(token.text))' after the metric; expected one metric")
     }
     return metric
   }
@@ -42,20 +41,21 @@ extension Metric {
 
 /// Parses a condition such as `a and b or c and d`, where `and` binds more tightly than `or`.
 struct ConditionParser {
-  var tokens: ConditionTokens
+  var tokens: Words
   let names: ActionNames?
+
+  init(_ text: String, names: ActionNames?) {
+    (tokens, self.names) = (Words(text, signs: "()<>=!,"), names)
+  }
 
   public mutating func condition(_ text: String) throws(LineError) -> Condition {
     var alternatives: [[Condition.Clause]] = [[]]
-    var count = 0
     while true {
-      count += 1
-      guard count <= Condition.clauseLimit else {
-        throw LineError(
-          column: tokens.column, message: "more than \(Condition.clauseLimit) clauses")
+      guard alternatives.joined().count < Condition.clauseLimit else {
+        throw tokens.fail("more than \(Condition.clauseLimit) clauses")
       }
       alternatives[alternatives.count - 1].append(try clause())
-      guard let connective = tokens.next() else {
+      guard let connective = tokens.optional() else {
         return Condition(text: text, alternatives: alternatives, holdDuration: .zero)
       }
       switch connective.text {
@@ -65,9 +65,8 @@ struct ConditionParser {
         return Condition(
           text: text, alternatives: alternatives, holdDuration: try parseHoldDuration())
       default:
-        throw LineError(
-          column: connective.column,
-          message: "'\(Sanitized.line(connective.text))' can't follow a clause; "
+        throw connective.fail(
+          "'\(Sanitized.line(connective.text))' can't follow a clause; "
             + "expected 'and', 'or', 'for DURATION' or the end of the condition")
       }
     }
@@ -77,30 +76,25 @@ struct ConditionParser {
     let token = try expect("a duration after 'for', such as 3s")
     guard case .success(let duration) = SimDuration.parse(token.text), duration > .zero,
       duration <= .seconds(3600)
-    else { throw unexpected(token, "a duration of up to 3600s, such as 3s") }
-    if let extra = tokens.next() {
-      throw LineError(
-        column: extra.column, message: "'for \(token.text)' must be the last part of a condition")
+    else { throw token.isNot("a duration of up to 3600s, such as 3s") }
+    if let extra = tokens.optional() {
+      throw extra.fail("'for \(token.text)' must be the last part of a condition")
     }
     return duration
   }
 
   private mutating func clause() throws(LineError) -> Condition.Clause {
     let negated = tokens.consume("not")
-    let column = tokens.column
+    let start = tokens
     let metric = try self.parseMetric()
-    let sign = tokens.consumeComparison()
-    if metric.unit == .yesOrNo {
-      return try yesOrNo(metric, sign, negated: negated)
-    }
+    let sign = tokens.peek.flatMap { Condition.Comparison(rawValue: $0 == "==" ? "=" : $0) }
+    if sign != nil { _ = tokens.optional() }
+    if metric.unit == .yesOrNo { return try yesOrNo(metric, sign, negated: negated) }
     guard !negated else {
-      throw LineError(
-        column: column, message: "'not' applies only to a Boolean metric")
+      throw start.fail("'not' applies only to a Boolean metric")
     }
     guard let sign else {
-      throw LineError(
-        column: tokens.column,
-        message: "'\(metric.text)' needs a comparison such as \(example(metric))")
+      throw tokens.fail("'\(metric.text)' needs a comparison such as \(example(metric))")
     }
     let token = try expect("a value to compare '\(metric.text)' with")
     return .init(metric: metric, comparison: sign, threshold: try threshold(metric, sign, token))
@@ -113,10 +107,10 @@ struct ConditionParser {
     if let sign {
       let token = try expect("true or false")
       guard sign == .equal || sign == .notEqual else {
-        throw unexpected(token, "valid here; compare '\(metric.text)' with = or !=")
+        throw token.isNot("valid here; compare '\(metric.text)' with = or !=")
       }
       guard case .flag(let value)? = try? SettingKind.flag.parse(token.text) else {
-        throw unexpected(token, "true or false")
+        throw token.isNot("true or false")
       }
       if value != (sign == .equal) { expected.toggle() }
     }
@@ -124,24 +118,20 @@ struct ConditionParser {
   }
 
   private func threshold(
-    _ metric: Metric, _ sign: Condition.Comparison, _ token: ConditionTokens.Token
+    _ metric: Metric, _ sign: Condition.Comparison, _ token: Word
   ) throws(LineError) -> Condition.Threshold {
     if case .setting(let path) = metric, let setting = SettingCatalog.find(path) {
-      do {
-        let value = try setting.kind.parse(token.text)
-        guard value.number != nil || sign == .equal || sign == .notEqual else {
-          throw LineError(
-            column: token.column, message: "\(path) can only be compared with = or !=")
-        }
-        return .setting(value)
-      } catch let error as SettingError {
-        throw LineError(column: token.column, message: "\(path): \(error.message)")
-      } catch let error as LineError {
-        throw error
-      } catch { throw unexpected(token, setting.kind.range) }
+      let value: SettingValue
+      do { value = try setting.kind.parse(token.text) } catch {
+        throw token.fail("\(path): \(error.message)")
+      }
+      guard value.number != nil || sign == .equal || sign == .notEqual else {
+        throw token.fail("\(path) can only be compared with = or !=")
+      }
+      return .setting(value)
     }
     guard let number = metric.unit.parse(token.text) else {
-      throw unexpected(token, metric.unit.expected)
+      throw token.isNot(metric.unit.expected)
     }
     return .number(number)
   }
@@ -155,16 +145,11 @@ struct ConditionParser {
     }
   }
 
-  mutating func expect(_ what: String) throws(LineError) -> ConditionTokens.Token {
-    guard let token = tokens.next() else {
-      throw LineError(column: tokens.column, message: "expected \(what)")
+  mutating func expect(_ what: String) throws(LineError) -> Word {
+    guard let token = tokens.optional() else {
+      throw tokens.fail("expected \(what)")
     }
     return token
-  }
-
-  func unexpected(_ token: ConditionTokens.Token, _ expectation: String) -> LineError {
-    LineError(
-      column: token.column, message: "'\(Sanitized.line(token.text))' is not \(expectation)")
   }
 }
 
@@ -201,18 +186,16 @@ extension ConditionParser {
     if token.text.hasPrefix("settings.") {
       let path = String(token.text.dropFirst("settings.".count))
       guard SettingCatalog.find(path) != nil else {
-        throw LineError(
-          column: token.column,
-          message: SettingCatalog.message(forUnknown: Sanitized.line(path)))
+        throw token.fail(SettingCatalog.message(forUnknown: Sanitized.line(path)))
       }
       return .setting(path: path)
     }
     guard let definition = MetricCatalog.find(token.text) else {
-      throw LineError(column: token.column, message: unknownMetric(token.text))
+      throw token.fail(unknownMetric(token.text))
     }
     let arguments = try self.arguments(definition)
     return .measured(
-      name: definition.name, of: try subject(definition, arguments, at: token.column))
+      name: definition.name, of: try subject(definition, arguments, at: token))
   }
 
   /// Metric names that users often type but that don't exist, each with the real names to suggest.
@@ -224,7 +207,7 @@ extension ConditionParser {
 
   private mutating func unknownMetric(_ text: String) -> String {
     let word = Sanitized.line(text)
-    let joined = tokens.next().map { ["\(word)_\($0.text)"] } ?? []
+    let joined = tokens.optional().map { ["\(word)_\($0.text)"] } ?? []
     let all = MetricCatalog.all.map(\.standardName)
     let near = Nearest.name(to: word, among: all).map { [$0] } ?? []
     let meant = [joined, Self.metricGuesses[word] ?? [], near].map {
@@ -237,21 +220,21 @@ extension ConditionParser {
 
   private mutating func arguments(
     _ definition: ConditionMetric
-  ) throws(LineError) -> [ConditionTokens.Token] {
+  ) throws(LineError) -> [Word] {
     guard tokens.consume("(") else { return [] }
-    var arguments: [ConditionTokens.Token] = []
+    var arguments: [Word] = []
     while true {
       arguments.append(try expect("a name as the argument of \(definition.form)"))
       let separator = try expect("')'")
       if separator.text == ")" { return arguments }
-      guard separator.text == ",", arguments.count < 2 else { throw unexpected(separator, "')'") }
+      guard separator.text == ",", arguments.count < 2 else { throw separator.isNot("')'") }
     }
   }
 
   private func subject(
-    _ definition: ConditionMetric, _ arguments: [ConditionTokens.Token], at column: Int
+    _ definition: ConditionMetric, _ arguments: [Word], at name: Word
   ) throws(LineError) -> Metric.Subject {
-    let usageError = LineError(column: column, message: "write \(definition.form)")
+    let usageError = name.fail("write \(definition.form)")
     if case .pair = definition.source {
       guard arguments.count == 2 else { throw usageError }
       return .pair(try validatedName(arguments[0], "host"), try validatedName(arguments[1], "host"))
@@ -271,10 +254,7 @@ extension ConditionParser {
         window = named
         if arguments.count == 1 { part = nil }
       } else if arguments.count == 2 {
-        throw LineError(
-          column: last.column,
-          message: Nearest.message(
-            "window", Sanitized.line(last.text), among: MetricWindow.allCases.map(\.rawValue)))
+        throw last.unknown("window", among: MetricWindow.allCases.map(\.rawValue))
       }
     } else if arguments.count == 2 {
       throw usageError
@@ -288,77 +268,15 @@ extension ConditionParser {
   }
 
   private func validatedName(
-    _ token: ConditionTokens.Token, _ noun: String
+    _ token: Word, _ noun: String
   ) throws(LineError) -> String {
-    guard Name.isName(token.text) else { throw unexpected(token, "the name of a \(noun)") }
+    guard Name.isName(token.text) else { throw token.isNot("the name of a \(noun)") }
     if let names {
       let known = noun == "host" ? names.hosts : names.locations
       guard known.contains(token.text) || noun == "host" && names.isPlanned(token.text) else {
-        throw LineError(
-          column: token.column, message: Nearest.message(noun, token.text, among: known))
+        throw token.unknown(noun, among: known)
       }
     }
     return token.text
-  }
-}
-
-/// Splits a condition into words, parentheses, commas and operators, with 1-based columns.
-struct ConditionTokens {
-  struct Token: Equatable {
-    public let text: String
-    let column: Int
-  }
-
-  private let tokens: [Token]
-  private var position = 0
-  private let end: Int
-
-  init(_ text: String) {
-    let characters = Array(text)
-    var tokens: [Token] = []
-    var index = 0
-    func isWord(_ character: Character) -> Bool { !" \t()<>=!,".contains(character) }
-    while index < characters.count {
-      let start = index
-      if characters[index] == " " || characters[index] == "\t" {
-        index += 1
-        continue
-      }
-      if isWord(characters[index]) {
-        while index < characters.count, isWord(characters[index]) { index += 1 }
-      } else {
-        index += 1
-        // `<=`, `>=`, `!=` and `==` are each a single token.
-        if "<>!=".contains(characters[start]), index < characters.count, characters[index] == "=" {
-          index += 1
-        }
-      }
-      tokens.append(Token(text: String(characters[start..<index]), column: start + 1))
-    }
-    self.tokens = tokens
-    end = characters.count + 1
-  }
-
-  /// The column of the next token, or the column just past the end of the text if no tokens remain.
-  var column: Int { position < tokens.count ? tokens[position].column : end }
-
-  mutating func next() -> Token? {
-    guard position < tokens.count else { return nil }
-    position += 1
-    return tokens[position - 1]
-  }
-
-  mutating func consume(_ text: String) -> Bool {
-    guard position < tokens.count, tokens[position].text == text else { return false }
-    position += 1
-    return true
-  }
-
-  mutating func consumeComparison() -> Condition.Comparison? {
-    guard position < tokens.count else { return nil }
-    let text = tokens[position].text == "==" ? "=" : tokens[position].text
-    guard let comparison = Condition.Comparison(rawValue: text) else { return nil }
-    position += 1
-    return comparison
   }
 }

@@ -14,9 +14,8 @@ extension ActionGrammar {
   /// setting paths and choices. Empty if nothing matches.
   public static func completions(for partial: String, names: ActionNames) -> [Completion] {
     guard partial.utf8.count <= textLimit else { return [] }
-    var words = partial.split(whereSeparator: { $0 == " " || $0 == "\t" }).map(String.init)
-    let partialWord =
-      partial.last.map { $0 == " " || $0 == "\t" } == false ? words.removeLast() : ""
+    var words = partial.split(whereSeparator: " \t".contains).map(String.init)
+    let partialWord = partial.last.map(" \t".contains) == false ? words.removeLast() : ""
     let head = String(partial.dropLast(partialWord.count))
     return candidates(after: words, names: names)
       .filter { $0.text.hasPrefix(partialWord) }

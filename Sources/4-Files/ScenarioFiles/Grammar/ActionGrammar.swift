@@ -28,21 +28,19 @@ public enum ActionGrammar {
     guard text.utf8.count <= textLimit else {
       throw LineError(column: 1, message: "an action must be at most \(textLimit) bytes long")
     }
-    var words = ActionWords(text)
+    var words = Words(text)
+    words.form = FaultCatalog.all.map(\.verb).joined(separator: ", ")
     let verb = try words.next("an action")
     guard let record = FaultCatalog.find(verb.text) else {
-      let word = Sanitized.line(verb.text)
-      throw LineError(
-        column: verb.column,
-        message: verbGuesses[word].map {
-          "unknown action '\(word)'; write `\($0)`"
-            + (["stop", "shutdown"].contains(word)
-              ? ", a crash; for a clean shutdown, `promote` or `transfer` to another node first"
-              : "")
-        }
-          ?? Nearest.message(
-            "action", word, among: FaultCatalog.all.map(\.verb),
-            otherwise: "`clustertop explain actions` lists all actions"))
+      guard let guess = verbGuesses[verb.text] else {
+        throw verb.unknown(
+          "action", among: FaultCatalog.all.map(\.verb),
+          otherwise: "`clustertop explain actions` lists all actions")
+      }
+      let advice =
+        ["stop", "shutdown"].contains(verb.text)
+        ? ", a crash; for a clean shutdown, `promote` or `transfer` to another node first" : ""
+      throw verb.fail("unknown action '\(verb.text)'; write `\(guess)`" + advice)
     }
     words.form = record.syntax
     if let names, record.target != .newNode, record.verb != "set" { words.resolveAliases(names) }
@@ -58,7 +56,7 @@ public enum ActionGrammar {
 extension ActionGrammar {
   /// Parses the arguments that follow an action's verb.
   private struct Reader {
-    var words: ActionWords
+    var words: Words
     let names: ActionNames?
     let hostNames: [String]
     let verb: String
@@ -143,14 +141,14 @@ extension ActionGrammar {
 
     /// Validates a server's name. The word `leader` may be used in place of a name.
     private func server(
-      _ word: ActionWords.Word, _ what: String, among known: [String]?
+      _ word: Word, _ what: String, among known: [String]?
     ) throws(LineError) -> String {
       if names?.isPlanned(word.text) == true { return word.text }
       guard Action.leaderWords.contains(word.text), known?.contains(word.text) == false else {
         return try check(word, what, among: known)
       }
       if let problem = names?.whyNoSingleLeader {
-        throw LineError(column: word.column, message: problem)
+        throw word.fail(problem)
       }
       return word.text
     }
@@ -183,25 +181,20 @@ extension ActionGrammar {
     }
 
     private func check(
-      _ word: ActionWords.Word, _ what: String, among known: [String]?
+      _ word: Word, _ what: String, among known: [String]?
     ) throws(LineError) -> String {
       guard Name.isName(word.text) else {
-        throw LineError(
-          column: word.column,
-          message: "'\(Sanitized.line(word.text))' is not a valid name for \(what); \(Name.rule)")
+        throw word.fail(Name.problem(with: word.text, for: what))
       }
       if let known, !known.contains(word.text) {
         let noun = String(what.drop { $0 != " " }.dropFirst())
-        throw LineError(
-          column: word.column,
-          message: wrongKind(word.text, what, known)
-            ?? Nearest.message(noun, word.text, among: known))
+        throw wrongKind(word.text, what, known).map(word.fail) ?? word.unknown(noun, among: known)
       }
       return word.text
     }
 
     /// Validates the name of a node or a voter in a partition.
-    private func sideMember(_ word: ActionWords.Word) throws(LineError) -> String {
+    private func sideMember(_ word: Word) throws(LineError) -> String {
       try server(word, "a node", among: names.map { $0.nodes + $0.voters })
     }
 
@@ -222,7 +215,7 @@ extension ActionGrammar {
 
     /// Parses a network partition that is specified by listing the nodes on one side, or by naming
     /// a location. Predefined shapes such as `isolate` are parsed elsewhere.
-    private mutating func side(from first: ActionWords.Word) throws(LineError) -> PartitionShape {
+    private mutating func side(from first: Word) throws(LineError) -> PartitionShape {
       var side = [first]
       while let word = words.optional() { side.append(word) }
       if let names, !names.nodes.contains(first.text), names.locations.contains(first.text) {
@@ -232,9 +225,8 @@ extension ActionGrammar {
           side.count == 1
             || side.count == 2 && side.map(\.text).sorted() == names.locations.sorted()
         else {
-          throw LineError(
-            column: side[1].column,
-            message: "too many locations; specify one location to partition from the others")
+          throw side[1].fail(
+            "too many locations; specify one location to partition from the others")
         }
         return .dataCenter(location: side[side.count - 1].text)
       }
@@ -242,35 +234,25 @@ extension ActionGrammar {
       let isNode =
         names?.nodes.contains(first.text) == true || Action.leaderWords.contains(first.text)
       guard isNode || first.text.last?.isNumber == true else {
-        throw LineError(
-          column: first.column,
-          message: Nearest.message(
-            "partition", Sanitized.line(first.text), among: shapes,
-            otherwise: "specify a location or nodes to partition from the others, or use one of: "
-              + shapes.joined(separator: ", ")))
+        throw first.unknown(
+          "partition", among: shapes,
+          otherwise: "specify a location or nodes to partition from the others, or use one of: "
+            + shapes.joined(separator: ", "))
       }
-      let nodes = try side.map { word throws(LineError) in
-        try sideMember(word)
-      }
+      let nodes = try side.map(sideMember)
       if let names, names.nodes.allSatisfy(nodes.contains) {
-        throw LineError(
-          column: first.column,
-          message: "every node is listed; list only the nodes to partition from the others")
+        throw first.fail("every node is listed; list only the nodes to partition from the others")
       }
       return .nodes(nodes)
     }
 
     private mutating func offset(or fallback: SimDuration) throws(LineError) -> SimDuration {
       guard let word = words.optional() else { return fallback }
-      let negative = word.text.hasPrefix("-")
-      guard
-        case .success(let size) = SimDuration.parse(
-          negative ? word.text.dropFirst() : word.text[...]),
-        size <= .seconds(3600)
-      else {
-        throw unexpected(word, "a duration up to 3600s, such as 500ms or -2s")
+      let text = word.text.trimmingPrefix("-")
+      guard case .success(let size) = SimDuration.parse(text), size <= .seconds(3600) else {
+        throw word.isNot("a duration up to 3600s, such as 500ms or -2s")
       }
-      return negative ? -size : size
+      return word.text.hasPrefix("-") ? -size : size
     }
 
     private mutating func drift(or fallback: Double) throws(LineError) -> Double {
@@ -278,25 +260,24 @@ extension ActionGrammar {
       guard word.text.hasSuffix("ppm"), let parts = Double(word.text.dropLast(3)),
         abs(parts) <= 100_000
       else {
-        throw unexpected(word, "a clock drift from -100000ppm to 100000ppm")
+        throw word.isNot("a clock drift from -100000ppm to 100000ppm")
       }
       return parts / 1e6
     }
 
     private mutating func slowFactor(or fallback: Int) throws(LineError) -> Int {
       guard let word = words.optional() else { return fallback }
-      let text = word.text.hasPrefix("x") ? word.text.dropFirst() : word.text[...]
-      guard let factor = Int(text), (2...1000).contains(factor) else {
-        throw unexpected(word, "a slowdown factor from x2 to x1000")
+      guard let factor = Int(word.text.trimmingPrefix("x")), (2...1000).contains(factor) else {
+        throw word.isNot("a slowdown factor from x2 to x1000")
       }
       return factor
     }
 
     private mutating func burstFactor() throws(LineError) -> Double {
       guard let word = words.optional() else { return 5 }
-      let text = word.text.hasPrefix("x") ? word.text.dropFirst() : word.text[...]
-      guard let factor = Double(text), (0.01...1000).contains(factor) else {
-        throw unexpected(word, "a traffic multiplier from x0.01 to x1000")
+      guard let factor = Double(word.text.trimmingPrefix("x")), (0.01...1000).contains(factor)
+      else {
+        throw word.isNot("a traffic multiplier from x0.01 to x1000")
       }
       return factor
     }
@@ -304,7 +285,7 @@ extension ActionGrammar {
     private mutating func requestRate() throws(LineError) -> Double {
       let word = try words.next("a number of requests per second")
       guard case .number(let rate)? = try? SettingKind.number(0...1_000_000).parse(word.text) else {
-        throw unexpected(word, "a number of requests per second from 0 to 1000000")
+        throw word.isNot("a number of requests per second from 0 to 1000000")
       }
       return rate
     }
@@ -312,7 +293,7 @@ extension ActionGrammar {
     private mutating func share(or fallback: Double) throws(LineError) -> Double {
       guard let word = words.optional() else { return fallback }
       guard case .number(let share)? = try? SettingKind.share.parse(word.text) else {
-        throw unexpected(word, "a percentage from 0% to 100%")
+        throw word.isNot("a percentage from 0% to 100%")
       }
       return share
     }
@@ -324,7 +305,7 @@ extension ActionGrammar {
       guard case .success(let length) = SimDuration.parse(word.text),
         length > .zero, length <= .seconds(3600)
       else {
-        throw unexpected(word, "a duration up to 3600s, such as 10s or 500ms")
+        throw word.isNot("a duration up to 3600s, such as 10s or 500ms")
       }
       return length
     }
@@ -335,10 +316,10 @@ extension ActionGrammar {
     }
 
     private func number(
-      _ word: ActionWords.Word, _ range: ClosedRange<Int>, _ what: String
+      _ word: Word, _ range: ClosedRange<Int>, _ what: String
     ) throws(LineError) -> Int {
       guard let number = Int(word.text), range.contains(number) else {
-        throw unexpected(word, "\(what) from \(range.lowerBound) to \(range.upperBound)")
+        throw word.isNot("\(what) from \(range.lowerBound) to \(range.upperBound)")
       }
       return number
     }
@@ -346,8 +327,7 @@ extension ActionGrammar {
     private mutating func faultNumber() throws(LineError) -> Int? {
       guard !words.consume("all"), let word = words.optional() else { return nil }
       guard let number = Int(word.text), number > 0 else {
-        throw unexpected(
-          word, "a fault number (1 or higher); omit the number to heal all links")
+        throw word.isNot("a fault number (1 or higher); omit the number to heal all links")
       }
       return number
     }
@@ -356,7 +336,7 @@ extension ActionGrammar {
       let word = try words.next("the number of a held message")
       guard let number = Int(word.text), number > 0 else {
         let advice = verb == "drop" ? "; to drop a host's packets, write `lossy`" : ""
-        throw unexpected(word, "the number of a held message (1 or higher)" + advice)
+        throw word.isNot("the number of a held message (1 or higher)" + advice)
       }
       return number
     }
@@ -380,9 +360,7 @@ extension ActionGrammar {
       let word = try words.next("the name of the new node")
       let node = try check(word, "a node", among: nil)
       if names?.hosts.contains(node) == true {
-        throw LineError(
-          column: word.column,
-          message: "there is already a node named '\(node)'; choose another name")
+        throw word.fail("there is already a node named '\(node)'; choose another name")
       }
       var location: String?
       var weight = 1
@@ -401,10 +379,10 @@ extension ActionGrammar {
       guard words.consume("at") else { return nil }
       let word = try words.next("a position on the ring")
       guard let position = Int64(word.text) else {
-        throw unexpected(word, "a position on the ring, which is a whole number")
+        throw word.isNot("a position on the ring, which is a whole number")
       }
       if let problem = names?.ringScale.problem(with: position) {
-        throw LineError(column: word.column, message: problem)
+        throw word.fail(problem)
       }
       return position
     }
@@ -414,7 +392,7 @@ extension ActionGrammar {
       var count = 1
       if words.peek?.hasPrefix("x") == true, let word = words.optional() {
         guard let number = Int(word.text.dropFirst()), (1...64).contains(number) else {
-          throw unexpected(word, "a machine count from x1 to x64")
+          throw word.isNot("a machine count from x1 to x64")
         }
         count = number
       }
@@ -430,16 +408,13 @@ extension ActionGrammar {
     ) throws(LineError) -> Choice {
       let word = try words.next("the \(noun)")
       if let choice = Choice(rawValue: word.text) { return choice }
-      throw LineError(
-        column: word.column,
-        message: Nearest.message(
-          noun, Sanitized.line(word.text), among: Choice.allCases.map(\.rawValue)))
+      throw word.unknown(noun, among: Choice.allCases.map(\.rawValue))
     }
 
     private mutating func set() throws(LineError) -> Action {
       let first = try words.next("the path of a setting")
       var path = first.text
-      var value: ActionWords.Word?
+      var value: Word?
       if let sign = path.firstIndex(of: "=") {
         let text = String(path[path.index(after: sign)...])
         let column = first.column + path.distance(from: path.startIndex, to: sign) + 1
@@ -451,27 +426,21 @@ extension ActionGrammar {
         value = words.rest()
       }
       guard let setting = SettingCatalog.find(path, for: value?.text ?? "") else {
-        throw LineError(
-          column: first.column, message: SettingCatalog.message(forUnknown: Sanitized.line(path)))
+        throw first.fail(SettingCatalog.message(forUnknown: Sanitized.line(path)))
       }
-      guard let value else { throw missingValue(setting) }
+      guard let value else {
+        throw words.fail("\(setting.path) needs a value: \(setting.kind.range)")
+      }
       guard setting.live else {
-        throw LineError(
-          column: first.column,
-          message: "\(path) can't be changed while the cluster runs; "
+        throw first.fail(
+          "\(path) can't be changed while the cluster runs; "
             + "set it in the scenario or with --set")
       }
       do {
         return .set(path: setting.path, value: try setting.kind.parse(value.text).text)
       } catch {
-        throw LineError(column: value.column, message: setting.message(for: error, path: path))
+        throw value.fail(setting.message(for: error, path: path))
       }
-    }
-
-    private func missingValue(_ setting: SettingDefinition) -> LineError {
-      LineError(
-        column: words.end,
-        message: "\(setting.path) needs a value: \(setting.kind.range)")
     }
 
     /// Parses what follows `read`, `write` or `append`.
@@ -503,11 +472,7 @@ extension ActionGrammar {
 
     private mutating func client() throws(LineError) -> String? {
       guard words.consume("as") else { return nil }
-      let word = try words.next("the name of a client")
-      guard word.text.utf8.count <= 32, Sanitized.line(word.text) == word.text else {
-        throw unexpected(word, "a client's name of at most 32 printable bytes")
-      }
-      return word.text
+      return try printable(words.next("the name of a client"), "a client's name", limit: 32)
     }
 
     /// Parses the next name of a list of hosts.
@@ -516,11 +481,10 @@ extension ActionGrammar {
     {
       let word = try words.next("the name of \(what)")
       if ["as", "via", "from", "holding"].contains(word.text), known?.contains(word.text) == false {
-        throw LineError(
-          column: word.column, message: "'\(word.text)' is out of place; write: \(words.form)")
+        throw word.fail("'\(word.text)' is out of place; write: \(words.form)")
       }
       guard !list.contains(word.text) else {
-        throw LineError(column: word.column, message: "'\(word.text)' is listed twice")
+        throw word.fail("'\(word.text)' is listed twice")
       }
       let isPlanned = names?.isPlanned(word.text) == true
       list.append(isPlanned ? word.text : try check(word, what, among: known))
@@ -528,16 +492,17 @@ extension ActionGrammar {
 
     /// Parses a key. Any text without spaces is valid.
     private mutating func key() throws(LineError) -> String {
-      let word = try words.next("a key")
-      guard word.text.utf8.count <= 128, Sanitized.line(word.text) == word.text else {
-        throw unexpected(word, "a key of at most 128 printable bytes")
-      }
-      return word.text
+      try printable(words.next("a key"), "a key", limit: 128)
+    }
+
+    private func printable(_ word: Word, _ what: String, limit: Int) throws(LineError) -> String {
+      if word.text.utf8.count <= limit, Sanitized.line(word.text) == word.text { return word.text }
+      throw word.isNot("\(what) of at most \(limit) printable bytes")
     }
 
     private mutating func item() throws(LineError) -> String {
       let word = try words.next(Items.nameRule)
-      guard Items.isName(word.text) else { throw unexpected(word, Items.nameRule) }
+      guard Items.isName(word.text) else { throw word.isNot(Items.nameRule) }
       return word.text
     }
 
@@ -546,11 +511,6 @@ extension ActionGrammar {
       let word = try words.next("the name of a node or location")
       if names?.isPlanned(word.text) == true { return word.text }
       return try check(word, "a node or location", among: names.map { $0.nodes + $0.locations })
-    }
-
-    private func unexpected(_ word: ActionWords.Word, _ expectation: String) -> LineError {
-      LineError(
-        column: word.column, message: "'\(Sanitized.line(word.text))' is not \(expectation)")
     }
   }
 }
