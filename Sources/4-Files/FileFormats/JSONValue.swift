@@ -26,35 +26,16 @@ public indirect enum JSONValue: Equatable, Sendable {
 
   /// The value serialized as one line of JSON.
   public var text: String {
-    var text = ""
-    write(to: &text)
-    return text
-  }
-
-  private func write(to text: inout String) {
     switch self {
-    case .null: text += "null"
-    case .bool(let value): text += value ? "true" : "false"
-    case .integer(let value): text += "\(value)"
-    case .unsigned(let value): text += "\(value)"
-    case .number(let value): text += Self.digits(value)
-    case .string(let value): Self.quote(value, to: &text)
-    case .array(let items):
-      text += "["
-      for (index, item) in items.enumerated() {
-        if index > 0 { text += ", " }
-        item.write(to: &text)
-      }
-      text += "]"
+    case .null: "null"
+    case .bool(let value): "\(value)"
+    case .integer(let value): "\(value)"
+    case .unsigned(let value): "\(value)"
+    case .number(let value): Self.digits(value)
+    case .string(let value): Self.quoted(value)
+    case .array(let items): "[\(items.map(\.text).joined(separator: ", "))]"
     case .object(let fields):
-      text += "{"
-      for (index, field) in fields.enumerated() {
-        if index > 0 { text += ", " }
-        Self.quote(field.key, to: &text)
-        text += ": "
-        field.value.write(to: &text)
-      }
-      text += "}"
+      "{\(fields.map { "\(Self.quoted($0.key)): \($0.value.text)" }.joined(separator: ", "))}"
     }
   }
 
@@ -66,8 +47,8 @@ public indirect enum JSONValue: Equatable, Sendable {
     return "\(value)"
   }
 
-  private static func quote(_ value: String, to text: inout String) {
-    text += "\""
+  private static func quoted(_ value: String) -> String {
+    var text = "\""
     for scalar in value.unicodeScalars {
       switch scalar {
       case "\"": text += "\\\""
@@ -80,6 +61,6 @@ public indirect enum JSONValue: Equatable, Sendable {
       default: text.unicodeScalars.append(scalar)
       }
     }
-    text += "\""
+    return text + "\""
   }
 }

@@ -20,11 +20,8 @@ public enum Sanitized {
       isSafe(scalar) || kept.unicodeScalars.contains(scalar)
     }
     if text.unicodeScalars.allSatisfy(isPlain) { return text }
-    var result = String.UnicodeScalarView()
-    for scalar in text.unicodeScalars {
-      result.append(isPlain(scalar) ? scalar : symbol(for: scalar)!)
-    }
-    return String(result)
+    let scalars = text.unicodeScalars.map { isPlain($0) ? $0 : symbol(for: $0)! }
+    return String(String.UnicodeScalarView(scalars))
   }
 
   /// Returns a safe replacement if the character is unsafe in a terminal, XML or YAML. Returns nil

@@ -5,79 +5,20 @@ public enum YAMLText {
   /// nil if there is none.
   package static func firstProblem(in bytes: [UInt8]) -> (position: TextPosition, message: String)?
   {
-    var position = TextPosition(line: 1, column: 1)
-    var index = 0
-    while index < bytes.count {
-      let byte = bytes[index]
-      if byte == 0x0a {
-        position = TextPosition(line: position.line + 1, column: 1)
-        index += 1
-        continue
+    var (decoder, rest, offset) = (UTF8(), bytes.makeIterator(), 0)
+    while offset < bytes.count {
+      guard case .scalarValue(let scalar) = decoder.decode(&rest) else {
+        let message = "the byte 0x\(hexadecimal(UInt32(bytes[offset]), 2)) is not UTF-8 text"
+        return (TextPosition(after: bytes[..<offset]), message)
       }
-      guard let (scalar, length) = decode(bytes, at: index) else {
-        return (position, "the byte 0x\(hexadecimal(UInt32(byte), 2)) is not UTF-8 text")
+      guard isAllowed(scalar.value) else {
+        let code = hexadecimal(scalar.value, 4)
+        let message = "the control character U+\(code) is not allowed in a YAML file"
+        return (TextPosition(after: bytes[..<offset]), message)
       }
-      guard isAllowed(scalar) else {
-        let code = hexadecimal(scalar, 4)
-        return (position, "the control character U+\(code) is not allowed in a YAML file")
-      }
-      position.column += 1
-      index += length
+      offset += UTF8.width(scalar)
     }
     return nil
-  }
-
-  /// Returns the position of the first no-break space (U+00A0, or C2 A0 in UTF-8).
-  package static func noBreakSpace(in bytes: UnsafeBufferPointer<UInt8>) -> TextPosition? {
-    var position = TextPosition.start
-    for (index, byte) in bytes.enumerated() {
-      if byte == 0xc2, index + 1 < bytes.count, bytes[index + 1] == 0xa0 { return position }
-      if byte == 0x0a {
-        position = TextPosition(line: position.line + 1, column: 1)
-      } else if byte & 0xc0 != 0x80 {
-        position.column += 1
-      }
-    }
-    return nil
-  }
-
-  /// Returns the position just after the last character of the last nonempty line.
-  package static func end(of bytes: UnsafeBufferPointer<UInt8>) -> TextPosition {
-    var end = TextPosition(line: 1, column: 1)
-    var current = end
-    for byte in bytes {
-      if byte == 0x0a {
-        current = TextPosition(line: current.line + 1, column: 1)
-      } else if byte & 0xc0 != 0x80 {
-        // Count a column only for the first byte of a character, not for UTF-8 continuation bytes.
-        current.column += 1
-        end = current
-      }
-    }
-    return end
-  }
-
-  /// Decodes one scalar using the table of well-formed UTF-8 sequences (Unicode 15, table 3-7).
-  /// Returns nil if the sequence is ill-formed.
-  private static func decode(_ bytes: [UInt8], at start: Int) -> (scalar: UInt32, length: Int)? {
-    let first = UInt32(bytes[start])
-    if first < 0x80 { return (first, 1) }
-    let length: Int
-    let lowest: UInt32
-    switch first {
-    case 0xc2...0xdf: (length, lowest) = (2, 0x80)
-    case 0xe0...0xef: (length, lowest) = (3, 0x800)
-    case 0xf0...0xf4: (length, lowest) = (4, 0x10000)
-    default: return nil
-    }
-    guard start + length <= bytes.count else { return nil }
-    var scalar = first & (0x7f >> UInt32(length))
-    for byte in bytes[(start + 1)..<(start + length)] {
-      guard byte & 0xc0 == 0x80 else { return nil }
-      scalar = scalar << 6 | UInt32(byte & 0x3f)
-    }
-    guard scalar >= lowest, Unicode.Scalar(scalar) != nil else { return nil }
-    return (scalar, length)
   }
 
   /// Returns whether the scalar is printable according to YAML 1.1, section 5.1.

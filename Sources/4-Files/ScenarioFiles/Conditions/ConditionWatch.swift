@@ -20,7 +20,7 @@ public struct ConditionWatch: Equatable, Sendable {
       // The condition has just become true, or a rewind has left `heldSince` in the future.
       heldSince = simulation.now
     }
-    return isMet(at: simulation.now)
+    return heldSince.map { simulation.now - $0 >= condition.holdDuration } ?? false
   }
 
   /// Returns how long the condition has held so far, as a fraction (0 to 1) of its `holdDuration`.
@@ -29,9 +29,5 @@ public struct ConditionWatch: Equatable, Sendable {
     guard condition.holdDuration > .zero else { return nil }
     guard let heldSince else { return 0 }
     return min(1, (now - heldSince).seconds / condition.holdDuration.seconds)
-  }
-
-  private func isMet(at now: Instant) -> Bool {
-    heldSince.map { now - $0 >= condition.holdDuration } ?? false
   }
 }

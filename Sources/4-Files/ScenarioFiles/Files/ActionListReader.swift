@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// Reads lists of timed actions, such as `{at: 20s, kill: n3}` or `{at: 5s, do: "kill n3"}`. An
 /// entry from a recorded session also has a field such as `after: 8123`, which is the number of
@@ -83,20 +82,19 @@ struct ActionListReader {
         .init(after: after, done: TimedAction(at: at, action: $0))
       }
     }
-    let order = items.indices.sorted { (items[$0].at, $0) < (items[$1].at, $1) }
     // Check the actions' host names in time order, because an action may refer to a node only after
     // that node has joined.
     var names = start
     var actions: [TimedAction] = []
     var check = cluster.map(PlanCheck.init)
-    for index in order {
-      let new = try self.actions(in: items[index].node, checksNames ? names : nil)
+    for (at, item) in items.sorted(by: { $0.at < $1.at }) {
+      let new = try self.actions(in: item, checksNames ? names : nil)
       for action in new {
         guard let problem = check?.problem(with: action) else { continue }
-        let entry = items[index].node.entries?.first { $0.key != "at" }
-        throw (entry?.value ?? items[index].node).fail(problem)
+        let entry = item.entries?.first { $0.key != "at" }
+        throw (entry?.value ?? item).fail(problem)
       }
-      actions += new.map { TimedAction(at: items[index].at, action: $0) }
+      actions += new.map { TimedAction(at: at, action: $0) }
       names = Self.names(names, after: actions.suffix(new.count))
     }
     guard actions.count + recorded.count <= Self.actionLimit else {

@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// Reads the `cluster` section: the locations and their nodes.
 struct ClusterReader {

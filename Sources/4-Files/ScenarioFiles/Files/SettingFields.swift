@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 
 /// Defines the YAML fields of a scenario file's settings sections. They are generated from
 /// `SettingCatalog`.
@@ -91,12 +92,9 @@ enum SettingFields {
   /// Returns one field for each group of settings whose paths begin with `prefix`. Groups may nest:
   /// inside the section `path`, both `web.servers: 3` and `web: {servers: 3}` are valid.
   private static func groups(below prefix: String) -> [Field] {
-    var names: [Substring] = []
-    for setting in SettingCatalog.all where setting.path.hasPrefix(prefix) {
-      let parts = setting.path.dropFirst(prefix.count).split(separator: ".")
-      if parts.count > 1, !names.contains(parts[0]) { names.append(parts[0]) }
-    }
-    return names.map { name in
+    let below = SettingCatalog.all.filter { $0.path.hasPrefix(prefix) }
+      .map { $0.path.dropFirst(prefix.count).split(separator: ".") }
+    return below.filter { $0.count > 1 }.map { $0[0] }.uniqued.map { name in
       let path = prefix + name
       let table = FieldTable("`\(path)`", fields(of: path)) { word in
         let isTypo = Nearest.name(to: word, among: fields(of: path).map(\.name)) != nil

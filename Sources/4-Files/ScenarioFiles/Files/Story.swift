@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// What the header of a figure says: a question before the decisive moment, and then what happened.
 public struct Story: Equatable, Sendable {

@@ -112,13 +112,8 @@ public struct Design: Equatable, Sendable {
       for target in part.targets {
         switch target {
         case .servers:
-          cluster.nodes = []
-          for location in base.locations {
-            for _ in 0..<(Int(value) ?? 1) {
-              cluster.nodes.append(
-                .init(name: "n\(cluster.nodes.count + 1)", location: location.name))
-            }
-          }
+          let locations = base.locations.flatMap { repeatElement($0.name, count: Int(value) ?? 1) }
+          cluster.nodes = locations.enumerated().map { .init(name: "n\($0 + 1)", location: $1) }
         case .setting(let path): try cluster.settings.set(path, to: value)
         case .users, .requestsPerUser, .peak: break
         }
@@ -156,21 +151,16 @@ public struct Design: Equatable, Sendable {
     let disk = writes * replicas / 1e9
     return [
       "\(NumberFormat.rate(rate.rounded())) at peak",
-      "\(text(workPerRequest, 1))ms/request: \(text(busy, 1)) workers busy",
-      "\(text(workers, 0)) workers/server, target 75% busy",
-      "servers needed: \(text(needed, 0)), plus a spare",
-      "\(text(disk, 1)) TB of writes in 5 years",
+      "\(NumberFormat.fixed(workPerRequest, 1))ms/request: \(NumberFormat.fixed(busy, 1)) workers busy",
+      "\(NumberFormat.fixed(workers, 0)) workers/server, target 75% busy",
+      "servers needed: \(NumberFormat.fixed(needed, 0)), plus a spare",
+      "\(NumberFormat.fixed(disk, 1)) TB of writes in 5 years",
     ]
   }
 }
 
-private func text(_ value: Double, _ decimals: Int) -> String {
-  NumberFormat.fixed(value, decimals)
-}
-
 /// Reads the `design` field of a lesson step.
 struct DesignReader {
-
   public static let fields = FieldTable(
     "`design`",
     [

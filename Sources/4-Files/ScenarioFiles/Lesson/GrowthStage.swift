@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// A lesson step in which the load rises, and the learner changes machines within a budget until
 /// the system copes. Any architecture that meets the step's goals is accepted.

@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// The values that `$NAME` stands for in the steps of one play.
 typealias LessonNumbers = [String: String]

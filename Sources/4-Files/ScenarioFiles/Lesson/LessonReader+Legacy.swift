@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 
 // Reads the legacy lesson format. In that format, a goal is a bare condition with no description,
 // and a single `proof` field lists the actions for all steps. Once read, these lessons work like

@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// Reads the `lesson` section of a scenario file.
 struct LessonReader {

@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// The famous result that a step replays. The lesson's last page puts the learner's beside it.
 public struct PublishedResult: Equatable, Sendable {

@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 
 /// What makes a step a puzzle: the learner gets a goal and a few actions, but no instructions.
 public struct Puzzle: Equatable, Sendable {

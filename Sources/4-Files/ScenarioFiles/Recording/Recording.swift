@@ -49,8 +49,7 @@ extension Scenario {
     var scenario = self
     scenario.recording = nil
     let planned = configuration.actions + recording.entries.map(\.done)
-    let order = planned.indices.sorted { (planned[$0].at, $0) < (planned[$1].at, $1) }
-    scenario.configuration.actions = order.map { planned[$0] }
+    scenario.configuration.actions = planned.sorted { $0.at < $1.at }
     return scenario
   }
 }

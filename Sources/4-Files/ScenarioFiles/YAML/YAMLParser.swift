@@ -7,12 +7,6 @@ public struct YAMLParser {
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let file: String
   private let text: UnsafeBufferPointer<UInt8>
-  /// The line and column at which the text ends. When an error is at the end of the text, libyaml's
-  /// line number is too high by one, so the parser reports this position instead.
-  private let end: TextPosition
-  /// The position of the first no-break space. Text copied from a web page often contains such
-  /// spaces, and YAML does not treat them as whitespace.
-  private let noBreakSpace: TextPosition?
   private var nodes = 0
   /// Whether the file belongs to another program. Such files may use anchors, aliases and tags.
   private let isForeign: Bool
@@ -51,8 +45,6 @@ public struct YAMLParser {
     self.file = file
     self.isForeign = isForeign
     text = buffer
-    end = YAMLText.end(of: buffer)
-    noBreakSpace = YAMLText.noBreakSpace(in: buffer)
     parser = .allocate(capacity: 1)
     // It is safe to ignore the result. Initialization fails only if memory runs out, and in that
     // case every attempt to parse an event reports an error.
@@ -194,8 +186,7 @@ extension YAMLParser {
     var event = yaml_event_t()
     guard yaml_parser_parse(parser, &event) == 1 else { throw problem() }
     defer { yaml_event_delete(&event) }
-    let position = TextPosition(
-      line: Int(event.start_mark.line) + 1, column: Int(event.start_mark.column) + 1)
+    let position = TextPosition(event.start_mark)
     switch event.type {
     case YAML_STREAM_START_EVENT, YAML_DOCUMENT_START_EVENT, YAML_DOCUMENT_END_EVENT:
       return Event(kind: .start, position: position)
@@ -273,8 +264,11 @@ extension YAMLParser {
       case "could not find expected ':'": "; write each field as `name: value`"
       default: ""
       }
-    let space = noBreakSpace.map {
-      "; line \($0.line) has a no-break space in column \($0.column); use a regular space"
+    // Text copied from a web page often has no-break spaces, which YAML doesn't treat as whitespace.
+    let space = text.firstRange(of: "\u{a0}".utf8).map {
+      let position = TextPosition(after: text[..<$0.lowerBound])
+      return "; line \(position.line) has a no-break space in column \(position.column); "
+        + "use a regular space"
     }
     return fail(cause(of: what), ScenarioError.syntaxPrefix + "\(what)\(context)\(space ?? advice)")
   }
@@ -282,10 +276,10 @@ extension YAMLParser {
   /// Returns the position of the mistake that caused a syntax error. The position that libyaml
   /// reports is often one line too late.
   private func cause(of problem: String) -> TextPosition {
-    func position(_ mark: yaml_mark_t) -> TextPosition {
-      TextPosition(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
-    }
-    var errorPosition = position(parser.pointee.problem_mark)
+    // For an error at the end of the text, libyaml's line number is too high by one.
+    let last = text.lastIndex { $0 != UInt8(ascii: "\n") }
+    let end = last.map { TextPosition(after: text[...$0]) } ?? .start
+    var errorPosition = TextPosition(parser.pointee.problem_mark)
     if errorPosition.line > end.line { errorPosition = end }
     if problem.hasPrefix("mapping values") {
       let lines = text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
@@ -302,8 +296,14 @@ extension YAMLParser {
     let context = parser.pointee.context.map { String(cString: $0) } ?? ""
     let isOpen = ["a simple key", "a quoted scalar", "a flow mapping", "a flow sequence"]
       .contains { context.hasSuffix($0) }
-    let start = position(parser.pointee.context_mark)
+    let start = TextPosition(parser.pointee.context_mark)
     return isOpen && start.line < errorPosition.line ? start : errorPosition
+  }
+}
+
+extension TextPosition {
+  fileprivate init(_ mark: yaml_mark_t) {
+    self.init(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
   }
 }
 

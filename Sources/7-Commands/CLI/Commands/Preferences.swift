@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 import Platform
 import ScenarioFiles
 
