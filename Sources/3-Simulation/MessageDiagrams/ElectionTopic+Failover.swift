@@ -7,8 +7,8 @@ extension ElectionTopic {
     _ content: PrimaryReplicaMessage, _ message: Message, _ campaign: UInt64?,
     _ simulation: Simulation
   ) -> MessageDraft? {
-    let (from, to) = (NodeID(message.from), NodeID(message.to))
-    let (sender, receiver) = (simulation.speaker(from), simulation.speaker(to))
+    let to = NodeID(message.to)
+    let (sender, receiver) = simulation.speakers(of: message)
     guard let node = replicaNode(on: to, simulation) else { return nil }
     let purpose = campaign.map(MessageRow.Purpose.campaign) ?? .step
     let timeline = content.timeline.number

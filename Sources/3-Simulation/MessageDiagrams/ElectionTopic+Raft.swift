@@ -6,8 +6,8 @@ extension ElectionTopic {
   func describe(
     _ content: RaftMessage, _ message: Message, _ campaign: UInt64?, _ simulation: Simulation
   ) -> MessageDraft? {
-    let (from, to) = (NodeID(message.from), NodeID(message.to))
-    let (sender, receiver) = (simulation.speaker(from), simulation.speaker(to))
+    let to = NodeID(message.to)
+    let (sender, receiver) = simulation.speakers(of: message)
     guard let node = raftNode(on: to, simulation) else { return nil }
     let purpose = campaign.map(MessageRow.Purpose.campaign) ?? .step
     switch content.kind {

@@ -9,8 +9,7 @@ extension KeyTopic {
   func describeReplication(_ message: Message, _ number: UInt64?, _ simulation: Simulation)
     -> MessageDraft
   {
-    let sender = simulation.speaker(NodeID(message.from))
-    let receiver = simulation.speaker(NodeID(message.to))
+    let (sender, receiver) = simulation.speakers(of: message)
     let value = text(message.entry, simulation)
     let isWriteBack = number.flatMap { requests[$0]?.client.isRead } ?? false
     var row: MessageRow
@@ -110,7 +109,7 @@ extension KeyTopic {
     -> MessageDraft
   {
     let replica = NodeID(message.from)
-    let (sender, receiver) = (simulation.speaker(replica), simulation.speaker(NodeID(message.to)))
+    let (sender, receiver) = simulation.speakers(of: message)
     let isRead = message.kind == .replicaReadReply
     let value = text(message.entry, simulation)
     var row = MessageRow(isRead ? "has \(value)" : "ack")
@@ -160,7 +159,7 @@ extension KeyTopic {
     -> MessageDraft
   {
     let from = NodeID(message.from)
-    let (sender, receiver) = (simulation.speaker(from), simulation.speaker(NodeID(message.to)))
+    let (sender, receiver) = simulation.speakers(of: message)
     let isLocal = message.from == message.to
     var row: MessageRow
     switch message.kind {
@@ -292,21 +291,16 @@ extension KeyTopic {
     if let engine = simulation.groups.primaryReplica {
       let content = engine.payloads[message.payload].content
       let values = content.entries.filter { $0.kind == .put && $0.key == key }.map(\.value)
+      let server = simulation.groups.servers.receiver(
+        of: message, at: content.to, from: content.from)
       if !values.isEmpty {
-        let receiver = simulation.groups.servers.receiver(
-          of: message, at: content.to, from: content.from)
-        let isDeposed = receiver.map { content.timeline < engine.nodes[$0].disk.timeline } ?? false
+        let isDeposed = server.map { content.timeline < engine.nodes[$0].disk.timeline } ?? false
         let draft = shipment(of: values, message, simulation)
         return isDeposed
           ? rejecting(draft, message, because: "it knows of a newer primary", simulation) : draft
       }
-      guard content.kind == .shipped else {
-        return catchingUp(isCommit: false, message)
-      }
-      guard
-        let server = simulation.groups.servers.receiver(
-          of: message, at: content.to, from: content.from)
-      else { return nil }
+      guard content.kind == .shipped else { return catchingUp(isCommit: false, message) }
+      guard let server else { return nil }
       let node = engine.nodes[server]
       guard node.role == .primary, node.disk.timeline == content.timeline else { return nil }
       let first = max(node.progress[Int(content.from)].match, node.disk.log.base) + 1
@@ -356,12 +350,12 @@ extension KeyTopic {
       where entry.index > log.lastIndex
         || entry.index >= log.base && log.term(at: entry.index) != entry.term
       {
+        let value = self.text(entry.value, simulation)
         var row = MessageRow(
-          "discards \(self.text(entry.value, simulation))", .failed,
+          "discards \(value)", .failed,
           because:
-            "\(self.text(entry.value, simulation)) never reached a majority, and the leader \(leader) has other "
-            + "entries in its place. \(simulation.speaker(host)) discards it; it was never "
-            + "acknowledged.")
+            "\(value) never reached a majority, and the leader \(leader) has other entries in "
+            + "its place. \(simulation.speaker(host)) discards it; it was never acknowledged.")
         row.value = entry.value
         row.operations = self.writes[entry.value].map { [$0] } ?? []
         self.consequences.append(row.happening(at: host))
@@ -373,8 +367,7 @@ extension KeyTopic {
     _ draft: MessageDraft, _ message: Message, because reason: String, _ simulation: Simulation
   ) -> MessageDraft {
     guard draft.row.purpose != .unrelated else { return draft }
-    let sender = simulation.speaker(NodeID(message.from))
-    let receiver = simulation.speaker(NodeID(message.to))
+    let (sender, receiver) = simulation.speakers(of: message)
     return MessageDraft(draft.row) { row, _ in
       row.label += ", rejected"
       row.explanation = "\(receiver) rejects \(sender)'s entry, because \(reason)."
@@ -384,8 +377,7 @@ extension KeyTopic {
   private func shipment(of values: [UInt64], _ message: Message, _ simulation: Simulation)
     -> MessageDraft
   {
-    let sender = simulation.speaker(NodeID(message.from))
-    let receiver = simulation.speaker(NodeID(message.to))
+    let (sender, receiver) = simulation.speakers(of: message)
     let listed =
       (values.count > 2 ? "…, " : "")
       + values.suffix(2).map { text($0, simulation) }.joined(separator: ", ")
@@ -434,19 +426,15 @@ extension KeyTopic {
   private func catchingUp(isCommit: Bool, _ message: Message) -> MessageDraft {
     MessageDraft(MessageRow("snapshot", purpose: .unrelated)) { row, simulation in
       guard let state = row.states.first else { return }
-      let (sender, receiver) = (NodeID(message.from), NodeID(message.to))
-      let value = simulation.world.hosts[receiver.index].store.get(self.key).value
+      let (sender, receiver) = simulation.speakers(of: message)
+      let value = simulation.world.hosts[Int(message.to)].store.get(self.key).value
       row.operations = self.writes[value].map { [$0] } ?? []
-      guard isCommit else {
-        row.explanation =
-          "\(simulation.speaker(receiver)) takes on \(simulation.speaker(sender))'s data, in which "
-          + "\(self.name) is \(state.text)."
-        return
-      }
-      row.label = "\(state.text) is committed"
       row.explanation =
-        "\(simulation.speaker(sender))'s next message says how far the log is committed, so "
-        + "\(simulation.speaker(receiver)) applies \(state.text)."
+        isCommit
+        ? "\(sender)'s next message says how far the log is committed, so \(receiver) applies "
+          + "\(state.text)."
+        : "\(receiver) takes on \(sender)'s data, in which \(self.name) is \(state.text)."
+      if isCommit { row.label = "\(state.text) is committed" }
     }
   }
 }

@@ -211,8 +211,7 @@ extension KeyTopic {
   private func sentence(_ faulty: [(host: NodeID, state: String)], _ simulation: Simulation)
     -> String
   {
-    var seen: Set<String> = []
-    return faulty.map(\.state).filter { seen.insert($0).inserted }.map { state in
+    faulty.map(\.state).uniqued.map { state in
       let hosts = Set(faulty.filter { $0.state == state }.map(\.host)).sorted()
       return "\(simulation.speakers(hosts)) \(plural(hosts.count, "is", "are")) \(state)."
     }.joined(separator: " ")

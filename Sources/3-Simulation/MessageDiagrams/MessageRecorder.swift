@@ -172,14 +172,13 @@ public final class MessageRecorder {
 
   /// Records the effects of an event or an action that has just run.
   private func finish(_ event: TopicEvent, _ arrival: Arrival? = nil) {
-    var event = event
     let origin = arrival.flatMap { inFlight[$0.handle] }
     // The work that the event deferred releases the payloads of lost messages, so the messages sent
     // so far are read first.
-    var stopped = noteSent(&event, cause: origin?.thread)
+    var stopped = noteSent(cause: origin?.thread, hasPayloads: event.kind != nil)
     if !simulation.world.deferred.isEmpty {
       simulation.runDeferred()
-      stopped += noteSent(&event, cause: nil, hasPayloads: false)
+      stopped += noteSent(cause: nil, hasPayloads: false)
     }
     if simulation.log.total != loggedLines || event.action != nil {
       loggedLines = simulation.log.total
@@ -224,7 +223,7 @@ public final class MessageRecorder {
     let message: Message
     let handle: UInt64
     let thread: UInt64?
-    var heldNumber: Int?
+    let heldNumber: Int?
   }
 
   private func heldMessage(_ handle: UInt64) -> HeldMessage? {
@@ -233,30 +232,22 @@ public final class MessageRecorder {
 
   /// Notes when the event's messages were sent, and returns those that are held or that a lossy
   /// link dropped.
-  private func noteSent(
-    _ event: inout TopicEvent, cause: UInt64?, hasPayloads: Bool = true
-  ) -> [StoppedMessage] {
+  private func noteSent(cause: UInt64?, hasPayloads: Bool) -> [StoppedMessage] {
     guard simulation.world.sentMessages?.isEmpty == false else { return [] }
     var stopped: [StoppedMessage] = []
     for (handle, message) in simulation.world.sentMessages! where topic.concerns(message) {
-      event.sent.append(message)
       let thread = topic.thread(of: message, cause: cause, in: simulation)
-      if simulation.world.messages.contains(handle) {
-        inFlight[handle] = (simulation.now, thread)
-        if let number = heldMessage(handle)?.number,
-          let draft = topic.describe(message, thread: thread, in: simulation)
-        {
-          stopped.append(
-            StoppedMessage(
-              draft: draft, message: message, handle: handle, thread: thread, heldNumber: number))
-        }
-      } else if hasPayloads && event.kind != nil || !message.kind.needsDeliveryTracking
-        || message.kind.isWriteRequest,
+      let isUnderWay = simulation.world.messages.contains(handle)
+      if isUnderWay { inFlight[handle] = (simulation.now, thread) }
+      let number = isUnderWay ? heldMessage(handle)?.number : nil
+      let isReadable =
+        hasPayloads || !message.kind.needsDeliveryTracking || message.kind.isWriteRequest
+      guard isUnderWay ? number != nil : isReadable,
         let draft = topic.describe(message, thread: thread, in: simulation)
-      {
-        stopped.append(
-          StoppedMessage(draft: draft, message: message, handle: handle, thread: thread))
-      }
+      else { continue }
+      stopped.append(
+        StoppedMessage(
+          draft: draft, message: message, handle: handle, thread: thread, heldNumber: number))
     }
     simulation.clearSentMessages()
     return stopped

@@ -59,8 +59,6 @@ struct TopicEvent {
   let host: NodeID?
   /// The action that the event applied, if any.
   var action: Action?
-  /// The messages sent in the event that concern the topic.
-  var sent: [Message] = []
 }
 
 /// A row that was begun before its message was handled.
@@ -94,6 +92,11 @@ extension Simulation {
 
   var leaderWord: String {
     settings.storage.engine == .raft ? "leader" : settings.replication.decider.leaderWord
+  }
+
+  /// The names of a message's two ends in a sentence.
+  func speakers(of message: Message) -> (sender: String, receiver: String) {
+    (speaker(NodeID(message.from)), speaker(NodeID(message.to)))
   }
 
   /// Up to four hosts by name, as in `n1, n2 and n3`, or else their number.

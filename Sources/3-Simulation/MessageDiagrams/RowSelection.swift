@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 
 /// The rows that a diagram draws, chosen from those that were recorded. Rows are only ever added.
 struct RowSelection: Sendable {
@@ -44,9 +45,8 @@ struct RowSelection: Sendable {
         }
         var summary = topic.summary(of: members, in: simulation)
         (summary.id, summary.at, summary.faults) = (row.id, row.at, row.faults)
-        var seen: Set<NodeID> = []
-        summary.states = members.flatMap(\.states).reversed()
-          .filter { seen.insert($0.host).inserted }.sorted { $0.host < $1.host }
+        summary.states = members.flatMap(\.states).reversed().uniqued(by: \.host)
+          .sorted { $0.host < $1.host }
         rows.append(summary)
       } else {
         unshown += row.states.map { (row.id, $0) }
