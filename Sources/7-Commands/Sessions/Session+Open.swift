@@ -108,13 +108,10 @@ extension Session {
   /// Opens a variant of the current cluster, with the same objectives, assumptions, panel and
   /// followed key.
   private func reopen(_ configuration: ClusterConfiguration, as name: ClusterName) -> Bool {
-    let (objectives, assumptions) = (timeline.objectives, timeline.assumptions)
-    let (focus, key, product) = (state.focus, state.followedKey, timeline.product)
-    let duration = timeline.duration
+    let (old, focus, key) = (timeline, state.focus, state.followedKey)
     guard open(configuration, workspace.name, as: name) else { return false }
-    timeline.duration = duration
-    (timeline.objectives, timeline.assumptions) = (objectives, assumptions)
-    timeline.product = product
+    (timeline.objectives, timeline.assumptions) = (old.objectives, old.assumptions)
+    (timeline.duration, timeline.product) = (old.duration, old.product)
     state.followedKey = key
     if focus != .lesson { state.focus = focus }
     return true

@@ -252,8 +252,7 @@ struct Timeline {
   /// Returns the outcome of the replay, or nil if the replay has not ended. The outcome is returned
   /// only once.
   mutating func consumeReplayOutcome() -> ReplayOutcome? {
-    defer { replayOutcome = nil }
-    return replayOutcome
+    replayOutcome.take()
   }
 
   /// Runs to the last recorded event and compares the state hash with the recorded one. Returns
@@ -365,18 +364,11 @@ struct Timeline {
   /// Drops one checkpoint. It picks the one whose removal leaves the smallest time gap relative to
   /// its age, so recent checkpoints stay dense and old ones become sparse.
   private mutating func thin() {
-    var best = 1
-    var minCost = Double.infinity
-    for index in 1..<checkpoints.count - 1 {
-      let gap = checkpoints[index + 1].simulation.now - checkpoints[index - 1].simulation.now
-      let age = simulation.now - checkpoints[index].simulation.now
-      let cost = gap.seconds / (age.seconds + 1)
-      if cost < minCost {
-        minCost = cost
-        best = index
-      }
+    let times = checkpoints.map(\.simulation.now)
+    func cost(_ index: Int) -> Double {
+      (times[index + 1] - times[index - 1]).seconds / ((simulation.now - times[index]).seconds + 1)
     }
-    checkpoints.remove(at: best)
+    checkpoints.remove(at: (1..<times.count - 1).min { cost($0) < cost($1) }!)
   }
 }
 

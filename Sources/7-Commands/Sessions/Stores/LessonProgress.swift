@@ -149,39 +149,26 @@ package struct LessonProgress {
         try StateFolder.write(file.rawValue, text)
       }
     }
+    /// Writes a line for each step, with the lesson's ID and the step's number before the fields.
+    func write<Record>(
+      _ file: File, _ lessons: [String: [Int: Record]], fields: (Record) -> [String]
+    ) throws(Failure) {
+      let rows = lessons.flatMap { id, steps in steps.map { [id, "\($0)"] + fields($1) } }
+      try write(file, rows.map { $0.map(Sanitized.line).joined(separator: "\t") })
+    }
     try write(.files, files.map { "\($0)\t\($1.path)\t\($1.title)\t\($1.fingerprint)" })
     try write(.plays, plays.map { "\($0) \($1)" })
     try write(.progress, steps.map { "\($0) \($1)" })
     try write(.finished, Array(finished))
     try write(.cleared, cleared.flatMap { id, steps in steps.map { "\(id) \($0)" } })
-    try write(
-      .designs,
-      designs.flatMap { id, steps in
-        steps.map { step, solution -> String in
-          let head: [String?] = [id, "\(step)", solution.help?.rawValue]
-          let changes = solution.actions.map { "\($0.at.nanoseconds) \($0.action.text)" }
-          return (head.compactMap { $0 } + changes).joined(separator: "\t")
-        }
-      })
-    try write(
-      .stepRecords,
-      stepRecords.flatMap { id, records in
-        records.map { step, record in
-          ([id, "\(step)", record.isSkipped ? "skipped" : "played"] + record.answers)
-            .map(Sanitized.line).joined(separator: "\t")
-        }
-      })
-    try write(
-      .predictions,
-      predictions.flatMap { id, records in
-        records.map { step, record in
-          [
-            id, "\(step)", record.grade.rawValue, record.question, record.predicted,
-            record.measured,
-          ]
-          .map(Sanitized.line).joined(separator: "\t")
-        }
-      })
+    try write(.designs, designs) { solution in
+      [solution.help?.rawValue].compactMap { $0 }
+        + solution.actions.map { "\($0.at.nanoseconds) \($0.action.text)" }
+    }
+    try write(.stepRecords, stepRecords) { [$0.isSkipped ? "skipped" : "played"] + $0.answers }
+    try write(.predictions, predictions) {
+      [$0.grade.rawValue, $0.question, $0.predicted, $0.measured]
+    }
   }
 
   /// Returns how many steps of the lesson the learner has completed. `count` is the lesson's

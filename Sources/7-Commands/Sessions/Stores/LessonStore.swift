@@ -117,26 +117,18 @@ package enum LessonStore {
   /// and `night-4711` picks exercise number 4711. The name of an on-call scenario, such as
   /// `night-shop`, picks a random exercise in that scenario.
   private static func onCallShift(_ id: String, night: UInt64?) throws(Failure) -> Entry? {
-    let number: UInt64?
     let random = night ?? UInt64(Clock.wall / 1000 % 9000) + 1000
-    if id == LessonEntry.onCallShift.id {
-      number = random
-    } else if Catalog.onCallShifts.contains(id) {
-      do throws(ScenarioError) {
-        let shift = try Catalog.builtIn(id)?.onCallShift(random)
-        return shift.flatMap { shift in
-          shift.lesson.map { Entry(id: LessonEntry.onCallShift.id, scenario: shift, lesson: $0) }
-        }
-      } catch { throw Failure(error.description) }
-    } else {
-      number = id.hasPrefix("night-") ? UInt64(id.dropFirst("night-".count)) : nil
-    }
-    guard let number else { return nil }
+    let named = id.hasPrefix("night-") ? UInt64(id.dropFirst("night-".count)) : nil
     do throws(ScenarioError) {
-      guard let scenario = try Catalog.onCallShift(number), let lesson = scenario.lesson else {
-        return nil
+      let shift: Scenario?
+      if Catalog.onCallShifts.contains(id) {
+        shift = try Catalog.builtIn(id)?.onCallShift(random)
+      } else {
+        let number = id == LessonEntry.onCallShift.id ? random : named
+        shift = try number.flatMap(Catalog.onCallShift)
       }
-      return Entry(id: LessonEntry.onCallShift.id, scenario: scenario, lesson: lesson)
+      guard let shift, let lesson = shift.lesson else { return nil }
+      return Entry(id: LessonEntry.onCallShift.id, scenario: shift, lesson: lesson)
     } catch { throw Failure(error.description) }
   }
 
