@@ -9,7 +9,6 @@ import ScenarioFiles
 /// random faults and compares the dashboard's live verdict, the verdict in the report of `run
 /// --format json`, and the verdict that `check` gives for the exported history.
 public struct VerdictTrial {
-  public let seed: UInt64
   public private(set) var operations = 0
   public private(set) var linearizable = Answer.unknown
   public private(set) var causal = Answer.unknown
@@ -19,7 +18,6 @@ public struct VerdictTrial {
 
   /// Runs a trial for `seconds` of virtual time. The seed determines every random choice.
   public init(seed: UInt64, seconds: Int = 12) throws(ActionError) {
-    self.seed = seed
     guard var scenario = try? Catalog.find("default", folder: nil) else {
       preconditionFailure("there is no default scenario")
     }

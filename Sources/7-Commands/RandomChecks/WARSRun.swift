@@ -9,7 +9,6 @@
 /// is no read repair, hinted handoff or cache. Writes run one at a time. Each read begins `t` after
 /// the client receives the write's acknowledgment.
 public struct WARSRun {
-  public let delays: ReplicaDelays
   /// The number of reads made for each pause length, where the pause is the time between a write
   /// and the following read. `stale` counts how many of those reads were stale.
   public private(set) var reads: [Int]
@@ -25,7 +24,6 @@ public struct WARSRun {
     _ delays: ReplicaDelays, n: Int, r: Int, w: Int, after: [SimDuration], trials: Int, seed: UInt64
   ) {
     precondition(n >= 1 && n <= 8 && r >= 1 && r <= n && w >= 1 && w <= n)
-    self.delays = delays
     reads = Array(repeating: 0, count: after.count)
     stale = reads
     var simulation = Self.cluster(delays, n, r, w, seed)

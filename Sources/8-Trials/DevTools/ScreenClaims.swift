@@ -126,12 +126,11 @@ struct ScreenClaims {
       "% of requests", "% of reads", "% of writes", "% failed", " waiting",
     ]
     guard !complaints.contains(where: headline.contains) else { return nil }
-    let slices = window
     let record = simulation.metrics.outcomes
-    let successes = record.outcomes(in: slices).succeeded
+    let successes = record.outcomes(in: window).succeeded
     // The other run can't answer many more requests than clients sent, which saves running it.
-    guard successes * 100 < record.begun(in: slices) * 97 else { return nil }
-    let expected = rerun(without: faults).outcomes(in: slices).succeeded
+    guard successes * 100 < record.begun(in: window) * 97 else { return nil }
+    let expected = rerun(without: faults).outcomes(in: window).succeeded
     return successes * 10 > expected * 9
       ? nil : "\(successes) successes, and \(expected) without the faults"
   }

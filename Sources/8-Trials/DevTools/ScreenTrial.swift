@@ -1,6 +1,7 @@
 import CLI
 import CellUI
 import ClusterSim
+import Formatting
 import Products
 import RandomChecks
 import ScenarioFiles
@@ -134,11 +135,7 @@ struct ScreenTrial {
     dashboard.settle()
     keys += " +\(seconds)"
     let grid = dashboard.draw()
-    let lines = (0..<grid.height).map { y in
-      String(
-        String.UnicodeScalarView(
-          (0..<grid.width).map { grid[$0, y] }.filter { !$0.isFiller }.map(\.scalar)))
-    }
+    let lines = (0..<grid.height).map { grid.line($0).leftAligned(grid.width) }
     let claims = ScreenClaims(
       lines, dashboard.simulation, dashboard.explanation.diagnosis, dashboard.costs)
     screens += 1

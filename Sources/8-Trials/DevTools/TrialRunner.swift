@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import Platform
 
 /// Runs trials over many seeds on all cores:
@@ -39,7 +40,7 @@ public enum TrialRunner {
   /// Runs the trial with each seed, prints each seed that violates a guarantee, and then prints the
   /// totals. Returns the number of such seeds.
   static func run(_ trial: Trial, _ seeds: ClosedRange<UInt64>) async -> Int {
-    var outcomes: [Trial.Outcome?] = Array(repeating: nil, count: seeds.count)
+    var outcomes = Array(repeating: Trial.Outcome(), count: seeds.count)
     await withTaskGroup(of: (UInt64, Trial.Outcome).self) { group in
       for seed in seeds { group.addTask { (seed, trial.run(seed)) } }
       for await (seed, outcome) in group {
@@ -50,21 +51,12 @@ public enum TrialRunner {
       }
     }
     var hash = StateHash()
-    var sums: [(name: String, value: Int)] = []
-    var failed = 0
-    for outcome in outcomes.compactMap({ $0 }) {
-      failed += outcome.violations.isEmpty ? 0 : 1
-      for byte in outcome.stateHash.utf8 { hash.mix(UInt64(byte)) }
-      for count in outcome.counts {
-        if let index = sums.firstIndex(where: { $0.name == count.name }) {
-          sums[index].value += count.value
-        } else {
-          sums.append(count)
-        }
-      }
-    }
+    for byte in outcomes.flatMap(\.stateHash.utf8) { hash.mix(UInt64(byte)) }
+    let failed = outcomes.count { !$0.violations.isEmpty }
     print("\(trial.name): \(seeds.count) seeds, \(failed) failed, state \(hash.hex)")
-    for sum in sums { print("  \(sum.name) \(sum.value)") }
+    let counts = outcomes.flatMap(\.counts)
+    let sums = Dictionary(counts.map { ($0.name, $0.value) }, uniquingKeysWith: +)
+    for name in counts.map(\.name).uniqued { print("  \(name) \(sums[name]!)") }
     return failed
   }
 }

@@ -2,35 +2,33 @@
 
 /// Measures the duration of one Raft election (Ongaro's dissertation, chapter 9). It uses the real
 /// state machines, the configured latencies and exact timers. Servers that are down take no part.
-public struct RaftElection {
-  public struct Conditions: Sendable {
-    public var servers = 5
+struct RaftElection {
+  struct Conditions: Sendable {
+    var servers = 5
     /// The number of servers that are up. They are the first servers of the group.
-    public var alive = 4
-    public var shortest = SimDuration.milliseconds(150)
-    public var longest = SimDuration.milliseconds(300)
+    var alive = 4
+    var shortest = SimDuration.milliseconds(150)
+    var longest = SimDuration.milliseconds(300)
     /// The distribution from which each message's one-way latency is sampled.
-    public var latency = Distribution.constant(.milliseconds(5))
+    var latency = Distribution.constant(.milliseconds(5))
     /// The time to write the term and vote to disk. A candidate does this before requesting votes,
     /// and a voter does it before replying.
-    public var disk = Distribution.constant(.zero)
+    var disk = Distribution.constant(.zero)
     /// Whether the election follows a leader's crash. If true, the leader sends one last round of
     /// heartbeats and dies at a random moment before the next round. Those heartbeats arrive after
     /// the usual latency. If false, there has never been a leader, and all election timers start at
     /// once.
-    public var afterCrash = false
+    var afterCrash = false
     /// Whether the servers start with logs of different lengths, each longer than the one before.
     /// If so, the servers with the shortest logs can't win the election.
-    public var logsDiffer = false
-
-    public init() {}
+    var logsDiffer = false
   }
-  public struct Outcome: Sendable {
+  struct Outcome: Sendable {
     /// The time until a candidate won a majority of the votes, measured from the leader's crash or
     /// from startup. Nil if the election exceeded the time limit.
-    public var milliseconds: Double?
+    var milliseconds: Double?
     /// The number of Raft terms that began during the election.
-    public var terms = 0
+    var terms = 0
   }
 
   private var nodes: ContiguousArray<RaftNode> = []
@@ -44,7 +42,7 @@ public struct RaftElection {
 
   /// Runs one election. Gives up if no leader is elected within `limit`, measured in simulated
   /// time.
-  public static func run(
+  static func run(
     _ conditions: Conditions, seed: UInt64, limit: SimDuration = .seconds(10)
   ) -> Outcome {
     var election = RaftElection(conditions, seed)
@@ -82,11 +80,10 @@ public struct RaftElection {
   }
 
   private mutating func run(from crash: Int64, limit: Int64) -> Outcome {
-    var outcome = Outcome()
     while electedAt == nil, step(until: crash + limit) {}
-    outcome.terms = Int(nodes.map(\.term).max()!) - (conditions.afterCrash ? 1 : 0)
-    outcome.milliseconds = electedAt.map { Double($0 - crash) / 1e6 }
-    return outcome
+    return Outcome(
+      milliseconds: electedAt.map { Double($0 - crash) / 1e6 },
+      terms: Int(nodes.map(\.term).max()!) - (conditions.afterCrash ? 1 : 0))
   }
 
   /// Handles the next message or timer. Returns false if none is due by the time `end`.

@@ -65,21 +65,13 @@ public struct RaftElectionStudy {
   private static func plain(_ servers: Int, _ alive: Int, _ latency: Double)
     -> RaftElection.Conditions
   {
-    var conditions = RaftElection.Conditions()
-    conditions.servers = servers
-    conditions.alive = alive
-    conditions.shortest = .seconds(1)
-    conditions.longest = .seconds(2)
-    conditions.latency = .constant(.seconds(latency))
-    return conditions
+    RaftElection.Conditions(
+      servers: servers, alive: alive, shortest: .seconds(1), longest: .seconds(2),
+      latency: .constant(.seconds(latency)))
   }
 
-  private func run(
-    _ conditions: RaftElection.Conditions, _ trials: Int? = nil
-  ) -> [RaftElection.Outcome] {
-    (0..<UInt64(trials ?? self.trials)).map {
-      RaftElection.run(conditions, seed: seed + $0, limit: .seconds(100))
-    }
+  private func run(_ conditions: RaftElection.Conditions) -> [RaftElection.Outcome] {
+    (0..<UInt64(trials)).map { RaftElection.run(conditions, seed: seed + $0, limit: .seconds(100)) }
   }
 
   private func splits() -> [Check] {
@@ -113,11 +105,9 @@ public struct RaftElectionStudy {
   /// timeouts of 300 to 600ms.
   private func wideArea() -> [Check] {
     [(5, 429.0, 1010.0), (4, 469, 1403), (3, 619, 2655)].flatMap { alive, mean, late in
-      var conditions = RaftElection.Conditions()
-      conditions.alive = alive
-      conditions.shortest = .milliseconds(300)
-      conditions.longest = .milliseconds(600)
-      conditions.latency = .uniform(.milliseconds(30), .milliseconds(40))
+      let conditions = RaftElection.Conditions(
+        alive: alive, shortest: .milliseconds(300), longest: .milliseconds(600),
+        latency: .uniform(.milliseconds(30), .milliseconds(40)))
       let sample = Sample(run(conditions).compactMap(\.milliseconds))
       var checks = [
         Check(
@@ -139,13 +129,10 @@ public struct RaftElectionStudy {
   /// of the remaining four servers have logs that are too short to win the election.
   private func afterCrash() -> [Check] {
     func sample(_ shortest: Int64, _ longest: Int64, _ trials: Int) -> [RaftElection.Outcome] {
-      var conditions = RaftElection.Conditions()
-      conditions.shortest = .milliseconds(shortest)
-      conditions.longest = .milliseconds(longest)
-      conditions.latency = .constant(.microseconds(200))
-      conditions.disk = .exponential(.microseconds(7300))
-      conditions.afterCrash = true
-      conditions.logsDiffer = true
+      let conditions = RaftElection.Conditions(
+        shortest: .milliseconds(shortest), longest: .milliseconds(longest),
+        latency: .constant(.microseconds(200)), disk: .exponential(.microseconds(7300)),
+        afterCrash: true, logsDiffer: true)
       return (0..<UInt64(trials)).map { RaftElection.run(conditions, seed: seed + $0) }
     }
     let thousand = min(1000, trials)

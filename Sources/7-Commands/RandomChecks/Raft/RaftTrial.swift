@@ -101,8 +101,6 @@ public struct RaftTrial {
     }
   }
 
-  private func isDown(_ server: Int) -> Bool { down.contains(server) }
-
   private mutating func step() {
     now += Int64(stream.below(4_000_000))
     let draw = stream.below(1000)
@@ -125,7 +123,7 @@ public struct RaftTrial {
     let message = inFlight[server]
     if !stream.chance(1, 20) { inFlight.remove(at: server) }
     let to = Int(message.to)
-    guard !isDown(to), !blockedLinks[Int(message.from)].contains(to),
+    guard !down.contains(to), !blockedLinks[Int(message.from)].contains(to),
       stream.below(100) >= lossPercent
     else {
       if message.kind == .snapshot {
@@ -147,7 +145,7 @@ public struct RaftTrial {
   /// 1/3, first advances the clock toward that server's next deadline.
   private mutating func timer() {
     let server = stream.below(nodes.count)
-    guard !isDown(server) else { return }
+    guard !down.contains(server) else { return }
     if stream.chance(1, 3) { now = max(now, min(nodes[server].due, now + 400_000_000)) }
     act(server) { node, now, stream, effects in node.fire(now: now, &stream, &effects) }
   }
@@ -155,11 +153,11 @@ public struct RaftTrial {
   private mutating func client() {
     // Usually pick a server that believes it is the leader, but sometimes pick any server at
     // random.
-    let leaders = nodes.indices.filter { nodes[$0].role == .leader && !isDown($0) }
+    let leaders = nodes.indices.filter { nodes[$0].role == .leader && !down.contains($0) }
     let server =
       leaders.isEmpty || stream.chance(1, 8)
       ? stream.below(nodes.count) : leaders[stream.below(leaders.count)]
-    guard !isDown(server) else { return }
+    guard !down.contains(server) else { return }
     nextTag += 1
     let tag = nextTag
     if stream.chance(2, 3) {
@@ -183,7 +181,7 @@ public struct RaftTrial {
     let server = stream.below(nodes.count)
     switch stream.below(10) {
     case 0, 1, 2:
-      if isDown(server) { restart(server) } else { down.insert(server) }
+      if down.contains(server) { restart(server) } else { down.insert(server) }
     case 3: restart(server)
     case 4: blockedLinks[server] = SlotSet(bits: stream.next())
     case 5, 6: for index in blockedLinks.indices { blockedLinks[index] = [] }
@@ -206,7 +204,7 @@ public struct RaftTrial {
 
   /// An operator asks the leader to add a learner, promote one to voter, or remove a voter.
   private mutating func operate() {
-    let leaders = nodes.indices.filter { nodes[$0].role == .leader && !isDown($0) }
+    let leaders = nodes.indices.filter { nodes[$0].role == .leader && !down.contains($0) }
     guard !leaders.isEmpty else { return }
     let server = leaders[stream.below(leaders.count)]
     let subject = stream.below(nodes.count)
@@ -234,7 +232,7 @@ public struct RaftTrial {
     _ server: Int,
     _ body: (inout RaftNode, Int64, inout RandomStream, inout [RaftEffect]) -> Void
   ) {
-    guard !isDown(server) else { return }
+    guard !down.contains(server) else { return }
     let before = RaftInvariants.before(nodes[server])
     body(&nodes[server], now, &stream, &effects)
     finish(server, before, before.lastIndex + 1)

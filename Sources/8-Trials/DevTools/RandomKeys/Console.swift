@@ -91,13 +91,7 @@ final class Console {
     return true
   }
 
-  func wrote(_ text: String) -> Bool {
-    let wanted = Array(text.utf8)
-    guard tail.count >= wanted.count else { return false }
-    return (0...tail.count - wanted.count).contains { start in
-      tail[start] == wanted[0] && tail[start..<start + wanted.count].elementsEqual(wanted)
-    }
-  }
+  func wrote(_ text: String) -> Bool { tail.firstRange(of: text.utf8) != nil }
 
   var isRunning: Bool { process.termination == nil }
 
@@ -127,5 +121,4 @@ final class Console {
     String(decoding: tail, as: UTF8.self).split(whereSeparator: \.isNewline)
       .first { $0.contains("atal error") }.map(String.init)
   }
-
 }

@@ -37,7 +37,7 @@ enum KeyTrial {
       if isNewRound || !session.isOpen { session = start }
       previous = index
       let press = monkey.presses[index]
-      let begin = cpuTime
+      let begin = Clock.threadCPUTime
       switch press {
       case .key(let key): session.press(key)
       case .wait(let milliseconds): session.advance(.milliseconds(Int64(milliseconds)))
@@ -51,7 +51,7 @@ enum KeyTrial {
         let gap = session.firstGap(grid).map { "a panel is left at \($0.x),\($0.y)" }
         if let problem = problem(grid) ?? gap { return "after \(press): \(problem)" }
       }
-      let seconds = cpuTime - begin
+      let seconds = Double(Clock.threadCPUTime - begin) / 1e9
       if seconds > 2 { return "no response to \(press) for \(seconds) s" }
     }
     return nil
@@ -87,10 +87,6 @@ enum KeyTrial {
       }
     }
     return nil
-  }
-
-  private static var cpuTime: Double {
-    Double(Clock.threadCPUTime) / 1e9
   }
 }
 

@@ -50,10 +50,9 @@ struct Monkey {
 
   init(seed: UInt64, presses count: Int) {
     stream = RandomStream(seed: seed, purpose: 1902)
-    let names = Catalog.names + Catalog.lessonNames
-    scenario = names[stream.below(names.count)]
+    scenario = stream.pick(Catalog.names + Catalog.lessonNames)
     let engines = Settings.Engine.allCases.map { ["storage.engine=\($0.rawValue)"] }
-    changes = stream.below(2) == 0 ? [] : engines[stream.below(engines.count)]
+    changes = stream.below(2) == 0 ? [] : stream.pick(engines)
     while presses.count < count { add() }
   }
 
@@ -64,27 +63,26 @@ struct Monkey {
     self.step = step.index
     while presses.count < count {
       switch stream.below(10) {
-      case 0..<3: presses.append(.key(.character(one(of: ["[", "{", "{", "u", "R"]))))
-      case 3..<6: presses.append(.key(.character(one(of: ["K", "K", "P", "a", "r", "w", "U"]))))
-      case 6: presses.append(.key(one(of: [.enter, .end, .character("]"), .character(" ")])))
+      case 0..<3: presses.append(.key(.character(stream.pick(["[", "{", "{", "u", "R"]))))
+      case 3..<6:
+        presses.append(.key(.character(stream.pick(["K", "K", "P", "a", "r", "w", "U"]))))
+      case 6: presses.append(.key(stream.pick([.enter, .end, .character("]"), .character(" ")])))
       case 7, 8: presses.append(.wait(milliseconds: 100 << stream.below(5)))
       default: add()
       }
     }
   }
 
-  private mutating func one<T>(of list: [T]) -> T { list[stream.below(list.count)] }
-
   private mutating func add() {
     switch stream.below(40) {
     case 0..<16: presses.append(.key(letter()))
-    case 16..<26: presses.append(.key(one(of: Self.special)))
+    case 16..<26: presses.append(.key(stream.pick(Self.special)))
     case 26..<30: presses.append(.key(.mouse(mouse())))
     case 30: presses.append(.key(.paste(text())))
     case 31..<34: typeCommand()
     case 34: presses.append(.size(size()))
     case 35: presses.append(.bytes((0...stream.below(8)).map { _ in UInt8(stream.below(256)) }))
-    case 36: presses.append(.bytes([0x1b] + Array(one(of: Self.broken).utf8)))
+    case 36: presses.append(.bytes([0x1b] + Array(stream.pick(Self.broken).utf8)))
     default: presses.append(.wait(milliseconds: 1 << stream.below(12)))
     }
   }
@@ -97,14 +95,14 @@ struct Monkey {
 
   private mutating func size() -> Size {
     let common = [Size(width: 80, height: 24), Size(width: 120, height: 40), Self.largest]
-    if stream.below(2) == 0 { return one(of: common) }
+    if stream.below(2) == 0 { return stream.pick(common) }
     return Size(
       width: 1 + stream.below(Self.largest.width), height: 1 + stream.below(Self.largest.height))
   }
 
   private mutating func mouse() -> MouseEvent {
     MouseEvent(
-      one(of: [.click, .click, .doubleClick, .wheelUp, .wheelDown]), x: stream.below(125),
+      stream.pick([.click, .click, .doubleClick, .wheelUp, .wheelDown]), x: stream.below(125),
       y: stream.below(42))
   }
 
@@ -112,7 +110,7 @@ struct Monkey {
   private mutating func typeCommand() {
     var keys: [Key] = [.character(":")]
     if stream.below(3) == 0 {
-      keys.append(.paste("set \(one(of: SettingCatalog.all).path) \(text())"))
+      keys.append(.paste("set \(stream.pick( SettingCatalog.all).path) \(text())"))
     } else {
       for _ in 0...stream.below(3) {
         keys += Array(repeating: .down, count: 1 + stream.below(30)) + [.tab]
@@ -123,9 +121,9 @@ struct Monkey {
   }
 
   private mutating func text() -> String {
-    if stream.below(3) > 0 { return one(of: Self.texts) }
+    if stream.below(3) > 0 { return stream.pick(Self.texts) }
     let scalars = (0...stream.below(12)).compactMap { _ in
-      Unicode.Scalar(UInt32(stream.below(one(of: [128, 0x3000, 0x2_0000]))))
+      Unicode.Scalar(UInt32(stream.below(stream.pick([128, 0x3000, 0x2_0000]))))
     }
     return scalars.map { String(Character($0)) }.joined()
   }
