@@ -44,7 +44,6 @@ public struct Session: ~Copyable {
   public struct Counters: Equatable, Sendable {
     /// The number of rows visited by full table scans.
     public var scanned = 0
-    public var sorts = 0
 
     /// The CPU time of the scans, at 40ns for each row. SQLite's own count of instructions would be
     /// finer, but it differs between versions of the library, and so would the state hash.
@@ -80,7 +79,6 @@ public struct Session: ~Copyable {
         // less than the number of rows.
         let scanSteps = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_FULLSCAN_STEP, 0))
         counters.scanned = scanSteps > 0 ? scanSteps + 1 : 0
-        counters.sorts = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_SORT, 0))
         return rows
       default: throw statements.lastError
       }
@@ -90,9 +88,7 @@ public struct Session: ~Copyable {
   /// Resets the statement and its counters so that it can run again.
   private static func reset(_ statement: OpaquePointer) {
     sqlite3_reset(statement)
-    for count in [SQLITE_STMTSTATUS_FULLSCAN_STEP, SQLITE_STMTSTATUS_SORT] {
-      _ = sqlite3_stmt_status(statement, count, 1)
-    }
+    _ = sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_FULLSCAN_STEP, 1)
   }
 
   /// Whether the statement is read-only and returns rows.

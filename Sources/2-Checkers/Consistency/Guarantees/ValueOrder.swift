@@ -43,8 +43,8 @@ struct ValueOrder {
     for session in sessions {
       switch guarantee {
       case .readYourWrites: readYourWrites(session, &constraints)
-      case .monotonicReads: monotonicReads(session, &constraints)
-      case .monotonicWrites: monotonicWrites(session, &constraints)
+      case .monotonicReads: monotonic(session, by: found, &constraints)
+      case .monotonicWrites: monotonic(session, by: set, &constraints)
       case .writesFollowReads: writesFollowReads(session, &constraints)
       }
     }
@@ -67,19 +67,13 @@ struct ValueOrder {
     return operation.function == .read ? nil : operation.value
   }
 
-  private func monotonicReads(_ session: [Int32], _ constraints: inout Constraints) {
+  /// Orders the values that the session read, or those that it wrote, as its operations are ordered.
+  private func monotonic(
+    _ session: [Int32], by valueOf: (Int32) -> ValueTable.ID?, _ constraints: inout Constraints
+  ) {
     var before: (value: ValueTable.ID, number: Int32)?
     for number in session {
-      guard let value = found(number) else { continue }
-      if let before { constraints.add(before.value, value, [before.number, number]) }
-      before = (value, number)
-    }
-  }
-
-  private func monotonicWrites(_ session: [Int32], _ constraints: inout Constraints) {
-    var before: (value: ValueTable.ID, number: Int32)?
-    for number in session {
-      guard let value = set(number) else { continue }
+      guard let value = valueOf(number) else { continue }
       if let before { constraints.add(before.value, value, [before.number, number]) }
       before = (value, number)
     }
