@@ -23,7 +23,7 @@ struct PostStore: Tier {
     },
   ]
 
-  // The cases of these two are in the order of `DataModels.all` and of `DataModels.Query`.
+  /// The cases are in the order of `DataModels.all`.
   enum Layout: String, CaseIterable, Sendable {
     case tables
     case keyValue = "key_value"
@@ -31,6 +31,15 @@ struct PostStore: Tier {
   }
   enum Question: String, CaseIterable, Sendable {
     case page, tag, friends, average
+
+    var query: DataModels.Query {
+      switch self {
+      case .page: .page
+      case .tag: .tag
+      case .friends: .friends
+      case .average: .average
+      }
+    }
   }
   struct Options: TierOptionSet {
     typealias Owner = PostStore
@@ -81,8 +90,7 @@ struct PostStore: Tier {
     flow.enter()
     let options = world.settings.tiers.posts
     let shape = Self.shapes[Layout.allCases.firstIndex(of: options.shape)!]
-    let query = DataModels.Query.allCases[Question.allCases.firstIndex(of: options.question)!]
-    let cost = DataModels.run(query, of: shape, about: Int(message.tag)).cost
+    let cost = DataModels.run(options.question.query, of: shape, about: Int(message.tag)).cost
     kilobytes.add(Double(cost.bytes) / 1000)
     let time = Int64(cost.milliseconds * 1e6) * Int64(world.hosts[server.index].slowFactor)
     world.setTimer(server, Timer.done, UInt64(time), after: time)
