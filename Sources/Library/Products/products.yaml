@@ -276,7 +276,7 @@ postgresql:
     - events: outage|pause|partition leader > restart|heal
       needs: replication.rejoin_diverged
     - events: crash leader
-      differs: Patroni dies too; if only PostgreSQL does, it gets 300s to restart
+      differs: Patroni is killed too; otherwise it would give PostgreSQL 300s to restart
     - events: crash|outage|pause voter no-majority
       differs: without etcd real nodes still answer reads, and with failsafe_mode a primary also takes writes
   differs:
