@@ -55,7 +55,8 @@ struct ManualReferenceTests {
     for page in Topic.all {
       for link in page.markdown.matches(of: /\]\(([a-z-]+)\.md(?:#([a-z-]+))?\)/) {
         let target = Topic.all.first { $0.name == link.1 }?.markdown.lowercased()
-        let heading = link.2.map { "# \($0.replacing("-", with: " "))\n" } ?? "# "
+          .replacing(" ", with: "-")
+        let heading = link.2.map { "#-\($0)\n" } ?? "#-"
         #expect(target?.contains(heading) == true, "\(page.name): \(link.0)")
       }
     }
