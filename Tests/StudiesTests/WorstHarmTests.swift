@@ -30,6 +30,12 @@ import Testing
     #expect(Self.text("3333333333333xxx3333") == "41% fail from then on")
   }
 
+  @Test func briefPeakAtTheStart_isTheWorst() {
+    #expect(
+      Self.text("5" + String(repeating: "2", count: 39))
+        == "50% fail for 1.0s, and 20% still fail at the end")
+  }
+
   @Test func requestsThatWaitBeforeTheyFail_saySo() {
     #expect(Self.text("xxxxxxxxxxxxxxxwwwww") == "100% fail from then on, after a wait")
     #expect(Self.text("xxxxxxxxxxxxxxxxxxxx") == "100% fail from then on")

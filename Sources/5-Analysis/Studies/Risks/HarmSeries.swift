@@ -72,6 +72,15 @@ struct HarmSeries {
     return isPause || isKey ? range.lowerBound..<slices.count : range
   }
 
+  /// A brief outage before the failure is detected, which vanishes in any longer average.
+  var openingPeak: Range<Int>? {
+    let first = slices.indices.prefix(Self.second)
+    let (peak, mean) = (sum(first).share(count), sum(slices.indices).share(count))
+    guard kind.isOutage, peak > 2 * mean, differ(first, slices.indices) else { return nil }
+    let run = heaviestRun(above: (peak + mean) / 2)
+    return run.overlaps(first) ? run : nil
+  }
+
   private var count: KeyPath<Outcomes, Int> { kind.count }
 
   func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }

@@ -101,6 +101,7 @@ extension WorstHarm {
       series.isNoticed(in: last)
       || recoveryTime == nil && series.kind.isOutage && series.rise(in: last) > 0
     if isLeft, !series.differ(period, last) { period = period.lowerBound..<slices.count }
+    if period == all, let peak = series.openingPeak { period = peak }
     let lasts = period.upperBound == slices.count
     worst = Fact(period, of: series)
     if lasts {
