@@ -4,7 +4,7 @@ import Testing
 struct CompatibilityTests {
   private static let versions = [
     "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293", "ee93e32",
-    "64bf942", "494774f",
+    "64bf942", "494774f", "c1ad173",
   ]
 
   /// Runs lines of `bash` in the folder of a version's files.
@@ -51,6 +51,7 @@ struct CompatibilityTests {
       ("ee93e32/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("64bf942/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("494774f/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("c1ad173/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -219,7 +220,7 @@ struct CompatibilityTests {
     #expect(outcome.code == 0 && outcome.output.contains("orders are linearizable"), "\(outcome)")
   }
 
-  @Test(arguments: ["ee93e32", "64bf942", "494774f"])
+  @Test(arguments: ["ee93e32", "64bf942", "494774f", "c1ad173"])
   func failingOrder_stillFails(version: String) {
     let outcome = Self.shell(version, "\"$CT\" run scenarios/failing-order.yaml")
     #expect(outcome.output.contains("Linearizable: no"), "\(outcome)")
@@ -245,6 +246,7 @@ struct CompatibilityTests {
   @Test(arguments: [
     ("ee93e32", "three-slots", " min, done\n"), ("64bf942", "a-million-people", " steps done\n"),
     ("494774f", "a-million-people", " steps done\n"),
+    ("c1ad173", "a-million-people", " steps done\n"),
   ])
   func progress_ofACourse_isWhole(version: String, lesson: String, progress: String) {
     let outcome = Self.shell(
@@ -326,22 +328,53 @@ struct CompatibilityTests {
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
   }
 
-  /// The stored predictions of the built-in lessons say which were wrong.
+  @Test(
+    arguments: ["patroni", "postgresql", "riak", "sandbox"].map {
+      "run scenarios/\($0).yaml --for 2s"
+    } + ["verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt"])
+  func storedFiles_ofFormat10_stillSucceed(command: String) {
+    let outcome = Self.shell("c1ad173", "\"$CT\" \(command)")
+    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("recordings/appended", "b856ca1928608e98"), ("recordings/sandbox", "78c183cfa43ecb7e"),
+    ("state/recording-sandbox-0m17s", "0078aba2b2fc19a8"),
+  ])
+  func recordings_ofFormat10_reachTheirState(file: String, hash: String) {
+    let outcome = Self.shell("c1ad173", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""state_hash": "\#(hash)""#), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("patroni", ["failover: manual", "generic: true"]), ("riak", ["shared_fallbacks: true"]),
+    ("postgresql", [#"voters: "{a: 2, b: 1}""#, "use_pg_rewind is assumed"]),
+  ])
+  func clusters_ofFormat10_areWhole(name: String, parts: [String]) {
+    let outcome = Self.shell(
+      "c1ad173", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  /// The stored predictions of the built-in lessons say which were wrong, and `cleared` which of those
+  /// have been answered rightly since.
   @Test(arguments: versions) func misses_areListed(version: String) {
     let outcome = Self.shell(
       version,
       """
       mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
-      cat state/predictions 2> /dev/null | awk -F '\\t' '$3 == "false" && $1 !~ /yaml/' | wc -l
+      wrong=$(cat state/predictions 2> /dev/null | awk -F '\\t' '$3 == "false" && $1 !~ /yaml/' | wc -l)
+      echo $((wrong - $(cat state/cleared 2> /dev/null | wc -l)))
       "$CT" lessons --format json | grep -o '"missed_steps": \\[[^]]*' | grep -o '[0-9]\\+' | wc -l
       """)
     let counts = outcome.output.split(separator: "\n")
     #expect(counts.count == 2 && counts[0] == counts[1], "\(outcome)")
   }
 
-  @Test func skippedStep_ofFormat9_stillCounts() {
+  @Test(arguments: ["494774f", "c1ad173"]) func skippedStep_stillCounts(version: String) {
     let outcome = Self.shell(
-      "494774f",
+      version,
       """
       mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
       "$CT" lessons --format json | grep -o '"steps_skipped": [1-9]'
@@ -349,7 +382,8 @@ struct CompatibilityTests {
     #expect(outcome.output == "\"steps_skipped\": 1\n", "\(outcome)")
   }
 
-  @Test(arguments: ["64bf942", "494774f"]) func sandbox_holdsItsMessages(version: String) {
+  @Test(arguments: ["64bf942", "494774f", "c1ad173"])
+  func sandbox_holdsItsMessages(version: String) {
     let outcome = Self.shell(
       version, "\"$CT\" picture scenarios/sandbox.yaml --format text --keys 'w +1'")
     #expect(outcome.output.contains("#1") && outcome.output.contains("#2"), "\(outcome)")
@@ -394,7 +428,9 @@ struct CompatibilityTests {
     let lines = outcome.output.split(separator: "\n").map(String.init)
     let codes = lines.filter { $0.count == 1 }
     // The histories of these versions are not linearizable.
-    let expected = [["42d6293", "64bf942", "494774f"].contains(version) ? "1" : "0", "0"]
+    let expected = [
+      ["42d6293", "64bf942", "494774f", "c1ad173"].contains(version) ? "1" : "0", "0",
+    ]
     let errors = outcome.errors.split(separator: "\n").filter { !$0.contains("no write succeeded") }
     #expect(codes == expected && errors.isEmpty, "\(outcome)")
   }
