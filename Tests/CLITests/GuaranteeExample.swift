@@ -125,7 +125,7 @@ struct GuaranteeExample {
         .primaryReplica, "replication.decider=lease-store", "replication.lease=1s",
         "replication.step_down=30s")
     ),
-    (.localReads, Self(.raft, "raft.reads=local")),
+    (.localReads, Self(.raft, "raft.reads=local")), (.replicaReads, Self(.raft, "raft.reads=any")),
     (
       .driftingClock,
       Self(.raft, "raft.reads=lease", event: "`skew` with a drift", incident: .clockDrift)

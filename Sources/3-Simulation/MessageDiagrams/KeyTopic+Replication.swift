@@ -225,6 +225,7 @@ extension KeyTopic {
       return "\(name) answered from its own disk, without asking the other replicas."
     }
     return switch simulation.settings.raft.reads {
+    case .any: "\(name) answered from its own state, without asking the other members."
     case .local: "\(name) answered alone, without checking that it is still the leader."
     case .lease: "\(name) answered alone, because its lease as the leader has not run out."
     case .log, .index: "\(name) answered once a majority had confirmed that it is still the leader."

@@ -102,9 +102,7 @@ extension KeyTopic {
       guard server != coordinator else { return "" }
       let hasCopy = simulation.replicas(ofKey: self.name).contains(coordinator)
       let isForLeader =
-        simulation.electingGroups > 0
-        && (!trace.isRead || simulation.settings.storage.engine == .raft
-          || simulation.settings.replication.reads == .primary)
+        simulation.electingGroups > 0 && !(trace.isRead && simulation.settings.readsAnyReplica)
       return " \(name) forwards it to \(simulation.speaker(server))"
         + (hasCopy && isForLeader ? ", because its own copy is only a follower's." : ".")
     }

@@ -363,7 +363,7 @@ final class KeyTopic: MessageTopic {
     } else if event.action != nil {
       row = MessageRow("on its disk", because: "This is what is left on \(host)'s disk.")
     } else if event.kind == .replay || event.kind == .jobDone {
-      let servesReads = simulation.settings.replication.reads == .any
+      let servesReads = simulation.settings.readsAnyReplica
       row = MessageRow(
         "applied", purpose: .aside,
         because: "\(host) has applied the write from its log. "

@@ -52,7 +52,7 @@ extension Product {
     // An entry without sources stands for a kind of database, not for a product.
     guard !sources.isEmpty else { return true }
     return switch path {
-    case "membership.detector", "membership.fanout", "ring.scheme", "raft.reads": false
+    case "membership.detector", "membership.fanout", "ring.scheme": false
     case "ring.vnodes": setting(path) != nil
     case "storage.versions": term(for: path, "vector") != nil
     default: true

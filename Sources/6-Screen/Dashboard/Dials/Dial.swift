@@ -90,6 +90,7 @@ struct Dial {
     guard let product = id.flatMap({ Product(named: $0, simulation.settings) }) else { return self }
     let paths = values.flatMap(\.changes).map(\.path)
     if paths.contains("replication.mode") { return PrimaryDial.make(simulation, product: id) }
+    if paths.contains("raft.reads") { return RaftDial.make(simulation, product: product) }
     return pointless(
       if: !paths.allSatisfy(product.offersChoice), "\(product.name) has no such choice.")
   }

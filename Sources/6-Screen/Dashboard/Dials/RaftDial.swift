@@ -1,7 +1,8 @@
 import ClusterSim
 import Formatting
+import Products
 
-/// The dial of how a Raft leader makes sure that it still leads before it answers a read.
+/// The dial of who answers a read under Raft, and what it makes sure of first.
 enum RaftDial {
   static func describe(_ reads: Settings.RaftReads) -> (label: String, about: String) {
     switch reads {
@@ -9,13 +10,19 @@ enum RaftDial {
     case .index: ("ReadIndex", "the leader first hears from a majority")
     case .lease: ("lease", "the leader trusts its clock until its lease ends")
     case .local: ("unchecked", "the leader answers without any check")
+    case .any: ("any member", "any member answers from its own state")
     }
   }
 
-  static func make(_ simulation: Simulation) -> Dial {
-    let values = Settings.RaftReads.allCases.map { reads in
+  /// - Parameter product: The product that the cluster stands for. It offers only its own levels.
+  static func make(_ simulation: Simulation, product: Product? = nil) -> Dial {
+    let present = simulation.settings.raft.reads
+    let values = Settings.RaftReads.allCases.compactMap { reads -> Dial.Value? in
       let (label, about) = describe(reads)
-      return Dial.Value(label, setting: [("raft.reads", reads.rawValue)], about: about)
+      let action = Action.set(path: "raft.reads", value: reads.rawValue)
+      let own = product?.choice(sites: 1).option(madeBy: [action])
+      guard product == nil || own != nil || reads == present else { return nil }
+      return Dial.Value(own?.name ?? label, setting: [("raft.reads", reads.rawValue)], about: about)
     }
     let messages = Dial.Row("messages/s", .count) {
       .rate($0.end.messageCounts.sent - $0.start.messageCounts.sent, seconds: $0.seconds)
@@ -40,9 +47,9 @@ enum RaftDial {
       faults: Experiment.on(leader) { [(.zero, .skew(host: $0, offset: .zero, drift: -0.1))] },
       rows: [withDrift])
     let trade = Trade(
-      subject: "A leader that skips the check",
+      subject: "A read that skips the check",
       gains: [.init(.meanRead, "answers sooner"), .init(messages, "sends less")],
-      costs: [stale, withDrift].map { .init($0, "may have been deposed") })
+      costs: [stale, withDrift].map { .init($0, "may miss a write") })
     return Dial(
       title: "Reads", trade: trade, values: values,
       experiments: [

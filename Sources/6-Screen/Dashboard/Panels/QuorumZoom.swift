@@ -35,7 +35,10 @@ enum QuorumZoom {
       return "\(settings.replication.mode.rawValue), reads from \(target)"
     case .multiPrimary: return "N=\(scene.promises.n), \(settings.storage.versions.rawValue)"
     case .raft:
-      return "N=\(scene.promises.n), reads: \(RaftDial.describe(settings.raft.reads).label)"
+      let label = RaftDial.describe(settings.raft.reads).label
+      let reads =
+        scene.status.product == nil ? "reads: " + label : scene.capChoice.name(in: settings)
+      return "N=\(scene.promises.n), " + reads
     default: return PromiseText.sizes(scene.promises, settings)
     }
   }

@@ -171,7 +171,7 @@ public struct RaftTrial {
       act(server) { node, now, _, effects in
         switch node.options.reads {
         case .log: _ = node.propose(.read, tag: number, now: now, &effects)
-        case .index, .lease, .local: _ = node.read(tag: number, now: now, &effects)
+        case .index, .lease, .local, .any: _ = node.read(tag: number, now: now, &effects)
         }
       }
     }

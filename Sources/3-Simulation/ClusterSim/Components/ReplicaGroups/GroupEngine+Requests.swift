@@ -112,14 +112,14 @@ extension GroupEngine {
   mutating func receiveReply(_ message: Message, _ world: inout World) {
     guard world.coordinations.contains(message.coordination) else { return }
     if message.from != message.to { world.coordinations[message.coordination].hops &+= 1 }
-    if message.failure == 0 {
+    let isRead = world.coordinations[message.coordination].kind == .read
+    if message.failure == 0, !isRead || world.settings.raft.reads != .any {
       remember(leader: message.from, of: message.group, at: NodeID(message.to))
     }
     var answer = OperationTrace.Reply.refused
     if message.failure == 0 {
       world.coordinations[message.coordination].entry = message.entry
       world.sharded!.countServed(message.key)
-      let isRead = world.coordinations[message.coordination].kind == .read
       answer = isRead ? .found(message.entry.version.time) : .acknowledged
     }
     world.traces.replicaReplied(
@@ -194,5 +194,30 @@ extension GroupEngine {
       server: server, coordinator: message.from, handle: message.coordination, key: message.key,
       isRead: message.isReadRequest)
     serve(request, message.entry, &servers, &world)
+  }
+}
+
+extension GroupServers {
+  /// Picks the server of a read that needs no leader. A node prefers its own replica. Otherwise it
+  /// takes turns among the replicas that it has not declared dead, and returns nil if there is none.
+  /// A new server serves no reads until it is a voter.
+  func replicaForRead(
+    in group: Int, at node: NodeID, prefersNearby: Bool, turn: inout Int, _ world: inout World
+  ) -> NodeID? {
+    let replicas = hosts(ofGroup: group)
+    if replicas.contains(node) { return node }
+    let table = world.members[node.index]!.table
+    var usable = replicas.filter {
+      table.isNotDead($0) && world.hosts[$0.index].phase != .restarting
+    }
+    if prefersNearby {
+      let location = world.hosts[node.index].location
+      let near = usable.filter { world.hosts[$0.index].location == location }
+      if !near.isEmpty { usable = near }
+    }
+    guard !usable.isEmpty else { return nil }
+    // All groups share the counter, so wrapping it at one group's count would favor some replicas.
+    turn += 1
+    return usable[turn % usable.count]
   }
 }

@@ -109,9 +109,7 @@ extension ReplicaGroups {
     // A killed process closes its connections, which a client driver notices immediately. A frozen
     // process leaves them open.
     func connects(_ node: NodeID) -> Bool { world.hosts[node.index].state != .killed }
-    let readsAnywhere =
-      kind == .read && world.settings.storage.engine == .primaryReplica
-      && world.settings.replication.reads == .any
+    let readsAnywhere = kind == .read && world.settings.readsAnyReplica
     guard let engine = engine as? any LeaderEngine, !readsAnywhere else {
       for _ in world.clients[location].coordinators.indices {
         let next = world.clients[location].chooseCoordinator()!

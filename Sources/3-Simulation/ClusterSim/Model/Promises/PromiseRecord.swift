@@ -87,8 +87,13 @@ struct PromiseRecord: Sendable {
     case .conflicts: return !isAboutReads && usesTimestamps && !writesKnowEachOther
     case .multiPrimary: return isAboutReads && ever(on: .multiPrimary, \.isReplicated)
     case .replicaReads:
+      // Even a lone member can answer for a shard that has moved to another group.
+      let readsAnyMember = ever(on: .raft) {
+        $0.raftReads == .any && ($0.isReplicated || $0.groups.count > 1)
+      }
       return isAboutReads
-        && everWithReplicas { $0.reads == .any || incidents.contains(.replicaRead) }
+        && (readsAnyMember
+          || everWithReplicas { $0.reads == .any || incidents.contains(.replicaRead) })
     case .highWatermark: return isAboutReads && everWithReplicas(\.hidesUnreplicatedWrites)
     case .skewedClock:
       return usesTimestamps

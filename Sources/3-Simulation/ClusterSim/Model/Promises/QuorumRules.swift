@@ -59,7 +59,8 @@ extension QuorumRules {
     case .raft:
       votingMembers = members.map(\.host)
       (voters, write) = (replicas, .majority(replicas / 2 + 1))
-      tolerate(reads: replicas - votesNeeded, writes: replicas - votesNeeded)
+      let readers = terms.raftReads == .any ? 1 : votesNeeded
+      tolerate(reads: replicas - readers, writes: replicas - votesNeeded)
     default: tolerate(reads: replicas - 1, writes: replicas - 1)
     }
   }
@@ -102,9 +103,7 @@ extension QuorumRules {
     }
     // A new semi-synchronous primary serves no read until replicas have acknowledged its promotion.
     var reads = settings.mode == .semiSync ? min(failover, max(0, spare)) : failover
-    if settings.reads == .any, settings.failover != .cold, !settings.fencesReplicaReads {
-      reads = replicas - 1
-    }
+    if settings.reads == .any, settings.failover != .cold { reads = replicas - 1 }
     tolerate(reads: reads, writes: min(failover, spare))
   }
 

@@ -179,7 +179,8 @@ public enum SettingCatalog {
       "how a leader avoids stale reads. log: commits each read to the log; "
         + "index: confirms its leadership with a majority (ReadIndex); "
         + "lease: skips that check while its lease is valid; "
-        + "local: never checks, so a deposed leader serves stale reads until it sees a newer term"
+        + "local: never checks, so a deposed leader serves stale reads until it sees a newer term; "
+        + "any: no leader is asked, and any member answers from its own state, which may be stale"
     ),
     integer(
       "raft.snapshot_after", \.raft.snapshotAfter, 1...1_000_000,

@@ -135,10 +135,16 @@ public struct Settings: Equatable, Sendable {
   }
 
   public enum RaftReads: String, CaseIterable, Sendable {
-    case log, index, lease, local
+    case log, index, lease, local, any
 
     /// The values with which a deposed leader serves no reads.
     public static let linearizable: [Self] = [.log, .index, .lease]
+  }
+
+  /// Whether reads go to any member of a replica group, which answers from its own state.
+  public var readsAnyReplica: Bool {
+    storage.engine == .raft
+      ? raft.reads == .any : storage.engine == .primaryReplica && replication.reads == .any
   }
 
   public struct Cache: Equatable, Sendable {
@@ -508,10 +514,6 @@ extension Settings {
     var fencesInTime: Bool {
       fencing && (!decider.hasVoters || !failsOverByItself || stepDown <= lease + canvass)
     }
-
-    /// Whether a fenced server also refuses the reads that any replica may serve, as in Redis
-    /// Cluster. Elsewhere a primary that steps down keeps serving them, like the other replicas.
-    var fencesReplicaReads: Bool { decider == .masters || fullCoverage }
 
     /// Whether a write is acknowledged at once, but can be read only when the in-sync replicas have
     /// it, as with Kafka's `acks=1`.

@@ -131,6 +131,8 @@ extension Simulation.State {
       if world.hosts[coordinator.index].kind == .storage {
         return engine.address(of: group, at: coordinator)
       }
+    } else if inquiry.kind == .read, world.settings.readsAnyReplica {
+      return nil
     }
     let leaderships = groups.servers.leaderships
     // A deposed leader can outlive its successor behind a partition, but no sender returns to it.
@@ -165,15 +167,17 @@ extension Simulation.State {
     _ inquiry: Inquiry, at coordinator: NodeID, target: NodeID?, reason: FailureReason?
   ) -> Cause? {
     let servers = groups.servers.hosts(ofGroup: world.shardGroup(of: inquiry.key))
-    let isRaft = world.settings.storage.engine == .raft
+    let needsMajority =
+      world.settings.storage.engine == .raft
+      && (inquiry.kind != .read || !world.settings.readsAnyReplica)
     let troubles = troubles(from: coordinator, to: servers, inquiry)
     let missing = troubles.filter(\.isBlocking)
     let leader = leader(for: inquiry, at: coordinator)
-    let spare = isRaft ? (servers.count - 1) / 2 : servers.count - 1
+    let spare = needsMajority ? (servers.count - 1) / 2 : servers.count - 1
     if missing.count > spare,
-      isRaft ? !hasMajority(among: servers, besides: missing, inquiry) : leader == nil
+      needsMajority ? !hasMajority(among: servers, besides: missing, inquiry) : leader == nil
     {
-      return noQuorum(missing, spare: spare, inquiry).with(isRaft ? .noQuorum : .noReplica)
+      return noQuorum(missing, spare: spare, inquiry).with(needsMajority ? .noQuorum : .noReplica)
     }
     if leader != nil, let successor = replayingPrimary(of: world.shardGroup(of: inquiry.key)),
       !missing.contains(where: { $0.host == successor })
@@ -194,7 +198,7 @@ extension Simulation.State {
     // leader that has since been replaced.
     if let target, let cause = missing.first(where: { $0.host == target }) {
       let hasLed = leader != nil && groups.servers.leaderships.contains { $0.host == target }
-      return isRaft || hasLed || target == leader ? cause.with(.noLeader) : cause
+      return needsMajority || hasLed || target == leader ? cause.with(.noLeader) : cause
     }
     // A coordinator that has missed the move of a shard forwards to a server outside the group.
     if let target, !servers.contains(target),
@@ -203,7 +207,7 @@ extension Simulation.State {
       return cause
     }
     guard let leader else {
-      if isRaft { return Cause(.noLeader) }
+      if needsMajority { return Cause(.noLeader) }
       if let target, let cause = troubles.first(where: { $0.host == target }) { return cause }
       guard reason == .notEnoughReplicas else {
         // A coordinator that has a replica serves the request itself.
@@ -272,8 +276,10 @@ extension Simulation.State {
     // send requests. A leader that has lasted has done without the followers that are down.
     // Of several such faults, the last to begin or end is the likeliest to have changed the leader.
     if fault == nil {
-      let suspects = followers.filter { !isSteady || isRaft && world.hosts[$0.index].isRunning }
-        .compactMap { recentObstacle(from: leader, to: $0)?.fault }
+      let suspects = followers.filter {
+        !isSteady || needsMajority && world.hosts[$0.index].isRunning
+      }
+      .compactMap { recentObstacle(from: leader, to: $0)?.fault }
       fault =
         faults(since: (world.now - Self.aftermath).nanoseconds).map(\.timeline)
         .filter { suspects.contains($0.number) }
@@ -282,7 +288,7 @@ extension Simulation.State {
     // Lost heartbeats go on causing elections, long after another fault's have been decided.
     let lossy = self.troubles(from: leader, to: followers, inquiry).first { $0.kind == .packetLoss }
     let isBlocked = missing.contains { $0.fault == fault }
-    if isRaft, !isBlocked, let number = lossy?.fault { fault = number }
+    if needsMajority, !isBlocked, let number = lossy?.fault { fault = number }
     // A coordinator that has just come back can have missed a failover or the move of a shard.
     if !isSteady, fault == nil { fault = recentObstacle(from: leader, to: coordinator)?.fault }
     let isPlanned = injected.pastActions.reversed().prefix { world.now - $0.at < .seconds(5) }

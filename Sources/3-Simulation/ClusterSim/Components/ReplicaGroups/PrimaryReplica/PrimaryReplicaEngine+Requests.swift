@@ -25,9 +25,7 @@ extension PrimaryReplicaEngine {
       servers[$0].counts && side.contains(servers[$0].host)
     }
     if kind == .read, settings.reads == .any, settings.failover != .cold {
-      return here.contains {
-        !nodes[$0].disk.isBlank && !(nodes[$0].isFenced && settings.fencesReplicaReads)
-      }
+      return here.contains { !nodes[$0].disk.isBlank }
     }
     let slots = here.reduce(SlotSet()) { $0.adding(servers[$1].slot) }
     return here.contains { server in
@@ -55,9 +53,6 @@ extension PrimaryReplicaEngine {
     NodeID(addresses[group][node.index].host)
   }
 
-  /// Picks the replica to read from. A node prefers its local replica. Otherwise it picks
-  /// round-robin among the replicas that it has not declared dead, and with
-  /// `replication.nearby_reads` among those in its own location first.
   private mutating func readTarget(
     _ group: Int, at node: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> NodeID {
@@ -66,23 +61,9 @@ extension PrimaryReplicaEngine {
     case (.primary, _), (.any, .cold): return primary
     case (.any, .manual), (.any, .hot): break
     }
-    // The candidates exclude any newly added server, which serves no reads until it becomes a
-    // voter.
-    let replicas = servers.hosts(ofGroup: group)
-    if replicas.contains(node) { return node }
-    let table = world.members[node.index]!.table
-    var usable = replicas.filter {
-      table.isNotDead($0) && world.hosts[$0.index].phase != .restarting
-    }
-    if world.settings.replication.nearbyReads {
-      let location = world.hosts[node.index].location
-      let near = usable.filter { world.hosts[$0.index].location == location }
-      if !near.isEmpty { usable = near }
-    }
-    guard !usable.isEmpty else { return primary }
-    // All groups share the counter, so wrapping it at one group's count would favor some replicas.
-    readTurn += 1
-    return usable[readTurn % usable.count]
+    return servers.replicaForRead(
+      in: group, at: node, prefersNearby: world.settings.replication.nearbyReads, turn: &readTurn,
+      &world) ?? primary
   }
 
   mutating func serve(
@@ -143,9 +124,7 @@ extension PrimaryReplicaEngine {
     let canRead: Bool =
       switch isChosen ? .any : world.settings.replication.reads {
       case .primary: node.serves(now: world.clock(of: host))
-      case .any:
-        !node.disk.isBlank && !(node.isFenced && world.settings.replication.fencesReplicaReads)
-          && (node.role == .replica || node.isReady)
+      case .any: !node.disk.isBlank && (node.role == .replica || node.isReady)
       }
     guard canRead else {
       servers.reply(request, failure: .notEnoughReplicas, &world)

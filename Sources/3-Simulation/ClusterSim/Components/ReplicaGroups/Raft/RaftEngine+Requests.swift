@@ -1,4 +1,4 @@
-// Handles client requests, which only a Raft group's leader can serve.
+// Handles client requests. Only a group's leader serves them, except for reads with `raft.reads` any.
 extension RaftEngine {
   func ledTerm(of server: Int) -> UInt32? {
     nodes[server].role == .leader ? nodes[server].term : nil
@@ -9,11 +9,17 @@ extension RaftEngine {
   static var awaitsLeader: Bool { true }
   static func request(isRead: Bool) -> MessageKind { .raftRequest }
 
-  func target(
+  mutating func target(
     in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? {
-    leader(of: group, knownTo: node, attempt: attempt, &servers, &world)
+    // A member that has refused a read may be behind a move of the shard, so the leader is next.
+    if !isWrite, attempt == 0, world.settings.raft.reads == .any {
+      let member = servers.replicaForRead(
+        in: group, at: node, prefersNearby: true, turn: &readTurn, &world)
+      if let member { return member }
+    }
+    return leader(of: group, knownTo: node, attempt: attempt, &servers, &world)
   }
 
   mutating func nextAttempt() -> UInt8 { UInt8(stream.below(UInt32(size))) }
@@ -23,7 +29,9 @@ extension RaftEngine {
     _ settings: Settings.Replication
   ) -> Bool {
     let voters = servers.groups[group].filter { servers[$0].counts }
-    return voters.count { side.contains(servers[$0].host) } > voters.count / 2
+    let reached = voters.count { side.contains(servers[$0].host) }
+    let readsAnyMember = kind == .read && voters.contains { nodes[$0].options.reads == .any }
+    return reached > (readsAnyMember ? 0 : voters.count / 2)
   }
 
   /// Returns the host that `node` believes to be the Raft group's leader, or nil if there is no
@@ -85,6 +93,9 @@ extension RaftEngine {
     _ world: inout World
   ) {
     let tag = servers.pending.insert(request)
+    if request.isRead, world.settings.raft.reads == .any {
+      return serveRead(tag, request.server, &servers, &world)
+    }
     var accepted = false
     let shard = world.sharded!.shardOfKey[Int(request.key)]
     let known = UInt16(world.sharded!.directory.shards.count)

@@ -129,7 +129,7 @@ extension RaftEngine {
     }
   }
 
-  private mutating func serveRead(
+  mutating func serveRead(
     _ tag: UInt64, _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
     guard let request = servers.removePending(tag, at: server) else { return }

@@ -8,7 +8,7 @@ package struct RaftEngine: LeaderEngine {
       Each group elects a leader. A write is committed when a majority has it in
       its log. During a partition, the minority side rejects requests.
       raft.reads sets how a leader confirms its leadership before it serves
-      a read.
+      a read, or lets any member answer.
       """,
     who: nil, does: "nodes must agree",
     version: { "log index \($0.nanoseconds)" },
@@ -22,6 +22,8 @@ package struct RaftEngine: LeaderEngine {
   package var payloads = SharedSlab<GroupServers.Payload<RaftMessage>>()
   var stream: RandomStream
   var effects: [RaftEffect] = []
+  /// Counts the reads that took turns among the members.
+  var readTurn = 0
 
   var elections = 0
   var snapshotsSent = 0
