@@ -15,7 +15,7 @@ public struct KeyAvailability: Hashable {
   public private(set) var canRead: Bool
   public private(set) var canWrite: Bool
   /// Whether reads can miss the writes that are made beyond a partition.
-  public private(set) var mayBeStale: Bool
+  public let mayBeStale: Bool
   /// Whether other nodes take the place of replicas that the clients don't reach.
   public private(set) var usesStandIns = false
   /// Nil unless these counts alone decide `canRead` and `canWrite`.
@@ -27,14 +27,8 @@ public struct KeyAvailability: Hashable {
     (canRead, canWrite) = can
     mayBeStale = simulation.access(toKey: key, location: location) == .stale
     let (storage, side) = (simulation.settings.storage, simulation.side(ofLocation: location))
-    if let group = simulation.group(ofKey: key) {
-      if storage.engine == .raft {
-        requireLeader(of: simulation.raftGroups[group], on: side, simulation)
-      } else if storage.engine == .primaryReplica, simulation.settings.replication.reads == .primary
-      {
-        mayBeStale =
-          simulation.replicaGroups[group].count { $0.role == .primary && $0.isServing } > 1
-      }
+    if storage.engine == .raft, let group = simulation.group(ofKey: key) {
+      requireLeader(of: simulation.raftGroups[group], on: side, simulation)
     }
     guard storage.engine == .leaderless else { return }
     let replicas = simulation.replicas(ofKey: key)
@@ -73,7 +67,11 @@ public struct KeyAvailability: Hashable {
         }
     }
     let hasLeader = claimants.contains { $0.state == .leader }
-    canRead = simulation.settings.raft.reads == .local ? !claimants.isEmpty : canRead && hasLeader
+    switch simulation.settings.raft.reads {
+    case .any: break
+    case .local: canRead = !claimants.isEmpty
+    case .log, .index, .lease: canRead = canRead && hasLeader
+    }
     canWrite = canWrite && hasLeader
   }
 

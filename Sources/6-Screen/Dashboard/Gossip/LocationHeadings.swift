@@ -22,27 +22,41 @@ struct LocationHeadings {
       scene.diagnosis.harms.isEmpty ? [] : scene.diagnosis.reportedHarms.map(\.kind).uniqued
     guard !kinds.isEmpty else { return }
     harms = scene.diagnosis.byLocation.map { outcomes in
-      kinds.map { outcomes.harms($0)[0] }.sorted { $0.share > $1.share }
+      kinds.map { outcomes.harms($0)[0] }.sorted { $0.count > $1.count }
     }
   }
 
+  /// A share is left out unless every heading has room for its own. Otherwise only the harmed
+  /// location, whose words are the longest, would lack one.
   func phrase(_ location: Int, width: Int) -> Phrase {
-    let names = scene.simulation.shortLocationNames
-    let text = names == ["here"] ? "cluster" : scene.short(names[location], 12)
-    let name = Phrase.bold(text, .location(location))
-    let outcomes = scene.diagnosis.byLocation[location]
-    if scene.simulation.metrics.outcomes.totals[location].total == 0,
-      scene.diagnosis.outcomes.total > 100, scene.diagnosis.stalledCount == 0
-    {
-      return .longest([name + .soft(" no clients"), name], within: width)
+    let haveRoom = harms.indices.allSatisfy { other in
+      withShare(other, width: width).map { $0.columns <= width } ?? true
     }
-    guard !harms.isEmpty, outcomes.total > 0 else { return name }
+    if haveRoom, let heading = withShare(location, width: width) { return heading }
+    let hasNoClients =
+      scene.simulation.metrics.outcomes.totals[location].total == 0
+      && scene.diagnosis.outcomes.total > 100 && scene.diagnosis.stalledCount == 0
+    let name = name(location)
+    return hasNoClients ? .longest([name + .soft(" no clients"), name], within: width) : name
+  }
+
+  private func name(_ location: Int) -> Phrase {
+    let names = scene.simulation.shortLocationNames
+    return .bold(
+      names == ["here"] ? "cluster" : scene.short(names[location], 12), .location(location))
+  }
+
+  /// The longest heading that fits, or else the shortest. Nil if the location has no share.
+  private func withShare(_ location: Int, width: Int) -> Phrase? {
+    let outcomes = scene.diagnosis.byLocation[location]
+    guard !harms.isEmpty, outcomes.total > 0 else { return nil }
+    let name = name(location)
     let shares = wordings(harms[location], outcomes).map { .soft(" clients ") + $0 }
     // The name gives way to the words, without which the share would seem to be the nodes'.
-    let letters = width - shares.last!.columns - 1
-    let initials = letters < 2 ? [] : [Phrase.bold(text.prefix(letters) + "…", .location(location))]
-    return .longest(
-      shares.map { name + $0 } + initials.map { $0 + shares.last! } + [name], within: width)
+    let letters = max(2, width - shares.last!.columns - 1)
+    let initials = Phrase.bold(name.text.prefix(letters) + "…", .location(location))
+    let all = shares.map { name + $0 } + [initials + shares.last!]
+    return all.first { $0.columns <= width } ?? all.last
   }
 
   /// From long to short. The shortest has the largest harm, as a share of all requests that it can hit.

@@ -56,10 +56,14 @@ struct QuorumVerdicts {
     let beginnings = Detail.allCases.lazy.map { detail in
       zip(rows, names).map { row, name in name.leftAligned(nameWidth) + reach(row, detail) }
     }
-    let fitting = beginnings.first { $0.allSatisfy { $0.columns + 1 + shortest <= width } } ?? names
-    let start = fitting.map(\.columns).max()! + 1
+    // Without room for both, the verdict matters more than whose it is.
+    let fitting =
+      beginnings.first { $0.allSatisfy { $0.columns + 1 + shortest <= width } }
+      ?? (rows.count > 1 ? names : [""])
+    let start = fitting.map { $0.isEmpty ? 0 : $0.columns + 1 }.max()!
     return zip(fitting, verdicts).map { beginning, wordings in
-      beginning.leftAligned(start) + .longest(wordings, within: width - start)
+      let verdict = wordings.first { $0.columns <= width - start } ?? wordings.last!
+      return beginning.leftAligned(start) + verdict
     }
   }
 
@@ -109,7 +113,9 @@ struct QuorumVerdicts {
       let need = key.counts.map { no("\(fails) need \(key.canRead ? $0.writes : $0.reads)") } ?? []
       let failing = need + no(fails)
       let full = (key.mayBeStale ? yes("reads may be stale") : []).map { $0 + "  " + failing[0] }
-      return full + failing.map { yes(works)[0] + "  " + $0 } + [yes(works)[0] + " " + no(fails)[0]]
+      let working = key.mayBeStale ? yes("stale reads", "stale") : yes(works)
+      return full + failing.map { working[0] + "  " + $0 } + working.map { $0 + " " + no(fails)[0] }
+        + no(fails)
     }
   }
 }

@@ -55,8 +55,9 @@ public enum Hazard: CaseIterable, Sendable {
   /// Whether the hazard lies between the clients and the database.
   public var isInFrontOfDatabase: Bool { [.writeQueue, .writeBackCache, .cache].contains(self) }
 
-  /// Whether both sides of a partition can then serve a key, each without the other's writes.
+  /// Whether one side of a partition can then read a key that another side writes.
   var letsSidesDiverge: Bool {
-    [.disjointQuorums, .partialQuorum, .sloppyQuorum, .multiPrimary, .splitBrain].contains(self)
+    [.disjointQuorums, .partialQuorum, .sloppyQuorum, .multiPrimary, .replicaReads, .splitBrain]
+      .contains(self)
   }
 }

@@ -107,12 +107,10 @@ extension Simulation.State {
   /// The loop is a method of the state, because each call from `Simulation` copies the whole state.
   fileprivate func access(to keys: Range<UInt32>, from location: Int, diverges: Bool) -> [KeyAccess]
   {
-    let unreachableNodes = unreachable(from: location)
+    let beyond = diverges ? unreachable(from: location) : NodeSet()
     var world = world
     var result: [KeyAccess] = []
-    for key in keys {
-      result.append(access(key, location, unreachableNodes, diverges: diverges, &world))
-    }
+    for key in keys { result.append(access(key, location, beyond: beyond, &world)) }
     return result
   }
 
@@ -128,19 +126,31 @@ extension Simulation.State {
       })
   }
 
-  private func access(
-    _ key: UInt32, _ location: Int, _ unreachableNodes: NodeSet, diverges: Bool,
-    _ world: inout World
-  ) -> KeyAccess {
-    let reads = groups.isAvailable(.read, key: key, location: location, &world)
-    let writes = groups.isAvailable(.write, key: key, location: location, &world)
-    guard reads || writes else { return .unavailable }
-    guard !unreachableNodes.isEmpty,
-      groups.servers.replicaNodes(of: key, world).contains(where: { unreachableNodes.contains($0) })
-    else {
-      return reads && writes ? .fresh : .unavailable
+  private func access(_ key: UInt32, _ location: Int, beyond: NodeSet, _ world: inout World)
+    -> KeyAccess
+  {
+    guard groups.isAvailable(.read, key: key, location: location, &world) else {
+      return .unavailable
     }
-    if reads, writes { return diverges ? .stale : .fresh }
-    return reads && world.hasGroups ? .stale : .unavailable
+    if !beyond.isEmpty, isWritten(key, on: beyond, &world) { return .stale }
+    return groups.isAvailable(.write, key: key, location: location, &world) ? .fresh : .unavailable
+  }
+
+  /// Whether the clients of some location can write the key through one of these nodes.
+  private func isWritten(_ key: UInt32, on nodes: NodeSet, _ world: inout World) -> Bool {
+    // If reads and writes go to the leader, they part only when there are two.
+    if let engine = groups.engine as? any LeaderEngine, !world.settings.readsAnyReplica {
+      let running = groups.servers.present(world.shardGroup(of: key)).filter {
+        world.hosts[groups.servers[$0].host.index].state == .up
+      }
+      guard running.count(where: { engine.ledTerm(of: $0) != nil }) > 1 else { return false }
+    }
+    let hasStandIns = !world.hasGroups && world.settings.storage.quorum == .sloppy
+    let holders =
+      hasStandIns ? nodes : nodes.intersection(NodeSet(groups.servers.replicaNodes(of: key, world)))
+    return world.reach.indices.contains { writer in
+      !world.reach[writer].intersection(holders).isEmpty
+        && groups.isAvailable(.write, key: key, location: writer, &world)
+    }
   }
 }
