@@ -95,7 +95,7 @@ enum ClientsPanel: Panel {
         let columns = chart.columns(
           record, past: past(scene), actionTimes: pastActions.map(\.at),
           top: OutcomeChart.top(scene.simulation))
-        StackedOutcomes(columns, height: $0.height).draw(&$0)
+        StackedOutcomes(columns, timedOut: chart.timedOut(record), height: $0.height).draw(&$0)
       }
     }
     for x in 0..<canvas.width {

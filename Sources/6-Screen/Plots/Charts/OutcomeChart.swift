@@ -94,9 +94,11 @@ public struct OutcomeChart {
     let first = end - width - heights.reach
     let counts = columnSums(record, past, from: first) { record, slices in
       let one = record.outcomes(in: slices)
-      // Otherwise an outage would turn green once its requests have been served.
-      let late = one.late - one.lateStale
-      return SIMD4<Double>(SIMD4(one.fresh - late, one.stale, one.failed, one.stalled + late))
+      // A request that has waited stays hatched, or else its late answer would repaint the past.
+      let prompt = SIMD3(
+        one.fresh - (one.late - one.lateStale), one.stale - one.lateStale,
+        one.failed - one.failedLate)
+      return SIMD4<Double>(SIMD4(prompt, one.stalled + one.late + one.failedLate))
     }
     let begun = columnSums(record, past, from: first) { [Double($0.begun(in: $1)), 0, 0, 0] }
     // The chart has no data before the start of the run, unless earlier outcomes were passed in
@@ -122,6 +124,15 @@ public struct OutcomeChart {
       }
     }
     return result
+  }
+
+  /// The columns in which most requests that have waited have failed since.
+  public func timedOut(_ record: OutcomeRecord) -> Set<Int> {
+    Set(
+      (0..<width).filter { column in
+        let outcomes = record.outcomes(in: slices(of: column))
+        return outcomes.failedLate > outcomes.stalled + outcomes.late
+      })
   }
 
   /// Adds up `count` for each chart column, starting with column `first`. If a recorded time

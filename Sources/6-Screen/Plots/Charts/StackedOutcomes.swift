@@ -9,14 +9,17 @@ public struct StackedOutcomes {
   private static let kinds: [Role] = [.freshArea, .staleArea, .failedArea]
   /// The smallest fraction of a cell's height that an outcome must fill in order to be drawn.
   private static let minFill = 0.06
-  /// The same for stalled requests, whose hatching always fills a whole cell.
-  private static let minHatch = 0.2
+  /// The smallest fraction that stalled requests must fill to get their hatching, which takes the
+  /// whole cell. Less is drawn in the hatching's background.
+  private static let minHatch = 0.7
 
   /// For each chart column, the heights of its fresh, stale and failed parts, measured in terminal
   /// rows.
   private let columns: [SIMD3<Double>]
   /// For each chart column, the height of the stalled requests, which lie on top of the others.
   private let stalled: [Double]
+  /// The columns whose stalled requests have failed since, and are therefore hatched in red.
+  private let timedOut: Set<Int>
   /// For each chart column, the height in terminal rows at which the green area's gradient reaches
   /// full brightness.
   private let surface: [Double]
@@ -33,7 +36,8 @@ public struct StackedOutcomes {
 
   /// - Parameter columns: The heights of the fresh, stale, failed and stalled requests, as fractions
   ///   of the chart's height.
-  public init(_ columns: [SIMD4<Double>], height: Int) {
+  public init(_ columns: [SIMD4<Double>], timedOut: Set<Int> = [], height: Int) {
+    self.timedOut = timedOut
     self.height = Double(height)
     self.columns = columns.map { SIMD3($0[0], $0[1], $0[2]) * Double(height) }
     stalled = columns.map { $0[3] * Double(height) }
@@ -69,20 +73,37 @@ public struct StackedOutcomes {
       for row in 0..<canvas.height {
         let low = height - 1 - Double(row)
         let waiting = min(low + 1, tops[2] + stalled[x]) - max(low, tops[2])
-        // A cell has either a hatch or a block. Round in favor of the hatch if the layer would
-        // otherwise have no cell at all.
-        if waiting >= 0.5 || waiting >= max(Self.minHatch, stalled[x] / 2) {
-          canvas.put(x, row, Self.hatch.scalar, Self.hatch.style)
-          continue
-        }
-        guard low < tops[2] else { continue }
         let (cell, above) = (SIMD3(repeating: low), SIMD3(repeating: low + 1))
-        drawCell(
-          x, row, low,
+        let parts =
           tops.clamped(lowerBound: cell, upperBound: above)
-            - bottoms.clamped(lowerBound: cell, upperBound: above), &canvas)
+          - bottoms.clamped(lowerBound: cell, upperBound: above)
+        if waiting >= Self.minHatch || waiting > Self.minFill && parts.max() <= Self.minFill {
+          canvas.put(x, row, Self.hatch.scalar, hatchStyle(x, low))
+        } else if waiting > Self.minFill {
+          drawBelowWaiting(x, row, low, parts, &canvas)
+        } else {
+          drawCell(x, row, low, parts, &canvas)
+        }
       }
     }
+  }
+
+  /// Draws a cell in which stalled requests lie on answered ones. Those get the color of most of them.
+  private func drawBelowWaiting(
+    _ x: Int, _ y: Int, _ low: Double, _ parts: SIMD3<Double>, _ canvas: inout Canvas
+  ) {
+    let kind = parts.indices.max { parts[$0] < parts[$1] }!
+    let above = hatchStyle(x, low)
+    canvas.put(
+      x, y, canvas.glyphs.column(max(1, min(7, Int((parts.sum() * 8).rounded())))),
+      Style(
+        Self.kinds[kind], on: above.background, shade: shade(kind, low + 0.5, x),
+        backgroundShade: above.backgroundShade))
+  }
+
+  private func hatchStyle(_ x: Int, _ low: Double) -> Style {
+    guard timedOut.contains(x) else { return Self.hatch.style }
+    return Style(.page, on: .failedArea, backgroundShade: shade(2, low + 0.5, x))
   }
 
   /// Draws one character cell of the chart. A cell has room for two colors, so it shows at most two

@@ -21,6 +21,7 @@ public struct OutcomeRecord: Equatable, Sendable {
     var late: UInt16 = 0
     var lateWrites: UInt16 = 0
     var lateStale: UInt16 = 0
+    var failedLate: UInt16 = 0
     var staleBeyondGrace: UInt16 = 0
     var retries: UInt16 = 0
 
@@ -36,6 +37,7 @@ public struct OutcomeRecord: Equatable, Sendable {
       sum.late += Int(late)
       sum.lateWrites += Int(lateWrites)
       sum.lateStale += Int(lateStale)
+      sum.failedLate += Int(failedLate)
       sum.staleBeyondGrace += Int(staleBeyondGrace)
       sum.retries += Int(retries)
     }
@@ -251,10 +253,13 @@ public struct OutcomeRecord: Equatable, Sendable {
   mutating func failed(_ location: Int, isRead: Bool, invoked: Int64, at now: Int64) {
     totals[location].failed += 1
     if !isRead { totals[location].failedWrites += 1 }
+    let isLate = now - invoked > Outcomes.stallAfter.nanoseconds
+    if isLate { totals[location].failedLate += 1 }
     advance(to: now)
     finish(location, invoked: invoked) { counts in
       Self.count(&counts.failed)
       if !isRead { Self.count(&counts.failedWrites) }
+      if isLate { Self.count(&counts.failedLate) }
     }
   }
 

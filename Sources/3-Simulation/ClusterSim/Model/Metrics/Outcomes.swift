@@ -24,6 +24,8 @@ public struct Outcomes: Equatable, Sendable {
   /// Those of the `late` operations that are writes, and those that are stale reads.
   public internal(set) var lateWrites = 0
   public internal(set) var lateStale = 0
+  /// Those of the `failed` operations that had stalled first.
+  public internal(set) var failedLate = 0
   /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
@@ -70,14 +72,15 @@ public struct Outcomes: Equatable, Sendable {
     result.late = combine(late, other.late)
     result.lateWrites = combine(lateWrites, other.lateWrites)
     result.lateStale = combine(lateStale, other.lateStale)
+    result.failedLate = combine(failedLate, other.failedLate)
     result.retries = combine(retries, other.retries)
     return result
   }
 }
 
 extension Outcomes {
-  /// The outcomes of the reads alone, or of the writes alone. Slow operations and retries are not
-  /// counted by kind, so those counts are 0.
+  /// The outcomes of the reads alone, or of the writes alone. Slow operations, late failures and retries
+  /// are not counted by kind, so those counts are 0.
   public subscript(kind: RequestKind) -> Outcomes {
     var part = Outcomes()
     switch kind {
