@@ -49,6 +49,12 @@ struct PartitionDialog: Dialog {
     var first: [PartitionShape] = [
       .dataCenter(location: last), .majorityMinority, .halves, .isolate(node: chosen), .oneWay,
     ]
+    // Without a second data center, only the leader's absence makes clients notice a partition.
+    if simulation.locationNames.count == 1, scene.leaders.groups == 1,
+      let leader = scene.leaders.leader(ofKey: scene.state.followedKey, simulation)
+    {
+      first.insert(.isolate(node: scene.name(leader)), at: 0)
+    }
     func senders(_ shape: PartitionShape) -> [NodeSet] {
       (try? simulation.blockedLinks(of: shape))?.map(\.from) ?? []
     }
@@ -97,11 +103,11 @@ struct PartitionDialog: Dialog {
   private static func isGrid(_ width: Int) -> Bool { width >= perRow * cell.width }
 
   func height(width: Int) -> Int {
-    guard Self.isGrid(width) else { return max(13, choices.count + 5) }
+    guard Self.isGrid(width) else { return max(11, choices.count + 3) }
     // The dialog has one cell for each kind of partition, followed by a cell for a custom
     // partition.
     let cells = choices.count + (overlay.filter.text.isEmpty ? 1 : 0)
-    return max(1, (cells + Self.perRow - 1) / Self.perRow) * Self.cell.height + 3
+    return max(1, (cells + Self.perRow - 1) / Self.perRow) * Self.cell.height
   }
 
   private var chosen: Int { min(overlay.row, choices.count - 1) }
@@ -116,15 +122,6 @@ struct PartitionDialog: Dialog {
     } else {
       drawList(&canvas)
     }
-    canvas.hline(0, canvas.height - 2, canvas.width)
-    let question = Self.isGrid(canvas.width) ? "What will happen?  " : ""
-    let shape = choices[chosen].shape
-    // If a lesson has just asked the learner to predict the effect, the forecast would grade it.
-    let outlook =
-      scene.lesson?.answer != nil
-      ? "You will see whether your prediction was right."
-      : overlay.cached(for: shape, scene.keyAccess) { forecast(shape) }
-    canvas.phrase(1, canvas.height - 1, .strong(question) + Phrase(outlook))
   }
 
   private func drawGrid(_ canvas: inout Canvas) {
@@ -168,7 +165,7 @@ struct PartitionDialog: Dialog {
       canvas.pointer(1, row.y, "▶")
       canvas.shade(row, .chip)
     }
-    canvas.vline(width + 1, 0, canvas.height - 2)
+    canvas.vline(width + 1, 0, canvas.height)
     if overlay.filter.text.isEmpty {
       canvas.phrase(3, choices.count + 1, .soft("or type ") + .key(example))
     }
@@ -176,20 +173,6 @@ struct PartitionDialog: Dialog {
     PartitionDiagram(choices[chosen].shape, simulation).draw(x, 2, &canvas)
     canvas.text(x, 6, choices[chosen].title, .strong)
     canvas.paragraph(x, 7, choices[chosen].meaning, .text, width: canvas.width - x, rows: 3)
-  }
-
-  /// Applies the partition to a copy of the cluster, to estimate the availability in each data
-  /// center.
-  private func forecast(_ shape: PartitionShape) -> String {
-    var fork = simulation
-    guard (try? fork.inject(.partition(shape))) != nil else { return "" }
-    let names = fork.shortLocationNames
-    let parts = names.indices.prefix(3).map { location in
-      let share = fork.availableShare(location: location)
-      return "\(NumberFormat.wholePercent(min(share.reads, share.writes)))%"
-        + (names.count > 1 ? " in \(names[location])" : "")
-    }
-    return "Expected availability: " + parts.joined(separator: ", ") + "."
   }
 
   private func move(_ key: Key, _ reducer: inout AppReducer) {
