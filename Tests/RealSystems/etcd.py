@@ -1,4 +1,5 @@
-"""Kills the leader of three etcd servers, or cuts it off, while clients write to the two others."""
+"""Kills the leader of three etcd servers, or cuts it off, while clients write to the two others.
+Also reads from a member that is cut off."""
 import asyncio
 import base64
 import json
@@ -182,9 +183,83 @@ def lost(heartbeat, election, pre_vote, cut=False):
     return "etcd", run
 
 
+def request(port, path, **fields):
+    """The answer about the key, or None if none comes within a second."""
+    body = json.dumps({"key": base64.b64encode(b"k").decode(), **fields}).encode()
+    try:
+        with urllib.request.urlopen(f"http://127.0.0.1:{port}/v3/kv/{path}", body, timeout=1) as answer:
+            return json.load(answer)
+    except OSError:
+        return None
+
+
+def real_reads(folder, runs):
+    """Cuts off a follower, overwrites the key through the leader, and asks the follower."""
+    cluster = Cluster(folder, 100, 1000, True)
+    results = []
+    try:
+        for run in range(runs):
+            leader = wait_until(cluster.leader) - 1
+            follower = (leader + 1) % 3
+            old, new = (base64.b64encode(f"{run} {age}".encode()).decode() for age in ("old", "new"))
+            wait_until(lambda: request(cluster.clients[leader], "put", value=old))
+            wait_until(lambda: request(cluster.clients[follower], "range"))
+            cluster.isolate(follower)
+            # By then the follower has given up on its leader.
+            time.sleep(3)
+            wait_until(lambda: request(cluster.clients[leader], "put", value=new))
+            serializable = request(cluster.clients[follower], "range", serializable=True)
+            results.append([100 * is_so for is_so in (
+                request(cluster.clients[follower], "range") is not None,
+                serializable is not None,
+                serializable is not None and serializable["kvs"][0]["value"] == old,
+                request(cluster.clients[follower], "put", value=new) is not None)])
+            for relay in cluster.relays:
+                relay.block(None)
+    finally:
+        cluster.stop()
+    return results
+
+
+def simulated_reads(simulator, runs):
+    def minority(reads, read_share, seed):
+        report = simulator.report(f"""
+for: 12s
+cluster: {{nodes: {{a: 2, b: 1}}}}
+storage: {{engine: raft, n: 3, shards: 1}}
+raft: {{heartbeat: 100ms, election_min: 1s, election_max: 1900ms, pre_vote: true, ticks: true,
+  start_with_leader: true, reads: {reads}}}
+client: {{routing: direct}}
+workload: {{rate: 100, read_share: 50%, keys: 1}}
+cache: {{enabled: false}}
+actions:
+  - {{at: 2s, partition: data-center b}}
+  - {{at: 5s, set: {{workload.read_share: {read_share}}}}}
+""", seed)
+        return report["locations"][1]["phases"][-1]
+
+    def answered(phase):
+        return 100 * phase["ok"] / phase["operations"]
+
+    results = []
+    for seed in simulator.seeds(runs):
+        serializable = minority("any", "100%", seed)
+        results.append([
+            answered(minority("index", "100%", seed)), answered(serializable),
+            100 * serializable["stale_reads"] / serializable["ok"], answered(minority("any", "0%", seed))])
+    return results
+
+
+def reads(folder, runs, simulator):
+    figures = ["linearizable reads answered, %", "serializable reads answered, %", "of those stale, %",
+               "writes accepted, %"]
+    yield from zip(figures, zip(*real_reads(folder, runs)), zip(*simulated_reads(simulator, runs)))
+
+
 EXPERIMENTS = {
     "etcd-1000": lost(100, 1000, False),
     "etcd-500": lost(50, 500, False),
     "etcd-500-pre": lost(50, 500, True),
     "etcd-cut": lost(100, 1000, False, cut=True),
+    "etcd-reads": ("etcd", reads),
 }
