@@ -184,7 +184,9 @@ let package = Package(
     // The commands that need no dashboard, which compile beside it.
     .target(
       name: "CommandSupport",
-      dependencies: ["ClusterSim", "FileFormats", "Formatting", "Platform", "ScenarioFiles"],
+      dependencies: [
+        "ClusterSim", "FileFormats", "Formatting", "Platform", "Products", "ScenarioFiles",
+      ],
       path: "Sources/7-Commands/CommandSupport",
       swiftSettings: coldPath),
     .target(

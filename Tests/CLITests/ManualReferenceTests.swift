@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Products
 import TestSupport
 import Testing
 
@@ -183,6 +184,18 @@ struct ManualReferenceTests {
     "guarantees": table(["settings", "guarantees", "why not more"], GuaranteeExample.engineRows),
     "hazards": table(["with", "you lose", "because"], GuaranteeExample.hazardRows),
     "dials": dials,
+    "choices": table(
+      ["name", "`a` switches between", "settings"],
+      Product.all.map { product in
+        let choice = product.choice(sites: 2)
+        if case .lacking(let reason) = choice { return [code(product.id), reason, ""] }
+        let settings = choice.options.map { option in
+          option.settings.map { code("\($0)=\($1)") }.joined(separator: " ")
+        }
+        let names = choice.options.map(\.name).joined(separator: ", and ") + "."
+        let note = choice.options[1].note.map { " " + $0 } ?? ""
+        return [code(product.id), names + note, settings.joined(separator: ", or ")]
+      }),
     "lesson-template": "```text\n\(LessonDraft.text(name: "mine"))```",
     "keys": sections(
       of: Keymap.groups.flatMap { group in group.bindings.map { (group.title, $0) } }, by: heading,

@@ -43,7 +43,8 @@ import Testing
     (
       "two-coasts", .asking,
       always + [
-        .fault("kill"), .fault("partition"), .toggleQuorum, .show(.faults), .show(.improve), .undo,
+        .fault("kill"), .fault("partition"), .cap, .toggleQuorum, .show(.faults), .show(.improve),
+        .undo,
         .healAll, .seek(-1), .seek(1), .pause, .faster, .increase, .addMachine, .traffic(up: true),
       ]
     ),
@@ -64,7 +65,7 @@ import Testing
       .revealsRemedy, .bypassesDiagnosis,
     ].map(\.text)
     let bindings = HelpRows.records(inLesson: true)
-      .filter { $0.intent.isOffered(situation.lesson.start) }
+      .filter { $0.intent.isOffered(Scene(situation.lesson.start, AppState())) }
     var refused: [Intent] = []
     for binding in bindings {
       var state = AppState()

@@ -58,6 +58,26 @@ import Testing
     #expect((evidence.difference?.contains("not found") == true) == isNamed)
   }
 
+  @Test(arguments: [
+    ("etcd --nodes 3", "kill n1", Basis.measured),
+    ("etcd --nodes 3 --read majority", "kill n1", .measured),
+    ("etcd --nodes 3 --read serializable", "kill n1", .generic),
+    ("etcd --nodes a=2,b=1 --read serializable", "partition data-center b", .measured),
+    ("consul --nodes 3 --read stale", "kill n1", .documented),
+    ("cockroachdb --nodes 3", "kill n1", .documented),
+    ("cockroachdb --nodes 3 --read stale", "kill n1", .generic),
+  ])
+  func readsFromAnyMember_needAnEntryOfTheirOwn(options: String, action: String, basis: Basis)
+    throws
+  {
+    #expect(try Self.evidence("--kind " + options, action).basis == basis)
+  }
+
+  @Test func riaksStrictQuorum_isNoLack() throws {
+    let evidence = try Self.evidence("--kind riak --nodes 3", "kill n1", ["storage.quorum=strict"])
+    #expect(evidence.basis == .documented && evidence.difference == nil)
+  }
+
   @Test(arguments: try RealFailoverTests.rows(of: "observed"))
   func singleTrial_agrees_orItsVerdictNamesTheDifference(_ row: String) throws {
     let trial = try SingleTrial(row)

@@ -47,7 +47,8 @@ struct ExplanationCheck {
         case .only(let subject): subjects.filter { $0 != subject }.flatMap(\.actions)
         case .noFault: simulation.faults.map(\.action)
         }
-      let added = run.variant == .oppositeTradeoff ? simulation.settings.oppositeCAPSettings : []
+      let opposite = CAPChoice(of: simulation).opposite(of: simulation.settings)
+      let added = run.variant == .oppositeTradeoff ? opposite!.actions : []
       let actions =
         log.filter { !omitted.contains($0.action) }
         + added.map { TimedAction(at: log.last!.at, action: $0) }

@@ -24,7 +24,7 @@ struct ScriptedScreen {
   }
 
   init(builtIn name: String, _ changes: String...) throws {
-    try self.init(Catalog.find(name, folder: nil), changes)
+    try self.init(NamedCluster.find(name, folder: nil), changes)
   }
 
   /// A scenario on the smallest screen that has every panel.
@@ -32,7 +32,7 @@ struct ScriptedScreen {
     dashboard = try HeadlessDashboard(scenario, size: Size(width: 80, height: 24))
   }
 
-  init(small name: String) throws { try self.init(small: Catalog.find(name, folder: nil)) }
+  init(small name: String) throws { try self.init(small: NamedCluster.find(name, folder: nil)) }
 
   init(lesson id: String) throws {
     try self.init(builtIn: "default")

@@ -91,7 +91,7 @@ extension ActionCost {
   @Test func oppositeCAPSettings_stayCompared_afterTheHeal() throws {
     var harness = try Harness()
     try harness.act(5, Self.westPartition)
-    for action in harness.simulation.settings.oppositeCAPSettings { try harness.act(10, action) }
+    for path in ["storage.r", "storage.w"] { try harness.act(10, .set(path: path, value: "1")) }
     try harness.act(15, .heal(fault: 1))
     harness.run(until: 25)
     let cost = try #require(harness.counterfactuals.costs.last)

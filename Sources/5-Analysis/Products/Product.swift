@@ -8,7 +8,7 @@ public struct Product: Equatable, Sendable {
   public let id: String
   public let name: String
   public let kind: Kind
-  let aliases: [String]
+  public let aliases: [String]
   /// The command that lists the product's nodes and their locations.
   public let nodesFrom: String
   /// Where the user can look up the replication factor in this product. Nil if every node stores
@@ -25,6 +25,8 @@ public struct Product: Equatable, Sendable {
   /// default.
   public private(set) var reads: [ConsistencyChoice] = []
   public private(set) var writes: [ConsistencyChoice] = []
+  /// The cluster that the product's name opens, and its choice under a partition.
+  let typical: TypicalCluster
   /// Where the product's defaults are documented.
   let sources: [String]
   /// What we know of the real product. The first entry that vouches for a series of events counts,
@@ -150,7 +152,8 @@ public struct Product: Equatable, Sendable {
       "a product",
       known: [
         "name", "kind", "aliases", "nodes", "replicas", "racks", "voters", "timeout", "reads",
-        "writes", "sources", "known", "differs", "settings", "assumes", "terms", "tunable",
+        "writes", "layout", "choice", "sources", "known", "differs", "settings", "assumes", "terms",
+        "tunable",
       ])
     func line(_ node: YAMLNode) throws(ScenarioError) -> String {
       try node.line("a field", limit: 200)
@@ -193,6 +196,8 @@ public struct Product: Equatable, Sendable {
       return Voters(name: name, defaultCount: Int(count) ?? 0)
     }
     timeout = try fields["timeout"].map(FailoverTimer.init)
+    typical = try TypicalCluster(
+      layout: fields.require("layout"), choice: fields.require("choice"))
     sources = try fields.require("sources").list(limit: 8).map(line)
     differences = try fields.require("differs").line(limit: 400)
     let listed = try fields.require("settings").mapping(example: "ring.vnodes")

@@ -291,6 +291,8 @@ extension UserCluster {
   private static let levelAliases = [
     "-1": ["all"], "secondary": ["nearest", "any"], "secondarypreferred": ["nearest"],
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],
+    "majority": ["linearizable", "default", "strong"], "consistent": ["default"],
+    "stale": ["stale", "serializable"],
   ]
 
   /// Parses a consistency level. Any level that the simulator supports is accepted. If the real

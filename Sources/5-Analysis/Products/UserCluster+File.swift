@@ -23,13 +23,16 @@ extension UserCluster {
     return simulation
   }
 
-  /// The cluster written as a YAML scenario file.
-  public var file: String {
-    // If the user didn't name the location, it has the placeholder name `here`. Leave that name out
-    // of the text.
+  /// Such as `etcd, 2 in east, 1 in west.` A location that the user didn't name is left out.
+  public var about: String {
     let sizes = locations.map {
       $0.name == "here" ? counted($0.nodes, "node") : "\($0.nodes) in \($0.name)"
     }
+    return "\(product.name), \(sizes.joined(separator: ", "))."
+  }
+
+  /// The cluster written as a YAML scenario file.
+  public var file: String {
     let comments =
       [
         "Edit this file, then:   clustertop \(name).yaml        to watch it and break it",
@@ -39,8 +42,7 @@ extension UserCluster {
     var text = comments.flatMap { $0.split(separator: "\n") }.map {
       "# \(Sanitized.line(String($0)))\n"
     }.joined()
-    text +=
-      "name: \(YAMLText.scalar(name))\nabout: \(product.name), \(sizes.joined(separator: ", ")).\n"
+    text += "name: \(YAMLText.scalar(name))\nabout: \(about)\n"
     text += "product: \(product.id)\ncluster:\n" + clusterLines.map { "  \($0)\n" }.joined()
     let lines = self.lines
     func assignment(_ line: Line) -> String {

@@ -75,6 +75,8 @@ public final class Scene {
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   /// What the present settings promise from now on.
   private(set) lazy var promises = simulation.promises
+  /// What `a` switches between.
+  private(set) lazy var capChoice = counterfactuals.choice(in: simulation)
   var needsOneReplica: Bool { promises.r == 1 && promises.w == 1 }
   /// Whom the followed key's writes wait for, and who elects its leader.
   private(set) lazy var rules =

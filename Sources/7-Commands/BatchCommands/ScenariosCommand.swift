@@ -1,17 +1,21 @@
 import CommandSupport
 import FileFormats
 import Formatting
+import Products
 import ScenarioFiles
 
 extension Command {
   public static let scenarios = Command(
-    "scenarios", "Lists the built-in scenarios and describes them",
+    "scenarios", "Lists the built-in scenarios and databases, and describes them",
     options: [.textOrJSON],
     run: { arguments throws(Failure) in
       var scenarios: [Scenario] = []
       do throws(ScenarioError) {
         for name in Catalog.allNames {
           if let scenario = try Catalog.builtIn(name) { scenarios.append(scenario) }
+        }
+        for name in NamedCluster.names {
+          if let scenario = try NamedCluster.generated(name) { scenarios.append(scenario) }
         }
       } catch { throw Failure(error.description) }
       try Descriptor.print(arguments.wantsJSON ? json(scenarios) : text(scenarios))

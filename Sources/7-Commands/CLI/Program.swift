@@ -3,6 +3,7 @@ import ClusterSim
 import CommandSupport
 import FileFormats
 import Platform
+import Products
 import RandomChecks
 import ScenarioFiles
 
@@ -76,7 +77,7 @@ extension ScenarioLoader {
       if commands.contains(name) {
         throw Failure("'\(name)' is a command; write it before the options")
       }
-      let all = commands + Catalog.allNames
+      let all = commands + Catalog.allNames + NamedCluster.names
       if !name.contains("/"), !name.contains("."), let nearest = Nearest.name(to: name, among: all),
         commands.contains(nearest)
       {

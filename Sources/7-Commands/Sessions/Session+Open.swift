@@ -3,6 +3,7 @@ import CommandSupport
 import Dashboard
 import FileFormats
 import Platform
+import Products
 import ScenarioFiles
 
 // Opens other clusters.
@@ -36,7 +37,7 @@ extension Session {
       let saved = StateFolder.path.map { "\($0)/\(name)" }
       let isSaved = name.hasSuffix(".yaml") && saved.map(FileSystem.exists) ?? false
       let operand = isSaved ? saved! : name
-      let scenario = try Catalog.find(operand)
+      let scenario = try NamedCluster.find(operand)
       if LessonStore.isLesson(scenario, operand: operand) { return startLesson(operand) }
       open(scenario)
     } catch { say(.error, error.description) }
@@ -109,9 +110,10 @@ extension Session {
   /// followed key.
   private func reopen(_ configuration: ClusterConfiguration, as name: ClusterName) -> Bool {
     let (old, focus, key) = (timeline, state.focus, state.followedKey)
-    guard open(configuration, workspace.name, as: name) else { return false }
+    guard open(configuration, workspace.name, as: name, { Timeline($0, product: old.product) })
+    else { return false }
     (timeline.objectives, timeline.assumptions) = (old.objectives, old.assumptions)
-    (timeline.duration, timeline.product) = (old.duration, old.product)
+    timeline.duration = old.duration
     state.followedKey = key
     if focus != .lesson { state.focus = focus }
     return true

@@ -1,6 +1,7 @@
 import ClusterSim
 import CommandSupport
 import Dashboard
+import Products
 import ScenarioFiles
 import Studies
 
@@ -11,7 +12,7 @@ struct Timeline {
   private(set) var simulation: Simulation
   /// Forks of the run that omit the user's actions. Comparing the run with them shows what each
   /// action cost.
-  private(set) var counterfactuals = Counterfactuals()
+  private(set) var counterfactuals: Counterfactuals
   /// Replays the recent past without some of the actions.
   private(set) var whatIfStudy = WhatIfStudy()
 
@@ -23,7 +24,7 @@ struct Timeline {
   /// What the scenario assumed about a user's cluster. A recording repeats it.
   var assumptions: [Assumption] = []
   /// The ID of the database product that the cluster stands for, if its scenario names one.
-  var product: String?
+  let product: String?
   /// Whether the scenario opens with the user as the network.
   var isSandbox = false
 
@@ -70,9 +71,18 @@ struct Timeline {
   /// - Parameters:
   ///   - recording: A recording whose actions are replayed as time advances.
   ///   - end: The time at which the recording ends.
-  init(_ simulation: Simulation, replaying recording: Recording? = nil, until end: Instant = .zero)
-  {
+  init(
+    _ simulation: Simulation, product: String? = nil, replaying recording: Recording? = nil,
+    until end: Instant = .zero
+  ) {
     self.simulation = simulation
+    self.product = product
+    // A cluster that was opened again with another engine is no longer its product.
+    let choice = product.flatMap(Product.find).flatMap {
+      $0.engine == simulation.settings.storage.engine
+        ? $0.choice(sites: simulation.locationNames.count) : nil
+    }
+    counterfactuals = Counterfactuals(choice: choice)
     edge = (simulation.now, simulation.eventsProcessed)
     if let recording {
       log = recording.entries
@@ -84,9 +94,10 @@ struct Timeline {
 
   /// Creates the timeline of a scenario, with its objectives and its recording, if it has one.
   init(_ simulation: Simulation, of scenario: Scenario) {
-    self.init(simulation, replaying: scenario.recording, until: .zero + scenario.duration)
+    self.init(
+      simulation, product: scenario.product, replaying: scenario.recording,
+      until: .zero + scenario.duration)
     (objectives, assumptions) = (scenario.objectives, scenario.currentAssumptions)
-    product = scenario.product
     isSandbox = scenario.opening?.isSandbox == true
     duration = scenario.duration
   }

@@ -70,7 +70,8 @@ struct CostTrial {
     case 4: return .gray(host: node)
     case 5, 6: return .heal(fault: nil)
     case 7: return .burst(factor: 3, length: .seconds(4))
-    case 8: return simulation.settings.oppositeCAPSettings[random.below(2)]
+    case 8:
+      return CAPChoice(of: simulation).opposite(of: simulation.settings)!.actions[random.below(2)]
     default: return .wipe(host: node)
     }
   }

@@ -13,13 +13,19 @@
 #              A `companion` follows in the same unit: `NAME PATH [OFFSET]` is that timeout minus OFFSET
 #   reads      its consistency levels, the default first: `id: meaning; path=value ...`, or only the
 #   writes       ids if they count replicas as in Cassandra
+#   layout     the cluster that its name opens, as the options of `new`: nodes, replicas, shards, between
+#   choice     what `a` switches between, each as `its name; path=value ...`, or else why it has no choice:
+#                strict      rejects what may be stale. The cluster that its name opens starts with this
+#                available   serves it, with a `note` on what that stands for. `one_site` replaces it in one
+#                            data center
 #   sources    where its defaults and rules are documented, and which ones
 #   known      how we know that it behaves like the model. The first entry whose source covers all
 #              that has happened since the cluster was healthy counts; without one, a verdict is generic:
 #                events      series, separated by commas. `>` leads to the next event, and `|` to another
 #                            kind. An event is a kind, a role and forms, as in `ClusterEvent`
 #                cluster     the shapes and levels that the entry is about, as in `ClusterScope`; `any` is
-#                            every shape, with any of the product's own levels
+#                            every shape, with any of the product's own levels. A level that the source
+#                            doesn't describe must be left out here
 #                measured    the version with which a trial in Tests/RealSystems/failover agrees. It counts
 #                            only for these very roles and forms, and for the settings of a new file with
 #                            those in `cluster`. By default, each node is a replica of the one shard, and
@@ -50,6 +56,14 @@ cassandra:
   racks: rack
   reads: local_one local_quorum each_quorum quorum all one two three
   writes: local_one local_quorum each_quorum quorum all one two three
+  layout:
+    # With three replicas on each side, QUORUM would fail on both.
+    nodes: east=3,west=2
+    replicas: east=3,west=2
+  choice:
+    strict: QUORUM; storage.read_level=quorum storage.write_level=quorum
+    available: LOCAL_QUORUM; storage.read_level=local_quorum storage.write_level=local_quorum
+    one_site: ONE; storage.read_level=one storage.write_level=one
   sources:
     - https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml (commitlog_sync, timeouts)
     - https://docs.datastax.com/en/developer/java-driver/4.14/manual/core/configuration/reference (timestamps, dc-failover)
@@ -114,6 +128,14 @@ scylladb:
   racks: rack
   reads: local_one local_quorum each_quorum quorum all one two three
   writes: local_one local_quorum each_quorum quorum all one two three
+  layout:
+    # With three replicas on each side, QUORUM would fail on both.
+    nodes: east=3,west=2
+    replicas: east=3,west=2
+  choice:
+    strict: QUORUM; storage.read_level=quorum storage.write_level=quorum
+    available: LOCAL_QUORUM; storage.read_level=local_quorum storage.write_level=local_quorum
+    one_site: ONE; storage.read_level=one storage.write_level=one
   sources:
     - https://github.com/scylladb/scylladb/blob/master/conf/scylla.yaml
     - https://github.com/scylladb/scylladb/blob/master/db/config.cc (failure_detector_timeout_in_ms)
@@ -184,15 +206,22 @@ riak:
   replicas: n_val of the bucket type
   reads: quorum one all
   writes: quorum one all
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: pr=pw=quorum; storage.quorum=strict storage.read_level=quorum storage.write_level=quorum
+    available: pr=pw=0; storage.quorum=sloppy
   sources:
     - https://docs.riak.com/riak/kv/latest/learn/concepts/buckets/
     - https://github.com/OpenRiak/riak_kv (allow_mult in priv/riak_kv.schema)
     - https://github.com/basho/bitcask (sync_strategy in ebin/bitcask.app)
   known:
     - events: crash, outage, partition, crash|outage > restart, partition > heal
-      cluster: any
+      cluster: storage.quorum=sloppy
       documented: https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/
-      needs: storage.quorum
+    - events: crash, outage, partition
+      cluster: storage.quorum=strict
+      documented: https://docs.riak.com/riak/kv/latest/developing/app-guide/replication-properties/
     - events: crash|outage|pause|partition|partial-partition fallbacks-only
       differs: in real Riak, an empty fallback answers "not found" for a key that exists, and that counts toward r (notfound_ok)
     - events: empty-return, replication-factor
@@ -241,6 +270,12 @@ postgresql:
     async: the primary; replication.mode=async
     sync: one standby, if any is left; replication.mode=sync replication.max_in_sync=2
     strict: one standby, always; replication.mode=sync replication.max_in_sync=2 replication.min_in_sync=2
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: read the primary; replication.reads=primary
+    available: read any replica; replication.reads=any
+    note: Clients connect with target_session_attrs=any, not primary.
   sources:
     - https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
   known:
@@ -325,6 +360,11 @@ mysql:
   writes:
     async: the source; replication.mode=async
     semi-sync: one replica, for up to 10s; replication.mode=semi-sync
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: read the source; replication.reads=primary
+    available: read any replica; replication.reads=any
   sources:
     - https://dev.mysql.com/doc/refman/8.4/en/replication.html
   known:
@@ -370,6 +410,11 @@ mongodb:
   writes:
     majority: a majority of members; replication.mode=majority
     1: the primary; replication.mode=async
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: read primary; replication.reads=primary
+    available: read nearest; replication.reads=any
   sources:
     - https://www.mongodb.com/docs/manual/core/replica-set-elections/
     - https://mongodb.com/docs/manual/reference/mongodb-defaults/
@@ -442,6 +487,10 @@ kafka:
     all: all in-sync replicas; replication.mode=sync
     1: the leader; replication.mode=async replication.high_watermark=true
     0: nobody (runs as 1); replication.mode=async replication.high_watermark=true
+  layout:
+    nodes: zone-a=1,zone-b=1,zone-c=1
+    between: 2ms
+  choice: Kafka has no such switch. acks trades durability, not the freshness of reads.
   sources:
     - https://github.com/apache/kafka (ReplicationConfigs, KRaftConfigs, ProducerConfig)
     - https://github.com/apache/kafka/blob/trunk/docs/design/design.md (what consumers see)
@@ -501,6 +550,12 @@ redis:
     any: any replica, even a stale one; replication.reads=any
   writes:
     async: the master; replication.mode=async
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: read the master; replication.reads=primary
+    available: read any replica; replication.reads=any
+    note: This assumes replica-serve-stale-data yes, the default.
   sources:
     - https://github.com/redis/redis/blob/unstable/sentinel.conf
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
@@ -579,6 +634,13 @@ redis-cluster:
     any: any replica, even a stale one; replication.reads=any
   writes:
     async: the master; replication.mode=async
+  layout:
+    nodes: east=3,west=3
+    shards: n1+n4,n2+n5,n3+n6
+  choice:
+    strict: read the masters; replication.reads=primary
+    available: READONLY replicas; replication.reads=any
+    note: This assumes cluster-allow-reads-when-down yes, which is not the default.
   sources:
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
@@ -600,9 +662,12 @@ redis-cluster:
     - events: crash leader > empty-return leader
       needs: replication.trust_empty_primary
       differs: a master that is back before its failover loses every key of its shard
+    - events: crash|outage|pause|partition|partial-partition
+      cluster: read=any
+      differs: without cluster-allow-reads-when-down yes, real replicas refuse reads while the cluster is down
     - events: member-change, member-change-while-down
       differs: a real master gets or gives up slots only when you reshard
-  differs: Replica migration and WAIT are not modeled.
+  differs: Replica migration and WAIT are not modeled. Reads from replicas assume cluster-allow-reads-when-down.
   tunable:
     storage.page_cache storage.sync_interval replication.in_sync_timeout replication.replica_validity
   settings:
@@ -642,6 +707,12 @@ postgresql-plain:
     async: the primary; replication.mode=async
     sync: one standby, always; replication.mode=semi-sync replication.semi_sync_fallback=false
     all: every standby; replication.mode=sync
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: read the primary; replication.reads=primary
+    available: read any replica; replication.reads=any
+    note: Clients connect with target_session_attrs=any, not primary.
   sources:
     - https://postgresql.org/docs/13/warm-standby.html
     - https://postgresql.org/docs/15/runtime-config-replication.html (synchronous_standby_names)
@@ -681,6 +752,14 @@ etcd:
     companion: heartbeat-interval raft.heartbeat
     round_trips: 10
     scales: raft.heartbeat raft.election_min raft.election_max
+  reads:
+    linearizable: the leader and a majority; raft.reads=index
+    serializable: any member, even a stale one; raft.reads=any
+  layout:
+    nodes: east=2,west=1
+  choice:
+    strict: linearizable reads; raft.reads=index
+    available: serializable reads; raft.reads=any
   sources:
     - https://etcd.io/docs/latest/tuning/
   known:
@@ -697,11 +776,14 @@ etcd:
     - events: partition follower peers
       cluster: nodes=3 client.routing=round-robin
       measured: etcd 3.4
+    - events: partition follower data-center
+      cluster: nodes=3 read=serializable
+      measured: etcd 3.4
     - events: crash, outage, partition, crash|outage > crash|outage|restart, partition > heal
-      cluster: any
+      cluster: read=linearizable
       documented: https://etcd.io/docs/latest/op-guide/failures
     - events: member-change, crash > member-change remove, crash > member-change remove > member-change add
-      cluster: replicas=2+
+      cluster: replicas=2+ read=linearizable
       documented: https://etcd.io/docs/latest/op-guide/runtime-configuration
     - events: member-change add
       cluster: replicas=1
@@ -724,7 +806,7 @@ etcd:
       differs: before 3.5.30 and 3.6.11, etcd adds no member while any is down or unreachable
     - events: slow-node leader
       differs: real etcd replaces a leader whose disk stalls, in about 3s
-  differs: The slowest real elections take longer than here. Serializable reads are not modeled.
+  differs: The slowest real elections take longer than here.
   tunable: raft.pre_vote
   settings:
     storage.engine: raft, a majority decides
@@ -760,19 +842,31 @@ consul:
   timeout:
     {name: the base election timeout, default: 5s, most: 10s, setting: raft_multiplier 1s,
      scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
+  reads:
+    default: the leader and a majority; raft.reads=index
+    stale: any server, even a stale one; raft.reads=any
+  layout:
+    nodes: zone-a=1,zone-b=1,zone-c=1
+    between: 2ms
+  choice:
+    strict: default mode; raft.reads=index
+    available: stale mode; raft.reads=any
   sources:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
     - https://github.com/hashicorp/consul/blob/main/agent/config/default.go (pre-vote)
   known:
     - events: crash, outage, partition, crash > crash|outage
-      cluster: any
+      cluster: read=default
       documented: https://developer.hashicorp.com/consul/docs/concept/consensus
+    - events: crash, outage, partition, crash > crash|outage
+      cluster: read=stale
+      documented: https://developer.hashicorp.com/consul/api-docs/features/consistency
     - events: outage, crash > crash
       differs: Autopilot may remove dead servers one by one, and so shrink the quorum
     - events: partial-partition
       needs: raft.forwarding
   differs:
-    The servers of one Consul datacenter. Stale reads and Autopilot are not modeled. Old versions
+    The servers of one Consul datacenter. max_stale and Autopilot are not modeled. Old versions
     without pre-vote take about 16s to elect a leader.
   settings:
     storage.engine: raft, a majority decides
@@ -806,21 +900,35 @@ cockroachdb:
   replicas: num_replicas of the zone
   timeout:
     {name: the range lease, default: 6s, scales: raft.heartbeat raft.election_min raft.election_max}
+  reads:
+    strong: the leader and a majority; raft.reads=index
+    stale: any replica, even a stale one; raft.reads=any
+  layout:
+    nodes: zone-a=1,zone-b=1,zone-c=1
+    between: 2ms
+  choice:
+    strict: plain SELECT; raft.reads=index
+    available: bounded staleness; raft.reads=any
+    note: Real reads stop once the bound of with_max_staleness passes; these go on.
   sources:
     - https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go
     - https://github.com/cockroachdb/cockroach/pull/104042 (pre-vote)
+    - https://cockroachlabs.com/docs/stable/follower-reads (bounded staleness)
   known:
     - events: crash, outage, crash|outage > restart
-      cluster: any
+      cluster: read=strong
       documented: https://cockroachlabs.com/docs/stable/architecture/replication-layer
+    - events: crash|outage|pause|partition|partial-partition
+      cluster: read=stale
+      differs: real reads are of single rows, and stop once the bound of with_max_staleness passes
     - events: empty-return
       needs: raft.rejoin_after_wipe
       differs: a real wiped node joins as a new one, and gets replicas if their ranges have a quorum
     - events: long-outage
       differs: a real cluster replaces the replicas of a node that stays dead
   differs:
-    Range leases are approximated by Raft elections. System ranges, transactions and
-    re-replication after a node stays dead are not modeled.
+    Range leases are approximated by Raft elections. System ranges, transactions, the bound of
+    a stale read and re-replication after a node stays dead are not modeled.
   settings:
     storage.engine: raft, a majority of each range decides
     ring.spread: location, replicas are spread over localities
@@ -853,6 +961,9 @@ couchdb:
   replicas: n in the [cluster] section
   reads: quorum one all
   writes: quorum one all
+  layout:
+    nodes: east=2,west=1
+  choice: CouchDB has no such switch. A minority serves requests, whatever r and w are.
   sources:
     - https://docs.couchdb.org/en/3.5.1/cluster/theory.html (serves with any two of three nodes down)
   known:
@@ -898,6 +1009,9 @@ multi-primary:
   kind: multi-primary
   nodes: your inventory
   replicas: primaries for each key
+  layout:
+    nodes: east=2,west=1
+  choice: Every primary accepts writes, so there is no stricter setting.
   sources: []
   differs: Not a product, but asynchronous multi-primary replication where the last write wins.
   settings:

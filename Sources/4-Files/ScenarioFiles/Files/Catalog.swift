@@ -114,12 +114,19 @@ public enum Catalog {
     return chosen.scenario.onCallShift(number, incidentIndex: chosen.incident)
   }
 
-  /// Finds a scenario by the name that the user typed. The name is tried first as a path, then as a
-  /// file in `folder` (with or without `.yaml`), and then as a built-in scenario. If nothing
-  /// matches, throws a `ScenarioError` that suggests the closest built-in name.
+  /// Like `lookUp`, but throws a `ScenarioError` that suggests the closest built-in name if nothing
+  /// matches.
   public static func find(
     _ name: String, folder: String? = configurationFolder()
   ) throws(ScenarioError) -> Scenario {
+    if let scenario = try lookUp(name, folder: folder) { return scenario }
+    throw ScenarioError(
+      file: name, message: Nearest.message("scenario", Sanitized.line(name), among: allNames))
+  }
+
+  /// Finds a scenario by the name that the user typed. The name is tried first as a path, then as a
+  /// file in `folder` (with or without `.yaml`), and then as a built-in scenario.
+  public static func lookUp(_ name: String, folder: String?) throws(ScenarioError) -> Scenario? {
     let isPath = name.contains("/") || name.hasSuffix(".yaml") || name.hasSuffix(".yml")
     if FileSystem.isFile(name) { return try Scenario.load(path: name) }
     if let folder, !name.contains("/") {
@@ -130,9 +137,7 @@ public enum Catalog {
     if let scenario = try builtIn(name) { return scenario }
     // The name looks like a path, but no such file exists. Try to load it anyway, so that the user
     // sees the operating system's error.
-    if isPath { return try Scenario.load(path: name) }
-    throw ScenarioError(
-      file: name, message: Nearest.message("scenario", Sanitized.line(name), among: allNames))
+    return isPath ? try Scenario.load(path: name) : nil
   }
 
   /// Returns `$XDG_CONFIG_HOME/clustertop`, or else `~/.config/clustertop`. Returns nil if neither

@@ -6,11 +6,6 @@ struct TradeoffDoubts {
   fileprivate var isEarly = false
   /// Whether requests will be served without overlapping quorums once the nodes have detected the partition.
   fileprivate var waivesQuorum = false
-  /// Whether acknowledged writes were destroyed, a second primary or a skewed clock can discard some, or
-  /// reads are fresh only by luck.
-  fileprivate var isNeverCP = false
-  /// Whether the opposite trade-off allows a split brain.
-  fileprivate var isOppositeUnfenced = false
   /// The action of the only active partition.
   fileprivate var lonePartition: Action?
 }
@@ -19,20 +14,12 @@ extension TradeoffDoubts {
   init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
     let partitions = simulation.activeFaultTimelines.filter(\.action.isPartition)
     guard let partition = partitions.last else { return }
-    let (settings, promises) = (simulation.settings, simulation.promises)
-    let storage = settings.storage
+    let (storage, promises) = (simulation.settings.storage, simulation.promises)
     isEarly = simulation.now - partition.at < .seconds(8)
     waivesQuorum =
       storage.engine == .leaderless
       && (storage.quorum == .sloppy || storage.partialQuorum
         || promises.r == 1 && promises.w == 1 && diagnosis.tradeoff == .cp)
-    let hazards = promises.database.freshReads.hazards
-    let inconsistent: Set<Hazard> = [.disjointQuorums, .sloppyQuorum, .localReads, .skewedClock]
-    isNeverCP =
-      !inconsistent.isDisjoint(with: hazards) || simulation.lostWrites.destroyed > 0
-      || settings.replication.failsOverByItself
-        && (hazards.contains(.splitBrain) || simulation.hasDoomedPrimary(promises))
-    isOppositeUnfenced = storage.engine == .primaryReplica && settings.replication.fencing
     lonePartition = partitions.count == 1 ? partition.action : nil
   }
 }
@@ -44,7 +31,7 @@ extension WhatIfs {
     switch run.variant {
     case .real: return run.apparentTradeoff
     case .oppositeTradeoff:
-      return doubts.isOppositeUnfenced && run.apparentTradeoff == .cp ? nil : run.apparentTradeoff
+      return run.isNeverCP && run.apparentTradeoff == .cp ? nil : run.apparentTradeoff
     case .without, .only, .noFault: return nil
     }
   }
@@ -58,14 +45,28 @@ extension WhatIfs {
       return subject.actions.last == doubts.lonePartition && run.outcomes.share(\.unserved) > 0.99
     }
     return real.apparentTradeoff == .cp
-      && (doubts.isNeverCP || failsAnyway
+      && (real.isNeverCP || failsAnyway
         || doubts.isEarly && oppositeTradeoff?.apparentTradeoff == .cp)
   }
 }
 
 extension Simulation {
+  /// Whether acknowledged writes were destroyed, a second primary or a skewed clock can discard some, or
+  /// reads are fresh only by luck.
+  var isNeverCP: Bool {
+    let promises = promises
+    let hazards = promises.database.freshReads.hazards
+    let inconsistent: Set<Hazard> = [
+      .disjointQuorums, .partialQuorum, .sloppyQuorum, .multiPrimary, .replicaReads, .localReads,
+      .skewedClock,
+    ]
+    return !inconsistent.isDisjoint(with: hazards) || lostWrites.destroyed > 0
+      || settings.replication.failsOverByItself
+        && (hazards.contains(.splitBrain) || hasDoomedPrimary(promises))
+  }
+
   /// Whether a primary that can't reach a majority still acknowledges writes on its own.
-  fileprivate func hasDoomedPrimary(_ promises: Promises) -> Bool {
+  private func hasDoomedPrimary(_ promises: Promises) -> Bool {
     replicaGroups.enumerated().contains { group, servers in
       let rules = promises.rules(ofGroup: group)
       return rules.write == .nobody

@@ -13,7 +13,7 @@ public struct WhatIfs {
 
   public enum Variant: Hashable, Sendable {
     case real
-    /// The run has had `Settings.oppositeCAPSettings` since the latest action.
+    /// The run has had the other option of the `CAPChoice` since the latest action.
     case oppositeTradeoff
     case without(Subject)
     /// The run lacks the other two of three subjects.
@@ -29,6 +29,7 @@ public struct WhatIfs {
     public internal(set) var extraLosses = 0
     /// The CP or AP that its requests suggest. `WhatIfs.tradeoff(of:)` says whether that holds.
     var apparentTradeoff: Diagnosis.Tradeoff?
+    var isNeverCP = false
     /// The cause of its stale reads outside the database, if it has any.
     public internal(set) var staleSource: Cause.Kind?
     /// Each cause's share of the requests of `WhatIfs.record`, or of their reads if it is of stale ones.
@@ -60,7 +61,7 @@ public struct WhatIfs {
     record = max(0, simulation.metrics.outcomes.expiring)..<diagnosis.window.upperBound
     harms = diagnosis.harms.isEmpty ? [] : diagnosis.reportedHarms
     isNoisy = simulation.isNoisy(in: diagnosis.window)
-    runs = [Run(.real, diagnosis)]
+    runs = [Run(.real, simulation, diagnosis)]
     lastChange = simulation.lastChange
     doubts = TradeoffDoubts(simulation, diagnosis)
   }
@@ -94,9 +95,10 @@ public struct WhatIfs {
 }
 
 extension WhatIfs.Run {
-  init(_ variant: WhatIfs.Variant, _ diagnosis: Diagnosis) {
+  init(_ variant: WhatIfs.Variant, _ simulation: Simulation, _ diagnosis: Diagnosis) {
     self.init(variant: variant, outcomes: diagnosis.outcomes)
     apparentTradeoff = diagnosis.tradeoff
+    isNeverCP = apparentTradeoff == .cp && simulation.isNeverCP
     staleSource = diagnosis.staleReads.first { !$0.kind.isStaleInDatabase }?.kind
   }
 

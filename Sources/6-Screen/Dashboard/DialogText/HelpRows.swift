@@ -17,7 +17,7 @@ enum HelpRows {
   static let firstKeys: [(intent: Intent, text: String)] = [
     (.fault("kill"), "Kill the selected node, or restart it."),
     (.fault("partition"), "Partition the network."),
-    (.toggleQuorum, "Switch between CP and AP."), (.healAll, "Heal everything."),
+    (.cap, "Switch between consistency and availability."), (.healAll, "Heal everything."),
     (.seek(-1), "Rewind. An action then starts a second run, which V compares."),
     (.undo, "Undo the last change."), (.show(.why), "Show why requests fail."),
     (.messages, "Show the messages between the nodes."),
@@ -80,7 +80,7 @@ enum HelpRows {
     case .healAll, .recover: "fix repair recover restore"
     case .undo: "revert"
     case .reset: "restart start over"
-    case .toggleQuorum, .increase, .decrease: "quorum consistency cap cp ap"
+    case .cap, .increase, .decrease: "quorum consistency cap cp ap"
     case .lessons: "learn tutorial course grow"
     case .open: "scenario load example import my own"
     case .nextTheme: "colors colours dark light"

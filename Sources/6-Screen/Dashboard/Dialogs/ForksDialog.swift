@@ -32,9 +32,9 @@ struct ForksDialog: Dialog {
       return [leave("v", "switch to the other run", to: .switchFork), .close()]
     }
     guard !scene.isInLesson, scene.simulation.activeFaultTimelines.last?.action.isPartition == true,
-      !scene.settings.oppositeCAPSettings.isEmpty
+      Intent.cap.isOffered(scene)
     else { return [.close()] }
-    return [leave("a", "use the other run's settings", to: .toggleQuorum), .close()]
+    return [leave("a", "use the other run's settings", to: .cap), .close()]
   }
   func height(width: Int) -> Int { 2 + changeRows(width: width) + 9 + rows.count + 2 }
 
@@ -48,8 +48,11 @@ struct ForksDialog: Dialog {
   private func changeLines(_ fork: ForkSummary, width: Int) -> [Phrase] {
     var lines: [Phrase] = []
     for change in fork.changes.reversed() {
-      let lead = .soft(NumberFormat.clock(change.at) + " ") + ActionRows.mark(change.key) + " "
-      let label = Phrase.wrapped(change.label, width: width - lead.columns, after: lead).prefix(3)
+      let option = scene.capChoice.option(madeBy: change.actions)
+      let key = option == nil || change.key == ActionRows.plannedMark ? change.key : "a"
+      let lead = .soft(NumberFormat.clock(change.at) + " ") + ActionRows.mark(key) + " "
+      let text = option?.name ?? change.label
+      let label = Phrase.wrapped(text, width: width - lead.columns, after: lead).prefix(3)
       guard lines.count + label.count <= 3 else { break }
       lines = label + lines
     }
@@ -95,7 +98,8 @@ struct ForksDialog: Dialog {
     let chart = OutcomeChart(fork.record, width: canvas.width)
     let past = scene.counterfactuals.past.outcomes
     canvas.inside(canvas.bounds.inset(top: 1 + changeRows, bottom: 1)) {
-      StackedOutcomes(chart.columns(fork.record, past: past, top: top), height: $0.height).draw(&$0)
+      let columns = chart.columns(fork.record, past: past, top: top)
+      StackedOutcomes(columns, timedOut: chart.timedOut(fork.record), height: $0.height).draw(&$0)
     }
     guard let x = chart.column(of: fork.branchPoint.at) else { return }
     let words = "apart from here"

@@ -111,7 +111,7 @@ enum HelpDialog {
     }
     let everywhere: [Intent] = [.show(.help), .quit, .pause, .back]
     let bindings = HelpRows.records(inLesson: scene.lesson != nil)
-      .filter { $0.intent.isOffered(scene.simulation) && !described.contains($0.intent) }
+      .filter { $0.intent.isOffered(scene) && !described.contains($0.intent) }
       .compactMap { binding -> Entry? in
         var row = HelpRows.row(binding, focus: scene.state.focus)
         let keys = binding.keys.filter { table.binding(for: $0)?.intent == binding.intent }

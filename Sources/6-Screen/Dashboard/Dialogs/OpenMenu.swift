@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Products
 import ScenarioFiles
 
 /// A cluster that can be opened by name.
@@ -12,8 +13,11 @@ public struct ClusterEntry: Equatable, Sendable {
     self.about = about
   }
 
-  /// What the menu calls a built-in scenario, if it has a title there.
+  /// What the menu calls a built-in scenario, a product or an engine, if it has a title there.
   public static func title(of scenario: Scenario) -> String? {
+    if scenario.name == scenario.product { return Product.find(scenario.name)?.title }
+    let engine = scenario.configuration.settings.storage.engine
+    if scenario.name == engine.rawValue { return engine.title }
     let title = OpenMenu.featured.first { $0.file == scenario.name }?.name
     // A user's file may have the same name.
     return title != nil && (try? Catalog.builtIn(scenario.name))?.about == scenario.about
@@ -134,6 +138,14 @@ enum OpenMenu {
         metrics: results[engine].map { results in
           columns.map { $0.figure(results) }.map { Phrase($0.text, Style($0.role ?? .soft)) }
         } ?? [])
+    }
+    for product in Product.Kind.allCases.flatMap(\.products) {
+      let options = product.choice(sites: 2).options.map(\.name)
+      add(
+        "Databases, and their choice in a partition", product.title,
+        options.isEmpty ? "none" : options.joined(separator: " or "), .open(product.id),
+        about: "A typical cluster: " + product.typicalCluster.about, id: product.id,
+        alias: product.aliases.joined(separator: " "))
     }
     let clusters = ClusterEntry.builtIn
     for (file, name, summary) in featured {

@@ -45,6 +45,12 @@ struct ActionRowBuilder {
       row.short = "R=\(r) W=\(w)"
       row.label = .strong(row.short)
     }
+    let actions = simulation.pastActions[pastActions].map(\.action)
+    if scene.lesson == nil, let option = scene.capChoice.option(madeBy: actions) {
+      row.short = option.name
+      row.label = .strong(option.name)
+      if !first.isPlanned { row.key = "a" }
+    }
     let controls = scene.lesson?.lesson.steps.compactMap(\.control) ?? []
     guard !first.isPlanned,
       let control = controls.first(where: { $0.path == path && $0.index(of: value) != nil }),

@@ -1,4 +1,5 @@
 import ClusterSim
+import Products
 
 /// Measures how each storage engine would serve the cluster's clients during a partition. It runs a
 /// separate simulation per engine, a few milliseconds at a time.
@@ -68,24 +69,5 @@ public struct EngineComparison {
       results[engine] = result
     }
     return true
-  }
-}
-
-extension ClusterConfiguration {
-  /// This cluster with another engine, as the list of clusters offers it. Primary and replicas gets
-  /// one shard, and so one primary, unless the cluster has chosen its shards. That primary does
-  /// the work of all nodes, so the machines get up to four times as many workers.
-  public func using(_ engine: Settings.Engine) -> ClusterConfiguration {
-    var changed = self
-    changed.settings.storage.engine = engine
-    if changed.shardProblem != nil { changed.shards = [] }
-    if engine == .primaryReplica, settings.storage.engine != engine, shards.isEmpty,
-      settings.storage.shards == Settings().storage.shards
-    {
-      changed.settings.storage.shards = 1
-      let workers = settings.host.workers
-      changed.settings.host.workers = max(workers, min(256, workers * min(4, nodes.count)))
-    }
-    return changed
   }
 }

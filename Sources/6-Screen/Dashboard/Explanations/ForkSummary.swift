@@ -25,7 +25,8 @@ public struct ForkSummary: Equatable, Sendable {
   struct Change: Equatable, Sendable {
     let at: Instant
     let key: String
-    let label: String
+    var label: String
+    var actions: [Action]
   }
 
   let branchPoint: BranchPoint
@@ -60,13 +61,14 @@ public struct ForkSummary: Equatable, Sendable {
       }
       let label = pastAction.action.label(simulation)
       let key = pastAction.isPlanned ? ActionRows.plannedMark : pastAction.action.shortcut
-      let change = Change(at: pastAction.at, key: key, label: label)
+      let change = Change(at: pastAction.at, key: key, label: label, actions: [pastAction.action])
       // Merge changes made at the same time, because one key press may change both quorum sizes, R
       // and W.
       if let last = changes.last, last.at == change.at, last.key == key, pastAction.action.isSetting
       {
-        changes[changes.count - 1] = Change(at: last.at, key: key, label: last.label + " " + label)
-      } else if changes.last != change {
+        changes[changes.count - 1].label += " " + label
+        changes[changes.count - 1].actions.append(pastAction.action)
+      } else if changes.last.map({ ($0.at, $0.key, $0.label) != (change.at, key, label) }) ?? true {
         changes.append(change)
       }
     }

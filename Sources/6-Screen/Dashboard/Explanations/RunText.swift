@@ -16,22 +16,15 @@ struct RunText {
   /// Whether the runs are of other requests than the headline's.
   var isDated: Bool { !whatIfs.period.overlaps(scene.diagnosis.window) }
 
+  var choice: CAPChoice { scene.capChoice }
+
   /// Whether the real run has the stricter of the two settings of `a`.
-  var isRealStricter: Bool {
-    let storage = scene.settings.storage
-    return storage.usesNumericQuorum
-      ? max(storage.r, storage.w) > 1 : scene.settings.replication.fencing
-  }
+  var isRealStricter: Bool { choice.isStrict(in: scene.settings) }
 
   /// Names one of the two runs of `a` by its settings, such as `R=1 W=1`.
   func settings(of run: WhatIfs.Run) -> String {
-    var settings = scene.settings
-    for case .set(let path, let value) in settings.oppositeCAPSettings where run.variant != .real {
-      try? settings.set(path, to: value)
-    }
-    return settings.storage.usesNumericQuorum
-      ? "R=\(settings.storage.r) W=\(settings.storage.w)"
-      : "fencing \(settings.replication.fencing ? "on" : "off")"
+    let other = run.variant == .real ? nil : choice.opposite(of: scene.settings)
+    return other?.name ?? choice.name(in: scene.settings)
   }
 
   func name(of run: WhatIfs.Run) -> Phrase {
@@ -98,22 +91,30 @@ struct RunText {
     return parts.isEmpty ? .soft("100% ok") : parts.joined(", ")
   }
 
+  /// The larger harm to one kind of request, such as `38% stale`.
+  func figure(of run: WhatIfs.Run, _ requests: RequestKind) -> Phrase {
+    let unserved = Harm(.failedOrWaited, of: requests, in: run.outcomes)
+    let stale = Harm(.stale, of: requests, in: run.outcomes)
+    let harm = stale.count > unserved.count ? stale : unserved
+    guard harm.count > 0 else { return .soft("100% ok") }
+    let kind = harm.kind == .stale ? .stale : Harm.Kind.describing(run.outcomes[requests])
+    return Phrase(
+      "\(harm.figure) \(kind == .failedOrWaited ? "fail/wait" : kind.briefVerb)", kind.style)
+  }
+
   /// Says whether the database gave up consistency or availability, and what that means. Stale reads from
-  /// a cache don't count.
+  /// a cache don't count. A run that gives up both has no label.
   func label(of run: WhatIfs.Run) -> (word: Phrase, meaning: String) {
     switch whatIfs.tradeoff(of: run) {
-    case nil: return ("", "")
+    case nil, .neither?: return ("", "")
     case .cp?:
       if let source = run.staleSource?.source {
         let scope = run.outcomes.staleShare ?? 0 >= Diagnosis.freshThreshold ? "DB is " : ""
         return (.soft(scope) + .strong("CP"), "the \(source) serves stale reads")
       }
       let isWaiting = run.outcomes.stalled > run.outcomes.failed
-      return (
-        .strong("CP"), isWaiting ? "consistent, but not available" : "prefers errors to stale data"
-      )
+      return (.strong("CP"), "prefers \(isWaiting ? "waiting" : "errors") to stale data")
     case .ap?: return (.strong("AP"), "prefers stale data to errors")
-    case .neither?: return (.strong("Neither"), "not consistent, and not available")
     }
   }
 

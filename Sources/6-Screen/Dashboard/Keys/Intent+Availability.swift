@@ -23,19 +23,20 @@ extension Intent {
   public var changesCluster: Bool {
     switch self {
     case .fault("partition"): false
-    case .fault, .act, .undo, .healAll, .recover, .toggleQuorum, .increase, .decrease, .addMachine,
-      .removeMachine, .resize, .traffic, .reset:
+    case .fault, .act, .undo, .healAll, .recover, .cap, .toggleQuorum, .increase, .decrease,
+      .addMachine, .removeMachine, .resize, .traffic, .reset:
       true
     default: false
     }
   }
 
   /// Whether the intent would have any effect on the cluster as it is configured.
-  func isOffered(_ simulation: Simulation) -> Bool {
-    switch self {
+  func isOffered(_ scene: Scene) -> Bool {
+    let simulation = scene.simulation
+    return switch self {
     case .fault(let verb): FaultCatalog.find(verb)?.isApplicable(simulation.settings) ?? true
     case .observer: simulation.settings.actsOnGossip
-    case .toggleQuorum: !simulation.settings.oppositeCAPSettings.isEmpty
+    case .cap: !scene.capChoice.options.isEmpty
     case .panel(let digit) where PanelCatalog.numbered[digit - 1] == .cache:
       CachePanel.hasContent(simulation)
     default: emptyNote(simulation) == nil

@@ -33,7 +33,9 @@ public enum Intent: Hashable, Sendable {
   /// Inject an action whose target and amount are already known.
   case act(Action)
   case undo, healAll, recover
-  /// Toggle R and W between one replica and a majority.
+  /// Switch to the other option of the cluster's `CAPChoice`.
+  case cap
+  /// The same, with the choice that the cluster would have if it stood for no product.
   case toggleQuorum
   case increase, decrease
   /// These intents act on the box that is selected in the system diagram.

@@ -153,8 +153,8 @@ public enum Keymap {
 
   private static let cluster: [KeyBinding] = [
     KeyBinding(
-      "a", .toggleQuorum, word: "toggle-quorum",
-      "Switch R and W between one replica and a majority. With a primary, toggle fencing."),
+      "a", .cap, word: "cap",
+      "Switch between the database's strict and available settings, such as QUORUM and ONE."),
     KeyBinding(
       "x", .show(.faults), word: "faults", "List what each fault would cost, and apply one."),
     KeyBinding(

@@ -39,7 +39,7 @@ enum PanelKeys {
     ]
   }
 
-  static var tradeoff: ScreenKey { ScreenKey(.toggleQuorum, "CP/AP") }
+  static var tradeoff: ScreenKey { ScreenKey(.cap, "CP/AP") }
 
   static func select(_ label: String, help: String) -> ScreenKey {
     ScreenKey([.move(.up), .move(.down)], label, name: "↑↓", help: help)

@@ -4,5 +4,6 @@ enum RetiredKeys {
     "topology": .show(.details(.topology)), "leave-lesson": .lessonLeave,
     "restart-lesson": .lessonRetry, "afresh": .reset, "other-future": .switchFork,
     "futures": .compareForks, "copies": .toggleQuorum, "again": .lessonRetry, "layout": .zoom,
+    "toggle-quorum": .toggleQuorum,
   ]
 }

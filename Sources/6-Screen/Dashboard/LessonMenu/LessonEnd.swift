@@ -37,7 +37,7 @@ struct LessonEnd: PageDialog {
 
   var keys: [ScreenKey] {
     // A key that injects or heals a fault closes the page, so that the user can see the effect.
-    let others: [Intent] = [.toggleQuorum, .recover, .undo, .show(.faults), .show(.queries())]
+    let others: [Intent] = [.cap, .recover, .undo, .show(.faults), .show(.queries())]
     let intents = FaultCatalog.all.map { Intent.fault($0.verb) } + others
     let actions: [Key] = intents.compactMap(Keymap.record(doing:)).flatMap(\.keys)
     let offers: [ScreenKey?] = [

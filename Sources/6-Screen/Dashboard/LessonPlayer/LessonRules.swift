@@ -59,8 +59,13 @@ extension LessonRunner {
       return stage == .asking ? .awaitsPrediction : stage == .watching ? .loadIsRising : nil
     case .pause, .faster, .slower: return isPaused ? lock : nil
     case .undo, .healAll, .recover, .seek, .live, .step: return lock ?? noWayBack
-    case .show(.faults), .fault, .toggleQuorum, .increase, .decrease, .addMachine, .removeMachine,
-      .resize, .traffic:
+    case .cap, .toggleQuorum:
+      // A lesson's goals hold against other quorum sizes and fencing, but not against other reads.
+      let storage = simulation.settings.storage
+      let isKnown = storage.usesNumericQuorum || storage.engine == .primaryReplica
+      return lock ?? (isKnown ? nil : .action("This lesson's cluster has no such switch."))
+    case .show(.faults), .fault, .increase, .decrease, .addMachine, .removeMachine, .resize,
+      .traffic:
       return lock
     case .act(let action):
       if let lock { return lock }

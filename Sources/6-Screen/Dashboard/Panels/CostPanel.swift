@@ -48,7 +48,7 @@ enum CostPanel: Panel {
       return drawTitle(title, notes: [legend, planned.next, why, undo], scene, &canvas)
     }
     let isTradeoff = rows.runs.contains {
-      $0.variant == .oppositeTradeoff || text.whatIfs.tradeoff(of: $0) != nil
+      $0.variant == .oppositeTradeoff || !text.label(of: $0).word.isEmpty
     }
     let date =
       text.isDated
@@ -75,8 +75,9 @@ enum CostPanel: Panel {
     var y = 1 + rows.why.count
     if let text = rows.text, !rows.runs.isEmpty {
       let gap = rows.why.count == 1 && spare > 0 ? 1 : 0
-      RunBars.draw(rows.runs, text, &canvas, y + gap)
-      y += gap + rows.runs.count + (spare > gap ? 1 : 0)
+      y += gap + (rows.hasHeadings ? 1 : 0)
+      RunBars.draw(rows.runs, text, byKind: rows.hasHeadings, &canvas, y)
+      y += rows.runs.count + (spare > gap ? 1 : 0)
     }
     for (y, row) in zip(y..., rows.costs) { row.draw(&canvas, y, showsTime: showsTimes) }
     if rows.hasKeys { draw(SuggestedKeys.keys(scene), &canvas, height) }

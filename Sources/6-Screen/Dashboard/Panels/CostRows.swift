@@ -16,12 +16,14 @@ struct CostRows {
   /// Latest first.
   private(set) var costs: [ActionRows.Row] = []
   private(set) var hasKeys = false
+  /// Whether the bars have a row of headings, and so a column for reads and one for writes.
+  private(set) var hasHeadings = false
   let text: RunText?
 
-  var count: Int { why.count + runs.count + costs.count }
+  var count: Int { why.count + (hasHeadings ? 1 : 0) + runs.count + costs.count }
 
   private enum Claim {
-    case why, keys
+    case why, keys, headings
     case run(WhatIfs.Variant)
     case cost(ActionRows.Row)
   }
@@ -36,12 +38,15 @@ struct CostRows {
     let actions = extent == .small && isHarmed ? [] : Self.actions(scene, rows: rows, extent)
     let causes = Array(repeating: Claim.why, count: reasons.reasons.count)
     let remarks = Array(repeating: Claim.why, count: reasons.count - causes.count)
+    let movesReads = text.map { $0.whatIfs.hasTradeoff && $0.choice.movesOnlyReads } ?? false
+    let headings: [Claim] = movesReads && !bars.isEmpty ? [.headings] : []
     // Room goes to these claims in order.
     let claims: [[Claim]] =
       isHarmed
       ? [
-        [.why], Array(bars.prefix(2)), Array(causes.dropFirst()), Array(bars.dropFirst(2)), remarks,
-        actions, extent == .small && !bars.isEmpty ? [] : [.keys],
+        [.why], Array(bars.prefix(2)), headings, Array(causes.dropFirst()),
+        Array(bars.dropFirst(2)), remarks, actions,
+        extent == .small && !bars.isEmpty ? [] : [.keys],
       ]
       : [
         Array((causes + remarks).prefix(1)), Array(actions.prefix(1)),
@@ -54,6 +59,7 @@ struct CostRows {
       switch claim {
       case .why: whyRows += 1
       case .keys: hasKeys = true
+      case .headings: hasHeadings = true
       case .run(let variant): variants.insert(variant)
       case .cost(let row): costs.append(row)
       }

@@ -68,7 +68,7 @@ enum RecoveryView {
   private static func drawKeys(_ scene: Scene, _ canvas: inout Canvas, _ y: Int) {
     var keys: [(key: Character, does: String)] = []
     let wasPartition = scene.simulation.lastEndedFault?.action.isPartition == true
-    if wasPartition, scene.settings.storage.usesNumericQuorum {
+    if wasPartition, Intent.cap.isOffered(scene) {
       keys.append(("a", PanelKeys.tradeoff.label + ", then partition again"))
     }
     keys += [

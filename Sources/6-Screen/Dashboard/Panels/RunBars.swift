@@ -6,16 +6,26 @@ import Studies
 ///
 ///     CP  R=2 W=2   ████████████████················  50% fail            ◀ now
 ///     AP  R=1 W=1   ████████████████████▚▚▚▚▚▚▚▚▚▚··  5% fail, 32% stale  a switch
+///
+/// If `a` only moves reads, one bar would hide what it gains, so each kind of request gets its own:
+///
+///                              reads                  writes
+///     CP  linearizable reads   █████╱╱╱╱╱ 50% wait    █████╱╱╱╱╱ 50% wait   ◀ now
+///         serializable reads   ██████▚▚▚▚ 38% stale   █████╱╱╱╱╱ 50% wait   a switch
 enum RunBars {
   private static let minBar = 8
   private static let inForce = Phrase.strong("◀ now")
   private static let other = Phrase.key("a") + .soft(" switch")
 
-  static func draw(_ runs: [WhatIfs.Run], _ text: RunText, _ canvas: inout Canvas, _ y: Int) {
-    /// Rounds up, so that the bars keep their length while the figures change.
-    func column(_ cells: [Phrase], least: Int) -> Int {
-      max(least, ((cells.map(\.columns).max() ?? 0) + 1) / 2 * 2) + 2
-    }
+  /// Rounds up, so that the bars keep their length while the figures change.
+  private static func column(_ cells: [Phrase], least: Int) -> Int {
+    max(least, ((cells.map(\.columns).max() ?? 0) + 1) / 2 * 2) + 2
+  }
+
+  /// - Parameter byKind: Whether reads and writes get a column each, with a heading in the row above `y`.
+  static func draw(
+    _ runs: [WhatIfs.Run], _ text: RunText, byKind: Bool, _ canvas: inout Canvas, _ y: Int
+  ) {
     let hasPair = runs.contains { $0.variant == .oppositeTradeoff }
     let labels = runs.map(text.label)
     let labelWidth = labels.map(\.word.columns).max() ?? 0
@@ -34,6 +44,12 @@ enum RunBars {
     }
     let x = 1 + min(column(names, least: 12), canvas.width / 2)
     let room = canvas.width - 1 - x - notes.map(\.columns).max()!
+    canvas.lines(1, y, names, end: x - 1)
+    if byKind {
+      let end = drawByKind(runs, text, &canvas, Rect(x: x, y: y, width: room, height: runs.count))
+      canvas.lines(end, y, notes)
+      return
+    }
     var figures = runs.map { text.figures(of: $0) }
     if room - column(figures, least: 20) - 2 < 2 * minBar {
       figures = runs.map { text.figures(of: $0, isBrief: true) }
@@ -43,11 +59,29 @@ enum RunBars {
     let bar = room - width - 2 >= minBar ? min(room - width - 2, 80) : 0
     let start = x + bar + (bar > 0 ? 2 : 0)
     for (index, run) in runs.enumerated() {
-      canvas.phrase(1, y + index, names[index], end: x - 1)
       OutcomeBar.fill(run.outcomes, &canvas, x, y + index, width: bar)
       let end = canvas.phrase(start, y + index, figures[index], end: canvas.width - 1)
       let place = min(start + width, canvas.width - 1 - notes[index].columns)
       if place > end { canvas.phrase(place, y + index, notes[index]) }
     }
+  }
+
+  /// Returns the column after the last figures.
+  private static func drawByKind(
+    _ runs: [WhatIfs.Run], _ text: RunText, _ canvas: inout Canvas, _ area: Rect
+  ) -> Int {
+    let figures = RequestKind.allCases.map { kind in runs.map { text.figure(of: $0, kind) } }
+    let width = column(figures.flatMap(\.self), least: 10)
+    let bar = max(0, min(area.width / 2 - width - 1, 30))
+    var x = area.x
+    for (kind, figures) in zip(RequestKind.allCases, figures) {
+      canvas.text(x, area.y - 1, kind.plural, .soft)
+      for (y, run) in zip(area.y..., runs) {
+        OutcomeBar.fill(run.outcomes[kind], &canvas, x, y, width: bar)
+      }
+      canvas.lines(x + bar + 1, area.y, figures)
+      x += bar + 1 + width
+    }
+    return x
   }
 }

@@ -148,7 +148,10 @@ extension AppReducer {
       guard !ways.isEmpty, let oldest = records.last else { continue }
       guard !ways.contains(.rewind) else { return commands.append(.revert(oldest)) }
       for case .actions(let inverse) in ways { commands += inverse.map { .inject($0) } }
-      let labels = records.reversed().map { $0.action.label(simulation) }.uniqued
+      let actions = records.reversed().map(\.action)
+      let labels =
+        scene.capChoice.option(madeBy: actions).map { [$0.name] }
+        ?? actions.map { $0.label(simulation) }.uniqued
       say(.done, "Undone: " + labels.joined(separator: ", "))
       return state.limitMessage(from: simulation.now)
     }
@@ -165,20 +168,18 @@ extension AppReducer {
     state.limitRefusal(in: simulation)
   }
 
-  /// Switches between favoring availability and favoring consistency. With leaderless replication,
-  /// R and W switch between one replica and a majority. With a primary, fencing is turned on or
-  /// off.
-  mutating func toggleQuorum() {
-    let choice = simulation.settings.oppositeCAPSettings
-    guard !choice.isEmpty else {
-      say(
-        .note,
-        simulation.settings.storage.engine == .leaderless
-          ? "To change these quorums, set storage.read_level and storage.write_level."
-          : "This engine's quorum size is fixed. Press O to open another cluster.")
-      return state.limitMessage(from: simulation.now)
+  /// Switches to the other option of a choice, or says why there is none.
+  mutating func makeOpposite(_ choice: CAPChoice) {
+    let option = choice.opposite(of: simulation.settings)
+    inject(option?.actions ?? [])
+    if case .lacking(let reason) = choice {
+      say(.note, reason)
+    } else if let note = option?.note {
+      say(.done, note)
+    } else {
+      return
     }
-    for change in choice { inject(change) }
+    state.limitMessage(from: simulation.now)
   }
 
   mutating func changeQuorum(_ by: Int) {

@@ -27,7 +27,7 @@ extension AppReducer {
   private mutating func cyclePanel(_ by: Int) {
     if state.isZoomed { return say(.note, "There is no other dial here. Esc leaves the zoom.") }
     let order = PanelCatalog.numbered.enumerated().filter {
-      $1 == state.focus || Intent.panel($0 + 1).isOffered(simulation)
+      $1 == state.focus || Intent.panel($0 + 1).isOffered(scene)
     }.map(\.element)
     state.focus = order.cycled(from: state.focus, by: by)
   }

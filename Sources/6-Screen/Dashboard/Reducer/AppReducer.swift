@@ -202,7 +202,8 @@ public struct AppReducer {
     case .undo: undo()
     case .healAll: healAll()
     case .recover: if let host = state.target(in: simulation) { inject(.recover(host: host.name)) }
-    case .toggleQuorum: toggleQuorum()
+    case .cap: makeOpposite(scene.capChoice)
+    case .toggleQuorum: makeOpposite(CAPChoice(of: simulation))
     case .increase: changeQuorum(1)
     case .decrease: changeQuorum(-1)
     case .addMachine: addMachine()

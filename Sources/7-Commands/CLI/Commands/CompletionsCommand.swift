@@ -1,5 +1,6 @@
 import ClusterSim
 import CommandSupport
+import Products
 import ScenarioFiles
 
 extension Command {
@@ -26,7 +27,9 @@ extension Command {
 /// Generates shell completion scripts from the command, option and scenario definitions.
 enum Completions {
   private static var named: [Command] { Program.commands.filter { !$0.name.isEmpty } }
-  private static var scenarios: String { Catalog.allNames.joined(separator: " ") }
+  private static var scenarios: String {
+    (Catalog.allNames + NamedCluster.names).joined(separator: " ")
+  }
 
   /// Returns the words that the shell should offer as operands of `command`. File names are not
   /// included.

@@ -43,7 +43,9 @@ extension Command {
     "", operands: "[SCENARIO]", count: 0...1,
     "Simulates a cluster in your terminal and lets you inject faults",
     options: screenOptions + [.printConfig, .printTheme, .probe],
-    notes: "SCENARIO is a file or a built-in name. Press ? to list the keys and q to quit.",
+    notes:
+      "SCENARIO is a file, a built-in name, or a database such as postgres or etcd. "
+      + "Press ? to list the keys and q to quit.",
     run: { arguments throws(Failure) in
       if arguments.has(.printConfig) {
         try Descriptor.print(

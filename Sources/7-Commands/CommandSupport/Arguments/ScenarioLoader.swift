@@ -1,18 +1,19 @@
 import ClusterSim
 import Formatting
+import Products
 import ScenarioFiles
 
 /// Loads the scenario that the arguments name and applies their overrides.
 public enum ScenarioLoader {
-  /// Loads the scenario `name`, which is a file, a built-in scenario, or `-` for standard input.
-  /// Then applies `--seed` and the settings given in the `changes` option. If `notes` is set,
+  /// Loads the scenario `name`, which is a file, a built-in scenario, a product, or `-` for
+  /// standard input. Then applies `--seed` and the settings given in the `changes` option. If `notes` is set,
   /// prints a note on standard error about settings that have no effect. Throws `Failure`.
   public static func load(
     _ name: String, _ arguments: Arguments, changes: Option = .set, notes: Bool = true
   ) throws(Failure) -> Scenario {
     do throws(ScenarioError) {
       let file = name == "-" ? "/dev/stdin" : name
-      var scenario = try Catalog.find(file).applying(
+      var scenario = try NamedCluster.find(file).applying(
         overrides: arguments.all(changes), option: "--\(changes.name)")
       if let seed = try? arguments.seed() {
         scenario = scenario.withRecordingAsPlan
@@ -20,8 +21,9 @@ public enum ScenarioLoader {
       }
       if notes {
         scenario.notes.forEach(Descriptor.note)
-        noteIgnored(
-          arguments.all(changes), [scenario], isUserDefined: !Catalog.allNames.contains(name))
+        let isBuiltIn =
+          Catalog.allNames.contains(name) || NamedCluster.engines.contains { $0.rawValue == name }
+        noteIgnored(arguments.all(changes), [scenario], isUserDefined: !isBuiltIn)
       }
       return scenario
     } catch {

@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Dashboard
 import Lessons
+import Products
 import ScenarioFiles
 import Studies
 
@@ -56,7 +57,7 @@ package struct HeadlessDashboard {
   /// Opens a built-in scenario and applies `changes`, each of the form `PATH=VALUE`. Throws if a
   /// change is invalid.
   package init(_ name: String, _ changes: [String], size: Size) throws {
-    try self.init(Catalog.find(name, folder: nil).applying(overrides: changes), size: size)
+    try self.init(NamedCluster.find(name, folder: nil).applying(overrides: changes), size: size)
   }
 
   package init(_ scenario: Scenario, size: Size) throws {

@@ -53,7 +53,15 @@ public struct Counterfactuals {
   fileprivate static let forksNeeded = 6
   private static let maxEntries = 64
 
-  public init() {}
+  private let givenChoice: CAPChoice?
+
+  /// - Parameter choice: The choice of the product that the cluster stands for, if there is one.
+  public init(choice: CAPChoice? = nil) { givenChoice = choice }
+
+  /// The choice whose other option `oppositeCAPRun` has.
+  public func choice(in simulation: Simulation) -> CAPChoice {
+    givenChoice ?? CAPChoice(of: simulation)
+  }
 
   /// The applied actions, oldest first, with their costs.
   public var costs: [ActionCost] { entries.map(\.cost) }
@@ -145,7 +153,7 @@ public struct Counterfactuals {
     // Each action starts a baseline, so they pile up when actions come quickly, as during a seek.
     let running = entries.count { $0.baseline != nil }
     let fits = before.hasRoom(forForks: max(Self.forksNeeded, running + 2))
-    let opposite = after.settings.oppositeCAPSettings
+    let opposite = choice(in: after).opposite(of: after.settings)?.actions ?? []
     let isNeeded = !opposite.isEmpty && !after.injected.activeFaults.isEmpty
     oppositeCAPFork = fits && isNeeded ? fork(applying: earlier + [action] + opposite) : nil
     guard !joinsLast else { return entries[entries.count - 1].cost.actions.append(action) }

@@ -1,0 +1,66 @@
+import ClusterSim
+import ScenarioFiles
+
+extension Product {
+  /// The fields `layout` and `choice` of a product.
+  struct TypicalCluster: Sendable {
+    /// The answers to the questions of `new`, in the syntax of its options.
+    fileprivate let nodes: String
+    fileprivate let replicas: String?
+    fileprivate let shards: String?
+    fileprivate let ping: String?
+    fileprivate let choice: CAPChoice
+    /// The choice in one data center, if it is another.
+    fileprivate var oneSiteChoice: CAPChoice?
+
+    init(layout: YAMLNode, choice: YAMLNode) throws(ScenarioError) {
+      func line(_ node: YAMLNode) throws(ScenarioError) -> String { try node.line(limit: 200) }
+      let answers = try layout.fields(
+        "a layout", known: ["nodes", "replicas", "shards", "between"])
+      nodes = try line(answers.require("nodes"))
+      replicas = try answers["replicas"].map(line)
+      shards = try answers["shards"].map(line)
+      ping = try answers["between"].map(line)
+      guard case .mapping = choice.content else {
+        self.choice = .lacking(reason: try line(choice))
+        return
+      }
+      func option(_ node: YAMLNode, note: String? = nil) throws(ScenarioError) -> CAPChoice.Option {
+        let parts = try line(node).split(separator: "; ").map(String.init)
+        guard parts.count == 2 else { throw node.fail("expected a name, '; ' and settings") }
+        return .init(parts[0], ConsistencyChoice(parts[0], parts[1]).settings, note: note)
+      }
+      let sets = try choice.fields("a choice", known: ["strict", "available", "one_site", "note"])
+      let strict = try option(sets.require("strict"))
+      let available = try option(sets.require("available"), note: sets["note"].map(line))
+      self.choice = .between(strict: strict, available: available)
+      if let node = sets["one_site"] {
+        oneSiteChoice = .between(strict: strict, available: try option(node))
+      }
+    }
+  }
+
+  /// What the product lets its users choose under a partition, in this many data centers.
+  public func choice(sites: Int) -> CAPChoice {
+    (sites == 1 ? typical.oneSiteChoice : nil) ?? typical.choice
+  }
+
+  /// A small cluster with clients on both sides of a partition, which starts with the strict choice.
+  public var typicalCluster: UserCluster {
+    var cluster = UserCluster()
+    cluster.name = id
+    // A test opens the cluster of every product.
+    try! cluster.apply(product: id)
+    try! cluster.apply(nodes: typical.nodes)
+    if let replicas = typical.replicas { try! cluster.apply(replicas: replicas) }
+    if let shards = typical.shards { try! cluster.apply(shards: shards) }
+    if let ping = typical.ping { try! cluster.apply(ping: ping) }
+    if let strict = typical.choice.options.first {
+      cluster.overrides += strict.settings.map { .init(path: $0, value: $1, meaning: strict.name) }
+    }
+    return cluster
+  }
+
+  /// What a menu calls the product. An entry without sources stands for a kind of database.
+  public var title: String { sources.isEmpty ? kind.title : name }
+}

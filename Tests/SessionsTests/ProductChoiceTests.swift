@@ -1,0 +1,142 @@
+import CellUI
+import ClusterSim
+import Products
+import ScenarioFiles
+import Sessions
+import Studies
+import Testing
+
+/// A product's name opens a cluster on which `P` and `a` show its own choice.
+@Suite struct ProductChoiceTests {
+  private static let choosing = [
+    "cassandra", "scylladb", "riak", "postgresql", "postgresql-plain", "mysql", "mongodb", "redis",
+    "redis-cluster", "etcd", "consul", "cockroachdb",
+  ]
+
+  private static func scenario(_ name: String) throws -> Scenario {
+    try NamedCluster.find(name, folder: nil).applying(overrides: ["workload.rate=200"])
+  }
+
+  @Test(arguments: NamedCluster.names + Product.all.flatMap(\.aliases))
+  func everyName_opensAHealthyCluster(name: String) throws {
+    var simulation = try Simulation(Self.scenario(name).configuration)
+    simulation.run(until: .second(3))
+    let outcomes = simulation.metrics.outcomes.recent(.seconds(1))
+    #expect(outcomes.unserved == 0 && outcomes.succeeded > 100)
+  }
+
+  @Test func onlyThreeProducts_lackAChoice() {
+    let lacking = Product.all.map(\.id).filter { !Self.choosing.contains($0) }
+    #expect(lacking == ["kafka", "couchdb", "multi-primary"])
+    for product in Product.all {
+      #expect(product.choice(sites: 2).options.isEmpty == lacking.contains(product.id))
+    }
+  }
+
+  /// The partition outlasts every product's failover timer.
+  @Test(arguments: choosing, [true, false])
+  func minority_isRejected_orReadsStaleData(id: String, isStrict: Bool) throws {
+    var configuration = try Self.scenario(id).configuration
+    let options = try #require(Product.find(id)).choice(sites: 2).options
+    for (path, value) in isStrict ? [] : options[1].settings {
+      try configuration.settings.set(path, to: value)
+    }
+    let minority = configuration.locations.last!.name
+    let partition = TimedAction(at: .second(2), action: .partition(.dataCenter(location: minority)))
+    let history = try ExportedHistory(
+      configuration, [partition], until: .second(42), withPaths: true)
+    // Riak uses its fallbacks only once it has detected the partition.
+    let answered = Self.answeredReads(history, in: 8..<40, by: minority, configuration)
+    let unserved = history.percent("fail or wait", of: "reads", in: 8..<40)
+    if isStrict {
+      // Each data center has as many clients as any other.
+      #expect(answered.isEmpty && abs(unserved - 100 / Double(configuration.locations.count)) < 3)
+      #expect(history.percent("stale", of: "reads", in: 0..<42) == 0)
+    } else {
+      #expect(unserved == 0 && answered.count > 1000)
+      #expect(answered.count(where: \.isStale) > answered.count / 3)
+    }
+  }
+
+  private static func answeredReads(
+    _ history: ExportedHistory, in period: Range<Double>, by location: String,
+    _ configuration: ClusterConfiguration
+  ) -> [ExportedHistory.Request] {
+    let nodes = configuration.nodes.filter { $0.location == location }.map(\.name)
+    return history.requests("reads", in: period).filter {
+      !$0.hasFailed && $0.path?.coordinator.map(nodes.contains) == true
+    }
+  }
+
+  @Test(arguments: choosing) func otherBar_predictsWhatTheKeyDoes(id: String) throws {
+    var dashboard = try HeadlessDashboard(Self.scenario(id), size: Size(width: 80, height: 24))
+    // By then, the keys that are read most are stale, so the share rises only slowly.
+    for keys in ["+2 P Enter +25", "+12"] {
+      let bar = try #require(ExplanationCheck(&dashboard, after: keys).whatIfs?.oppositeTradeoff)
+      let start = dashboard.now.seconds
+      _ = try ExplanationCheck(&dashboard, after: "a +22")
+      let run = dashboard.simulation
+      let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)
+      let period = start + 16..<start + 20
+      for (kind, noun) in zip(RequestKind.allCases, ["reads", "writes"]) {
+        let shown = 100 * bar.outcomes[kind].share(Harm.Kind.failedOrWaited.count)
+        // The bar counts about 80 writes.
+        #expect(abs(shown - history.percent("fail or wait", of: noun, in: period)) < 18, "\(keys)")
+      }
+      let stale = 100 * bar.outcomes[.read].share(\.stale)
+      #expect(abs(stale - history.percent("stale", of: "reads", in: period)) < 10, "\(keys)")
+    }
+  }
+
+  @Test(arguments: [
+    ("cassandra", "a=3,b=2", "storage.read_level", ["quorum", "local_quorum", "quorum"]),
+    ("cassandra", "3", "storage.write_level", ["quorum", "one", "quorum"]),
+    ("riak", "3", "storage.quorum", ["strict", "sloppy", "strict"]),
+    ("postgresql", "3", "replication.fencing", ["true", "true", "true"]),
+    ("kafka", "3", "replication.fencing", ["false", "false", "false"]),
+    ("etcd", "3", "raft.reads", ["any", "index", "any"]),
+  ])
+  func key_goesToTheStrictSettings_andThenBackAndForth(
+    product: String, nodes: String, path: String, values: [String]
+  ) throws {
+    var screen = try ScriptedScreen(product: product, nodes: nodes)
+    let initial = screen.simulation.settings
+    _ = screen.text(after: "+1 a +1 u +1")
+    #expect(screen.simulation.settings == initial)
+    for value in values {
+      _ = screen.text(after: "a +1")
+      #expect(SettingCatalog.find(path)!.text(in: screen.simulation.settings) == value)
+    }
+  }
+
+  @Test func toggleQuorum_ignoresTheProduct() throws {
+    var screen = try ScriptedScreen(small: "postgres")
+    _ = screen.text(after: "+1 ':toggle-quorum' Enter")
+    let replication = screen.simulation.settings.replication
+    #expect(!replication.fencing && replication.reads == .primary)
+  }
+
+  /// In the first case, only b's reads can miss a write. In the second, nobody can write.
+  @Test(arguments: [
+    ("scylladb", ["storage.read_level=local_quorum", "storage.write_level=quorum"]),
+    ("scylladb", ["storage.read_level=local_quorum", "storage.write_level=all"]),
+    ("scylladb", ["storage.read_level=local_quorum", "storage.write_level=local_quorum"]),
+    ("kafka", []), ("riak", ["storage.quorum=sloppy"]), ("etcd", ["raft.reads=any"]),
+    ("postgres", ["replication.reads=any"]), ("redis", []), ("multi-primary", []),
+  ])
+  func staleWarning_isWhereReadsAreStale(name: String, changes: [String]) throws {
+    let configuration = try Self.scenario(name).applying(overrides: changes).configuration
+    var simulation = try Simulation(configuration)
+    simulation.run(until: .second(2))
+    try simulation.inject(.partition(.dataCenter(location: configuration.locations.last!.name)))
+    simulation.run(until: .second(7))
+    let history = try ExportedHistory(
+      configuration, simulation.actionLog, until: .second(8), withPaths: true)
+    for (location, name) in configuration.locations.map(\.name).enumerated() {
+      let reads = Self.answeredReads(history, in: 6..<7, by: name, configuration)
+      // A replica's lag makes a few reads stale on any side.
+      let isStale = reads.count(where: \.isStale) * 5 > reads.count
+      #expect(simulation.keyAccess(location: location).contains(.stale) == isStale, "\(location)")
+    }
+  }
+}
