@@ -43,7 +43,7 @@ import Testing
     (
       "two-coasts", .asking,
       always + [
-        .fault("kill"), .fault("partition"), .cap, .toggleQuorum, .show(.faults), .show(.improve),
+        .fault("kill"), .fault("partition"), .cap, .show(.faults), .show(.improve),
         .undo,
         .healAll, .seek(-1), .seek(1), .pause, .faster, .increase, .addMachine, .traffic(up: true),
       ]

@@ -35,7 +35,8 @@ struct PictureCall {
     let operand = arguments.operands.first ?? "default"
     let scenario =
       try operand == "-"
-      ? Scenario.read(Array(input.utf8), file: "/dev/stdin") : Catalog.find(operand, folder: nil)
+      ? Scenario.read(Array(input.utf8), file: "/dev/stdin")
+      : NamedCluster.find(operand, folder: nil)
     return .scenario(try scenario.applying(overrides: arguments.all(.set)), operand: operand)
   }
 

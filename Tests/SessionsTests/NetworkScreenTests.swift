@@ -40,7 +40,7 @@ import Testing
   @Test func sandbox_showsThatDisjointQuorumsAreStale_withSingleKeys() throws {
     var screen = try ScriptedScreen(small: Catalog.find("default", folder: nil))
     screen.expect(
-      "O Down Down Down Down Down Enter +1",
+      "O 'three empty' Enter +1",
       says: [
         "Three empty nodes", "key x", "you deliver", "N=3 ▸R=2 W=2", "- + change R",
         "Tab N, R or W", "B blocking read repair: off", "w write", "r read",

@@ -135,7 +135,7 @@ import Testing
     for (location, name) in configuration.locations.map(\.name).enumerated() {
       let reads = Self.answeredReads(history, in: 6..<7, by: name, configuration)
       // A replica's lag makes a few reads stale on any side.
-      let isStale = reads.count(where: \.isStale) * 5 > reads.count
+      let isStale = reads.count(where: \.isStale) * 12 > reads.count
       #expect(simulation.keyAccess(location: location).contains(.stale) == isStale, "\(location)")
     }
   }

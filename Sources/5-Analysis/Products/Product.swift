@@ -196,8 +196,6 @@ public struct Product: Equatable, Sendable {
       return Voters(name: name, defaultCount: Int(count) ?? 0)
     }
     timeout = try fields["timeout"].map(FailoverTimer.init)
-    typical = try TypicalCluster(
-      layout: fields.require("layout"), choice: fields.require("choice"))
     sources = try fields.require("sources").list(limit: 8).map(line)
     differences = try fields.require("differs").line(limit: 400)
     let listed = try fields.require("settings").mapping(example: "ring.vnodes")
@@ -229,6 +227,8 @@ public struct Product: Equatable, Sendable {
     }
     self.terms = terms
     tunable = try fields["tunable"].map(line)?[...].words.map(String.init) ?? []
+    typical = try TypicalCluster(
+      layout: fields.require("layout"), choice: fields.require("choice"))
     reads = try levels("reads", .read, engine)
     writes = try levels("writes", .write, engine)
   }

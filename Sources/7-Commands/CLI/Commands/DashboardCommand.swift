@@ -43,9 +43,7 @@ extension Command {
     "", operands: "[SCENARIO]", count: 0...1,
     "Simulates a cluster in your terminal and lets you inject faults",
     options: screenOptions + [.printConfig, .printTheme, .probe],
-    notes:
-      "SCENARIO is a file, a built-in name, or a database such as postgres or etcd. "
-      + "Press ? to list the keys and q to quit.",
+    notes: "SCENARIO is a file, a built-in name or a database. ? lists the keys; q quits.",
     run: { arguments throws(Failure) in
       if arguments.has(.printConfig) {
         try Descriptor.print(

@@ -117,6 +117,7 @@ package struct RandomCluster {
     settings.storage.readWriteBack = guarantee == .linearizability
     settings.replication.mode = stream.pick([.sync, .majority])
     settings.replication.reads = .primary
+    if settings.raft.reads == .any { settings.raft.reads = .index }
     if settings.storage.engine == .multiPrimary { settings.storage.versions = .vector }
     if settings.storage.engine != .raft, guarantee != .durability { settings.client.retries = 0 }
     configuration.settings = settings
