@@ -212,7 +212,8 @@ extension Diagnosis.Finding {
     case .noReplica:
       return simulation.settings.storage.countsLocalReplicas
         ? "No local replica" : "No replica responds"
-    case .noLeader: return leader + (isMostly(.replaying) ? " not ready" : " unavailable")
+    case .noLeader where isMostly(.replaying): return leader + " not ready"
+    case .noLeader: return leader + (isMostly(.partitioned) ? " unreachable" : " unavailable")
     case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
     case .falseSuspicion where isAfterRemoval(simulation): return "Outdated route"

@@ -77,7 +77,7 @@ struct ForksDialog: Dialog {
       Row(name: $0.name, figures: results.map($0.figure), textOfDifference: $0.text)
     }
       + (isWaiting ? [count("of the failed, still waiting", \.results.requests.stalled)] : [])
-      + [count("currently divergent keys", \.differingKeys)]
+      + [count("currently " + scene.differingKeysName, \.differingKeys)]
   }
 
   func draw(_ canvas: inout Canvas) {

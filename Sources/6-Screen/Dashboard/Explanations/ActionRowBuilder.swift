@@ -81,8 +81,9 @@ struct ActionRowBuilder {
     {
       notes.append("still \(lasting)")
     }
-    // The counts are those of the whole cluster, so another fault would add to them.
-    guard isLatest, scene.disruptions.isEmpty, let now = scene.divergentKeys,
+    // The counts are those of the whole cluster, so another fault would add to them. Under a
+    // leader, a replica only lags.
+    guard isLatest, scene.disruptions.isEmpty, !scene.hasLeaders, let now = scene.divergentKeys,
       first.differingKeys > now
     else { return }
     row.effect = .bold(

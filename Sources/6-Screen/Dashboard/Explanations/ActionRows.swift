@@ -153,6 +153,11 @@ extension Scene {
       && nodes.contains { $0.name == name && $0.ringRole != .joining && !members.contains($0.id) }
   }
 
+  var hasLeaders: Bool { [.raft, .primaryReplica].contains(settings.storage.engine) }
+
+  /// Under a leader, replicas that differ don't conflict: one is only behind.
+  var differingKeysName: String { hasLeaders ? "lagging keys" : "divergent keys" }
+
   /// The number of keys whose replicas differ, or nil if they are not being counted.
   var divergentKeys: Int? {
     // Report 0 once the cluster has recovered. Any remaining differences between replicas are only

@@ -55,6 +55,10 @@ struct HeadlineState {
   }
 
   private var withoutFaults: [String] {
+    if case let diverged = scene.divergedNodes.map(scene.name), !diverged.isEmpty {
+      let verb = plural(diverged.count, "has", "have")
+      return ["\(FaultText.list(diverged, of: "node")) \(verb) diverged"]
+    }
     if scene.situation.isRepaired { return ["Healed"] }
     if diagnosis.outcomes.total == 0 { return [simulation.isQuiet ? "No traffic" : "Starting"] }
     let loss = scene.settings.network.loss

@@ -19,8 +19,7 @@ extension Scene {
 
   /// Whether clients send their requests to any node, which passes them on to the key's leader.
   var forwardsRequests: Bool {
-    settings.client.routing == .roundRobin
-      && [.raft, .primaryReplica].contains(settings.storage.engine)
+    settings.client.routing == .roundRobin && hasLeaders
   }
 
   /// The tier beside the database, if it has a fault. The bank's transfers are not among the requests.

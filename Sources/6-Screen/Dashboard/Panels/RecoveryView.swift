@@ -19,7 +19,7 @@ enum RecoveryView {
     // fault affected clients.
     let last = canvas.height - 1
     let height = last >= 7 ? 2 : 1
-    let x = canvas.phrase(1, 1 + height, .soft("divergent keys")) + 2
+    let x = canvas.phrase(1, 1 + height, .soft(scene.differingKeysName)) + 2
     let words = outlook(scene)
     let width = max(0, min(50, canvas.width - x - words.columns - 3))
     let recovery = scene.counterfactuals.recovery
