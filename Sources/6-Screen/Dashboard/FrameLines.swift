@@ -6,12 +6,12 @@ struct FrameLines {
   private var masks: ContiguousArray<UInt8>
   private let area: Rect
 
-  private static let up: UInt8 = 1
-  private static let down: UInt8 = 2
-  private static let left: UInt8 = 4
-  private static let right: UInt8 = 8
+  static let up: UInt8 = 1
+  static let down: UInt8 = 2
+  static let left: UInt8 = 4
+  static let right: UInt8 = 8
   /// The glyph for each combination of those directions.
-  private static let glyphs = Array(" │││─╯╮┤─╰╭├─┴┬┼".unicodeScalars)
+  static let glyphs = Array(" │││─╯╮┤─╰╭├─┴┬┼".unicodeScalars)
 
   init(_ layout: Layout) {
     area = layout.area

@@ -37,6 +37,8 @@ struct Layout: Equatable {
     /// Whether the learner is choosing a number of servers. If so, only that design is shown.
     var isDesigning = false
     var headerRows = 0
+    /// The rows of nodes in the fullest box, if panel 2 is the picture of a cluster with one leader.
+    var nodeRows: Int?
   }
 
   private typealias Tiles = [(panel: PanelID, frame: Rect)]
@@ -63,7 +65,8 @@ struct Layout: Equatable {
         hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
         showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
         isDesigning: DesignPicture.hidesCluster(lesson),
-        headerRows: StoryHeader.rows(state, size)))
+        headerRows: StoryHeader.rows(state, size),
+        nodeRows: lesson == nil ? LeaderPicture.nodeRows(simulation) : nil))
   }
 
   init(
@@ -158,8 +161,22 @@ struct Layout: Equatable {
     var content = content
     let sidePanel: PanelID = content.hasWebTier ? .path : .reachability
     if !side.isEmpty { content.hasWebTier = false }
-    return [(.clients, clients)] + self.instruments(instruments, content)
+    let tiles =
+      content.nodeRows.map { oneLeader(instruments, nodeRows: $0, content) }
+      ?? self.instruments(instruments, content)
+    return [(.clients, clients)] + tiles
       + [(sidePanel, side), (.cost, cost), (.latency, latency)]
+  }
+
+  /// Places the picture across the screen, the failover and the votes below it, and then panel 5. That
+  /// shrinks to its title before a box hides its third node.
+  private static func oneLeader(_ area: Rect, nodeRows: Int, _ content: Content) -> Tiles {
+    let middleRows = area.height >= 20 ? 8 : area.height >= 16 ? 5 : 3
+    let spare = area.height - middleRows - LeaderPicture.frameRows - max(2, min(3, nodeRows))
+    let (upper, cache) = area.splitBottom(max(1, min(spare, content.hasHitRatios ? 4 : 2)))
+    let (picture, middle) = upper.splitBottom(middleRows)
+    let (failover, votes) = middle.splitLeft(middle.width / 2)
+    return [(.ring, picture), (.nodes, failover), (.quorum, votes), (.cache, cache)]
   }
 
   /// Places the ring on the left. On the right, the gossip, quorum and cache panels stand one above

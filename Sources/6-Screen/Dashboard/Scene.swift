@@ -70,6 +70,7 @@ public final class Scene {
   public private(set) lazy var explanation = Explanation(simulation, diagnosis, whatIfs: whatIfs)
   private let whatIfs: WhatIfs?
   private(set) lazy var leaders = Leaders(simulation)
+  private(set) lazy var votes = GroupVotes(ofGroup: followedGroup, simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)

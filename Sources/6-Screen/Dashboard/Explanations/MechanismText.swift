@@ -1,6 +1,5 @@
 import ClusterSim
 import Formatting
-import Products
 import Studies
 
 /// Puts a `Mechanism` into words. It reads settings only to quote them.
@@ -119,9 +118,7 @@ struct MechanismText {
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? [])
         + [obstacle.text, "no replica can take over"]
     case .awaitingOperator: return ["failover is manual"]
-    case .awaitingPromotion:
-      let wait = "no replica has been promoted yet"
-      return (ClusterTimer(settings).map { ["\(wait); \($0.name) is \($0.value)"] } ?? []) + [wait]
+    case .awaitingPromotion: return ["no replica has been promoted yet"]
     }
   }
 

@@ -31,7 +31,7 @@ struct DetectorText {
     subject = undecided.max { ($0.1.passed, $0.1.progress) < ($1.1.passed, $1.1.progress) }?.0
   }
 
-  private static func time(_ span: SimDuration) -> String {
+  static func time(_ span: SimDuration) -> String {
     span < .seconds(1) ? NumberFormat.duration(span) : NumberFormat.trimmed(span.seconds, 1) + "s"
   }
 

@@ -17,40 +17,25 @@ enum ClusterPanel: Panel {
     drawTitle("Cluster", note: .longest(notes(scene), within: canvas.width - 15), scene, &canvas)
     let hosts = frontServers(scene) + scene.nodes.filter { $0.state != .left }
     let nameWidth = hosts.reduce(2) { max($0, min(8, $1.name.columns)) }
-    let groups = scene.simulation.locationNames.indices.map { location in
-      hosts.filter { $0.location == location }
-    }
     let findings = findings(scene)
     // Two rows are always kept for findings, so that the picture stays in place when one appears.
-    let layout = LocationColumns(
-      groups.map(\.count), clientRows: scene.simulation.isQuiet ? 1 : 4,
+    let boxes = NodeBoxes(
+      hosts, scene, clientRows: scene.simulation.isQuiet ? 1 : 4,
       in: canvas.bounds.inset(top: 1, bottom: 2))
+    boxes.draw(&canvas) { draw($0, nameWidth: nameWidth, scene, &$1) }
+    let layout = boxes.layout
     for (location, column) in layout.columns.enumerated() {
       canvas.inside(column.clients) { drawClients(scene, location, &$0) }
+      let own = hosts.filter { $0.location == location }
       let reachesNodes =
-        groups[location].isEmpty
-        || groups[location].contains { host in
-          location >= scene.simulation.clientHosts.count
-            || scene.simulation.reachable(scene.simulation.clientHosts[location], host.id)
+        own.isEmpty || location >= scene.simulation.clientHosts.count
+        || own.contains {
+          scene.simulation.reachable(scene.simulation.clientHosts[location], $0.id)
         }
-      column.drawFrame(location, isCut: !reachesNodes, &canvas)
+      column.drawStem(location, isCut: !reachesNodes, &canvas)
       if column.hidden == 0, column.nodes.first?.width ?? 0 >= 17, column.box.width >= 24 {
         canvas.textRight(column.box.maxX - 2, column.box.maxY - 1, " utilization, ops/s ", .soft)
       }
-      for (host, frame) in zip(groups[location], column.nodes) {
-        canvas.inside(frame) { draw(host, nameWidth: nameWidth, scene, &$0) }
-        canvas.clickable(frame, .host(host.id))
-      }
-      guard location + 1 < groups.count else { continue }
-      let gap = layout.gap(after: location)
-      let links = [(0, 1), (1, 0)].map {
-        scene.simulation.links(from: location + $0, to: location + $1)
-      }
-      if links.contains(where: { $0.blocked == $0.pairs && $0.pairs > 0 }) {
-        let x = gap.x + (gap.width - 1) / 2
-        canvas.vline(x, column.clients.y, column.box.maxY - column.clients.y, Style(.failed), "┊")
-      }
-      canvas.inside(gap) { NodesPanel.drawLink(scene, from: location, &$0) }
     }
     let top = min(layout.end + 1, canvas.height - findings.count)
     canvas.lines(layout.columns[0].box.x, top, findings)
@@ -94,11 +79,16 @@ enum ClusterPanel: Panel {
     canvas.phrase(0, 0, LocationColumns.clientsTitle(scene, location, width: canvas.width))
     let outcomes = scene.diagnosis.byLocation[location]
     let kinds = OutcomeBar.kinds(of: scene.diagnosis.byLocation)
-    // A narrow column has room for one bar and its labels. The rows below it tell of failed writes.
-    if canvas.width >= 24 * kinds.count {
+    // The rows below name each kind of request, so the bar needs no name unless it has a twin.
+    if kinds.count > 1, canvas.width >= 48 {
       OutcomeBar.draw(outcomes, of: kinds, &canvas, 0, 1, width: canvas.width)
     } else {
       OutcomeBar.draw(outcomes, of: kinds[0], &canvas, 0, 1, width: canvas.width)
+    }
+    let reach = reach(scene, location, width: canvas.width)
+    guard reach.isEmpty else {
+      canvas.lines(0, 2, reach)
+      return
     }
     guard let phase = scene.simulation.metrics.phases.last else { return }
     // The latencies are those since the last action. Not every action begins a phase.
@@ -125,6 +115,19 @@ enum ClusterPanel: Panel {
       }
       canvas.phraseRight(canvas.width, 2 + row, failure ?? latency ?? .soft("-"))
     }
+  }
+
+  /// Two rows such as `reaches 1 of 3,` and `needs 2`, if a partition is active and those counts decide.
+  private static func reach(_ scene: Scene, _ location: Int, width: Int) -> [Phrase] {
+    guard scene.situation.isPartitioned, !scene.hidesCause, scene.lesson?.stage != .asking,
+      let counts = scene.availability(in: location)?.counts, counts.reads == counts.writes
+    else { return [] }
+    let reached = .soft("reaches ") + .strong("\(counts.reached)") + .soft(" of \(counts.replicas)")
+    let mark =
+      counts.reached < counts.reads ? Phrase.bold(" ✗", .failed) : Phrase(" ✓", Style(.fresh))
+    let needed = .soft("needs ") + .strong("\(counts.reads)") + mark
+    let line = reached + .soft(", ") + needed
+    return line.columns <= width ? [line] : [reached, needed]
   }
 
   private static func draw(_ node: HostView, nameWidth: Int, _ scene: Scene, _ canvas: inout Canvas)

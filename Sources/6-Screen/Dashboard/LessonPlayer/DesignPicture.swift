@@ -52,7 +52,8 @@ struct DesignPicture {
           part.phrase(max(0, part.width / 2 - line.columns / 2), y, line)
         }
       }
-      column.drawFrame(location, &canvas)
+      column.drawBox(location, &canvas)
+      column.drawStem(location, &canvas)
       for (node, frame) in zip(groups[location], column.nodes) {
         let name = Phrase.bold("□ " + node.name, .location(location))
         let workers = name + .soft("  " + counted(cluster.settings.host.workers, "worker"))

@@ -49,10 +49,15 @@ enum CachePanel: Panel {
   }
 
   static func dials(_ simulation: Simulation) -> [Dial] {
-    OtherServerPanel.tier(simulation) == nil ? CacheDials.all(simulation) : []
+    let isAboutCache =
+      OtherServerPanel.tier(simulation) == nil && !LeadershipView.isShown(simulation)
+    return isAboutCache ? CacheDials.all(simulation) : []
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    if scene.showsLeaderPicture, LeadershipView.isShown(scene.simulation) {
+      return LeadershipView.drawRow(scene, &canvas)
+    }
     if let tier = OtherServerPanel.tier(scene.simulation) {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }

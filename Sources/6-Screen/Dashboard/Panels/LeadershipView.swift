@@ -37,10 +37,7 @@ enum LeadershipView {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let isSingleGroup = scene.leaders.groups == 1
-    let start = scene.now.nanoseconds - Int64(OutcomeChart.span * 1e9)
-    let leaderships = leadershipsOfKeys(scene).filter {
-      ($0.until ?? scene.now).nanoseconds > max(0, start)
-    }
+    let leaderships = recent(scene)
     // Each row shows one node, or one replica group if there are several groups. If the rows don't
     // all fit, keep the nodes that became leader most recently, or the groups without a sound
     // leader and then those that got or lost one most recently. Group rows are sorted by group number.
@@ -68,20 +65,13 @@ enum LeadershipView {
       let width = canvas.width - left - right
       guard width > 4 else { continue }
       for x in 0..<width { canvas.put(left + x, y, "·", Style(.rule)) }
-      func column(_ at: Instant) -> Int {
-        max(0, min(width, Int(Double(at.nanoseconds - start) / 30e9 * Double(width))))
-      }
       let own = leaderships.filter { (isSingleGroup ? Int($0.host.rawValue) : $0.group) == row }
       for leadership in own {
-        let (from, to) = (column(leadership.from), column(end(of: leadership, scene) ?? scene.now))
         let color = scene.colors[scene.simulation.host(leadership.host)]
         // Leaders that come and go within a column must not look like one that lasts.
         let length = end(of: leadership, scene).map { ($0 - leadership.from).seconds }
         let isBrief = length ?? .infinity < OutcomeChart.span / Double(width)
-        let fenced = leadership.pastFencings.flatMap {
-          column($0.lowerBound)..<column($0.upperBound)
-        }
-        for x in from..<max(from + 1, to) where x < width && !fenced.contains(x) {
+        for x in columns(of: leadership, width: width, scene) {
           canvas.put(left + x, y, isBrief ? "╸" : "━", color)
         }
       }
@@ -94,6 +84,69 @@ enum LeadershipView {
     let wordings = (more.map { more in gaps.map { "\(more); \($0)" } } ?? []) + gaps + [more ?? ""]
     canvas.phrase(
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
+  }
+
+  /// Draws the title and one line for the followed key's group, on which each leader has its name.
+  ///
+  ///     n1 ━━━━━━━━━━━━━━━·············· n2 ━━━━━━━━━━
+  static func drawRow(_ scene: Scene, _ canvas: inout Canvas) {
+    let title = "Who was " + scene.leaders.word
+    let own = recent(scene).filter { $0.group == scene.followedGroup + 1 }
+    let isFlat = canvas.height < 2
+    let gaps =
+      currentGap(scene).map { $0.map { Phrase.bold($0, .failed) } } ?? longestGap(own, scene)?.map(
+        Phrase.soft) ?? []
+    let notes = gaps.map { $0 + .soft("   last 30s") } + [.soft("last 30s")]
+    CachePanel.drawTitle(
+      title, note: isFlat ? "" : .longest(notes, within: canvas.width - 27), scene, &canvas)
+    let (left, y) = isFlat ? (title.columns + 5, 0) : (1, 1)
+    let width = max(0, canvas.width - left - (isFlat ? 2 : 1))
+    if isFlat { canvas.put(left + width, 0, " ", .text) }
+    var leaders = Array(repeating: [NodeID](), count: width)
+    for leadership in own {
+      for x in columns(of: leadership, width: width, scene)
+      where !leaders[x].contains(leadership.host) {
+        leaders[x].append(leadership.host)
+      }
+    }
+    var x = 0
+    while x < width {
+      let hosts = leaders[x]
+      let length = leaders[x...].prefix { $0 == hosts }.count
+      let color =
+        hosts.count == 1
+        ? scene.colors[scene.simulation.host(hosts[0])] : Style(hosts.isEmpty ? .soft : .failed)
+      canvas.hline(left + x, y, length, color, hosts.isEmpty ? "·" : "━")
+      let name = hosts.isEmpty ? .soft("none") : hosts.map(scene.label).joined(" and ")
+      canvas.phrase(
+        left + x, y, .longest([Phrase(x > 0 ? " " : "") + name + " "], within: length - 1))
+      x += length
+    }
+  }
+
+  /// The columns of a line of 30s in which a leader served. Like panel 1, the line begins before the run
+  /// does, with the group's first leader.
+  private static func columns(of leadership: Leadership, width: Int, _ scene: Scene) -> [Int] {
+    func column(_ at: Instant) -> Int {
+      let age = (scene.now - at).seconds / OutcomeChart.span
+      return max(0, min(width, Int((1 - age) * Double(width))))
+    }
+    let isFirst = scene.simulation.leaderships.first { $0.group == leadership.group } == leadership
+    let past = isFirst && ClientsPanel.past(scene) != nil ? 0..<column(.zero) : 0..<0
+    let (from, to) = (column(leadership.from), column(end(of: leadership, scene) ?? scene.now))
+    let fenced = leadership.pastFencings.flatMap { column($0.lowerBound)..<column($0.upperBound) }
+    let hasScrolledOut = to == 0 && end(of: leadership, scene) != nil
+    return past
+      + (from..<(hasScrolledOut ? from : max(from + 1, to))).filter {
+        $0 < width && !fenced.contains($0)
+      }
+  }
+
+  /// The leaderships that reach into the last 30s.
+  private static func recent(_ scene: Scene) -> [Leadership] {
+    leadershipsOfKeys(scene).filter {
+      (scene.now - ($0.until ?? scene.now)).seconds < OutcomeChart.span
+    }
   }
 
   /// Leaves out the groups whose shards have all moved away, whose leaders lead no key.

@@ -72,6 +72,7 @@ enum NodesPanel: Panel {
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    if scene.showsLeaderPicture { return FailoverPanel.draw(scene, &canvas) }
     if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
       drawTitle(scene.detection.title, note: note(scene, canvas.width), scene, &canvas)
       return ZoomFrame.draw(scene, sentences: DetectorText(scene).sentences, &canvas) {

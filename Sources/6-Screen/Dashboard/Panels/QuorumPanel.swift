@@ -43,6 +43,7 @@ enum QuorumPanel: Panel {
   static func dials(_ simulation: Simulation) -> [Dial] { QuorumDials.all(simulation) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    if scene.showsLeaderPicture { return VotesPanel.draw(scene, &canvas) }
     if scene.isInSpotlight(id), scene.state.isZoomed || canvas.width >= 60 {
       return QuorumZoom.draw(scene, &canvas)
     }

@@ -1,56 +1,21 @@
 import CellUI
 import ClusterSim
 import Formatting
-import Platform
 import Plots
 
 /// Draws a database of one shard: the node that takes the writes, and below it each replica with
 /// its lag. Without exactly one leader, all replicas hang from a box that says so.
 struct ReplicaTree {
-  private struct Member {
-    let host: NodeID
-    let mark: Mark
-    /// Whether the server acts as the leader. In a split brain, several do.
-    let leads: Bool
-    /// Whether the server is a running primary, even one that doesn't serve.
-    var isPrimary = false
-    /// How many log entries the server lacks, or nil if that is unknown.
-    let entries: Int?
-    /// The age of the oldest entry that the server lacks, or nil if that is unknown.
-    var age: SimDuration?
-  }
-
   private let scene: Scene
   private let marks: RingMarks
-  private let members: [Member]
-  private let leader: Member?
+  private let members: [GroupMember]
+  private let leader: GroupMember?
   private let isSplit: Bool
 
   init(_ scene: Scene, _ marks: RingMarks, _ glyphs: Glyphs) {
     (self.scene, self.marks) = (scene, marks)
     let group = marks.model.target.ranges[0].shard?.group ?? 0
-    func mark(_ role: Mark, of host: NodeID) -> Mark {
-      scene.simulation.host(host).state == .frozen && !scene.hidesCause
-        ? Mark(glyph: role.glyph, word: "frozen", style: role.style) : role
-    }
-    let raft = scene.simulation.raftGroups.dropFirst(group).first?.servers.map {
-      Member(
-        host: $0.host, mark: mark(Words.server($0, glyphs), of: $0.host),
-        leads: $0.state == .leader,
-        entries: $0.lag.map { Int($0) })
-    }
-    members =
-      raft
-      ?? (scene.simulation.replicaGroups.dropFirst(group).first ?? []).map {
-        let isPrimary = $0.isRunning && $0.role == .primary
-        // A fenced primary holds writes that it can't commit, which is not lag.
-        let isFenced = isPrimary && $0.isReady && !$0.isServing
-        return Member(
-          host: $0.host,
-          mark: mark(Words.server($0, glyphs, leader: scene.leaders.word), of: $0.host),
-          leads: isPrimary && $0.isServing, isPrimary: isPrimary,
-          entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
-      }
+    members = GroupMember.all(in: group, scene, glyphs)
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1
     let owner = marks.hasLeaders && !isSplit ? marks.model.arcs[0].owner : nil
     leader = members.first { $0.host == owner }
@@ -100,48 +65,23 @@ struct ReplicaTree {
   }
 
   /// Draws a replica's branch of the tree, its name and, if it has a second row, a bar of its lag.
-  private func draw(_ replica: Member, isLast: Bool, _ canvas: inout Canvas) {
+  private func draw(_ replica: GroupMember, isLast: Bool, _ canvas: inout Canvas) {
     let y = canvas.height > 2 ? 1 : 0
     canvas.vline(0, 0, isLast ? y : canvas.height, .soft)
     canvas.put(0, y, isLast ? "╰" : "├", .soft)
     let source = leader ?? members.first(where: \.leads)
     let isPartitioned = source.map { !scene.simulation.reachable($0.host, replica.host) } ?? false
     canvas.put(1, y, isPartitioned ? "✂" : "─", isPartitioned ? Style(.failed, .bold) : .soft)
-    let isLagging = replica.age.map { $0 > .seconds(1) } ?? (replica.entries ?? 0 > 100)
-    let lag = Phrase(lagText(replica), isLagging ? Style(.stale, .bold) : .text)
+    let lag = replica.lagWords.first { $0.columns <= 10 } ?? .soft("lag -")
     guard canvas.height > 1 else { return drawName(replica, note: lag, &canvas, x: 2, y: y) }
     drawName(replica, &canvas, x: 2, y: y)
-    // The bar is logarithmic: every quarter of it stands for ten times as many entries.
-    let share = log10(Double(1 + max(0, replica.entries ?? 0))) / 4
-    ShareBar.draw(
-      share, isLagging ? .staleArea : .freshArea, &canvas, 3, y + 1, width: canvas.width - 15)
+    replica.drawLagBar(&canvas, 3, y + 1, width: canvas.width - 15)
     canvas.phraseRight(canvas.width, y + 1, lag)
-  }
-
-  private func lagText(_ member: Member) -> String {
-    let isRunning = scene.simulation.host(member.host).state == .up
-    guard let entries = member.entries, entries > 0 || isRunning else { return "lag -" }
-    guard entries > 0 else { return "caught up" }
-    let behind = "\(NumberFormat.compact(entries)) behind"
-    // Without a leader, nothing is written, so the age of what a member lacks is only that outage's.
-    // The same goes for the last writes of one of several primaries that has stopped.
-    let areAllRunning = members.allSatisfy { scene.simulation.host($0.host).state == .up }
-    guard marks.hasLeaders ? members.contains(where: \.leads) : areAllRunning else {
-      return isRunning ? behind : "lag -"
-    }
-    // A former primary that is down has no useful lag. It lacks only the writes since the failover,
-    // and may have writes that the new primary never got.
-    let hasDiverged = scene.simulation.lostWrites.stranded.contains { $0.strandedOn == member.host }
-    guard isRunning || !hasDiverged && member.age ?? .seconds(1) >= .seconds(1) else {
-      return "lag -"
-    }
-    guard let age = member.age, age >= .microseconds(50) else { return behind }
-    return "lag " + NumberFormat.duration(age)
   }
 
   /// Draws a member's name and role, and at the right its location unless there is another note.
   private func drawName(
-    _ member: Member, note: Phrase? = nil, _ canvas: inout Canvas, x: Int, y: Int
+    _ member: GroupMember, note: Phrase? = nil, _ canvas: inout Canvas, x: Int, y: Int
   ) {
     let host = scene.simulation.host(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }

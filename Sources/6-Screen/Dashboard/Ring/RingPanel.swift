@@ -13,6 +13,11 @@ enum RingPanel: Panel {
   static func dials(_ simulation: Simulation) -> [Dial] { RingDials.all(simulation) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    guard !scene.showsLeaderPicture else {
+      let picture = LeaderPicture(scene, canvas.glyphs)
+      drawTitle("Replication", note: picture.caption(width: canvas.width - 21), scene, &canvas)
+      return picture.draw(&canvas)
+    }
     let marks = RingMarks(scene)
     let size = canvas.bounds.size
     let (title, notes) = heading(scene, marks)

@@ -9,28 +9,42 @@ struct LocationColumns {
     let nodes: [Rect]
     let hidden: Int
 
-    /// Draws the box, and the line from the clients to it.
-    func drawFrame(_ location: Int, isCut: Bool = false, _ canvas: inout Canvas) {
+    func drawBox(_ location: Int, _ canvas: inout Canvas) {
+      canvas.inside(box) { $0.frame(Style(.location(location))) }
+      guard hidden > 0 else { return }
+      let count = Phrase.longest(
+        [" +\(hidden) more ", " +\(hidden) "].map(Phrase.soft), within: box.width - 3)
+      canvas.phraseRight(box.maxX - 2, box.maxY - 1, count)
+    }
+
+    /// Draws a plain line from the clients to the box.
+    func drawStem(_ location: Int, isCut: Bool = false, _ canvas: inout Canvas) {
       let (style, x) = (Style(.location(location)), box.x + box.width / 2)
-      canvas.inside(box) { $0.frame(style) }
       canvas.vline(x, clients.maxY, box.y - clients.maxY, style)
       canvas.put(x, box.y, isCut ? "✂" : "┴", isCut ? Style(.failed, .bold) : style)
-      if hidden > 0 { canvas.textRight(box.maxX - 2, box.maxY - 1, " +\(hidden) ", .soft) }
     }
   }
 
   let columns: [Column]
 
-  /// - Parameter counts: The number of nodes in each location.
-  init(_ counts: [Int], clientRows: Int, in area: Rect) {
-    let gap = area.width >= 70 && counts.count == 2 ? 11 : counts.count == 2 ? 5 : 3
-    let width = min(72, (area.width - 2 - gap * (counts.count - 1)) / max(1, counts.count))
+  /// - Parameters:
+  ///   - counts: The number of nodes in each location.
+  ///   - isWide: Whether the boxes take the whole width, and each node has room for its role and its lag.
+  init(_ counts: [Int], clientRows: Int, in area: Rect, isWide: Bool = false) {
+    let pairGap = area.width < 70 ? 5 : isWide ? 7 : 11
+    let gap = counts.count == 2 ? pairGap : area.width >= 110 ? 7 : 3
+    let share = (area.width - 2 - gap * (counts.count - 1)) / max(1, counts.count)
+    let width = isWide ? share : min(72, share)
     let most = max(1, counts.max() ?? 1)
     let room = max(1, area.height - clientRows - 2)
-    let across = max(1, min((most + room - 1) / room, (width - 2) / 11))
+    // A lone box has so much width that its nodes stand side by side even if they need not.
+    let roomy = isWide && counts.count == 1 ? min(most, (width - 2) / 24) : 1
+    let across = max(1, roomy, min((most + room - 1) / room, (width - 2) / (isWide ? 24 : 11)))
     let rows = min(room, (most + across - 1) / across)
-    let step = 2 * rows + 1 <= room ? 2 : 1
-    let inside = max(counts.count > 1 ? 2 : 1, (rows - 1) * step + 1)
+    let step = 2 * rows + (isWide ? 0 : 1) <= room ? 2 : 1
+    // In a wide box, a node uses the row below it too.
+    let height = isWide ? step : 1
+    let inside = max(counts.count > 1 ? 2 : 1, (rows - 1) * step + height)
     let spare = max(0, room - inside)
     let (top, line) = (area.y + max(min(1, spare), (spare - 2) / 2), min(2, spare / 2))
     let left = area.x + (area.width - width * counts.count - gap * (counts.count - 1) + 1) / 2
@@ -41,7 +55,8 @@ struct LocationColumns {
       let cell = (width - 2) / across
       let nodes = (0..<min(count, rows * across)).map {
         Rect(
-          x: box.x + 1 + $0 / rows * cell, y: box.y + 1 + $0 % rows * step, width: cell, height: 1)
+          x: box.x + 1 + $0 / rows * cell, y: box.y + 1 + $0 % rows * step, width: cell,
+          height: height)
       }
       return Column(clients: clients, box: box, nodes: nodes, hidden: count - nodes.count)
     }

@@ -1,0 +1,49 @@
+import ClusterSim
+
+/// Where the reads or the writes of one data center's clients go, in a cluster of one replica group.
+public struct RequestRoute: Equatable {
+  public enum Obstacle: Sendable { case partition, noLeader }
+
+  /// The data center of the server that should answer.
+  public let end: Int
+  public private(set) var obstacle: Obstacle?
+
+  /// Returns nil if the requests have no one end: before the first election, with several groups, or if
+  /// they can get to leaders in two data centers.
+  public init?(_ kind: RequestKind, from location: Int, _ simulation: Simulation) {
+    guard Leaders(simulation).groupsWithKeys == [0], location < simulation.clientHosts.count else {
+      return nil
+    }
+    let (client, settings) = (simulation.clientHosts[location], simulation.settings)
+    let entries = simulation.storageViews.filter {
+      $0.state == .up && simulation.areConnected(client, $0.id)
+    }
+    let hasStandbys = settings.storage.engine == .raft || settings.replication.failover != .cold
+    if kind == .read, settings.readsAnyReplica, hasStandbys {
+      let members = simulation.members(ofGroup: 0)
+      guard entries.contains(where: { $0.location == location && members.contains($0.id) }) else {
+        return nil
+      }
+      end = location
+      return
+    }
+    // A node passes on a request that its client can't send to the leader itself.
+    func isInReach(_ host: NodeID) -> Bool {
+      simulation.areConnected(client, host)
+        || entries.contains { simulation.areConnected($0.id, host) }
+    }
+    let acting = simulation.leaderships.filter {
+      $0.group == 1 && $0.until == nil && simulation.host($0.host).state == .up
+        && isInReach($0.host)
+    }
+    // A client that routes by itself goes to the newest leader that it reaches.
+    let newest = acting.max { ($0.term, $0.from) < ($1.term, $1.from) }
+    let ends = Set(acting.map { simulation.host($0.host).location })
+    guard ends.count < 2 || settings.client.routing == .direct,
+      let leadership = newest ?? simulation.latestLeadership(ofGroup: 1)
+    else { return nil }
+    end = simulation.host(leadership.host).location
+    guard newest == nil else { return }
+    obstacle = isInReach(leadership.host) ? .noLeader : .partition
+  }
+}

@@ -1,0 +1,164 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+/// Panel 2 of a cluster with one leader: each data center's clients, their wires, and a box with its nodes.
+///
+///       east clients                     ┊     west clients
+///        │ reads and writes              ┊      │ writes fail   │ reads 78% stale
+///        │                               ┊✗─────╯               │
+///      ╭─▼────────────────────────────╮  ┊    ╭─────────────────▼────────────╮
+///      │▸n1 ★ primary                 │  ✂    │ n3 replica  16s behind       │
+///      │ n2 replica  18ms behind      │  ┊    │                              │
+///      ╰─ east ───────────────────────╯  ┊    ╰─ west ───────────────────────╯
+struct LeaderPicture {
+  private static let maxLocations = 3
+  /// The rows of the title, the clients, their wires and a box's border.
+  static let frameRows = 6
+
+  private let scene: Scene
+  private let members: [GroupMember]
+  private let latest: Leadership?
+  private var simulation: Simulation { scene.simulation }
+
+  /// The rows of nodes in the fullest box, if the cluster began as one group of all its nodes in a few data
+  /// centers. Otherwise nil. No action changes the answer, so none changes the layout.
+  static func nodeRows(_ simulation: Simulation) -> Int? {
+    let cluster = simulation.configuration
+    let storage = cluster.settings.storage
+    guard [.raft, .primaryReplica].contains(storage.engine),
+      cluster.locations.count <= maxLocations,
+      cluster.shards.isEmpty ? storage.shards == 1 : cluster.shards.count == 1
+    else { return nil }
+    // A Raft learner is in no group, but no spare either.
+    let expected = cluster.nodes.count { storage.engine != .raft || $0.properties.votes }
+    guard cluster.shards.first?.count ?? storage.n >= expected else { return nil }
+    let counts = cluster.locations.map { place in cluster.nodes.count { $0.location == place.name }
+    }
+    // A lone box has room for three nodes in a row.
+    return counts.count == 1 ? (counts[0] + 2) / 3 : counts.max()
+  }
+
+  init(_ scene: Scene, _ glyphs: Glyphs) {
+    self.scene = scene
+    members = GroupMember.all(in: scene.followedGroup, scene, glyphs)
+    latest = scene.simulation.latestLeadership(ofGroup: scene.followedGroup + 1)
+  }
+
+  /// The mode of replication and what it guarantees now.
+  func caption(width: Int) -> Phrase {
+    let hasFallenBack = simulation.replicaGroups.joined().contains(where: \.hasFallenBack)
+    let mode =
+      scene.settings.storage.engine == .raft
+      ? "Raft" : scene.settings.replication.mode.rawValue + (hasFallenBack ? ", now async" : "")
+    return .soft(mode + ": ") + QuorumPanel.guarantee(scene, width: width - mode.columns - 2)
+  }
+
+  func draw(_ canvas: inout Canvas) {
+    var hosts = scene.nodes.filter { $0.state != .left }
+    // A site that only has voters would otherwise be an empty box.
+    hosts += scene.votes.voters.map(simulation.host).filter { voter in
+      voter.kind != .storage && !hosts.contains { $0.location == voter.location }
+    }
+    let boxes = NodeBoxes(
+      hosts, scene, clientRows: 3, in: canvas.bounds.inset(top: 1), isWide: true
+    ) { $0.id == scene.selectedHost?.id ? 0 : leads($0) ? 1 : isTroubled($0) ? 2 : 3 }
+    boxes.draw(&canvas) { draw($0, boxes, &$1) }
+    for (location, column) in boxes.layout.columns.enumerated()
+    where simulation.locationNames != ["here"] {
+      let name = scene.short(simulation.shortLocationNames[location], 10)
+      canvas.phrase(column.box.x + 2, column.box.maxY - 1, .bold(" \(name) ", .location(location)))
+    }
+    Wires(scene, boxes).draw(&canvas)
+  }
+
+  private func leads(_ host: HostView) -> Bool {
+    host.id == latest?.host || scene.leaders.leads[host.id] != nil
+  }
+
+  private func isTroubled(_ host: HostView) -> Bool {
+    Situation.hostFault(host) != nil || members.contains { $0.host == host.id && $0.isLagging }
+  }
+
+  // MARK: A node
+
+  private func draw(_ host: HostView, _ boxes: NodeBoxes, _ canvas: inout Canvas) {
+    if host.id == scene.selectedHost?.id { canvas.pointer(0, 0) }
+    let member = members.first { $0.host == host.id }
+    let isApart = latest.map { !simulation.areConnected($0.host, host.id) } ?? false
+    let isCut = latest.map { boxes.isCut(host.location, simulation.host($0.host).location) }
+    let start =
+      scene.label(host, width: scene.nameWidth).leftAligned(scene.nameWidth + 1)
+      + .bold(isApart && isCut == false ? "✂ " : "", .failed)
+      + role(of: host, member, canvas.glyphs)
+    let x = canvas.phrase(1, 0, start, end: canvas.width)
+    let isTall = canvas.height > 1
+    var end = canvas.width
+    if host.state == .up, host.kind == .storage, canvas.width >= (isTall ? 30 : 48) {
+      let rate = Phrase.soft(NumberFormat.compact(Int(host.servedPerSecond.rounded())) + " ops/s")
+      canvas.phraseRight(canvas.width - 1, 0, .longest([rate], within: canvas.width - x - 2))
+      end -= isTall ? 1 : 12
+    }
+    guard let member, !member.leads, !member.isPrimary else { return }
+    let notes =
+      scene.divergedNodes.contains(host.id) ? [Phrase.soft("until wiped")] : member.lagWords
+    guard isTall else {
+      // Lags stand in one column if all have room there.
+      let column = max(x + 1, end >= 30 ? scene.nameWidth + 11 : 0)
+      canvas.phrase(column, 0, .longest(notes, within: end - column))
+      return
+    }
+    guard member.lag != .unknown else { return }
+    let left = scene.nameWidth + 2
+    let bar = max(0, min(24, end - left - 18))
+    member.drawLagBar(&canvas, left, 1, width: bar)
+    canvas.phrase(left + bar + 1, 1, .longest(notes, within: end - left - bar - 1))
+  }
+
+  private func role(of host: HostView, _ member: GroupMember?, _ glyphs: Glyphs) -> Phrase {
+    let truth = Words.truth(host, glyphs)
+    guard host.state == .up else {
+      let word = host.state == .killed ? "dead" : truth.word
+      let role = host.id == latest?.host ? " " + scene.leaders.word : ""
+      return .bold("\(truth.glyph) \(word)\(role)", .failed)
+    }
+    let fault = NodeMark.linkFault(of: host, scene) ?? Situation.hostFault(host)?.verb
+    let suffix = Phrase.bold(fault.map { ", " + $0 } ?? "", .stale)
+    guard let member else { return .soft(outsider(host, truth)) + suffix }
+    // Most nodes are plain replicas, so their dot would only hide the marks of the others.
+    let isPlain = member.mark.glyph == glyphs.alive
+    let isDeposed = member.isPrimary && scene.leaders.leads[host.id]?.claims ?? 0 > 0
+    return (isPlain ? Phrase(member.mark.word) : member.mark.phrase)
+      + .bold(isDeposed ? ", deposed" : "", .failed) + suffix
+  }
+
+  /// The word for a running host that is not in the group.
+  private func outsider(_ host: HostView, _ truth: Mark) -> String {
+    guard host.kind == .storage else { return "voter" }
+    if let lead = scene.leaders.mark(host.id) { return lead.text }
+    if [.joining, .leaving].contains(host.ringRole) || host.phase != .serving { return truth.word }
+    let abstains = simulation.configuration.nodes.contains {
+      $0.name == host.name && !$0.properties.votes
+    }
+    return abstains ? "learner" : scene.leaders.groups == 1 ? "spare" : "other shard"
+  }
+}
+
+extension Scene {
+  /// Whether panels 2 to 5 are those of a cluster with one leader. A lesson's text names the usual ones.
+  var showsLeaderPicture: Bool {
+    lesson == nil && !state.isZoomed && LeaderPicture.nodeRows(simulation) != nil
+  }
+
+  /// The replica group of the followed key, counted from 0.
+  var followedGroup: Int { simulation.group(ofKey: state.followedKey) ?? 0 }
+
+  /// The replicas whose logs differ from the primary's, and that it won't take back until they are wiped.
+  var divergedNodes: [NodeID] {
+    let replication = settings.replication
+    guard !replication.rejoinsDiverged, replication.decider == .leaseStore else { return [] }
+    return simulation.replicaGroups.joined()
+      .filter { $0.isRunning && $0.isDivergent && $0.role == .replica }.map(\.host)
+  }
+}

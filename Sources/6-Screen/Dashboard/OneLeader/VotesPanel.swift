@@ -1,0 +1,100 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Products
+import Studies
+
+/// Panel 4 of a cluster with one leader: the votes on each side of a partition, and what a write waits for.
+enum VotesPanel {
+  static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    let (votes, width) = (scene.votes, canvas.width - 2)
+    let wait = Phrase.longest(writeWait(scene).map { Phrase("A write \($0).") }, within: width)
+    let counts = counts(scene, rows: canvas.height >= 5 ? 3 : 2, width: width)
+    QuorumPanel.drawTitle(
+      "Quorum", note: .longest(voters(scene).map(Phrase.soft), within: width - 12), scene, &canvas)
+    let lines = votes.voters.isEmpty ? [wait, .soft("Nothing is voted on.")] : counts + [wait]
+    let end = canvas.lines(2, 1, lines.prefix(canvas.height - 1))
+    let verdicts = QuorumVerdicts(scene).lines(width: width)
+    if end + verdicts.count < canvas.height { canvas.lines(2, end + 1, verdicts) }
+  }
+
+  /// Who votes, unless that is just the nodes.
+  private static func voters(_ scene: Scene) -> [String] {
+    let voters = scene.votes.voters
+    let outsiders = voters.count { scene.simulation.host($0).kind != .storage }
+    let noun = Product(named: scene.status.product, scene.settings)?.voters?.name ?? "voter"
+    guard !voters.isEmpty else { return [] }
+    if scene.settings.storage.engine == .raft
+      || [.members, .replicas].contains(scene.settings.replication.decider)
+    {
+      let members = counted(voters.count - outsiders, "node")
+      guard outsiders > 0 else {
+        return voters.count < scene.present ? ["of \(members) that vote"] : []
+      }
+      return ["of \(members) and \(counted(outsiders, noun))", "with \(counted(outsiders, noun))"]
+    }
+    return ["of the \(counted(voters.count, noun))", "of \(counted(voters.count, noun))"]
+  }
+
+  /// A row for each side, or else one for the voters that are up or that the leader reaches.
+  private static func counts(_ scene: Scene, rows: Int, width: Int) -> [Phrase] {
+    let votes = scene.votes
+    var counts: [(names: [Phrase], votes: Int)]
+    if let sides = votes.sides, sides.count == 1 {
+      let fraction = Phrase.strong("\(votes.running)") + Phrase(" of \(votes.voters.count)")
+      return [
+        fraction + Phrase(votes.running == 1 ? " is up  " : " are up  ")
+          + verdict(votes.running, votes)
+      ]
+    } else if let sides = votes.sides, sides.count <= rows {
+      counts = sides.map { (Self.names(of: $0.hosts, scene), $0.votes) }
+    } else {
+      let leader = scene.simulation.latestLeadership(ofGroup: scene.followedGroup + 1)?.host
+      counts = leader.map { [([scene.label($0) + " reaches"], votes.reached(by: $0))] } ?? []
+    }
+    let fraction = " of \(votes.voters.count)  "
+    let room = width - fraction.columns - "✗ just half".columns - 1
+    let names = counts.map { side in side.names.first { $0.columns <= room } ?? side.names.last! }
+    let column = names.map(\.columns).max() ?? 0
+    return zip(names, counts).map { name, side in
+      name.leftAligned(column + 1) + .strong("\(side.votes)") + Phrase(fraction)
+        + verdict(side.votes, votes)
+    }
+  }
+
+  private static func verdict(_ count: Int, _ votes: GroupVotes) -> Phrase {
+    guard count < votes.needed else { return Phrase("✓ majority", Style(.fresh)) }
+    return .bold(2 * count == votes.voters.count ? "✗ just half" : "✗ minority", .failed)
+  }
+
+  /// Names a side by its data centers if it has all of their hosts, and else by its nodes. From long to short.
+  private static func names(of side: [NodeID], _ scene: Scene) -> [Phrase] {
+    let hosts = side.map(scene.simulation.host)
+    let places = hosts.map(\.location).uniqued.sorted()
+    let others = (scene.votes.sides ?? []).flatMap(\.hosts).filter { !side.contains($0) }
+    let nodes = hosts.filter { $0.kind == .storage }
+    let isWhole = !others.contains { places.contains(scene.simulation.host($0).location) }
+    let names =
+      isWhole
+      ? places.map { Phrase.bold(scene.simulation.shortLocationNames[$0], .location($0)) }
+      : (nodes.isEmpty ? hosts : nodes).map { scene.label($0) }
+    let verb = Phrase(names.count > 1 ? " have" : " has")
+    let first = Phrase(scene.short(names[0].text, 9), names[0].parts[0].style)
+    let more = Phrase(names.count > 1 ? " +\(names.count - 1)" : "")
+    return [names.joined(" ") + verb, first + more + verb, first + more]
+  }
+
+  /// Clauses that follow "A write", from long to short.
+  private static func writeWait(_ scene: Scene) -> [String] {
+    switch scene.rules.write {
+    case .nobody, .quorum: ["waits for no replica"]
+    case .majority(let size): ["waits for \(size) of the \(scene.rules.replicas) nodes"]
+    case .replicas(let count, let fallsBack):
+      (fallsBack ? [", until a timeout", ", for a while"] : [""]).map {
+        "waits for \(counted(count, "replica"))" + $0
+      } + ["waits for \(counted(count, "replica"))"]
+    case .allReplicas: ["waits for every replica"]
+    case .inSyncSet: ["waits for the in-sync replicas", "waits for those in sync"]
+    }
+  }
+}

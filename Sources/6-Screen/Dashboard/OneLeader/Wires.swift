@@ -1,0 +1,164 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+/// Draws each data center's clients, and the wires of their reads and writes. `RequestRoute` says where a
+/// wire ends, and the measured requests give it its color and its words.
+struct Wires {
+  struct Wire {
+    let location: Int
+    let kinds: [RequestKind]
+    /// Nil if the requests have no one end, so that only the words are drawn.
+    let route: RequestRoute?
+    let role: Role
+    /// From long to short.
+    let words: [Phrase]
+  }
+
+  private let scene: Scene
+  private let boxes: NodeBoxes
+  private var columns: [LocationColumns.Column] { boxes.layout.columns }
+
+  init(_ scene: Scene, _ boxes: NodeBoxes) {
+    self.scene = scene
+    self.boxes = boxes
+  }
+
+  // MARK: What they say
+
+  /// One wire for all of a data center's requests, or two if reads and writes part. Empty without clients.
+  static func wires(from location: Int, _ scene: Scene) -> [Wire] {
+    let places = scene.simulation.configuration.locations
+    guard location >= places.count || places[location].weight > 0 else { return [] }
+    let routes = RequestKind.allCases.map { RequestRoute($0, from: location, scene.simulation) }
+    let groups: [[RequestKind]] = routes[0] == routes[1] ? [[.read, .write]] : [[.write], [.read]]
+    // The latest measurement says nothing about a fault that has begun or ended since.
+    let outcomes = scene.isMeasuring ? Outcomes() : scene.diagnosis.byLocation[location]
+    return groups.map { kinds in
+      let harms = kinds.compactMap { largestHarm(to: $0, in: outcomes) }
+      let isMeasured = kinds.contains { outcomes[$0].total > 0 }
+      let role = harms.max { $0.count < $1.count }.map(role) ?? (isMeasured ? .fresh : .soft)
+      return Wire(
+        location: location, kinds: kinds, route: routes[kinds[0] == .read ? 0 : 1], role: role,
+        words: words(for: kinds, harms, outcomes))
+    }
+  }
+
+  private static func largestHarm(to kind: RequestKind, in outcomes: Outcomes) -> Harm? {
+    [Harm.Kind.describing(outcomes[kind]), .stale].map { Harm($0, of: kind, in: outcomes) }
+      .filter { $0.share >= $0.kind.threshold }.max { $0.count < $1.count }
+  }
+
+  private static func role(of harm: Harm) -> Role {
+    harm.kind == .waited ? .text : harm.kind == .stale ? .stale : .failed
+  }
+
+  private static func words(for kinds: [RequestKind], _ harms: [Harm], _ outcomes: Outcomes)
+    -> [Phrase]
+  {
+    let subject = kinds.map(\.plural).joined(separator: " and ")
+    guard let first = harms.first else { return [.soft(subject)] }
+    func wordings(_ harm: Harm, _ subject: String) -> [Phrase] {
+      let verb = harm.kind.briefVerb
+      let brief = harm.kind == .failedOrWaited ? "fail/wait" : verb
+      let texts =
+        harm.share == 1 && harm.kind != .stale
+        ? ["\(subject) \(verb)", "\(subject) \(brief)"]
+          + (harm.requests == nil ? ["all " + brief] : [])
+        : ["\(harm.countedSubject) \(verb)", "\(subject) \(harm.figure) \(brief)"]
+      return (texts + ["\(harm.figure) \(brief)"]).map { Phrase($0, harm.kind.style) }
+    }
+    guard harms.count > 1 else { return wordings(first, first.requests!.plural) }
+    let isAlike = harms.allSatisfy(\.kind.isOutage) && outcomes.worseKind == nil
+    let all = wordings(Harm(.describing(outcomes), of: nil, in: outcomes), subject)
+    guard !isAlike else { return all }
+    let each = harms.map { wordings($0, $0.requests!.plural) }
+    let largest = harms[0].count < harms[1].count ? each[1] : each[0]
+    return [each.map { $0[0] }.joined(", "), each.map { $0[1] }.joined(", ")] + largest
+  }
+
+  // MARK: Where they run
+
+  func draw(_ canvas: inout Canvas) {
+    var placed: [(wire: Wire, x: Int)] = []
+    for (location, column) in columns.enumerated() {
+      var wires = Self.wires(from: location, scene)
+      guard !wires.isEmpty else { continue }
+      let area = column.clients.inset(left: 2)
+      canvas.phrase(
+        area.x, area.y, LocationColumns.clientsTitle(scene, location, width: area.width))
+      // The wire that leaves for a box on the right must not cross the other.
+      if wires[0].route?.end ?? location > location { wires.reverse() }
+      let first = wires.count == 1 ? area.width : max(13, area.width / 2 - 1)
+      for (wire, (x, room)) in zip(
+        wires, [(area.x, first), (area.x + first, area.width - first + 1)])
+      {
+        let fits = wire.words.first { $0.columns + 2 <= room }
+        let words = fits ?? .longest(wire.words, within: room - 1)
+        canvas.phrase(x + (fits == nil ? 1 : 2), area.y + 1, words)
+        placed.append((wire, x))
+      }
+    }
+    // Wires that share a way join, and the one that has the shortest way gives the joint its color.
+    var lines = JoinedLines()
+    func length(_ wire: Wire) -> Int { abs((wire.route?.end ?? 0) - wire.location) }
+    for (wire, x) in placed.sorted(by: { length($0.wire) > length($1.wire) }) {
+      guard let route = wire.route else { continue }
+      let entry = placed.first { $0.wire.location == route.end && $0.wire.route == route }
+      let (top, box) = (columns[wire.location].clients.y + 1, columns[route.end].box)
+      let (bend, style) = (box.y - 1, Style(wire.role))
+      let cut =
+        route.obstacle == .partition ? boxes.firstCut(from: wire.location, to: route.end) : nil
+      let end =
+        cut.map { $0 + (route.end < wire.location ? 1 : -1) }
+        ?? (route.end == wire.location ? x : entry?.x ?? box.x + 2)
+      let corners = [Point(x, top - 1), Point(x, bend), Point(end, bend)]
+      lines.add(corners + (cut == nil ? [Point(end, box.y)] : []), style)
+      let isStopped = route.obstacle != nil
+      lines.end(
+        at: Point(end, cut == nil ? box.y : bend), isStopped ? "✗" : "▼",
+        isStopped ? Style(.failed, .bold) : style)
+    }
+    lines.draw(&canvas)
+  }
+}
+
+/// Lines of several colors, which get the glyph of a junction where they meet.
+private struct JoinedLines {
+  private var cells: [Point: (sides: UInt8, style: Style)] = [:]
+  private var ends: [Point: (glyph: Unicode.Scalar, style: Style)] = [:]
+
+  /// Adds a line through these corners. It comes from the first, which is not drawn.
+  mutating func add(_ corners: [Point], _ style: Style) {
+    var point = corners[0]
+    for corner in corners {
+      while point != corner {
+        let next = Point(
+          point.x + (corner.x - point.x).signum(), point.y + (corner.y - point.y).signum())
+        if point != corners[0] { join(point, toward: next, style) }
+        join(next, toward: point, style)
+        point = next
+      }
+    }
+  }
+
+  private mutating func join(_ point: Point, toward other: Point, _ style: Style) {
+    let side =
+      other.y == point.y
+      ? (other.x < point.x ? FrameLines.left : FrameLines.right)
+      : (other.y < point.y ? FrameLines.up : FrameLines.down)
+    cells[point] = ((cells[point]?.sides ?? 0) | side, style)
+  }
+
+  mutating func end(at point: Point, _ glyph: Unicode.Scalar, _ style: Style) {
+    ends[point] = (glyph, style)
+  }
+
+  func draw(_ canvas: inout Canvas) {
+    for (point, cell) in cells {
+      canvas.put(point.x, point.y, FrameLines.glyphs[Int(cell.sides)], cell.style)
+    }
+    for (point, end) in ends { canvas.put(point.x, point.y, end.glyph, end.style) }
+  }
+}

@@ -1,0 +1,99 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Platform
+
+/// A server of a replica group, with its role and its lag, on any engine that has groups.
+struct GroupMember {
+  enum Lag: Equatable {
+    case unknown, none
+    case entries(Int)
+    /// The age of the oldest entry that the server lacks.
+    case time(SimDuration)
+  }
+
+  let host: NodeID
+  let mark: Mark
+  /// Whether the server acts as the leader. In a split brain, several do.
+  let leads: Bool
+  /// Whether the server is a running primary, even one that doesn't serve.
+  private(set) var isPrimary = false
+  /// How many log entries the server lacks, or nil if that is unknown.
+  private let entries: Int?
+  private var age: SimDuration?
+  private(set) var lag = Lag.unknown
+
+  /// - Parameter group: The group, counted from 0.
+  static func all(in group: Int, _ scene: Scene, _ glyphs: Glyphs) -> [GroupMember] {
+    func mark(_ role: Mark, of host: NodeID) -> Mark {
+      scene.simulation.host(host).state == .frozen && !scene.hidesCause
+        ? Mark(glyph: role.glyph, word: "frozen", style: role.style) : role
+    }
+    let raft = scene.raftGroups.dropFirst(group).first?.servers.map {
+      GroupMember(
+        host: $0.host, mark: mark(Words.server($0, glyphs), of: $0.host),
+        leads: $0.state == .leader, entries: $0.lag.map { Int($0) })
+    }
+    let members =
+      raft
+      ?? (scene.simulation.replicaGroups.dropFirst(group).first ?? []).map {
+        let isPrimary = $0.isRunning && $0.role == .primary
+        // A fenced primary holds writes that it can't commit, which is not lag.
+        let isFenced = isPrimary && $0.isReady && !$0.isServing
+        return GroupMember(
+          host: $0.host,
+          mark: mark(Words.server($0, glyphs, leader: scene.leaders.word), of: $0.host),
+          leads: isPrimary && $0.isServing, isPrimary: isPrimary,
+          entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
+      }
+    // Without a leader, nothing is written, so the age of what a member lacks is only that outage's.
+    // The same goes for the last writes of one of several primaries that has stopped.
+    let isWritten =
+      scene.settings.storage.engine == .multiPrimary
+      ? members.allSatisfy { scene.simulation.host($0.host).state == .up }
+      : members.contains(where: \.leads)
+    return members.map { member in
+      var member = member
+      member.lag = member.lag(whileWritten: isWritten, scene.simulation)
+      return member
+    }
+  }
+
+  private func lag(whileWritten isWritten: Bool, _ simulation: Simulation) -> Lag {
+    let isRunning = simulation.host(host).state == .up
+    guard let entries, entries > 0 || isRunning else { return .unknown }
+    guard entries > 0 else { return .none }
+    guard isWritten else { return isRunning ? .entries(entries) : .unknown }
+    // A former primary that is down has no useful lag. It lacks only the writes since the failover,
+    // and may have writes that the new primary never got.
+    let hasDiverged = simulation.lostWrites.stranded.contains { $0.strandedOn == host }
+    guard isRunning || !hasDiverged && age ?? .seconds(1) >= .seconds(1) else { return .unknown }
+    guard let age, age >= .microseconds(50) else { return .entries(entries) }
+    return .time(age)
+  }
+
+  var isLagging: Bool { age.map { $0 > .seconds(1) } ?? (entries ?? 0 > 100) }
+
+  /// Such as `472 writes behind`, from long to short. Empty if the lag is unknown.
+  var lagWords: [Phrase] {
+    let texts: [String] =
+      switch lag {
+      case .unknown: []
+      case .none: ["caught up"]
+      case .entries(let count):
+        [
+          counted(count, "write") + " behind", NumberFormat.compact(count) + " behind",
+          "lag " + NumberFormat.compact(count),
+        ]
+      case .time(let age):
+        [NumberFormat.duration(age) + " behind", "lag " + NumberFormat.duration(age)]
+      }
+    return texts.map { Phrase($0, isLagging ? Style(.stale, .bold) : .soft) }
+  }
+
+  /// The bar is logarithmic: every quarter of it stands for ten times as many entries.
+  func drawLagBar(_ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int) {
+    let share = log10(Double(1 + max(0, entries ?? 0))) / 4
+    ShareBar.draw(share, isLagging ? .staleArea : .freshArea, &canvas, x, y, width: width)
+  }
+}
