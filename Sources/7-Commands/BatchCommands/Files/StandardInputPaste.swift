@@ -22,7 +22,7 @@ enum StandardInputPaste {
       if isOptional, input.position == nil {
         bytes = try readPipe(input)
       } else {
-        var file = try InputFile("-")
+        var file = try InputFile("-", mayBeFenced: true)
         bytes = try file.readAll(limit: PastedCluster.limit)
       }
     } catch {
@@ -45,7 +45,7 @@ enum StandardInputPaste {
   static func status(inFile path: String, kind: Product?) -> PastedCluster? {
     guard FileSystem.isFile(path) else { return nil }
     do {
-      var file = try InputFile(path)
+      var file = try InputFile(path, mayBeFenced: true)
       guard let bytes = try file.readAll(limit: PastedCluster.limit) else { return nil }
       return try PastedCluster.read(String(decoding: bytes, as: UTF8.self), kind: kind)
     } catch { return nil }

@@ -7,9 +7,12 @@ public struct InputFile: ~Copyable {
   public let name: String
   private var source: ByteSource
   private var hasBegun = false
+  /// Whether the text may begin with a Markdown code fence.
+  private let mayBeFenced: Bool
 
   /// Opens the file. Throws `Failure` if it is missing, a folder, or unreadable.
-  public init(_ path: String) throws(Failure) {
+  public init(_ path: String, mayBeFenced: Bool = false) throws(Failure) {
+    self.mayBeFenced = mayBeFenced
     source = try Self.open(path)
     name = Self.name(of: path)
   }
@@ -36,7 +39,7 @@ public struct InputFile: ~Copyable {
       // not empty once the mark is removed.
       while try source.append(to: &bytes), !hasBegun, bytes.count <= 3 {}
       defer { hasBegun = true }
-      return bytes[(hasBegun ? 0 : try FileKind.textStart(bytes))...]
+      return bytes[(hasBegun ? 0 : try FileKind.textStart(bytes, mayBeFenced: mayBeFenced))...]
     } catch { throw Failure(name, error) }
   }
 
