@@ -107,7 +107,7 @@ import Testing
   func doubtfulHost_isNotUsed_butNamed(_ format: String, _ field: String) throws {
     let lines = Self.lines(format)
     #expect(try Self.summary(lines) == "1 1 -1 !2")
-    let names = try KeyLayout(lines).unusedFields.names
+    let names = try KeyLayout(lines, choices: .init(showsValues: true)).unusedFields.names
     #expect(
       names.contains {
         $0 == "`\(field)`" || $0.hasSuffix("(web-1)") || $0.hasSuffix("(192.0.2.1)")
@@ -145,9 +145,11 @@ import Testing
   @Test(arguments: [
     (
       #"lb.example 192.0.2.7 - - %t "%r" %s 5 "-" "curl" %h.example"#, FieldChoices(host: "11"),
-      "field 11 ("
+      "field 11,"
     ),
-    (#"%h.example 192.0.2.7 - - %t "%r" 200 5 origin=%s"#, .init(status: "origin"), "field 9 ("),
+    (#"%h.example 192.0.2.7 - - %t "%r" 200 5 origin=%s"#, .init(status: "origin"), "field 9,"),
+    (#"192.0.2.7 - - %t "%r" %s 5 [shop-%h-80] []"#, .init(host: "8"), "field 8,"),
+    (#"192.0.2.7 - - %t "%r" %s 5 "-" "-" 7 "%h@docker""#, .init(host: "11"), "field 11,"),
   ])
   func otherCandidate_isNamed_andCanBeChosen(
     _ format: String, _ choices: FieldChoices, _ words: String
@@ -162,21 +164,58 @@ import Testing
 
   @Test(arguments: [
     (
-      #"192.0.2.7 - ann %t "%r" %s 512 "-" "curl""#, "/x",
+      #"192.0.2.7 - ann %t "%r" %s 512 "-" "curl""#, "/x", #""GET /x" 200"#,
       ["1 (192.0.2.7)", "3 (ann)", "4 ([06/Feb/2026:10:00:00 +0000])", "7 (512)", "9 (curl)"]
     ),
     (
       #"{"uri": "%p", "request": "%m %p?q=1 HTTP/2.0", "took": 0.5, "peer": {"ip": "::1"}}"#,
-      "/x?q=1", ["`uri`", "`took`", "`peer.ip`"]
+      "/x?…", "GET /x?…", ["`uri`", "`took`", "`peer.ip`"]
     ),
   ])
   func layout_showsALineWithItsKey_andEveryUnusedField(
-    _ format: String, _ key: String, _ unused: [String]
+    _ format: String, _ key: String, _ line: String, _ unused: [String]
   ) throws {
     let lines = Self.lines(format)
-    let layout = try KeyLayout(lines)
-    #expect(layout.example?.key == key && layout.example.map { Array($0.line.utf8) } == lines[0])
+    let layout = try KeyLayout(lines, choices: .init(showsValues: true))
+    #expect(layout.example?.key == key && layout.example?.line == line)
     #expect(layout.unusedFields.names == unused)
+  }
+
+  @Test(arguments: formats + ["host,method,uri,status\n", "#Fields: host method uri status\n"])
+  func secret_isInNothingThatIsReported(_ format: String) {
+    let row = format.first == "#" ? "%h.example %m %p %s" : "%h.example,%m,%p,%s"
+    let header = format.last == "\n" ? [String(format.dropLast())] : []
+    let clean =
+      header + Self.lines(header.isEmpty ? format : row).map { String(decoding: $0, as: UTF8.self) }
+    let secret = "s" + String(clean.joined().utf8.reduce(7) { ($0 &* 31) &+ UInt64($1) }, radix: 36)
+    let edits: [(String) -> String] = [
+      { "\(secret)\n\($0)" }, { "\($0) # \(secret)" }, { "\($0) token=\(secret)" },
+      { "$ curl -u ann:\(secret) /logs\n\($0)" },
+      { $0.replacing("\"curl\"", with: "\"\(secret)\"") },
+      { $0.replacing("{\"", with: "{\"auth\": \"\(secret).example\", \"") },
+      { $0.replacing("/x", with: "/x?token=\(secret)") },
+      { $0.replacing("/x", with: "/x;jsessionid=\(secret)") },
+      { $0.replacing(/([ ",])\/x/) { "\($0.1)https://ann:\(secret)@a.example/x" } },
+      { $0.replacing("https://", with: "https://ann:\(secret)@") },
+    ]
+    for edit in edits {
+      let text = (header + clean.dropFirst(header.count).map(edit)).joined(separator: "\n")
+      let lines = text.split(separator: "\n").map { Array($0.utf8) }
+      for choices in [FieldChoices(), FieldChoices(host: "99"), FieldChoices(status: "2")] {
+        var shown: String
+        do {
+          let layout = try KeyLayout(lines, choices: choices)
+          shown = "\(layout.example as Any) \(layout.unusedFields) \(layout.description as Any)"
+        } catch { shown = error.message }
+        #expect(!shown.lowercased().contains(secret), "\(text)")
+      }
+    }
+  }
+
+  @Test(arguments: ["(X11; Linux)", "(KHTML, like Gecko, or not)"])
+  func separatorWithinQuotes_makesNoColumns(_ agent: String) throws {
+    let lines = Self.lines(#"%t %s %m "%p" "Mozilla \#(agent)""#)
+    #expect(try KeyLayout(lines, column: "5").example?.key == "/x")
   }
 
   @Test func wholeURLsAmongPaths_areADoubt() throws {

@@ -180,9 +180,9 @@ import Traces
     func layout(_ lines: String..., column: String? = nil) throws -> KeyLayout {
       try KeyLayout(lines.map { Array($0.utf8) }, column: column)
     }
-    #expect(try layout("<28 get a", ">28 END").doubtfulKey == "<28 get a")
-    #expect(try layout("<28 get a", ">28 END", column: "0").doubtfulKey == nil)
-    #expect(try layout("a", "b c", "d").doubtfulKey == nil)
+    #expect(try layout("<28 get a", ">28 END").hasDoubtfulKeys)
+    #expect(try !layout("<28 get a", ">28 END", column: "0").hasDoubtfulKeys)
+    #expect(try !layout("a", "b c", "d").hasDoubtfulKeys)
     #expect(try layout("key,size,ttl", "a,1,60").unusedFields.names == ["`size`", "`ttl`"])
     #expect(try layout("host,path", "a,/", column: "path").unusedFields.names == ["`host`"])
     let error = #expect(throws: KeyLayout.ColumnError.self) {

@@ -28,13 +28,13 @@ struct AccessLogFormat: Equatable, Sendable {
       guard case .field(let name) = choice, index == nil else { continue }
       throw KeyLayout.ColumnError(
         message: "has no field `\(Sanitized.line(name))`; expected `none`, or one of "
-          + Self.list(usual[0].indices.prefix(40), in: usual), option: option)
+          + list(usual[0].indices.prefix(40), in: usual), option: option)
     }
     let statuses = usual.compactMap { $0[reading.status] }
     if case .field = choices.status, !statuses.contains(where: \.isStatus) {
       throw KeyLayout.ColumnError(
-        message: "has no HTTP status in field \(Self.list([reading.status!], in: usual)); expected "
-          + "`none`, or one of \(Self.list(usual[0].indices.prefix(40), in: usual))",
+        message: "has no HTTP status in field \(list([reading.status!], in: usual)); expected "
+          + "`none`, or one of \(list(usual[0].indices.prefix(40), in: usual))",
         option: FieldChoices.statusOption)
     }
     describe(reading, of: usual, among: lines)
@@ -45,6 +45,14 @@ struct AccessLogFormat: Equatable, Sendable {
     return .request(
       TraceOperation(method: line.method, status: line[reading.status]),
       key: Array(host(of: line, reading) ?? []) + line.path)
+  }
+
+  /// The fields of a line that `entry` uses, such as `a.example "GET /a" 200`.
+  func usedFields(of line: AccessLogLine) -> [String] {
+    let reading = readings[line.request] ?? Self.reading(of: [line], choices)
+    let request = "\"\(line.method.shown(limit: 32)) \(line.path.shownAsKey)\""
+    return [host(of: line, reading)?.shownAsKey, request, line[reading.status]?.shown(limit: 3)]
+      .compactMap { $0 }
   }
 
   private func host(of line: AccessLogLine, _ reading: Reading) -> ArraySlice<UInt8>? {
@@ -121,7 +129,7 @@ struct AccessLogFormat: Equatable, Sendable {
       let used = [request, readings[request]!.host, readings[request]!.status]
       return lines.max { $0.fields.count < $1.fields.count }!.indices
         .filter { index in !used.contains(index) && lines.contains { $0[index] != nil } }
-        .map { index in (Self.list([index], in: lines), lines.compactMap { $0.host(in: index) }) }
+        .map { index in (list([index], in: lines), lines.compactMap { $0.host(in: index) }) }
     }
     // S3's bucket is always in one place, and its objects' names can look like domains.
     let isOpen = choices.host == .detected && !example.fields.contains(where: \.text.isS3Operation)
@@ -137,11 +145,12 @@ struct AccessLogFormat: Equatable, Sendable {
     }
   }
 
-  /// Lists fields with their numbers and a value of each, such as `1 (a.example), 7 (200)`.
-  private static func list(_ indices: some Sequence<Int>, in lines: [AccessLogLine]) -> String {
+  /// Lists fields by their numbers, and if allowed with a value of each: `1 (a.example), 7 (200)`.
+  private func list(_ indices: some Sequence<Int>, in lines: [AccessLogLine]) -> String {
     indices.map { index in
-      let value = lines.lazy.compactMap { $0[index] }.first
-      return "\(lines[0].number(of: index)) (\(value?.shown(limit: 30) ?? "-"))"
+      let number = "\(lines[0].number(of: index))"
+      guard choices.showsValues else { return number }
+      return "\(number) (\(lines.lazy.compactMap { $0[index] }.first?.shown(limit: 30) ?? "-"))"
     }.joined(separator: ", ")
   }
 }

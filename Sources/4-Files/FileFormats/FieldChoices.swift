@@ -18,10 +18,14 @@ public struct FieldChoices: Equatable, Sendable {
 
   let host: Choice
   let status: Choice
+  /// Whether a message may show a value of a field that is not used. Any such field can hold a secret,
+  /// so that is only for a terminal.
+  let showsValues: Bool
 
-  /// Each is a field's name or number, `none`, or nil to detect the field.
-  public init(host: String? = nil, status: String? = nil) {
+  /// `host` and `status` are each a field's name or number, `none`, or nil to detect the field.
+  public init(host: String? = nil, status: String? = nil, showsValues: Bool = false) {
     (self.host, self.status) = (Choice(host), Choice(status))
+    self.showsValues = showsValues
   }
 
   /// The first of the options that names a field.

@@ -65,6 +65,25 @@ extension KeyLayout {
     }
   }
 
+  /// The parts of a line with a key that `entry` uses, for a report.
+  func usedFields(in line: ArraySlice<UInt8>) -> [String] {
+    let whole = Self.trimmed(line)
+    let line = isWrapped ? LogLine(whole).message : whole
+    switch form {
+    case .lines, .redisReply, .blockRuns: return [line.shownAsKey]
+    case .accessLog(let format): return format.usedFields(of: AccessLogLine(whole)!)
+    case .redisMonitor:
+      let command = RedisCommand(line)!
+      return [Sanitized.line(command.name), command.keys[0][...].shownAsKey]
+    case .json(let columns):
+      let fields = Self.jsonFields(line)!
+      return columns.usedFields { index in fields.first { $0.name == columns.names[index] }?.value }
+    case .table(let columns, let separator):
+      let fields = Self.fields(line, separator)
+      return columns.usedFields { $0 < fields.count && !fields[$0].isEmpty ? fields[$0] : nil }
+    }
+  }
+
   static func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 || byte == 0x0d }
 
   static func trimmed(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {

@@ -31,11 +31,12 @@ public struct KeyLayout: Sendable {
   private(set) var hasDirectives = false
   /// Whether each line is read as a `LogLine`.
   let isWrapped: Bool
-  /// One of the lines, if whole lines are taken as keys only for want of a known format, although
-  /// most of them have spaces.
-  public private(set) var doubtfulKey: String?
+  /// Whether whole lines are taken as keys only for want of a known format, although most of them
+  /// have spaces.
+  public private(set) var hasDoubtfulKeys = false
 
-  /// The first line that has a key, and that key. Nil if each line is simply a key.
+  /// The used fields of the first line that has a key, and that key, both without what may be secret.
+  /// Nil if each line is simply a key.
   public private(set) var example: (number: Int, line: String, key: String)?
 
   /// Whether the lines say what is done to their keys.
@@ -86,7 +87,7 @@ public struct KeyLayout: Sendable {
     try self.init(detecting: start, column: column, choices)
     for (number, line) in zip(1..., start) where example == nil && description != nil {
       guard let key = entry(in: line[...], number: number)?.keys.first else { continue }
-      example = (number, Self.trimmed(line[...]).shown(limit: 500), key[...].shown(limit: 200))
+      example = (number, usedFields(in: line[...]).joined(separator: " "), key[...].shownAsKey)
     }
     switch form {
     case .table, .json, .accessLog: break
@@ -145,7 +146,7 @@ public struct KeyLayout: Sendable {
       return
     }
     let declared = Self.declaredSeparators(numbers.first.map { lines[$0] }, column)
-    let separators = declared.isEmpty ? Self.separators : declared
+    let separators = declared.isEmpty ? Self.unquotedSeparators(in: lines) : declared
     if column != "0" { numbers = try Self.table(numbers, lines, separators) ?? numbers }
     let sample = numbers.map { lines[$0] }
     hasFooter = isRuled
@@ -177,9 +178,7 @@ public struct KeyLayout: Sendable {
       (form, headerLines) = (
         .lines, isRuled ? filled[1] + 1 : Self.isHeader(sample) ? numbers[0] + 1 : 0
       )
-      if hasWords, !isRuled {
-        doubtfulKey = Sanitized.line(String(decoding: spaced[0].prefix(100), as: UTF8.self))
-      }
+      hasDoubtfulKeys = hasWords && !isRuled
       return
     }
     let rows = sample.map { Self.fields($0, separator).map { String(decoding: $0, as: UTF8.self) } }
@@ -277,6 +276,18 @@ extension KeyLayout {
 
   /// The characters that may separate columns.
   private static let separators = Array("\t,;|".utf8)
+
+  /// A semicolon that occurs only within quotes, as in a log's `"Mozilla/5.0 (X11; Linux)"`, separates
+  /// nothing.
+  private static func unquotedSeparators(in lines: [ArraySlice<UInt8>]) -> [UInt8] {
+    let outside = lines.flatMap { line in
+      let parts = line.split(separator: UInt8(ascii: "\""), omittingEmptySubsequences: false)
+      return parts.indices.filter { $0.isMultiple(of: 2) || $0 == parts.count - 1 }.map {
+        parts[$0]
+      }
+    }
+    return separators.filter { separator in outside.contains { $0.contains(separator) } }
+  }
 
   /// The separators with which a header names the key's column.
   private static func declaredSeparators(_ header: ArraySlice<UInt8>?, _ column: String?) -> [UInt8]

@@ -63,19 +63,33 @@ extension ArraySlice<UInt8> {
   }
 
   /// The method and the target of a request line, such as `GET /a?b=1 HTTP/1.1`. The target has an
-  /// authority if it is a whole URL, as proxies log it.
+  /// authority if it is a whole URL, as proxies log it. Credentials are no part of that.
   var request: (method: Self, authority: Self, path: Self)? {
     let words = split(separator: 0x20)
     guard words.count == 3, words[2].starts(with: "HTTP/".utf8) else { return nil }
     let rest = words[1].drop(while: \.isLetter)
     guard rest.starts(with: "://".utf8) else { return (words[0], [], words[1]) }
     let authority = rest.dropFirst(3).prefix { $0 != UInt8(ascii: "/") }
-    return (words[0], authority, rest[authority.endIndex...])
+    let host = authority.split(separator: UInt8(ascii: "@")).last ?? []
+    return (words[0], host, rest[authority.endIndex...])
   }
 
   /// The text for a report, in at most `limit` bytes and an ellipsis.
   func shown(limit: Int) -> String {
     Sanitized.line(String(decoding: prefix(limit), as: UTF8.self)) + (count > limit ? "…" : "")
+  }
+
+  /// A key for a report. If it is a URL, it loses the parts that can hold a secret.
+  var shownAsKey: String { Array(Sanitized.url(shown(limit: count)).utf8)[...].shown(limit: 200) }
+
+  /// Whether this names the service behind a proxy, as ingress-nginx does in `[shop-web-80]`, and
+  /// Traefik in `web@docker`.
+  var isService: Bool {
+    guard first == UInt8(ascii: "[") else {
+      let parts = split(separator: UInt8(ascii: "@"))
+      return parts.count == 2 && parts.allSatisfy(\.isKubernetesName)
+    }
+    return dropFirst().dropLast().isKubernetesName && count { $0 == UInt8(ascii: "-") } > 1
   }
 
   /// Whether a namespace, a pod or a container can have this name.

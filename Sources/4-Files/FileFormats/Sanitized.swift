@@ -10,6 +10,19 @@ public enum Sanitized {
   /// Sanitizes a whole report, keeping its line feeds and tabs.
   public static func report(_ text: String) -> String { replaced(text, keeps: "\n\t") }
 
+  /// Removes the parts of a URL that can hold a secret: `https://ann:pw@a.example/x?token=1` becomes
+  /// `https://a.example/x?…`. In a key that has no slash, such as `user:ann@a.example`, only `?` counts.
+  package static func url(_ text: String) -> String {
+    var url = text[...]
+    let isPath = text.contains("/")
+    let start = text.prefix { $0 != "?" }.firstRange(of: "://")?.upperBound ?? text.startIndex
+    if isPath, let sign = url[start...].prefix(while: { $0 != "/" }).lastIndex(of: "@") {
+      url.removeSubrange(start...sign)
+    }
+    let end = url.firstIndex { $0 == "?" || isPath && "#;".contains($0) }
+    return end.map { url[...$0] + "…" } ?? String(url)
+  }
+
   /// Whether a character is safe to output. It is unsafe if a terminal would treat it as a control
   /// code, if it changes the writing direction, or if XML or YAML forbids it.
   package static func isSafe(_ scalar: Unicode.Scalar) -> Bool { symbol(for: scalar) == nil }

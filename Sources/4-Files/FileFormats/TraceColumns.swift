@@ -208,6 +208,17 @@ struct TraceColumns: Equatable, Sendable {
     return .repeated(entry, count: count)
   }
 
+  /// The cells of a row that `entry` uses, in the order of their columns.
+  func usedFields(_ cell: (Int) -> [UInt8]?) -> [String] {
+    [key, operation, host, query, status, repeats].compactMap { $0 }.uniqued.sorted().compactMap {
+      guard let text = cell($0)?[...] else { return nil }
+      if $0 == query { return text.isOne(of: "-") ? nil : "?…" }
+      if $0 == status { return text.shown(limit: 3) }
+      guard hasRequestLines, let request = text.request else { return text.shownAsKey }
+      return "\(request.method.shown(limit: 32)) \((request.authority + request.path).shownAsKey)"
+    }
+  }
+
   private func name(_ column: Int) -> String {
     names.isEmpty ? "\(column + 1)" : "`\(Sanitized.line(names[column]))`"
   }

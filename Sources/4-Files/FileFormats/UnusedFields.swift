@@ -19,7 +19,9 @@ public struct UnusedFields: Equatable, Sendable {
     if let hosts = hosts.map({ Set($0.map(\.withoutPort)) }) {
       doubt("host", FieldChoices.hostOption, among: fields) { values in
         let sites = values.filter { $0.isDomain && !$0.isClientOrPod }.map(\.withoutPort)
+        let services = hosts.isEmpty ? values.filter(\.isService) : []
         return 2 * sites.count > values.count && !hosts.isSuperset(of: sites)
+          || 2 * services.count > values.count && Set(services).count > 1
       }
     }
     if let statuses {

@@ -81,8 +81,11 @@ private struct CacheCommand {
     sizes = try Self.sizes(arguments.text(.sizes) ?? (wantsBits ? "100" : "100,1000"))
     path = arguments.operands[0]
     column = arguments.text(.column)
-    choices = FieldChoices(host: arguments.text(.hostField), status: arguments.text(.statusField))
     isJSON = arguments.wantsJSON
+    choices = FieldChoices(
+      host: arguments.text(.hostField), status: arguments.text(.statusField),
+      showsValues: !isJSON && FileDescriptor.standardOutput.isTerminal
+        && FileDescriptor.standardError.isTerminal)
     if wantsBits && (policies.count > 1 || sizes.count > 1) {
       throw Failure("--bits needs exactly one policy and one size")
     }

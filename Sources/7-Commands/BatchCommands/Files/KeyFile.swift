@@ -77,14 +77,14 @@ struct KeyFile: ~Copyable {
 
   /// Warnings that the keys may not be the ones that the user means. Ask after reading the file.
   var warnings: [String] {
-    let guess = reader.layout?.doubtfulKey.map {
-      "\(name) has no known format, so each whole line is taken as a key, such as `\($0)`; "
-        + "choose a word with --column NUMBER, or confirm with --column 0"
-    }
+    let guess =
+      "\(name) has no known format, so each whole line is taken as a key; "
+      + "choose a word with --column NUMBER, or confirm with --column 0"
     let choice = reader.layout?.choiceNote.map { "\(name) \($0); choose one with --column" }
     let uniform =
       "all requests in \(name) have the same key; if the keys are elsewhere, use --column"
-    return [guess, choice, repeatsOneKey ? uniform : nil].compactMap { $0 }
+    return [layout?.hasDoubtfulKeys == true ? guess : nil, choice, repeatsOneKey ? uniform : nil]
+      .compactMap { $0 }
   }
 
   /// Warnings that the hosts or the statuses may be in other fields.
