@@ -311,6 +311,7 @@ postgresql:
     - events: outage|pause|partition leader > restart|heal
       needs: replication.rejoin_diverged
     - events: crash leader
+      cluster: paused=0
       differs: Patroni is killed too; otherwise it would give PostgreSQL 300s to restart
     - events: crash|outage|pause voter no-majority
       differs: without etcd real nodes still answer reads, and with failsafe_mode a primary also takes writes
@@ -840,7 +841,7 @@ consul:
   kind: raft
   nodes: consul operator raft list-peers
   timeout:
-    {name: the base election timeout, default: 5s, most: 10s, setting: raft_multiplier 1s,
+    {name: the base election timeout, default: 5s, least: 1s, most: 10s, setting: raft_multiplier 1s,
      scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
   reads:
     default: the leader and a majority; raft.reads=index

@@ -13,6 +13,9 @@ public struct Assumption: Equatable, Sendable {
   public let doubt: Doubt?
   /// Whether the scenario only stands in for the real cluster, so that no source covers its verdicts.
   public let isGeneric: Bool
+  /// Whether the user's own text gives another value than the scenario has. The verdicts that `doubt`
+  /// concerns are then generic, and no fix changes `setting`.
+  public let isContradicted: Bool
 
   /// The `setting` and `value` of the assumption that each location's nodes take turns among its
   /// racks.
@@ -26,10 +29,11 @@ public struct Assumption: Equatable, Sendable {
 
   public init(
     _ note: String, setting: String? = nil, value: String? = nil, doubt: Doubt? = nil,
-    isGeneric: Bool = false
+    isGeneric: Bool = false, isContradicted: Bool = false
   ) {
     (self.setting, self.value, self.note, self.doubt) = (setting, value, note, doubt)
     self.isGeneric = isGeneric
+    self.isContradicted = isContradicted
   }
 
   func applies(to configuration: ClusterConfiguration) -> Bool {
@@ -64,12 +68,18 @@ public struct Assumption: Equatable, Sendable {
       Field("setting", .text, "the path of the setting whose value was assumed"),
       Field("value", .text, "the assumed value; with another one, the note is no longer shown"),
       Field("generic", .flag, "whether it simplifies the product, so that verdicts are generic"),
+      Field(
+        "contradicted", .flag,
+        "whether the real value differs, so that verdicts under `after` are generic, and no fix changes `setting`"
+      ),
     ] + Doubt.fields)
 
   /// The assumption as an item of the YAML list `assumptions`.
   public var yaml: [String] {
     let note = "note: \(YAMLText.quoted(note))"
-    let rest = ((isGeneric ? ["generic: true"] : []) + (doubt?.yaml ?? [])).map { "  \($0)" }
+    let flags =
+      (isGeneric ? ["generic: true"] : []) + (isContradicted ? ["contradicted: true"] : [])
+    let rest = (flags + (doubt?.yaml ?? [])).map { "  \($0)" }
     guard let setting, let value else { return ["- \(note)"] + rest }
     return ["- setting: \(setting)", "  value: \(YAMLText.value(value))", "  \(note)"] + rest
   }
@@ -81,8 +91,9 @@ public struct Assumption: Equatable, Sendable {
       let note = try fields.require("note").line(limit: maxNoteLength)
       let doubt = try Doubt.read(fields)
       let isGeneric = try fields["generic"]?.flag() ?? false
+      let isContradicted = try fields["contradicted"]?.flag() ?? false
       if fields["setting"] == nil, fields["value"] == nil {
-        return Assumption(note, doubt: doubt, isGeneric: isGeneric)
+        return Assumption(note, doubt: doubt, isGeneric: isGeneric, isContradicted: isContradicted)
       }
       let (path, value) = try (fields.require("setting"), fields.require("value"))
       let setting = try path.line(limit: 100)
@@ -95,7 +106,9 @@ public struct Assumption: Equatable, Sendable {
       } catch {
         throw (SettingCatalog.find(setting) == nil ? path : value).fail(error.message)
       }
-      return Assumption(note, setting: setting, value: text, doubt: doubt, isGeneric: isGeneric)
+      return Assumption(
+        note, setting: setting, value: text, doubt: doubt, isGeneric: isGeneric,
+        isContradicted: isContradicted)
     }
   }
 }

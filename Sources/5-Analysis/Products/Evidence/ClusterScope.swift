@@ -11,6 +11,8 @@ struct ClusterScope: Sendable {
     case voters
     /// The members that lag, have no vote or must not be promoted.
     case exceptions
+    /// 1 if no failover happens by itself, as while Patroni is paused, and otherwise 0.
+    case paused
 
     func value(in cluster: ClusterConfiguration) -> Int {
       switch self {
@@ -23,6 +25,7 @@ struct ClusterScope: Sendable {
       case .sites: Set(cluster.nodes.map(\.location)).count
       case .voters: cluster.voters.count
       case .exceptions: cluster.nodes.count { !$0.properties.isOrdinary }
+      case .paused: cluster.settings.replication.failsOverByItself ? 0 : 1
       }
     }
   }

@@ -1,6 +1,7 @@
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import Studies
 
 /// How we know that a real product behaves like its simulation, weakest first.
 public enum Basis: String, CaseIterable, Comparable, Sendable {
@@ -55,7 +56,7 @@ extension Evidence {
     // The failure's first event may have merged with one of the same moment.
     self.init(
       events, from: min(past.count, events.count - 1), in: simulation.tested, of: product,
-      assuming: assumptions)
+      assuming: assumptions.bearing(on: simulation.pastActions.map(\.action) + actions))
   }
 
   public init?(for actions: [Action], in simulation: Simulation, of scenario: Scenario) {
@@ -70,6 +71,7 @@ extension Evidence {
   ) -> [Evidence] {
     guard let product = id.flatMap(Product.find) else { return [] }
     let events = EventReader(simulation).events
+    let assumptions = assumptions.bearing(on: simulation.pastActions.map(\.action))
     return events.indices.map {
       Evidence(
         Array(events[...$0]), from: $0, in: simulation.tested, of: product, assuming: assumptions)
@@ -116,8 +118,10 @@ extension Evidence {
       events[recent...].contains(where: \.losesSeveralNodes)
       ? cluster.inventedPlacement(assuming: assumptions) : nil
     placementCaveat = invented.map { "with \($0)" }
-    let isStandIn = assumptions.contains(where: \.isGeneric)
-    let isModeled = lacking == nil && !isStandIn && settings.storage.engine == product.engine
+    let isStandIn = assumptions.contains { $0.isGeneric || $0.isContradicted }
+    let hasEngine = settings.storage.engine == product.engine
+    let limit = hasEngine && lacking == nil ? product.brokenLimit(in: cluster) : nil
+    let isModeled = lacking == nil && !isStandIn && hasEngine && limit == nil
     let covering = entries.filter { isModeled && $0.covers(events) }
     let objections = covering.map { entry in
       if case .trial = entry.source {
@@ -135,7 +139,8 @@ extension Evidence {
     let uncovered = source == nil ? objection.map { "no source covers \($0)" } : nil
     differences =
       lacking.map { ["this file lacks \($0.path) \($0.value), which `clustertop new` sets"] }
-      ?? ([uncovered] + (isModeled ? entries.map(\.difference) : [])).compactMap { $0 }.uniqued
+      ?? ([limit, uncovered] + (isModeled ? entries.map(\.difference) : [])).compactMap { $0 }
+      .uniqued
     switch source {
     case .trial(let version):
       (basis, sentence) = (.measured, "Measured on real servers (\(version)): \(event.noun).")
@@ -147,6 +152,13 @@ extension Evidence {
       (basis, sentence) = (.generic, "Generic model of \(event.noun): \(reason) may differ.")
     }
     label = basis == .generic && product.engine == .raft ? "generic Raft" : basis.rawValue
+  }
+}
+
+extension [Assumption] {
+  /// Leaves out the contradicted ones whose settings don't bear on these actions.
+  fileprivate func bearing(on actions: [Action]) -> Self {
+    filter { !$0.isContradicted || $0.doubt?.concerns(actions) != false }
   }
 }
 

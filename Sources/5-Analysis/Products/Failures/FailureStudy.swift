@@ -99,7 +99,8 @@ public struct FailureStudy {
       fixSearch.take().flatMap { $0.failure == risk.text ? $0.search : nil }
       ?? FixSearch(
         Remedy.comeback(in: origin, cluster, before: start)
-          + (results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster)),
+          + (results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster))
+          .filter(results.allows),
         for: risk, on: origin, health: health, cluster: cluster, at: start, needsControl: hasHistory
       )
     if search.advance(events: events) {

@@ -146,7 +146,7 @@ extension Doubt {
   var hasActions: Bool { changes.contains { !$0.contains("=") } }
 
   /// Whether the actions have each of the doubt's verbs. `kill|wipe` stands for either.
-  func concerns(_ actions: [Action]) -> Bool {
+  public func concerns(_ actions: [Action]) -> Bool {
     let done = actions.map { $0.verb[...] }
     return verbs.allSatisfy { $0.split(separator: "|").contains(where: done.contains) }
   }
