@@ -48,6 +48,25 @@ struct NewTests {
 
     """
 
+  @Test func secretInAPasteOrALog_isInNoOutput() {
+    let outcome = Program.shell(
+      Self.patroni + """
+        { echo '```'; cat paste; echo 'password: hunter2'; echo 'db1: error at pg://a:hunter2@b'; } > more
+        echo '1.2.3.4 - hunter2 [x] "GET http://a:hunter2@b/c?d=hunter2 HTTP/1.1" 200 5' > log
+        exec 2>&1
+        "$CT" new < more > c.yaml && cat c.yaml
+        tail -2 more | "$CT" new
+        for format in text json; do
+          "$CT" run c.yaml --for 10ms --format $format
+          "$CT" risks c.yaml --at 1s --fail 'kill n2' --format $format
+          "$CT" cache log --format $format
+          "$CT" cache log --format $format --status-field 1
+        done
+        """)
+    #expect(outcome.output.contains("line 6 ('error')") && outcome.output.contains("b/c?…"))
+    #expect(!outcome.output.contains("hunter2"), "\(outcome.output)")
+  }
+
   @Test func pasteAndOptions_combine_andTheVerdictRepeatsTheAssumptions() {
     let outcome = Program.shell(
       Self.patroni + """

@@ -5,7 +5,7 @@ import Testing
 @testable import Products
 @testable import ScenarioFiles
 
-/// Every line of a paste is used, harmless or shown, and a doubt about the members makes it generic.
+/// Every line of a paste is used, harmless or counted, and a doubt about the members makes it generic.
 @Suite struct PasteAccountingTests {
   private typealias Paste = PasteSignTests
 
@@ -24,6 +24,13 @@ import Testing
     cluster.notes + cluster.assumptions.map(\.note)
   }
 
+  /// The numbers in phrases such as `lines 3 to 5 and 9`.
+  static func lineNumbers(in notes: [String]) -> [Int] {
+    notes.joined().matches(of: /[Ll]ines? ((\d+(, | to | and )?)+)/).flatMap {
+      $0.1.matches(of: /(\d+)( to (\d+))?/).flatMap { Int($0.1)!...Int($0.3 ?? $0.1)! }
+    }
+  }
+
   private static func isDoubted(_ cluster: PastedCluster) -> Bool {
     cluster.assumptions.contains { $0.isGeneric && $0.doubt?.verbs.first?.contains("kill") == true }
   }
@@ -35,7 +42,7 @@ import Testing
   }
 
   @Test(arguments: samples)
-  func insertedLine_isShown_andRepeatedOne_changesNothingOrIsNamed(_ name: String) throws {
+  func insertedLine_isNumbered_andRepeatedOne_changesNothingOrIsNamed(_ name: String) throws {
     let text = try PastedClusterTests.text(name)
     let (lines, clean) = (text.split(whereSeparator: \.isNewline), try Self.read(text))
     let unknown = [
@@ -45,12 +52,13 @@ import Testing
     var stream = RandomStream(seed: 1, purpose: UInt64(text.utf8.count))
     for line in unknown + unknown + unknown {
       var edited = lines
-      edited.insert(line[...], at: stream.below(lines.count + 1))
+      let place = stream.below(lines.count + 1)
+      edited.insert(line[...], at: place)
       let text = edited.joined(separator: "\n")
       // A row within a wrapped header leaves a table without titles, which is refused.
       if !name.hasSuffix("wrapped") || line.first != "|" {
         let read = try Self.read(text)
-        #expect(Self.notes(read).contains { $0.contains(line) }, "\(text)")
+        #expect(Self.lineNumbers(in: Self.notes(read)).contains(place + 1), "\(text)")
         #expect(read.layout == clean.layout || Self.isDoubted(read), "\(text)")
       }
 
@@ -80,18 +88,52 @@ import Testing
     #expect(Self.isDoubted(both) && Self.notes(both).contains { $0.contains("only the first") })
   }
 
+  private static let patroni = Paste.patroni("Replica | streaming | 3 | 0 |")
+
   @Test(arguments: [
-    (Paste.ring("DN") + "$ status\n" + Paste.ring("UN"), 2),
-    (Paste.ring("UN") + "DN 10.0.0.2 1 GiB 16 100% y r1\n", 2),
-    (Paste.ring("UN") + "...\n", 2),
-    (Paste.standbys("s1 | streaming | sync |").replacing("(1 rows)", with: "(2 rows)"), 2),
-    (Paste.etcd("90000, 90000, ") + "http://b:2379 is unhealthy: failed to connect\n", 2),
-    (Paste.etcd("90000, 90000, ").replacing("\n", with: "\n$ status\n"), 2),
-    (Paste.patroni("Replica | streaming | 3 | 0 |") + "db2 is being rebuilt\n", 2),
+    (Paste.ring("DN"), "$ status\n" + Paste.ring("UN")),
+    (Paste.ring("UN"), "DN 10.0.0.2 1 GiB 16 100% y r1\n"), (Paste.ring("UN"), "...\n"),
+    (Paste.standbys("s1 | streaming | sync |").replacing("(1 rows)", with: ""), "(2 rows)"),
+    (Paste.etcd("90000, 90000, "), "http://b:2379 is unhealthy: failed to connect\n"),
+    (patroni, "db2 is being rebuilt\n"), (patroni, "$ members\ndb1 up\ndb2 up\ndb3 up\n"),
+    (patroni, "$ members\ndb1 up\ndb2 starting\n"),
+    (Paste.redisInfo("state=online"), "# Sentinel\nmaster0:name=a,status=sdown,slaves=1"),
   ])
-  func doubtAboutTheMembers_isGeneric(_ text: String, _ count: Int) throws {
-    let cluster = try Self.read(text)
-    #expect(Self.isDoubted(cluster) && cluster.layout.nodes.count == count)
+  func doubtAboutTheMembers_isGeneric(_ status: String, _ more: String) throws {
+    let cluster = try Self.read(status + more)
+    #expect(Self.isDoubted(cluster) && cluster.layout.nodes.count == 2)
+  }
+
+  @Test(arguments: [
+    "pg_hba:\n- host replication repl 10.0.0.2/32 md5\n- hostssl all all 10.0.0.9/32 md5",
+    "name: db1\nlisten: 10.0.0.1:8008\nhosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.9:2379",
+    "$ cat patroni.yml\nlevel: ERROR\n#\n# what to do on a failure\n#\nttl: 30",
+    "$ curl -v db1\n* connect to ::1 failed: Connection refused\n* Connected to db1 (10.0.0.1)",
+    #"$ curl db1/cluster\#n[{"name": "db1", "state": "running"}, {"name": "db2", "lag": 0}]"#,
+    "$ pg_isready\ndb2:5432 - accepting connections",
+  ])
+  func whatIsNoMember_isNoDoubt(_ text: String) throws {
+    #expect(try !Self.isDoubted(Self.read(Self.patroni + text)))
+  }
+
+  @Test func clusterThatIsListedInParts_isOne() throws {
+    let redis = Paste.redisNodes("slave", "connected").split(separator: "\n")
+    let etcd = Paste.etcd("90000, 90000, ").split(separator: "\n")
+    for rows in [redis, redis.reversed(), etcd] {
+      let parts = try Self.read(rows.map { "$ status\n\($0)\n" }.joined())
+      #expect(try parts == Self.read(rows.joined(separator: "\n")))
+    }
+    let check = redis.map {
+      "M: \($0.words[0]) \($0.words[1])\n   slots:[10923-16383] (5461 slots) master\n"
+    }
+    let both = try Self.read(redis.joined(separator: "\n") + "\n$ check\n" + check.joined())
+    #expect(both.layout.shards == [[0, 1]] && !Self.isDoubted(both))
+  }
+
+  @Test(arguments: ["\n", "\r\n", "\r"])
+  func lineNumbers_countBlankLinesToo(_ end: String) throws {
+    let text = "\n" + Paste.ring("UN") + "\n\nwibble\n"
+    #expect(try Self.read(text.replacing("\n", with: end)).notes.last?.hasSuffix("line 7") == true)
   }
 
   @Test func membersWithoutBraces_areNotMerged() throws {
@@ -110,12 +152,11 @@ import Testing
     #expect(try Self.read(text).layout.nodes.count == 3 && !Self.isDoubted(Self.read(text)))
   }
 
-  @Test func patronisConfiguration_isUsedOrShown() throws {
+  @Test func patronisConfiguration_isUsed() throws {
     let cluster = try Self.read(
       Paste.patroni("Replica | streaming | 3 | 16 |")
         + "$ patronictl show-config\nloop_wait: 5\nmaximum_lag_on_failover: 1048576000\nttl: 60\n")
     #expect(cluster.layout.nodes[1].properties.isOrdinary && cluster.timeout == .seconds(60))
-    #expect(cluster.notes.contains { $0.contains("loop_wait") && !$0.contains("ttl") })
   }
 
   @Test func pausedPatroni_servesWithoutEtcd() throws {
@@ -125,5 +166,7 @@ import Testing
     ])
     let results = try ProductFailure.study(scenario, of: "kill v1,kill v2").results
     #expect(results.risks[0].cost?.isHarmful == false)
+    let crash = try ProductFailure.study(scenario, of: "kill pg1").results
+    #expect(crash.rows[0].evidence?.difference == nil)
   }
 }

@@ -16,7 +16,7 @@ import Testing
   ]
 
   @Test(arguments: samples)
-  func quotingAndRemarks_changeNothing_butRemarksAreShown(_ name: String) throws {
+  func quotingAndRemarks_changeNothing_butRemarksAreCounted(_ name: String) throws {
     let text = try PastedClusterTests.text(name)
     let (lines, expected) = (text.split(whereSeparator: \.isNewline), try PastedCluster.read(text))
     for (prefix, suffix) in [
@@ -24,7 +24,7 @@ import Testing
     ] {
       let edited = lines.map { prefix + $0 + suffix }.joined(separator: "\n")
       var read = try PastedCluster.read(edited)
-      if !suffix.isEmpty { #expect(read?.notes.popLast()?.contains(suffix.suffix(11)) == true) }
+      if !suffix.isEmpty { #expect(read?.notes.popLast()?.contains("not used") == true) }
       #expect(read == expected, "\(prefix)\(suffix)")
     }
     let cluster = try UserCluster(pasting: text)
@@ -76,7 +76,7 @@ import Testing
   @Test func damagedRowOfEtcd_isLeftOutWithANote() throws {
     let text = try PastedClusterTests.text("etcd-member-list").replacing("etcd-2", with: "a, b, c")
     let cluster = try UserCluster(pasting: text)
-    #expect(cluster.nodeCount == 2 && cluster.remarksOnPaste.contains { $0.contains("a, b, c") })
+    #expect(cluster.nodeCount == 2 && cluster.remarksOnPaste.contains { $0.contains("line 2 (") })
   }
 
   @Test func filteredOutput_saysSo() throws {

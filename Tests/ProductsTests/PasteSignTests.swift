@@ -124,7 +124,7 @@ import Testing
     }
     guard let unknown = slot.unknown else { return }
     let notes = try UserCluster(pasting: slot.text.replacing("@", with: unknown)).remarksOnPaste
-    #expect(notes.contains { $0.contains("'\(unknown)'") }, "\(notes)")
+    #expect(notes.contains { $0.contains("an unknown \(slot.table.noun)") }, "\(notes)")
   }
 
   /// The last column is the lagging member as the scenario must have it.

@@ -25,20 +25,23 @@ import Testing
       "# db3 is down", "db3 -> unreachable", "ERROR> no route to db3", "Error: peer disconnected",
       "$ Error: connection refused", "me@db:~# nodetool: Failed to connect", "db> no route to host",
     ])
-  func lineThatTellsOfTrouble_isQuoted(_ name: String, _ line: String) throws {
+  func lineThatTellsOfTrouble_isNamed(_ name: String, _ line: String) throws {
     let text = try PastedClusterTests.text(name)
-    for pasted in ["\(text)\n$ check\n\(line)\n", "\(line)\n$ status\n\(text)"] {
-      #expect(try Self.notes(pasted).count { $0.contains(line) } == 1)
+    let last = text.count(where: \.isNewline) + 3
+    for (pasted, number) in [
+      ("\(text)\n$ check\n\(line)\n", last), ("\(line)\n$ status\n\(text)", 1),
+    ] {
+      #expect(try Self.notes(pasted).count { $0.contains("line \(number) ('") } == 1)
     }
   }
 
   @Test(arguments: samples, ["$", "me@mac ~ %", "(venv) [me@db ~]$", "db=#"])
-  func outputOfTheNextCommand_isShown_andChangesNothing(_ name: String, _ prompt: String) throws {
+  func outputOfTheNextCommand_isCounted_andChangesNothing(_ name: String, _ prompt: String) throws {
     let text = try PastedClusterTests.text(name)
     for output in ["6", "state | idle", "| 1 | 2 | 3 | 4 | 5 | 6 |", "Unreachable: 0"] {
       let longer = "\(text)\n\(prompt) count --failed\n\(output)\n"
       var read = try PastedCluster.read(longer)
-      #expect(read?.notes.popLast()?.contains(output) == true)
+      #expect(read?.notes.popLast()?.hasPrefix("1 pasted line is not used") == true)
       #expect(try read == PastedCluster.read(text), "\(output)")
     }
   }
@@ -66,7 +69,10 @@ import Testing
 
   @Test(arguments: [
     (Paste.patroni("| running | 3 | |"), "an unknown lag"),
-    (Paste.replicaSet("stateStr: 'SECONDARY', infoMessage: 'Could not find a source'"), "a source"),
+    (
+      Paste.replicaSet("stateStr: 'SECONDARY', infoMessage: 'Could not find a source'"),
+      "'could not'"
+    ),
   ])
   func doubtfulMember_getsANote(_ text: String, _ words: String) throws {
     #expect(try Self.notes(text).count { $0.contains(words) } == 1)

@@ -168,7 +168,7 @@ import Testing
       try PastedCluster.read("Here is sync_state, thanks\n" + text)?.layout == expected?.layout)
     #expect(try PastedCluster.read(text.replacing(",", with: "\t")) == expected)
     let cluster = try UserCluster(pasting: text + "id" + String(repeating: ",ms", count: 19))
-    #expect(cluster.nodeCount == 4 && cluster.remarksOnPaste.contains { $0.contains("id,ms") })
+    #expect(cluster.nodeCount == 4 && cluster.remarksOnPaste.contains { $0.contains("like a row") })
   }
 
   @Test func tokensAndSettings_reachTheScenario() throws {

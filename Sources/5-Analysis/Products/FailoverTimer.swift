@@ -10,10 +10,10 @@ struct FailoverTimer: Sendable {
   let least: SimDuration?
   let most: SimDuration?
   /// The setting in which an operator gives the timer, as a whole number of `unit`. Nil if there is none.
-  private let setting: (name: String, unit: SimDuration)?
+  let setting: (name: String, unit: SimDuration)?
   /// Another setting of the product that has to follow the timer, in the same unit. It is the timeout
   /// at `path`, minus `offset`.
-  private let companion: (name: String, path: String, offset: SimDuration)?
+  let companion: (name: String, path: String, offset: SimDuration)?
   /// The smallest value that a fix proposes, because a smaller one needs faster heartbeats too.
   private let floor: SimDuration?
   /// How many round trips between data centers the product's guide wants the timer to last at least.

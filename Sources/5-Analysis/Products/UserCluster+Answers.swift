@@ -133,9 +133,11 @@ extension UserCluster {
 
   /// Sets the number of replicas that a write needs, as in Redis's `min-replicas-to-write`.
   public mutating func apply(minReplicas text: String) throws(AnswerError) {
+    if product.decider == .leaseStore { return try apply(synchronousNodeCount: text) }
     let path = "replication.min_replicas"
     guard let term = product.terms[path] else {
-      let products = Product.all.filter { $0.terms[path] != nil }.map(\.id)
+      let products = Product.all.filter { $0.terms[path] != nil || $0.decider == .leaseStore }
+        .map(\.id)
       throw AnswerError("\(product.name) has no such setting; only \(Self.list(products)) do")
     }
     let count = try Self.number(text, of: "replicas", in: 0...Self.maxReplicas - 1)
@@ -149,6 +151,26 @@ extension UserCluster {
     pasteNotes.removeAll { $0.doubt?.changes.contains { $0.hasPrefix(path) } == true }
     pasteNotes.removeAll { $0.setting == path }
     overrides.append(.init(path: path, value: "\(count)", meaning: term))
+  }
+
+  /// Patroni waits for this many standbys only as long as it has so many.
+  private mutating func apply(synchronousNodeCount text: String) throws(AnswerError) {
+    let count = try Self.number(text, of: "replicas", in: 1...Self.maxReplicas - 1)
+    guard chosenWrite?.isAsynchronous != true else {
+      throw AnswerError("synchronous_node_count applies only to the write levels sync and strict")
+    }
+    if chosenWrite == nil { try apply(write: "sync") }
+    let line = Self.synchronousNodeCount(count)
+    overrides.removeAll { $0.path == line.path }
+    pastedSettings.removeAll { $0.name == "synchronous_node_count" }
+    pasteNotes.removeAll { $0.doubt?.changes == ["\(line.path)=3"] }
+    overrides.append(line)
+  }
+
+  static func synchronousNodeCount(_ count: Int) -> Line {
+    Line(
+      path: "replication.max_in_sync", value: "\(min(count + 1, maxReplicas))",
+      meaning: "Patroni's synchronous_node_count, plus the primary")
   }
 
   /// Marks the nodes in a list such as `n2+n3` as ones that no automatic failover chooses.

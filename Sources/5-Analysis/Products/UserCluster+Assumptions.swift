@@ -17,15 +17,19 @@ extension UserCluster {
   /// Everything that the scenario file lists as assumed, the most surprising first.
   public var notes: [Note] {
     let lines = lines
+    let contradictions = contradictions
     let pasted = pasteNotes.filter { note in
       !lines.contains { $0.path == note.setting && $0.value != note.value }
     }
     let defaults = defaultNotes.filter { note in
-      note.question == nil || !pasted.contains { $0.setting == note.assumption.setting }
+      let path = note.assumption.setting
+      return note.question == nil
+        ? path == nil || !contradictions.contains { $0.setting == path }
+        : !pasted.contains { $0.setting == path }
     }
     let all =
       identityNotes + (nodeCountRemark.map { [Note($0)] } ?? [])
-      + pasted.map { Note(assumption: $0) }
+      + (pasted + contradictions).map { Note(assumption: $0) }
       + remarks.map(Note.init) + placementNotes + defaults
     return Array(all.prefix(Assumption.maxCount))
   }
@@ -84,6 +88,11 @@ extension UserCluster {
     }
     if let timer = product.timeout, let most = timer.most, let chosenTimeout, chosenTimeout > most {
       remarks.append("\(timer.name) can't be more than \(most) in \(product.name)")
+    }
+    if product.decider == .members, votingNodeCount + voterCount > Product.maxVotingMembers {
+      remarks.append(
+        "at most \(Product.maxVotingMembers) members can vote in \(product.name); name the others "
+          + "with --no-vote")
     }
     guard product.engine != .leaderless, problem == nil else { return remarks }
     let used = shards.isEmpty ? shardCount * replicationFactor : Set(shards.joined()).count

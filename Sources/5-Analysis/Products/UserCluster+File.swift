@@ -19,8 +19,15 @@ extension UserCluster {
     do { simulation = try Simulation(scenario.configuration) } catch {
       throw ScenarioError(file: name, message: error.message)
     }
-    if !downHosts.isEmpty { simulation.run(until: .zero + .milliseconds(1)) }
+    if !downHosts.isEmpty { simulation.run(until: .zero + downTime + .milliseconds(1)) }
     return simulation
+  }
+
+  /// When the hosts die that are down in the pasted output. A real primary had its replicas before it
+  /// died, and a Redis replica that has never heard from its master can't replace it.
+  private var downTime: SimDuration {
+    product.decider == .masters && layout.shards.contains { layout.nodes[$0[0]].isDown }
+      ? .milliseconds(1) : .zero
   }
 
   /// Such as `etcd, 2 in east, 1 in west.` A location that the user didn't name is left out.
@@ -58,7 +65,7 @@ extension UserCluster {
     }
     if !downHosts.isEmpty {
       text += "actions:  # these hosts are down in the pasted output\n"
-      text += "  - {at: 0s, kill: \(Self.yamlList(downHosts))}\n"
+      text += "  - {at: \(downTime), kill: \(Self.yamlList(downHosts))}\n"
     }
     let assumptions = notes.flatMap(\.assumption.yaml)
     guard !assumptions.isEmpty else { return text }

@@ -45,6 +45,7 @@ public struct UserCluster: Equatable, Sendable {
         && layout.shards.first?.count == nodeCount
       layout.replaceShards(with: keepsOrder ? layout.shards : [])
       (layout.arbiters, pastedVoterCount) = ([], nil)
+      pastedSettings = []
       for index in layout.nodes.indices { layout.nodes[index].properties = MemberProperties() }
     }
   }
@@ -65,6 +66,8 @@ public struct UserCluster: Equatable, Sendable {
   /// What the pasted output didn't show or the simulation can't use, and which of its values the
   /// user has replaced.
   var pasteNotes: [Assumption] = []
+  /// The values that the paste gives to settings, and that no reader has applied.
+  var pastedSettings: [SettingMention] = []
   /// What the pasted command never shows.
   var pasteOmission: Assumption?
   /// The number of nodes in the pasted output, or nil if nothing was pasted.

@@ -8,8 +8,9 @@ struct Listings<Row> {
     let identity: String
     /// Tells apart the members of one listing that share an identity, as masked ones do.
     var distinction = ""
-    /// The row as it was pasted.
+    /// The row as it was pasted, and the index of its first line.
     let text: Substring
+    let line: Int
     var row: Row
   }
 
@@ -37,12 +38,12 @@ struct Listings<Row> {
       let keys = Self.keys(of: listing)
       let (own, isDisjoint) = (Set(keys), keys.allSatisfy { kept[$0] == nil })
       if isDisjoint, !kept.isEmpty, !keys.isEmpty, !hasOnlySingleRows {
-        overlap.foreign += listing.map(\.text)
+        overlap.foreign += listing.map(\.line)
         continue
       }
       if omitsTheDead || !isDisjoint && 2 * own.count > kept.count {
         overlap.disputed += order.filter { !own.contains($0) }.map {
-          kept.removeValue(forKey: $0)!.text
+          kept.removeValue(forKey: $0)!.line
         }
         order.removeAll { !own.contains($0) }
       }
@@ -51,11 +52,11 @@ struct Listings<Row> {
         let isRepeated = !texts.insert(entry.text).inserted
         if let old = kept.updateValue(entry, forKey: key) {
           overlap.hasRepeats = true
-          if !areAlike(old.row, entry.row) { overlap.disputed.append(old.text) }
+          if !areAlike(old.row, entry.row) { overlap.disputed.append(old.line) }
         } else {
           order.append(key)
-          if !isFirst || isRepeated && !entry.distinction.isEmpty {
-            overlap.disputed.append(entry.text)
+          if !isFirst && !hasOnlySingleRows || isRepeated && !entry.distinction.isEmpty {
+            overlap.disputed.append(entry.line)
           }
         }
       }
@@ -82,14 +83,15 @@ struct Listings<Row> {
   }
 }
 
-/// What became of the rows of a paste that don't simply stand for one member each.
+/// What became of the rows of a paste that don't simply stand for one member each. A row is given by the
+/// index of its line.
 struct Overlap: Equatable, Sendable {
   /// Whether some member is listed more than once.
   var hasRepeats = false
   /// The rows that another row or listing contradicts or lacks, and identical ones that each count.
-  var disputed: [Substring] = []
+  var disputed: [Int] = []
   /// The rows of a list that shares no member with the first.
-  var foreign: [Substring] = []
+  var foreign: [Int] = []
 
   static func += (all: inout Overlap, more: Overlap) {
     all.hasRepeats = all.hasRepeats || more.hasRepeats
@@ -102,8 +104,8 @@ extension PastedLines {
   /// For each line, how many prompts and lines for which `isHeader` is true have come so far.
   func listingNumbers(isHeader: (Substring) -> Bool = { _ in false }) -> [Int] {
     var number = 0
-    return lines.map { line in
-      if line.isPrompt || isHeader(line) { number += 1 }
+    return lines.indices.map { index in
+      if prompts.contains(index) || isHeader(lines[index]) { number += 1 }
       return number
     }
   }

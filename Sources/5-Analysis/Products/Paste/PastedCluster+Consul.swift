@@ -34,14 +34,16 @@ extension PastedCluster {
         let index = words.indices.dropFirst().dropLast(2).last(where: { words[$0].contains(":") })
       else { continue }
       let (address, state, role) = (String(words[index]), words[index + 1], words[index + 2])
-      guard address.last?.isNumber == true, state != "|" else { continue }
+      guard address.last?.isNumber == true, state != "|", !lines.prompts.contains(number) else {
+        continue
+      }
       var member = PastedMember(name: String(words[0]), address: address)
       let identity = "\(words[0]) \(address)"
       func entry<Row>(_ row: Row) -> Listings<Row>.Entry {
         .init(
           listing: listing, identity: identity,
           distinction: isMasked(String(words[0])) ? "\(number)" : "", text: lines.lines[number],
-          row: row)
+          line: number, row: row)
       }
       if let votes = Bool(String(role)) {
         isRecognized = isRecognized || Consul.state[state] != .unknown
@@ -79,12 +81,13 @@ extension PastedCluster {
         return names.contains(name) || names.contains(String(name.prefix { $0 != "." }))
       })
     {
-      cluster.overlap.foreign = startsWithPeers ? servers.map(\.text) : peers.map(\.text)
+      cluster.overlap.foreign = startsWithPeers ? servers.map(\.line) : peers.map(\.line)
       if startsWithPeers { servers = [] } else { peers = [] }
     }
     let gossip = Listings(Listings.grouped(servers)) { $0.member.isAlike($1.member) }
     let raft = Listings(Listings.grouped(peers)) { $0.isAlike($1) }
     cluster.understoodLines = understood
+    cluster.findSettings(in: lines)
     cluster.overlap += gossip.overlap
     cluster.overlap += raft.overlap
     let dataCenter = gossip.rows.first(where: \.member.isMember)?.dataCenter
@@ -104,7 +107,10 @@ extension PastedCluster {
     members = cluster.members(among: members)
     guard members.contains(where: { !$0.has(.nonVoting) }) else {
       throw PasteError(
-        message: "no server is listed; paste the output of `consul operator raft list-peers`",
+        message: raft.rows.isEmpty
+          ? "no server is listed; paste the output of `consul operator raft list-peers`"
+          : "no listed server has a vote, so none can lead; describe the cluster as it should be, "
+            + "with --kind consul and --nodes",
         product: "consul")
     }
     cluster.setGroup(members, showsLeader: !raft.rows.isEmpty)

@@ -113,6 +113,7 @@ extension PastedCluster {
     }
     var cluster = PastedCluster(product: "etcd")
     cluster.omission = "etcdctl shows the status only of the endpoints that it was given."
+    cluster.findSettings(in: lines)
     let (rows, statuses, listed) = cluster.merged(all, in: lines, listings: listings)
     var members = rows.map(\.member)
     let newest = rows.compactMap(\.index).max() ?? 0
@@ -126,7 +127,7 @@ extension PastedCluster {
       {
         if !rows[index].isStatus || rows[index].line < line { members[index].add(.down) }
         if rows[index].isStatus {
-          cluster.overlap.disputed.append(lines.lines[min(line, rows[index].line)])
+          cluster.overlap.disputed.append(min(line, rows[index].line))
         }
       } else {
         var member = PastedMember(address: address)
@@ -188,7 +189,8 @@ extension PastedCluster {
       let entries = all.filter { $0.isStatus == ofStatus }.map { row in
         Listings.Entry(
           listing: listings[row.line], identity: row.id,
-          distinction: row.hasID ? "" : "\(row.line)", text: lines.lines[row.line], row: row)
+          distinction: row.hasID ? "" : "\(row.line)", text: lines.lines[row.line], line: row.line,
+          row: row)
       }
       let listings = Listings(Listings.grouped(entries), joinsSingleRows: ofStatus) {
         $0.member.isAlike($1.member)
@@ -197,17 +199,16 @@ extension PastedCluster {
       return listings.rows
     }
     var (statuses, listed) = (rows(ofStatus: true), rows(ofStatus: false))
-    func texts(_ rows: [EtcdRow]) -> [Substring] { rows.map { lines.lines[$0.line] } }
     if let status = statuses.first, let member = listed.first,
       !statuses.contains(where: { listed.contains(where: $0.isAbout) })
     {
       // One status alone describes no cluster.
       let keepsStatuses = status.line < member.line && statuses.count > 1
-      overlap.foreign += texts(keepsStatuses ? listed : statuses)
+      overlap.foreign += (keepsStatuses ? listed : statuses).map(\.line)
       if keepsStatuses { listed = [] } else { statuses = [] }
     }
     if !listed.isEmpty {
-      overlap.disputed += texts(statuses.filter { !listed.contains(where: $0.isAbout) })
+      overlap.disputed += statuses.filter { !listed.contains(where: $0.isAbout) }.map(\.line)
     }
     var merged = statuses
     for row in listed {
@@ -217,7 +218,7 @@ extension PastedCluster {
       }
       merged[index].member.name = row.member.name
       if !row.member.findings.allSatisfy({ merged[index].member.has($0.sign) }) {
-        overlap.disputed += texts([row])
+        overlap.disputed += [row.line]
       }
     }
     return (merged, statuses.count, listed.count)

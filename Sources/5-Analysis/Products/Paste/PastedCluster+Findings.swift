@@ -34,7 +34,7 @@ extension PastedCluster {
   mutating func members(among rows: [PastedMember]) -> [PastedMember] {
     let others = rows.filter { !$0.isMember }.map { row in
       PastedMember(
-        name: row.name.isEmpty ? row.address : row.name,
+        name: row.name.isEmpty ? Self.withoutCredentials(row.address) : row.name,
         findings: row.findings.filter { if case .notAMember = $0.sign { true } else { false } })
     }
     account(for: others, names: others.map { String($0.name.prefix(40)) })
@@ -67,11 +67,10 @@ extension PastedCluster {
     case .harmless, .leader, .synchronous, .arbiter, .down: break
     case .unknown where members[0].isLeader:
       assume(
-        "\(fact), which is unknown",
-        Doubt(
-          assuming: "\(list) \(isOrAre) healthy", otherwise: "\(finding.evidence) is unknown"))
+        fact,
+        Doubt(assuming: "\(list) \(isOrAre) healthy", otherwise: "there is \(finding.evidence)"))
     case .suspect, .unknown:
-      let effect = (finding.sign == .unknown ? "unknown, so " : "") + "simulated as down"
+      let effect = "simulated as down"
       if members.allSatisfy({ $0.has(.down) }) {
         if finding.sign == .unknown { notes.append("\(fact): \(effect)") }
       } else {

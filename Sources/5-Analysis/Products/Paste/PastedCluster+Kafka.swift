@@ -18,11 +18,14 @@ extension PastedCluster {
 
   private struct TopicLine {
     private let words: [Substring]
+    /// The index of its first pasted line.
+    let index: Int
     var text: Substring { words.joined(separator: " ")[...] }
 
     /// Splits a line into words. Old versions of Kafka print `Leader:1` for `Leader: 1`, and the space
     /// before a field is lost if a terminal wraps the line there.
-    init(_ line: String) {
+    init(_ line: String, at index: Int) {
+      self.index = index
       var spaced = ""
       for character in line.replacing("ing Replicas:", with: "ing:") {
         let last = spaced.last
@@ -81,14 +84,15 @@ extension PastedCluster {
 
   private struct Topic {
     let name: Substring
-    private let header: TopicLine?
+    let header: TopicLine?
     let partitions: [Partition]
     let overlap: Overlap
 
     init(_ name: Substring, _ lines: [TopicLine]) {
       let listed = lines.filter { !$0.brokers("Replicas").isEmpty }
       let entries = listed.map {
-        Listings.Entry(identity: String($0["Partition"] ?? ""), text: $0.text, row: $0)
+        Listings.Entry(
+          identity: String($0["Partition"] ?? ""), text: $0.text, line: $0.index, row: $0)
       }
       let listings = Listings([entries]) { one, two in
         ["Leader", "Replicas", "Isr"].allSatisfy { Set(one.brokers($0)) == Set(two.brokers($0)) }
@@ -124,7 +128,7 @@ extension PastedCluster {
     let outputs = lines.listingNumbers()
     var entries: [(listing: Int, entry: TopicLine)] = []
     for record in kafkaRecords(lines) {
-      let line = TopicLine(record.text)
+      let line = TopicLine(record.text, at: record.lines[0])
       let isPartition = line["Partition"] != nil && !line.brokers("Replicas").isEmpty
       guard line["Topic"] != nil, line["Partition"] != nil || line["PartitionCount"] != nil else {
         continue
@@ -141,7 +145,7 @@ extension PastedCluster {
         all += output.map(\.entry)
         known.formUnion(brokers)
       } else {
-        cluster.overlap.foreign += output.map(\.entry.text)
+        cluster.overlap.foreign += output.map(\.entry.index)
       }
     }
     var groups = Dictionary(grouping: all) { $0["Topic"]! }
@@ -170,13 +174,25 @@ extension PastedCluster {
       topic.statedPartitions - topic.partitions.count, "partition", "missing from the pasted output"
     )
     cluster.replicas = .total(topic.replicationFactor)
-    if let count = topic.minInSync {
-      cluster.set("replication.min_in_sync", to: count, "min.insync.replicas")
-    }
-    if let isOn = topic.config("unclean.leader.election.enable").flatMap({ Bool(String($0)) }) {
-      cluster.set("replication.unclean_election", to: isOn, "unclean.leader.election.enable")
-    }
+    cluster.applySettings(of: topic, in: lines)
     return cluster
+  }
+
+  /// A topic's own settings win over the brokers', and those of other topics don't count.
+  private mutating func applySettings(of topic: Topic, in lines: PastedLines) {
+    let (minimum, unclean) = ("min.insync.replicas", "unclean.leader.election.enable")
+    let others = understoodLines.filter { $0 != topic.header?.index }
+    let own = [minimum, unclean].filter { topic.config($0) != nil }
+    findSettings(in: lines) { mention, index in others.contains(index) || own.contains(mention.name)
+    }
+    if let count = topic.minInSync ?? configured(minimum, as: { $0.count(in: 1...16) }) {
+      set("replication.min_in_sync", to: count, minimum)
+    }
+    if let isOn = topic.config(unclean).flatMap({ Bool(String($0)) })
+      ?? configured(unclean, as: \.isOn)
+    {
+      set("replication.unclean_election", to: isOn, unclean)
+    }
   }
 
   /// Rejoins the lines that a terminal wrapped. Once a record has its `Isr` field, only lists of

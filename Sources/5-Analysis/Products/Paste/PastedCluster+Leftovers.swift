@@ -1,89 +1,74 @@
 import Formatting
 import ScenarioFiles
 
-// Accounts for every line of a paste. A line was used, or is known to be harmless, or is quoted in a
+// Accounts for every line of a paste. A line was used, or is known to be harmless, or is counted in a
 // note. If it could change who the members are or what state they are in, the verdicts are generic.
+// Any line can hold a secret, so a note has only its number, and our own words for what it says.
 extension PastedCluster {
-  /// The most lines that the notes quote for one reason. They count the rest.
-  private static let maxQuotes = 12
-
   mutating func accountForLines(in pasted: PastedLines) {
-    reportOverlap()
-    let (lines, outputs) = (pasted.lines, pasted.listingNumbers())
-    // A command that is given again replaces its earlier output.
-    let prompts = lines.indices.filter { lines[$0].isPrompt }
-    let latest = Dictionary(prompts.map { (lines[$0], $0) }) { $1 }
-    let replaced = Set(prompts.filter { latest[lines[$0]] != $0 }.map { outputs[$0] })
+    reportOverlap(in: pasted)
+    let (lines, outputs, replaced) = (pasted.lines, pasted.listingNumbers(), pasted.replacedLines)
     let read = Set(understoodLines.map { outputs[$0] })
-    let left = lines.indices.filter { !understoodLines.contains($0) && !pasted.isHarmless($0) }
-    let names = Set(layout.nodes.flatMap { [$0.name] + $0.aliases }).union(machines.joined())
-    var (outage, doubtful, others) = (Substring?.none, [Substring](), [Substring]())
-    for (index, text) in left.map({ ($0, lines[$0]) }) + pasted.remarks {
-      let trouble = Trouble(text)
-      if replaced.contains(outputs[index]) {
-        others.append(text)
-      } else if trouble == .outage, outage == nil {
-        outage = text
-      } else if trouble != nil || read.contains(outputs[index]) && text.mayBeRow
-        || text.mentions(anyOf: names)
-      {
-        doubtful.append(text)
-      } else {
-        others.append(text)
+    let settings = Set(mentions.flatMap(\.indices))
+    let left =
+      lines.indices.filter { !understoodLines.contains($0) && !pasted.isHarmless($0) }
+      .map { (line: $0, text: lines[$0]) } + pasted.remarks
+    let judges = Dictionary(grouping: left) { outputs[$0.line] }.mapValues {
+      LeftoverOutput($0.map(\.text), of: self, wasRead: read.contains(outputs[$0[0].line]))
+    }
+    var (doubtful, others) = ([(line: Int, reason: String)](), [Int]())
+    var outage: (line: Int, phrase: String)?
+    for (index, text) in left {
+      // The comments in a configuration file describe failures that haven't happened.
+      let isComment =
+        text.words.first?.first == "#" && !settings.isEmpty && !read.contains(outputs[index])
+      if replaced.contains(index) || isComment {
+        others.append(index)
+      } else if outage == nil, let trouble = Trouble(text), trouble.isOutage {
+        outage = (index, trouble.phrase)
+      } else if let reason = judges[outputs[index]]!.reasonToDoubt(text) {
+        doubtful.append((index, reason))
+      } else if !settings.contains(index) || text != lines[index] {
+        others.append(index)
       }
     }
-    if let outage {
+    if let (line, phrase) = outage {
       reportOutage(
-        "the pasted output says \(Self.quote(outage)), so the cluster is already down",
+        "\(pasted.name([line])) of the paste says '\(phrase)', so the cluster is already down",
         until: "the outage has ended")
     }
-    doubtMembers(
-      "the pasted text may say more about the members, in lines that are not used", doubtful,
-      assuming: "the unused lines don't matter", otherwise: "a member may be down or missing")
-    notes += Self.quotes(others).map { "Pasted, but not used: \($0)" }
+    let reasons = doubtful.map(\.reason).uniqued.map { reason in
+      "\(pasted.name(doubtful.filter { $0.reason == reason }.map(\.line))) (\(reason))"
+    }
+    if !reasons.isEmpty {
+      doubtMembers(
+        "the paste may say more about the members, in what is not used: \(reasons.listed(first: 6))",
+        assuming: "the unused lines don't matter", otherwise: "a member may be down or missing")
+    }
+    note(Set(others).count, "pasted line", "not used: \(pasted.name(others))")
     (understoodLines, overlap) = ([], Overlap())
   }
 
-  private mutating func reportOverlap() {
-    if overlap.hasRepeats, overlap.disputed.isEmpty {
+  private mutating func reportOverlap(in pasted: PastedLines) {
+    if !overlap.disputed.isEmpty {
+      doubtMembers(
+        "the pasted rows disagree about the members, and the last listing of each is used; in doubt: "
+          + pasted.name(overlap.disputed), assuming: "the last listing is true",
+        otherwise: "the pasted rows disagree")
+    } else if overlap.hasRepeats {
       notes.append("members are listed more than once, so the last listing is used")
     }
+    guard !overlap.foreign.isEmpty else { return }
     doubtMembers(
-      "the pasted rows disagree about the members, and the last listing of each is used; in doubt",
-      overlap.disputed, assuming: "the last listing is true", otherwise: "the pasted rows disagree")
-    doubtMembers(
-      "the pasted lists share no member, so only the first is used, without", overlap.foreign,
-      assuming: "the first list is the cluster", otherwise: "another list has other members")
+      "the pasted lists share no member, so only the first is used, without "
+        + pasted.name(overlap.foreign), assuming: "the first list is the cluster",
+      otherwise: "another list has other members")
   }
 
-  /// Quotes `lines` after `reason`, makes the verdicts generic, and says why beside them.
-  private mutating func doubtMembers(
-    _ reason: String, _ lines: [Substring], assuming: String, otherwise: String
-  ) {
+  /// Makes the verdicts generic, and says why beside them.
+  private mutating func doubtMembers(_ note: String, assuming: String, otherwise: String) {
     let verbs = ["kill|wipe|freeze|outage|partition|remove|decommission|restart"]
-    for (number, quotes) in Self.quotes(lines).enumerated() {
-      let doubt = number == 0 ? Doubt(assuming: assuming, otherwise: otherwise, verbs: verbs) : nil
-      assume("\(reason): \(quotes)", doubt, isGeneric: true)
-    }
-  }
-
-  /// Quotes the lines, in groups that are short enough for one note each.
-  private static func quotes(_ lines: [Substring]) -> [String] {
-    let all = lines.map(quote).uniqued
-    let rest = all.count > maxQuotes ? ["and \(counted(all.count - maxQuotes, "more line"))"] : []
-    return (all.prefix(maxQuotes) + rest).reduce(into: []) { groups, quote in
-      if let last = groups.last, last.count + quote.count < 380 {
-        groups[groups.count - 1] += ", " + quote
-      } else {
-        groups.append(quote)
-      }
-    }
-  }
-
-  /// A long line loses its middle, because an error's cause comes at its end.
-  static func quote(_ line: Substring) -> String {
-    let text = line.words.joined(separator: " ")
-    return "'\(text.count > 160 ? text.prefix(70) + "…" + text.suffix(89) : text[...])'"
+    assume(note, Doubt(assuming: assuming, otherwise: otherwise, verbs: verbs), isGeneric: true)
   }
 }
 
@@ -91,26 +76,8 @@ extension PastedLines {
   /// Whether the line is a command, the rest of one, a border or a code fence.
   fileprivate func isHarmless(_ index: Int) -> Bool {
     let line = lines[index].drop { $0 == " " }
-    return line.isPrompt || line.allSatisfy { "-+=|:~ {}[](),;\"".contains($0) }
+    return prompts.contains(index) || line.allSatisfy { "-+=|:~ {}[](),;\"".contains($0) }
       || line.hasPrefix("```") && line.words.count == 1
       || index > 0 && lines[index - 1].last == "\\" && PastedCluster.Trouble(line) == nil
-  }
-}
-
-extension Substring {
-  /// Whether the line has cells, an address or a long number, or is the ellipsis of a shortened output.
-  fileprivate var mayBeRow: Bool {
-    contains("|") || count { $0.isNumber } > 12 || count { $0 == "," } > 1 || contains("Partition:")
-      || hasSuffix(" rows)")
-      || allSatisfy { " .…".contains($0) }
-      || words.contains { $0.count { $0 == "." } == 3 && $0.contains(where: \.isNumber) }
-      || words.contains { $0.dropFirst().contains(":") && $0.suffix(4).allSatisfy(\.isNumber) }
-  }
-
-  /// Only names with a digit count, because others can be ordinary words.
-  fileprivate func mentions(anyOf names: Set<String>) -> Bool {
-    split { !$0.isLetter && !$0.isNumber && !"-_.".contains($0) }.contains {
-      $0.contains(where: \.isNumber) && names.contains(String($0.last == "." ? $0.dropLast() : $0))
-    }
   }
 }

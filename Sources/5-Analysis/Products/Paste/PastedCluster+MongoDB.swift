@@ -32,18 +32,18 @@ extension PastedCluster {
     guard lines.lines.contains(where: { $0.contains("stateStr") }) else { return nil }
     let objects = objects(in: lines)
     // An echoed command has these fields too, with an expression or a 1 as their values.
-    var nameless: [Substring] = []
-    let entries = objects.compactMap { listing, object -> Listings<Object>.Entry? in
+    var nameless: [Int] = []
+    let entries = objects.compactMap { listing, line, object -> Listings<Object>.Entry? in
       guard let state = object["stateStr"], !state.contains("stateStr"), Int(state) == nil,
         Bool(state) == nil
       else { return nil }
       guard let name = object["name"], !name.isEmpty else {
-        nameless.append("stateStr: \(state)")
+        nameless.append(line)
         return nil
       }
       return .init(
         listing: listing, identity: name, distinction: object["_id"] ?? "",
-        text: "name: \(name), stateStr: \(state)", row: object)
+        text: "name: \(name), stateStr: \(state)", line: line, row: object)
     }
     let listings = Listings(Listings.grouped(entries)) { one, two in
       ["stateStr", "health"].allSatisfy { one[$0] == two[$0] }
@@ -98,8 +98,20 @@ extension PastedCluster {
           assuming: "no vote for \(list)", otherwise: "none for \(UserCluster.list(others))",
           changes: assumed.map { "\($0).votes=true" } + others.map { "\($0).votes=false" }))
     }
-    cluster.timeout = number("electionTimeoutMillis").map { .milliseconds(Int64($0)) }
+    // The objects have the timer even if a terminal has wrapped its line.
+    let timeout = number("electionTimeoutMillis").map { SimDuration.milliseconds(Int64($0)) }
       .flatMap { FailoverTimer.range.contains($0) ? $0 : nil }
+    cluster.findSettings(in: lines) { [understood = cluster.understoodLines] mention, index in
+      guard mention.name == "w" else {
+        return mention.name == "electionTimeoutMillis" && timeout != nil
+          && understood.contains(index)
+      }
+      // Every `rs.conf()` has `getLastErrorDefaults: {w: 1}`, whatever the default write concern is.
+      return !mention.isAssignment
+        || mention.value == .number(1)
+          && lines.lines[...index].suffix(3).joined().contains("getLastError")
+    }
+    cluster.timeout = cluster.timeout ?? timeout
     if voting > rows.count {
       cluster.assume(
         "\(counted(voting - rows.count, "voting member")) of \(voting) "
@@ -143,9 +155,11 @@ extension PastedCluster {
       }
       if row["health"].flatMap(Double.init) == 0 { member.add(.down) }
       // A primary keeps the last message from its time as a secondary.
-      for message in ["lastHeartbeatMessage", "infoMessage"].compactMap({ row[$0]?[...] })
-      where !member.isDown && !member.isLeader && Trouble(message) != nil {
-        member.add(.remark("not simulated"), "the message \(quote(message))")
+      for trouble in ["lastHeartbeatMessage", "infoMessage"].compactMap({
+        Trouble(row[$0]?[...] ?? "")
+      })
+      where !member.isDown && !member.isLeader {
+        member.add(.remark("not simulated"), "a message with '\(trouble.phrase)'")
       }
       // An unreachable member doesn't show its role, but only an arbiter has no optime.
       if member.isDown, showsOptime, row["optime"] == nil, row["lastHeartbeat"] != nil {
@@ -187,9 +201,12 @@ extension PastedCluster {
 
   /// Returns every object in JSON or JavaScript text, in the order in which they end. An object that
   /// the text cuts off ends with it. A field whose value is an object or a list has an empty value,
-  /// except that `{"$date": X}` stands for X. `listing` counts the prompts and lists of members so far.
-  private static func objects(in lines: PastedLines) -> [(listing: Int, object: Object)] {
-    var (open, done) = ([Object()], [(listing: Int, object: Object)]())
+  /// except that `{"$date": X}` stands for X. `listing` counts the prompts and lists of members so far,
+  /// and `line` is the index of the latest line with a member's state.
+  private static func objects(in lines: PastedLines) -> [(listing: Int, line: Int, object: Object)]
+  {
+    var (open, done) = ([Object()], [(listing: Int, line: Int, object: Object)]())
+    var stateLine = 0
     var (owners, listing) = ([String?](), 0)
     var (word, field) = ("", String?.none)
     var quote: Character?
@@ -200,7 +217,7 @@ extension PastedCluster {
         if ["_id", "name", "health", "stateStr"].contains(field),
           ![nil, "", word].contains(open.last![field])
         {
-          done.append((listing, open.removeLast()))
+          done.append((listing, stateLine, open.removeLast()))
           open.append([:])
         }
         open[open.count - 1][field] = word
@@ -208,7 +225,8 @@ extension PastedCluster {
       if !word.isEmpty { field = nil }
       word = ""
     }
-    for line in lines.withQuotes {
+    for (index, line) in lines.withQuotes.enumerated() {
+      if line.contains("stateStr") { stateLine = index }
       if line.contains("rs.status(") { listing += 1 }
       for character in line.replacing("\\\"", with: "") {
         if let closing = quote {
@@ -232,7 +250,7 @@ extension PastedCluster {
         case "}":
           endValue()
           let object = open.removeLast()
-          done.append((listing, object))
+          done.append((listing, stateLine, object))
           if open.isEmpty { open = [[:]] }
           if let owner = owners.popLast() ?? nil, object.count == 1,
             let (key, value) = object.first,
@@ -252,6 +270,6 @@ extension PastedCluster {
       }
     }
     endValue()
-    return done + open.reversed().map { (listing, $0) }
+    return done + open.reversed().map { (listing, stateLine, $0) }
   }
 }

@@ -1,3 +1,4 @@
+import FileFormats
 import Formatting
 import ScenarioFiles
 
@@ -63,7 +64,10 @@ extension PastedCluster {
     account(for: members, names: names)
     addAliases(
       members.indices.map {
-        [numbers[$0], own[$0], short(hosts[$0]), hosts[$0], members[$0].address]
+        [
+          numbers[$0], own[$0], short(hosts[$0]), hosts[$0],
+          Self.withoutCredentials(members[$0].address),
+        ]
       })
   }
 
@@ -118,9 +122,14 @@ extension PastedCluster {
       }
   }
 
-  /// The address without its scheme and port.
+  /// An etcd member can have several URLs, with commas between them.
+  static func withoutCredentials(_ address: String) -> String {
+    address.split(separator: ",").map { Sanitized.url(String($0)) }.joined(separator: ",")
+  }
+
+  /// The address without its scheme, credentials and port.
   static func host(of address: String) -> String {
-    let rest = address.split(separator: "://").last ?? ""
+    let rest = withoutCredentials(address).split(separator: "://").last ?? ""
     let hasPort = rest.count { $0 == ":" } == 1 || rest.contains("]:")
     return String(hasPort ? rest[..<rest.lastIndex(of: ":")!] : rest)
   }

@@ -102,7 +102,7 @@ extension PastedCluster {
       let isAmbiguous = isMasked(String(row.address)) && row.hostID.count != 36
       return .init(
         identity: "\(row.address) \(row.hostID)", distinction: isAmbiguous ? "\(index)" : "",
-        text: lines[index], row: row)
+        text: lines[index], line: index, row: row)
     }
     let names =
       (listings.rows.map(\.dataCenter)
@@ -136,6 +136,7 @@ extension PastedCluster {
     let isRaw =
       lines.contains { $0.contains("Owns") } && !lines.contains { $0.contains("(effective)") }
     cluster.addReplicationFactor(dataCenters, isEffective: !isRaw)
+    cluster.applyKeyspace(in: pasted, dataCenters)
     return cluster
   }
 
@@ -204,14 +205,17 @@ extension PastedCluster {
     guard let first = rows.first, rows.allSatisfy(isContinued),
       rows.count > 1 || NodetoolRow(lines[first])?.rack == nil
     else { return lines }
+    func endsRow(_ index: Int) -> Bool {
+      let next = lines.dropFirst(index + 1).first ?? ""
+      return NodetoolRow(next) != nil || isNodetoolLegend(next) || next.isPrompt
+    }
+    // If more lines follow, one of them may be the true rest of the row. All are then left over, and
+    // the first is joined only if it is like the rest of another row.
+    let lengths = Set(rows.filter { endsRow($0 + 1) }.map { lines[$0 + 1].count })
     var joined = lines
-    for index in rows {
+    for index in rows where lengths.contains(lines[index + 1].count) {
       joined[index] += (lines[index].count == pasted.width ? "" : " ") + lines[index + 1]
-      // If more lines follow, one of them may be the true rest of the row, so all are left over.
-      let next = lines.dropFirst(index + 2).first ?? ""
-      if NodetoolRow(next) != nil || isNodetoolLegend(next) || next.isPrompt {
-        joined[index + 1] = ""
-      }
+      if endsRow(index + 1) { joined[index + 1] = "" }
     }
     return joined
   }
@@ -274,6 +278,19 @@ extension PastedCluster {
         "nodes have \(fewest) to \(most) tokens; each count is rounded to a multiple of \(unit), "
           + "and capped at \(16 * unit)")
     }
+  }
+
+  /// Takes the replication factor from a keyspace's definition, if the shares don't show it.
+  mutating func applyKeyspace(in pasted: PastedLines, _ dataCenters: [DataCenter]) {
+    let name = "replication_factor"
+    // NetworkTopologyStrategy gives the factor after the name of each data center.
+    findSettings(in: pasted, spellings: dataCenters.map { (String($0.name), name) }) {
+      mention, index in
+      let line = pasted.lines[index].lowercased()
+      return mention.name == name && (!line.contains("replication") || line.contains("system"))
+    }
+    guard replicas == nil, dataCenters.count == 1 else { return }
+    replicas = configured(name) { $0.count(in: 1...UserCluster.maxReplicas) }.map { .total($0) }
   }
 
   /// Infers the replication factor from the nodes' effective ownership. Within a data center, the

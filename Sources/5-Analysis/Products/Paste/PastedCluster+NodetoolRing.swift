@@ -27,7 +27,7 @@ extension PastedCluster {
     let lines = pasted.lines
     let (listings, rowLines) = nodetoolListings(lines) { index in
       tokenRow(lines[index]).map {
-        .init(identity: "\($0.address) \($0.token)", text: lines[index], row: $0)
+        .init(identity: "\($0.address) \($0.token)", text: lines[index], line: index, row: $0)
       }
     }
     guard let first = rowLines.min() else { return nil }
@@ -49,7 +49,7 @@ extension PastedCluster {
     let problem: String? =
       if rows.contains(where: { $0.token.count > 20 }) {
         "these tokens are not Murmur3Partitioner's"
-      } else if hasGap || pasted.filter != nil || tokens.count < rows.count
+      } else if hasGap || pasted.filter(of: rowLines) != nil || tokens.count < rows.count
         || highest.contains(where: { !listed.contains(lines[$0].words[0]) })
       {
         "some tokens are missing, cut off or wrapped"
@@ -75,6 +75,7 @@ extension PastedCluster {
     // Without a keyspace, the shares may ignore replication, and then add up to 100%.
     let total = dataCenters.flatMap(\.rows).compactMap(\.ownership).reduce(0, +)
     cluster.addReplicationFactor(dataCenters, isEffective: total > 150)
+    cluster.applyKeyspace(in: pasted, dataCenters)
     return cluster
   }
 }

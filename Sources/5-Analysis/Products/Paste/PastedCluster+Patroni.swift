@@ -60,7 +60,8 @@ extension PastedCluster {
     let entries = own.map {
       Listings.Entry(
         listing: $0.repetition, identity: name(of: $0),
-        distinction: isMasked(name(of: $0)) ? "\($0.firstLine)" : $0["host"], text: $0.text, row: $0
+        distinction: isMasked(name(of: $0)) ? "\($0.firstLine)" : $0["host"], text: $0.text,
+        line: $0.firstLine, row: $0
       )
     }
     let listings = Listings(Listings.grouped(entries), omitsTheDead: true) {
@@ -75,15 +76,9 @@ extension PastedCluster {
     cluster.overlap = listings.overlap
     cluster.understoodLines = table.headerLines.union(all.flatMap(\.lines))
       .union(lines.indices { $0.contains("+ Cluster: ") || $0.contains("+ Citus cluster: ") })
-    let maxLag = cluster.configured("maximum_lag_on_failover", in: lines) {
-      Int($0).flatMap { (1...1 << 40).contains($0) ? $0 : nil }
-    }
+    cluster.findSettings(in: lines)
+    let maxLag = cluster.configured("maximum_lag_on_failover") { $0.count(in: 1...1 << 40) }
     if let maxLag { cluster.set("replication.max_lag", to: maxLag, "maximum_lag_on_failover") }
-    cluster.timeout = cluster.configured("ttl", in: lines) {
-      UInt16($0).map { .seconds(Double($0)) }.flatMap {
-        FailoverTimer.range.contains($0) ? $0 : nil
-      }
-    }
     let members = rows.map { patroniMember($0, leadersTimeline: timeline, maxLag: maxLag) }
     cluster.setGroup(members)
     if members.contains(where: { $0.has(.olderTimeline) && !$0.isDown }) {
@@ -92,14 +87,16 @@ extension PastedCluster {
     cluster.setPatroniWrite(
       synchronous: rows.contains { Patroni.role[role($0)] == .synchronous }
         ? max(1, rows.count { role($0) == "sync standby" }) : 0,
-      quorum: rows.count { role($0) == "quorum standby" }, in: lines,
+      quorum: rows.count { role($0) == "quorum standby" },
       hasCandidate: zip(rows, members).contains {
         $0["state"] == "streaming" && $1.properties.isOrdinary && !$1.isLeader
       })
     let pauses = lines.indices { $0.contains("Maintenance mode: on") }
     let (start, end) = (rows.map(\.firstLine).min()!, rows.map(\.firstLine).max()!)
     let next = table.headerLines.filter { $0 > end }.min() ?? .max
-    if case let current = pauses.filter({ (start..<next).contains($0) }), !current.isEmpty {
+    if case let current = pauses.filter({ (start..<next).contains($0) }),
+      !current.isEmpty || cluster.configured("pause", as: { $0 == .flag(true) ? true : nil }) != nil
+    {
       cluster.understoodLines.formUnion(current)
       cluster.set("replication.failover", to: "manual", "Patroni is paused")
       cluster.set("replication.fencing", to: false, "a paused Patroni never demotes")
@@ -138,7 +135,7 @@ extension PastedCluster {
       if tag.hasSuffix("_priority"), Int(value).map({ $0 <= 0 }) == true {
         member.read("\(tag): 0", Patroni.tag)
       } else if Patroni.tag[tag] == .unknown {
-        member.add(.remark("not one of Patroni's own, so ignored"), "the tag '\(tag.prefix(60))'")
+        member.add(.remark("not one of Patroni's own, so ignored"), "an unknown tag")
       } else if !isOff {
         member.read(tag, Patroni.tag)
       }

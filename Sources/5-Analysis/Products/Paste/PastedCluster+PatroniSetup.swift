@@ -6,19 +6,16 @@ extension PastedCluster {
   /// Sets the write level for `count` synchronous standbys, or for `quorum` standbys of a quorum commit.
   ///
   /// - Parameter hasCandidate: whether a standby streams that synchronous mode would have chosen.
-  mutating func setPatroniWrite(
-    synchronous count: Int, quorum: Int, in lines: PastedLines, hasCandidate: Bool
-  ) {
-    func isOn(_ value: String) -> Bool { ["true", "on", "yes", "quorum"].contains(value) }
-    let mode = configured("synchronous_mode", in: lines, as: isOn)
-    let strict = configured("synchronous_mode_strict", in: lines, as: isOn)
+  mutating func setPatroniWrite(synchronous count: Int, quorum: Int, hasCandidate: Bool) {
+    dropInitialSettings(isSynchronous: count > 0)
+    let mode = configured("synchronous_mode", as: \.isSynchronousMode)
+    let strict = configured("synchronous_mode_strict", as: \.isOn)
     if count > 0 || mode != nil {
       setWrite(count == 0 && mode == false ? "async" : strict == true ? "strict" : "sync")
     }
-    if count > 1 {
-      let inSync = min(count + 1, UserCluster.maxReplicas)
-      set(
-        "replication.max_in_sync", to: inSync, "Patroni's synchronous_node_count, plus the primary")
+    let wanted = max(count, configured("synchronous_node_count") { $0.count(in: 1...999) } ?? 0)
+    if wanted > 1, write?.isAsynchronous == false {
+      settings.append(UserCluster.synchronousNodeCount(wanted))
     }
     if quorum > 1 {
       assume(
@@ -56,16 +53,18 @@ extension PastedCluster {
       while: ("replication.mode", "sync"))
   }
 
-  /// The last value of a setting in Patroni's configuration, if that was pasted too.
-  mutating func configured<Value>(
-    _ name: String, in lines: PastedLines, as parse: (String) -> Value?
-  ) -> Value? {
-    guard let index = lines.indices(where: { $0.words.first == "\(name):" }).max(),
-      let word = lines.lines[index].words.dropFirst().first,
-      let value = parse(word.lowercased().filter { !"'\",".contains($0) })
-    else { return nil }
-    understoodLines.insert(index)
-    return value
+  /// `bootstrap.dcs` says how the cluster began, and so gives way to whatever the members show.
+  private mutating func dropInitialSettings(isSynchronous: Bool) {
+    var shown = ["synchronous_node_count", "pause"]
+    if let mode = mentions.last(where: { $0.isInitial && $0.name == "synchronous_mode" }),
+      mode.value.isSynchronousMode != isSynchronous
+    {
+      shown += ["synchronous_mode", "synchronous_mode_strict"]
+      notes.append(
+        "line \(mode.lineNumber) of the paste sets synchronous_mode only for a new cluster, so the "
+          + "members' roles count instead")
+    }
+    mentions.removeAll { $0.isInitial && shown.contains($0.name) }
   }
 
   /// Takes the voters from the output of the etcd or Consul that was pasted beside Patroni's.
@@ -103,4 +102,8 @@ extension PastedCluster {
       Assumption("In Patroni's lease store: \($0.note)", doubt: $0.doubt)
     }
   }
+}
+
+extension SettingMention.Value {
+  fileprivate var isSynchronousMode: Bool? { self == .word("quorum") ? true : isOn }
 }

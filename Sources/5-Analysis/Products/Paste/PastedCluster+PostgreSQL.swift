@@ -64,7 +64,7 @@ extension PastedCluster {
         return Listings.Entry(
           identity: "\(name) \(address)",
           distinction: row["pid"] ?? (name == "walreceiver" || address.isEmpty ? "\(own[0])" : ""),
-          text: own.map { lines.lines[$0] }.joined(separator: " ")[...], row: row)
+          text: own.map { lines.lines[$0] }.joined(separator: " ")[...], line: own[0], row: row)
       }
     }
     let distinct = Listings(entries, omitsTheDead: true) { one, two in
@@ -82,6 +82,7 @@ extension PastedCluster {
           line.lowercased().hasPrefix($0)
         }
       })
+    cluster.findSettings(in: lines)
     var members = cluster.members(among: all)
     func count(_ states: String...) -> Int {
       rows.count { states.contains($0["sync_state"] ?? "") }
@@ -99,7 +100,7 @@ extension PastedCluster {
     cluster.setGroup([primary] + members)
     if product == "postgresql" {
       cluster.setPatroniWrite(
-        synchronous: needed, quorum: count("quorum"), in: lines,
+        synchronous: needed, quorum: count("quorum"),
         hasCandidate: zip(rows, members).contains {
           $0["sync_state"] == "async" && $0["state"] == "streaming" && $1.properties.isOrdinary
         })
@@ -159,8 +160,8 @@ extension PastedCluster {
       member.fallBehind(seconds: lag)
     } else if missing > PostgreSQL.maxLagBytes {
       member.add(.behind(Sign.assumedLag), "a lag of \(NumberFormat.count(Int(missing >> 20))) MB")
-    } else if lag == nil, let text = row["flush_lag"], text.contains(where: \.isNumber) {
-      member.add(.behind(Sign.assumedLag), "the unreadable lag '\(text.prefix(40))'")
+    } else if lag == nil, row["flush_lag"]?.contains(where: \.isNumber) == true {
+      member.add(.behind(Sign.assumedLag), "an unreadable lag")
     } else if let replay = row["replay_lag"].flatMap(seconds), replay > 10 {
       member.add(
         .remark("a promotion must replay that first, and takes longer than shown"),

@@ -47,6 +47,8 @@ extension PastedCluster {
       words.indices.dropLast().first {
         words[$0].utf8.count == 40 && words[$0].allSatisfy(\.isHexDigit)
           && words[$0 + 1].contains(":")
+          // `redis-cli --cluster check` begins its rows like that too, after `M:` or `S:`.
+          && !["M:", "S:"].contains(words[..<$0].last)
       }
     }
 
@@ -64,6 +66,24 @@ extension PastedCluster {
     return hasOnlyNumbers && (isAtEdge || line.contains("-"))
   }
 
+  /// Joins lists that share no node if one has the masters of the other's replicas, as after `grep`.
+  private static func joiningMastersAndReplicas(_ outputs: [[Listings<RedisNode>.Entry]])
+    -> [[Listings<RedisNode>.Entry]]
+  {
+    outputs.reduce(into: []) { joined, output in
+      let last = joined.last ?? []
+      let (ids, lastIDs) = (Set(output.map(\.row.id)), Set(last.map(\.row.id)))
+      let areRelated =
+        output.contains { lastIDs.contains($0.row.masterID) }
+        || last.contains { ids.contains($0.row.masterID) }
+      if areRelated, ids.isDisjoint(with: lastIDs) {
+        joined[joined.count - 1] += output
+      } else {
+        joined.append(output)
+      }
+    }
+  }
+
   static func readRedisNodes(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     func isRow(_ line: Substring) -> Bool { RedisNode.start(in: line.words) != nil }
     let records = lines.records(isRow, continues: continues).compactMap { record in
@@ -73,10 +93,10 @@ extension PastedCluster {
     let entries = records.map { record, node in
       Listings.Entry(
         listing: record.output, identity: "\(node.id) \(node.address)",
-        text: lines.lines[record.lines[0]], row: node)
+        text: lines.lines[record.lines[0]], line: record.lines[0], row: node)
     }
+    let outputs = joiningMastersAndReplicas(Listings.grouped(entries))
     // A node that has yet to join lists only itself, which is no cluster.
-    let outputs = Listings.grouped(entries)
     let first = outputs.firstIndex { $0.contains(where: \.row.servesSlots) } ?? 0
     let listings = Listings(Array(outputs[first...])) {
       $0.member.isAlike($1.member) && $0.masterID == $1.masterID && $0.slots == $1.slots
@@ -85,7 +105,7 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "redis-cluster")
     cluster.omission = "`cluster nodes` shows neither the replicas' lag nor the node timeout."
     cluster.overlap = listings.overlap
-    cluster.overlap.disputed += outputs[..<first].joined().map(\.text)
+    cluster.overlap.disputed += outputs[..<first].joined().map(\.line)
     cluster.understoodLines = lines.indices { $0.hasPrefix("vars currentEpoch ") }
       .union(records.flatMap(\.record.lines))
     let masters = nodes.filter(\.servesSlots)
@@ -144,6 +164,16 @@ extension PastedCluster {
           assuming: "no replica was filtered out", otherwise: "a replica would take over",
           verbs: ["kill"]))
     }
+    if shards.contains(where: { nodes[$0[0]].isDown && $0.count > 1 }) {
+      cluster.assume(
+        "a master that is down is assumed to have failed just now",
+        Doubt(
+          assuming: "the outage has just begun",
+          otherwise: "after minutes, a replica is too stale to take over",
+          verbs: [RealSetting.Bearing.returns.rawValue]))
+    }
+    cluster.findSettings(in: lines, spellings: [("aof_enabled", "appendonly")])
+    cluster.applyRedisSettings()
     let slots = masters.map(\.slots)
     if slots.reduce(0, +) != 16_384 {
       cluster.assume(

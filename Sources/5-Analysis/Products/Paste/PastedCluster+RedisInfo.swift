@@ -21,7 +21,8 @@ extension PastedCluster {
       ])
     /// How the other fields of the section on replication begin.
     static let fields = """
-      role: connected_slaves: slave replica master_ min_slaves_ second_repl_ repl_ total_disconnect_
+      role: connected_slaves: slave replica master_ min_slaves_ second_repl_ repl_ total_disconnect_ \
+      sentinel_
       """[...].words
     /// The default of `min-replicas-max-lag`, in seconds since a replica's last acknowledgment.
     static let maxLag = 10.0
@@ -34,6 +35,9 @@ extension PastedCluster {
 
   static func readRedisInfo(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     let words = lines.lines.flatMap(\.words)
+    let lineOfWord = lines.lines.indices.flatMap {
+      repeatElement($0, count: lines.lines[$0].words.count)
+    }
     let starts = words.indices.filter { words[$0] == "role:master" }
     guard !starts.isEmpty else {
       guard words.contains("role:slave") else { return nil }
@@ -44,10 +48,11 @@ extension PastedCluster {
     let sections = starts.map { words[($0 + 1)...].prefix { !$0.hasPrefix("role:") } }
     let listings = Listings<Substring>(
       sections.map { section in
-        section.filter { $0.hasPrefix("slave") && $0.contains(":ip=") }.map { link in
+        zip(section.indices, section).filter { $1.hasPrefix("slave") && $1.contains(":ip=") }.map {
+          position, link in
           .init(
             identity: redisReplica(link).address, distinction: String(link.prefix { $0 != ":" }),
-            text: link, row: link)
+            text: link, line: lineOfWord[position], row: link)
         }
       }, omitsTheDead: true
     ) { redisReplica($0).isAlike(redisReplica($1)) }
@@ -72,7 +77,6 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "redis")
     cluster.understoodLines = linesOfInfo(lines)
     cluster.omission = "`info replication` shows neither disconnected replicas nor the Sentinels."
-    cluster.omitsDeadMembers = true
     cluster.overlap = listings.overlap
     if starts.count > 1, listings.overlap.foreign.isEmpty { cluster.overlap.hasRepeats = true }
     var replicas = cluster.members(among: listed)
@@ -88,17 +92,21 @@ extension PastedCluster {
       replicas[index].add(.neverSynchronous, "no place among min_slaves_good_slaves")
     }
     cluster.setNodes([master] + replicas)
-    cluster.findSharedMachines(["master"] + replicas.map { host(of: $0.address) })
+    cluster.findMachines(ofReplicas: replicas.map(\.address))
     cluster.note(
       (number("connected_slaves") ?? 0) - links.count, "replica",
       "connected but not listed, and will be ignored")
     cluster.note(
       words.count { $0 == "master_link_status:down" }, "replica",
       "without a link to the master, and not simulated")
-    if let good { cluster.setMinReplicasToWrite(lines, goodReplicas: good) }
-    if earlier.contains("aof_enabled:0") {
-      cluster.set("storage.page_cache", to: false, "appendonly is off")
-      cluster.set("storage.sync_interval", to: "60s", "the shortest default of save")
+    cluster.findSettings(in: lines)
+    cluster.applyRedisSettings(
+      goodReplicas: good,
+      isAppendOnly: earlier.first { $0.hasPrefix("aof_enabled:") }.map { $0.last != "0" })
+    // Sentinel counts dead replicas too, so another count becomes a doubt of its own.
+    cluster.omitsDeadMembers = !cluster.mentions.contains { $0.name == "slaves" && $0.isAssignment }
+    let showsSentinel = cluster.mentions.contains {
+      ["sentinels", "quorum", "down-after-milliseconds"].contains($0.name) && !$0.value.isWord
     }
     if words.contains("cluster_enabled:1") {
       cluster.assume(
@@ -106,7 +114,7 @@ extension PastedCluster {
           + "`redis-cli cluster nodes` instead",
         Doubt(assuming: "Sentinel", otherwise: "the paste is from a Redis Cluster"),
         isGeneric: true)
-    } else if !replicas.isEmpty, !words.contains(where: { $0.lowercased().contains("sentinel") }) {
+    } else if !replicas.isEmpty, !showsSentinel {
       cluster.assume(
         "a failover manager is not shown, so Sentinel is assumed to replace a dead master",
         doubtOfSentinel)
@@ -114,20 +122,37 @@ extension PastedCluster {
     return cluster
   }
 
-  /// The headings, the known fields about replication, and the statistics of the other sections.
+  /// The master sees the address that a replica connects from, which behind NAT or a proxy is not its own.
+  private mutating func findMachines(ofReplicas addresses: [String]) {
+    let hosts = addresses.map { String($0[..<$0.lastIndex(of: ":")!]) }
+    if Set(addresses).count < addresses.count, !hosts.contains(where: Self.isMasked) {
+      assume(
+        "several replicas have one address and port, as behind NAT, where Sentinel can't reach them",
+        Doubt(
+          assuming: "Sentinel reaches each replica",
+          otherwise: "at the pasted address: no failover",
+          verbs: [RealSetting.Bearing.failures.rawValue]), isGeneric: true)
+    } else if hosts.contains(where: { $0.hasPrefix("127.") || ["::1", "localhost"].contains($0) }) {
+      notes.append("a loopback address names no machine, so each node is assumed to have its own")
+    } else {
+      findSharedMachines(["master"] + hosts)
+    }
+  }
+
+  /// The headings, the known fields about replication and Sentinel, and the statistics of the other sections.
   private static func linesOfInfo(_ pasted: PastedLines) -> Set<Int> {
     var isAboutReplication = true
     return pasted.indices { line in
       let words = line.words
       if words.count == 2, words[0] == "#", words[1].first!.isUppercase, Trouble(line) == nil {
-        isAboutReplication = words[1] == "Replication"
+        isAboutReplication = ["Replication", "Sentinel"].contains(words[1])
         return true
       }
       if line.isPrompt { isAboutReplication = true }
       let isField =
         words[0].first!.isLowercase
         && (words.count == 1 ? words[0] : words[0].dropLast()).contains(":")
-      return isField && !isAboutReplication
+      return isField && (!isAboutReplication || line.contains(",status=ok,"))
         || words.contains { word in
           RedisInfo.line[word] != .unknown
             || word.dropLast().contains(":") && RedisInfo.fields.contains { word.hasPrefix($0) }
@@ -158,22 +183,20 @@ extension PastedCluster {
     return member
   }
 
-  /// Redis counts its good replicas only if `min-replicas-to-write` is set, but doesn't show its value.
-  private mutating func setMinReplicasToWrite(_ lines: PastedLines, goodReplicas: Int) {
-    let words = lines.lines.flatMap(\.words)
-    let stated = words.lastIndex {
-      $0.contains("min-replicas-to-write") || $0.contains("min-slaves-to-write")
+  /// Applies the settings that Redis has with or without a cluster.
+  ///
+  /// - Parameters:
+  ///   - goodReplicas: `info` counts them only if `min-replicas-to-write` is set, but doesn't show its value.
+  ///   - isAppendOnly: what the master's `info` says, which wins over a configuration.
+  mutating func applyRedisSettings(goodReplicas: Int? = nil, isAppendOnly: Bool? = nil) {
+    if (isAppendOnly ?? configured("appendonly", as: \.isOn)) == false {
+      set("storage.page_cache", to: false, "appendonly is off")
+      set("storage.sync_interval", to: "60s", "the shortest default of save")
     }
-    .flatMap { index in
-      words[(index + 1)...].prefix(2).lazy.compactMap { UInt8($0.filter { $0 != "\"" }) }.first
-    }
-    set("replication.min_replicas", to: min(15, stated ?? 1), "min-replicas-to-write")
-    if let stated {
-      let named = lines.indices { $0.contains("-to-write") }
-      let values = lines.indices { $0.words.last?.filter(\.isNumber) == "\(stated)" }
-      understoodLines.formUnion(named.union(values.filter { named.contains($0 - 1) }))
-      return
-    }
+    let stated = configured("min-replicas-to-write") { $0.count(in: 1...15) }
+    guard stated != nil || goodReplicas != nil else { return }
+    set("replication.min_replicas", to: stated ?? 1, "min-replicas-to-write")
+    guard stated == nil, let goodReplicas else { return }
     let other = min(15, max(2, goodReplicas))
     let doubt = Doubt(
       assuming: "min-replicas-to-write 1", otherwise: "with \(other)",

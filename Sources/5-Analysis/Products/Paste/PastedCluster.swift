@@ -32,6 +32,7 @@ public struct PastedCluster: Equatable, Sendable {
   /// The indices of the lines that the reader has used, or knows to be a harmless part of its format.
   var understoodLines: Set<Int> = []
   var overlap = Overlap()
+  var mentions: [SettingMention] = []
 
   /// The status commands whose output this parser understands.
   public static let commands = [
@@ -93,23 +94,30 @@ public struct PastedCluster: Equatable, Sendable {
       cluster.useAsLeaseStore(found.remove(at: index))
     }
     for other in found {
-      let isContradicted =
-        other.product == cluster.product && other.downMachines != cluster.downMachines
-      // The lines of an output that disagrees are left over, and so get quoted.
-      if !isContradicted { cluster.understoodLines.formUnion(other.understoodLines) }
+      if other.product == cluster.product, other.contradicts(cluster) {
+        cluster.overlap.disputed += other.understoodLines
+      }
+      cluster.understoodLines.formUnion(other.understoodLines)
     }
     let unused = found.map { "output of \(Product.find($0.product)!.name)" }
+    let filter = lines.filter(of: cluster.understoodLines)
     cluster.accountForLines(in: lines)
-    if let filter = lines.filter {
+    if let filter {
       cluster.notes.append("the output went through `\(filter)`, so members may be missing")
     }
     cluster.notes += unused.uniqued.map { "the pasted text also contains \($0), which is not used" }
     return cluster
   }
 
-  /// For each node's machine, whether the node is down.
-  private var downMachines: [Set<String>: Bool] {
-    Dictionary(zip(machines, layout.nodes.map(\.isDown))) { $0 || $1 }
+  /// Two commands may name the same members differently, but must agree on which of them run.
+  private func contradicts(_ other: PastedCluster) -> Bool {
+    func names(_ cluster: PastedCluster, areDown: Bool) -> [Set<String>] {
+      zip(cluster.machines, cluster.layout.nodes).filter { $1.isDown == areDown }.map(\.0)
+    }
+    let (up, othersUp) = (names(self, areDown: false), names(other, areDown: false))
+    return up.count != othersUp.count
+      || !Set(names(self, areDown: true).joined()).isDisjoint(with: othersUp.joined())
+      || !Set(names(other, areDown: true).joined()).isDisjoint(with: up.joined())
   }
 
   /// Overwrites the product and the nodes in `cluster` with those from the pasted output.
@@ -120,6 +128,7 @@ public struct PastedCluster: Equatable, Sendable {
     pasted.locations = locations.isEmpty ? [.init("here", layout.nodes.count)] : locations
     (pasted.layout, pasted.pastedNodeCount) = (layout, layout.nodes.count)
     pasted.pastedVoterCount = voterCount
+    pasted.pastedSettings = mentions.filter { !$0.isApplied }
     pasted.hasKnownPlacement = locations.count > 1
     (pasted.chosenReplicas, pasted.chosenWrite, pasted.chosenTimeout) = (replicas, write, timeout)
     pasted.overrides = settings.map {

@@ -1,8 +1,14 @@
+import Formatting
+
 /// The lines of pasted text, with quoting, indentation, remarks and color codes removed.
 struct PastedLines {
   private(set) var lines: [Substring] = []
   /// The same lines as they were pasted, for formats in which a line may begin with a quote of its own.
   private(set) var withQuotes: [Substring] = []
+  /// For each line, its number in the pasted text, counted from 1.
+  private(set) var numbers: [Int] = []
+  /// The indices of the lines that are commands.
+  private(set) var prompts: Set<Int> = []
   /// What the user has typed after rows, each with the index of its line.
   private(set) var remarks: [(line: Int, text: Substring)] = []
   /// The length of the longest line. If the terminal wrapped any lines, this equals the terminal's
@@ -10,13 +16,11 @@ struct PastedLines {
   let width: Int
   /// Whether several lines have that length, as they do if a terminal has wrapped them.
   let isWrapped: Bool
-  /// The program that an echoed command pipes its output through, if that can drop rows.
-  let filter: Substring?
 
   init(_ text: String) {
     var plain = ""
     plain.reserveCapacity(text.utf8.count)
-    var scalars = text.unicodeScalars.makeIterator()
+    var scalars = text.replacing("\r\n", with: "\n").unicodeScalars.makeIterator()
     while let scalar = scalars.next() {
       switch scalar {
       case "\u{1b}":
@@ -34,13 +38,10 @@ struct PastedLines {
       }
     }
     // Old versions of redis-cli print the reply as one quoted string.
-    if plain.contains("\\n") {
-      plain = plain.split(separator: "\\n", omittingEmptySubsequences: false).joined(
-        separator: "\n")
-    }
-    let unquoted = Self.unquoted(plain.split(separator: "\n"))
-    filter = unquoted.lazy.compactMap(Self.filter(in:)).first
-    for whole in unquoted {
+    let numbered = zip(1..., plain.split(separator: "\n", omittingEmptySubsequences: false))
+      .flatMap { number, line in line.split(separator: "\\n").map { (number, $0) } }
+    let unquoted = Self.unquoted(numbered.map(\.1))
+    for (number, whole) in zip(numbered.map(\.0), unquoted) {
       let row = Self.withoutRemark(whole)
       // Strip the opening quote of a quoted string.
       var line = row.drop { $0 == ">" || $0 == "\"" }
@@ -49,11 +50,13 @@ struct PastedLines {
       if row.endIndex < whole.endIndex { remarks.append((lines.count, whole[row.endIndex...])) }
       lines.append(line)
       withQuotes.append(row)
+      numbers.append(number)
     }
     let indent = lines.reduce(Int.max) { min($0, $1.prefix { $0 == " " }.count) }
     lines = lines.map { $0.dropFirst(indent) }
     let width = lines.reduce(0) { max($0, $1.count) }
     (self.width, isWrapped) = (width, lines.count { $0.count == width } > 1)
+    prompts = indices(where: \.isPrompt)
   }
 
   /// Strips email quoting at any depth, and a comment marker that every line begins with.
@@ -66,7 +69,7 @@ struct PastedLines {
     guard
       let marker = ["#", "//"].first(where: { mark in filled.allSatisfy { $0.hasPrefix(mark) } })
     else { return lines }
-    return filled.map { $0.dropFirst(marker.count) }
+    return lines.map { $0.drop { $0 == " " }.dropFirst(marker.count) }
   }
 
   /// Cuts off what the user has typed after a row, such as `# just added` or `<- the leader`.
@@ -80,6 +83,14 @@ struct PastedLines {
     return line[..<start]
   }
 
+  /// The program that the output with these rows was piped through, if that can drop rows.
+  func filter(of rows: Set<Int>) -> Substring? {
+    let outputs = listingNumbers()
+    let read = Set(rows.map { outputs[$0] })
+    return lines.indices.lazy.filter { read.contains(outputs[$0]) }
+      .compactMap { Self.filter(in: lines[$0]) }.first
+  }
+
   private static func filter(in line: Substring) -> Substring? {
     let stages = line.split(separator: "|").dropFirst().map(\.words)
     // A row of a table has bars too.
@@ -90,6 +101,26 @@ struct PastedLines {
   /// The indices of the lines for which `isIncluded` is true.
   func indices(where isIncluded: (Substring) -> Bool) -> Set<Int> {
     Set(lines.indices.filter { isIncluded(lines[$0]) })
+  }
+
+  /// The indices of the lines that a command printed which is given again later.
+  var replacedLines: Set<Int> {
+    // A lone `#` is an empty prompt, or else part of a comment in a file.
+    let (outputs, commands) = (listingNumbers(), prompts.filter { lines[$0].words != ["#"] })
+    let latest = Dictionary(commands.map { (lines[$0], $0) }, uniquingKeysWith: max)
+    let replaced = Set(commands.filter { latest[lines[$0]] != $0 }.map { outputs[$0] })
+    return Set(lines.indices.filter { replaced.contains(outputs[$0]) })
+  }
+
+  /// Names lines by their numbers, as in `lines 3 to 5 and 9`.
+  func name(_ indices: [Int]) -> String {
+    let all = Set(indices.map { numbers[$0] })
+    let runs = all.sorted().filter { !all.contains($0 - 1) }.map { first in
+      let last = (first...).first { !all.contains($0 + 1) }!
+      return first == last ? "\(first)" : "\(first) to \(last)"
+    }
+    return "\(plural(all.count, "line")) \(Array(runs.prefix(6)).listed)"
+      + (runs.count > 6 ? ", among others" : "")
   }
 
   struct Record {
@@ -114,7 +145,7 @@ struct PastedLines {
       if begins(line.drop { $0 == " " }), open.map({ isComplete($0.text) }) ?? true {
         records.append(
           Record(text: String(line.drop { $0 == " " }), lines: [index], output: output))
-      } else if line.isPrompt {
+      } else if prompts.contains(index) {
         output += 1
       } else if let open, continues(open.text, line, isFull) {
         // If the terminal wrapped the line at its last column, rejoin the parts without a space,

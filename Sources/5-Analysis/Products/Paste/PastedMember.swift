@@ -21,7 +21,9 @@ struct PastedMember {
   }
 
   mutating func read(_ word: some StringProtocol, _ table: SignTable) {
-    add(table[word], "the \(table.noun) '\(word.prefix(60))'")
+    // Only a word of the table is known not to be a secret.
+    let sign = table[word]
+    add(sign, sign == .unknown ? "an unknown \(table.noun)" : "the \(table.noun) '\(word)'")
   }
 
   /// Records a lag that the output gives in seconds.

@@ -1,0 +1,174 @@
+import ClusterSim
+
+/// A place in a paste that gives a value to a `RealSetting`. The value may be a secret, so no note has it.
+struct SettingMention: Equatable, Sendable {
+  enum Value: Equatable, Sendable {
+    case flag(Bool)
+    case number(Double)
+    case duration(SimDuration)
+    case word(String)
+
+    init(_ text: some StringProtocol) {
+      let word = text.lowercased()
+      if ["true", "on", "yes", "false", "off", "no"].contains(word) {
+        self = .flag(["true", "on", "yes"].contains(word))
+      } else if let number = Double(word) {
+        self = abs(number) < 1e19 ? .number(number) : .word(word)
+      } else {
+        self = (try? SimDuration.parse(word).get()).map(Self.duration) ?? .word(word)
+      }
+    }
+
+    var isWord: Bool { if case .word = self { true } else { false } }
+    var isOn: Bool? { [true, false].first { self == .flag($0) || self == .number($0 ? 1 : 0) } }
+
+    func count(in range: ClosedRange<Int>) -> Int? {
+      guard case .number(let number) = self else { return nil }
+      return Int(exactly: number).flatMap { range.contains($0) ? $0 : nil }
+    }
+
+    func matches(_ other: Value) -> Bool { self == other || isOn != nil && isOn == other.isOn }
+  }
+
+  /// The first of the setting's names.
+  let name: String
+  /// The indices of the lines with the name and with the value, and the first one's number in the paste.
+  let indices: ClosedRange<Int>
+  let lineNumber: Int
+  let value: Value
+  /// Whether `:` or `=` follows the name. Otherwise the name may be a word in a sentence.
+  let isAssignment: Bool
+  /// Whether it is in Patroni's `bootstrap.dcs`, which applies only when a cluster is created.
+  let isInitial: Bool
+  var isApplied = false
+}
+
+// Finds the values of settings, however files, commands and their replies spell them:
+//
+//     ttl: 20     "ttl": 20     -s ttl=20     PATRONI_TTL=20     1) "appendonly"
+//     sentinel down-after-milliseconds mymaster 5000             2) "no"
+extension PastedLines {
+  /// - Parameter names: for each spelling of a setting, its first name.
+  func mentions(of names: [(spelling: String, name: String)], product: Product) -> [SettingMention]
+  {
+    let known = Dictionary(names.map { (Self.squashed($0[...]), $1) }) { first, _ in first }
+    func name(of word: Substring) -> String? {
+      // An environment variable begins with its product, and a path with its sections.
+      let isVariable = product.id.prefix(4).uppercased() == word.prefix(4) || word.hasPrefix("PATR")
+      let starts = word.indices.filter { word[$0] == "." || isVariable && word[$0] == "_" }
+      return ([word.startIndex] + starts).lazy.compactMap { known[Self.squashed(word[$0...])] }
+        .first
+    }
+    let replaced = replacedLines
+    var (found, isInitial) = ([SettingMention](), false)
+    for index in lines.indices where !replaced.contains(index) {
+      let (line, isPrompt) = (Self.statement(in: lines[index]), prompts.contains(index))
+      let parts = line.split { !$0.isLetter && !$0.isNumber && !"-_.".contains($0) }
+      isInitial =
+        isInitial && (!isPrompt || parts.isEmpty) || parts == ["bootstrap"] || parts == ["dcs"]
+      let isQuery =
+        isPrompt && parts.contains { ["grep", "get", "show", "select"].contains($0.lowercased()) }
+      for word in parts where word != "-w" {
+        guard let setting = name(of: word) else { continue }
+        let rest = line[word.endIndex...].drop { "\"' ".contains($0) }
+        var (text, last) = (rest, index)
+        if rest.allSatisfy({ ";\"'".contains($0) }), isQuery || parts.count <= 2 {
+          guard let reply = reply(after: index), !isQuery || reply.text.words.count == 1,
+            !reply.text.contains(word)
+          else { continue }
+          (text, last) = reply
+        } else if isQuery {
+          continue
+        }
+        found.append(
+          SettingMention(
+            name: setting, indices: index...last, lineNumber: numbers[index],
+            value: Self.value(in: text), isAssignment: ":=".contains(rest.first ?? " "),
+            isInitial: isInitial))
+      }
+    }
+    let live = Set(found.filter { !$0.isInitial }.map(\.name))
+    return found.filter { !$0.isInitial || !live.contains($0.name) }
+  }
+
+  /// The part of a line that may set something. A comment doesn't, nor the `ttl` that `ping` prints, nor
+  /// the old value in a diff, nor the defaults that Kafka lists as synonyms.
+  private static func statement(in line: Substring) -> Substring {
+    let words = line.words
+    if words.count == 6, words.starts(with: ["sentinel", "monitor"]) {
+      return "quorum " + words[5]
+    }
+    if words[0].first == "#" && !line.isPrompt || line.contains("icmp_seq") { return "" }
+    if words[0].first == "-", words[0].last == ":" { return "" }
+    return line[..<(line.firstRange(of: "synonyms=")?.lowerBound ?? line.endIndex)]
+  }
+
+  /// Makes `election-timeout`, `ELECTION_TIMEOUT` and `electionTimeout` the same.
+  private static func squashed(_ name: Substring) -> String {
+    name.lowercased().filter { !"-_.".contains($0) }
+  }
+
+  /// The value below a name, as `redis-cli` and `psql` print it.
+  private func reply(after index: Int) -> (text: Substring, index: Int)? {
+    let next = lines[(index + 1)...].firstIndex { !$0.allSatisfy("-+ ".contains) }
+    guard let next, !prompts.contains(next) else { return nil }
+    let words = lines[next].words
+    return (words.drop { $0.last == ")" || $0 == "(1" }.joined(separator: " ")[...], next)
+  }
+
+  /// A number may follow another word, as in `mymaster 5000` or `Long('10000')`.
+  private static func value(in text: Substring) -> SettingMention.Value {
+    let values = text.drop { " :=|>".contains($0) }.prefix { !",;&|}".contains($0) }
+      .split { " \"'()".contains($0) }.map { $0.last == "." ? $0.dropLast() : $0 }
+      .drop { ["level", "set", "to", "is"].contains($0.lowercased()) }
+      .prefix(2).map(SettingMention.Value.init)
+    return values.first { !$0.isWord } ?? values.first ?? .word("")
+  }
+}
+
+extension PastedCluster {
+  /// Finds the settings of the product that the paste gives, and applies its failover timer.
+  ///
+  /// - Parameters:
+  ///   - spellings: further ones, each with the setting's first name.
+  ///   - isIgnored: whether a mention, with the index of its line, says nothing about this cluster.
+  mutating func findSettings(
+    in lines: PastedLines, spellings: [(String, String)] = [],
+    ignoring isIgnored: (SettingMention, Int) -> Bool = { _, _ in false }
+  ) {
+    let product = Product.find(product)!
+    let names = RealSetting.all(of: product).flatMap { setting in
+      setting.names.map { ($0, setting.names[0]) }
+    }
+    mentions = lines.mentions(of: names + spellings, product: product).filter {
+      !isIgnored($0, $0.indices.lowerBound)
+    }
+    guard let (name, unit) = product.timeout?.setting else { return }
+    timeout = configured(name) { value in
+      var duration = value.count(in: 1...1_000_000).map { unit * $0 }
+      if case .duration(let given) = value { duration = given }
+      return duration.flatMap { FailoverTimer.range.contains($0) ? $0 : nil }
+    }
+    if let timeout, timeout != product.timeout?.defaultValue,
+      let source = mentions.last(where: \.isApplied)
+    {
+      notes.append(
+        "line \(source.lineNumber) of the paste sets \(name) to \(timeout)"
+          + (source.isInitial ? " for a new cluster, which is assumed to hold still" : ""))
+    }
+  }
+
+  /// The last value that the paste gives a setting, which the caller applies. Any other remains a doubt.
+  mutating func configured<Parsed>(_ name: String, as parse: (SettingMention.Value) -> Parsed?)
+    -> Parsed?
+  {
+    guard let last = mentions.last(where: { $0.name == name && parse($0.value) != nil }) else {
+      return nil
+    }
+    for index in mentions.indices
+    where mentions[index].name == name && mentions[index].value.matches(last.value) {
+      mentions[index].isApplied = true
+    }
+    return parse(last.value)
+  }
+}

@@ -1,0 +1,181 @@
+import ClusterSim
+import Studies
+import Testing
+
+@testable import Products
+@testable import ScenarioFiles
+
+/// A setting in a paste is applied, or agrees with the scenario, or stands beside the verdicts.
+@Suite struct PasteSettingTests {
+  private typealias Paste = PasteSignTests
+
+  private static let patroni = Paste.patroni("Replica | streaming | 3 | 0 |")
+  private static let redis = Paste.redisInfo("state=online,offset=900000000,lag=0")
+  private static let kafka = "Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n"
+  private static let mongo = Paste.replicaSet("stateStr: 'SECONDARY'")
+  private static let ring = Paste.ring("UN").replacing("100%", with: "?")
+  private static let etcd = Paste.etcd("90000, 90000, ")
+
+  private static func contradicted(_ text: String, _ options: String = "") throws -> [String] {
+    try ProductFailure.cluster(options, pasting: text).scenario().currentAssumptions
+      .filter(\.isContradicted).map { String($0.note.prefix { $0 != " " }) }
+  }
+
+  /// `@` stands for the value: first the assumed one, then another.
+  @Test(arguments: [
+    (patroni, "retry_timeout", "retry_timeout: @", "10", "60"),
+    (patroni, "loop_wait", #"{"ttl":30,"loop_wait":@}"#, "10", "5"),
+    (patroni, "loop_wait", "$ patronictl edit-config -s 'loop_wait=@' --force", "10", "5"),
+    (patroni, "use_pg_rewind", "PATRONI_POSTGRESQL_USE_PG_REWIND=@", "false", "true"),
+    (patroni, "synchronous_standby_names", "synchronous_standby_names = '@'", "", "*"),
+    (
+      patroni, "synchronous_standby_names",
+      "db=# show synchronous_standby_names;\n synchronous_standby_names\n-----\n @\n(1 row)", "",
+      "*"
+    ),
+    (
+      redis, "appendfsync", "db> config get appendfsync\n1) \"appendfsync\"\n2) \"@\"", "everysec",
+      "no"
+    ),
+    (redis, "appendfsync", "$ redis-cli config set appendfsync @\nOK", "everysec", "always"),
+    (redis, "sentinels", "# Sentinel\nmaster0:name=a,status=ok,slaves=1,sentinels=@", "2", "5"),
+    (redis, "quorum", "sentinel monitor a 10.0.0.1 6379 @", "2", "1"),
+    (mongo, "w", "$ mongosh 'mongodb://db1/?appName=a&w=@'", "majority", "1"),
+    (mongo, "w", "getLastErrorDefaults: {\n w: @,\n wtimeout: 0 }", "1", "3"),
+    (kafka, "acks", "$ kafka-console-producer --producer-property acks=@", "-1", "1"),
+    (kafka, "replica.lag.time.max.ms", "KAFKA_CFG_REPLICA_LAG_TIME_MAX_MS: @", "30000", "500"),
+    (ring, "max_hint_window", "max_hint_window: @", "180m", "1h"),
+    (ring, "consistency", "Consistency level set to @.", "LOCAL_ONE", "QUORUM"),
+    (etcd, "pre-vote", "ExecStart=/bin/etcd --name a --pre-vote=@", "true", "false"),
+  ])
+  func otherValue_isContradicted_andTheAssumedOneIsNot(
+    _ status: String, _ name: String, _ line: String, _ assumed: String, _ other: String
+  ) throws {
+    #expect(try Self.contradicted(status + line.replacing("@", with: assumed)) == [])
+    #expect(try Self.contradicted(status + line.replacing("@", with: other)) == [name])
+  }
+
+  @Test(arguments: [
+    (patroni, "# ttl: 60"), (patroni, "64 bytes from gw: icmp_seq=1 ttl=64"),
+    (patroni, "$ grep synchronous_standby_names postgresql.conf"),
+    (redis, "OK 2 usable Sentinels. Quorum and failover authorization can be reached"),
+    (ring, "system_auth -> Replication class: SimpleStrategy {replication_factor=1}"),
+  ])
+  func nameWithoutAValue_changesNothing(_ status: String, _ line: String) throws {
+    let scenario = try UserCluster(pasting: status + line).scenario()
+    #expect(try scenario.configuration == UserCluster(pasting: status).scenario().configuration)
+    #expect(try Self.contradicted(status + line) == [])
+  }
+
+  /// The options are another way to the same scenario.
+  @Test(arguments: [
+    (patroni, #""ttl": 20,"#, "--failover-timeout 20s"),
+    (patroni, "#\nttl: 50\n#\n# The end.", "--failover-timeout 50s"),
+    (patroni, "-ttl: 30\n+ttl: 45", "--failover-timeout 45s"),
+    (patroni, #"{"synchronous_mode": "on", "synchronous_node_count": 2}"#, "--min-replicas 2"),
+    (redis, "sentinel down-after-milliseconds a 5000", "--failover-timeout 5s"),
+    (redis, "min-slaves-to-write 1", "--min-replicas 1"),
+    (kafka, "min.insync.replicas=2", "--min-insync 2"),
+    (mongo, "rs0> cfg.settings.electionTimeoutMillis = 4000", "--failover-timeout 4s"),
+    (etcd, "ETCD_ELECTION_TIMEOUT=\"2500\"", "--failover-timeout 2500ms"),
+    (ring, "replication = {'class': 'NetworkTopologyStrategy', 'dc': '1'}", "--replicas 1"),
+    (patroni, "bootstrap:\n dcs:\n  synchronous_mode: true\n  pause: true", "--write async"),
+    (patroni, "$ show\nttl: 40\n$ cat\nbootstrap:\n dcs:\n  ttl: 60", "--failover-timeout 40s"),
+  ])
+  func settingThatIsModeled_isApplied(_ status: String, _ line: String, _ options: String) throws {
+    let expected = try ProductFailure.cluster(options, pasting: status).scenario().configuration
+    #expect(try UserCluster(pasting: status + line).scenario().configuration == expected)
+    #expect(try Self.contradicted(status + line) == [])
+  }
+
+  @Test func option_endsTheContradiction() throws {
+    #expect(try Self.contradicted(Self.redis + "sentinels=5", "--voters 5") == [])
+    #expect(try Self.contradicted(Self.kafka + "acks=1", "--write 1") == [])
+  }
+
+  /// The catalog of products names its settings with `_`, `-` or `.` between the words.
+  @Test(arguments: [
+    "cassandra", "postgresql", "postgresql-plain", "kafka", "redis", "redis-cluster", "etcd",
+    "consul",
+  ])
+  func everySettingThatAFixNames_isLookedFor(_ id: String) throws {
+    let product = try #require(Product.find(id))
+    let all = RealSetting.all(of: product)
+    let named = product.terms.values.flatMap { $0.split { " =,".contains($0) } }
+      .filter { $0.first!.isLetter && $0.contains(where: "_-.".contains) }
+    #expect(named.filter { !all.flatMap(\.names).contains(String($0)) } == [])
+    #expect(all.compactMap(\.path).filter { SettingCatalog.find($0) == nil } == [])
+  }
+
+  private static func study(_ cluster: UserCluster, _ failure: String) throws -> FailureResults {
+    let scenario = try cluster.scenario().applying(overrides: ["workload.rate=40"])
+    var study = try ProductFailure.study(scenario, of: failure)
+    while study.tryAssumptions(events: .max) {}
+    while study.findFix(for: study.results.rows[0], events: .max) {}
+    return study.results
+  }
+
+  private static func fix(_ results: FailureResults) -> String {
+    if case .found(let fix)? = results.fix(for: results.rows[0]) { fix.remedy.title } else { "" }
+  }
+
+  @Test(arguments: [("use_pg_rewind: true", false), ("retry_timeout: 8", true)])
+  func contradiction_concernsOnlyItsVerdicts_andBarsItsFix(_ line: String, _ bears: Bool) throws {
+    let results = try Self.study(UserCluster(pasting: Self.patroni + line), "kill db1")
+    #expect(results.rows[0].evidence?.basis == (bears ? .generic : .measured))
+    #expect(results.caveats(of: results.rows[0]).contains { $0.contains("line 4") } == bears)
+    #expect(Self.fix(results).contains("retry_timeout") == !bears)
+  }
+
+  @Test(arguments: [
+    ("--kind mongodb --nodes 7 --voters 1", "at most 7"),
+    ("--kind patroni --nodes 2 --failover-timeout 19s", "less than 20s"),
+    ("--kind consul --nodes 3 --failover-timeout 200ms", "less than 1s"),
+    ("--kind consul --nodes 3 --failover-timeout 11s", "more than 10s"),
+  ])
+  func clusterThatCannotExist_saysSoBesideTheVerdict(_ options: String, _ words: String) throws {
+    let scenario = try ProductFailure.scenario(options)
+    let evidence = try Evidence(
+      for: [.kill(host: "n2")], in: Simulation(scenario.configuration), of: scenario)
+    #expect(evidence?.basis == .generic && evidence?.difference?.contains(words) == true)
+  }
+
+  @Test(arguments: [
+    (5, "kill n1,kill n2,kill n3", true), (7, "kill n1,kill n2,kill n3,kill n4", false),
+  ])
+  func fix_addsNoEighthVoter(_ count: Int, _ failure: String, _ adds: Bool) throws {
+    let results = try Self.study(ProductFailure.cluster("--kind mongodb --nodes \(count)"), failure)
+    #expect(Self.fix(results).contains("nodes instead") == adds)
+  }
+
+  /// On Redis 8.8, one master's return gave the other's replica the votes to take over.
+  @Test func masterThatIsDown_hadItsReplicaBefore() throws {
+    let rows = ["0-5460", "5461-10922", "10923-16383"].enumerated().map { index, slots in
+      let (master, replica) = (
+        String(repeating: "\(index)", count: 40), String(repeating: "\(index + 5)", count: 40)
+      )
+      return
+        "\(master) 10.0.0.\(index):1 master\(index > 0 ? ",fail?" : "") - 0 0 1 connected \(slots)\n"
+        + "\(replica) 10.0.1.\(index):1 slave \(master) 0 0 1 connected\n"
+    }
+    var simulation = try Simulation(
+      UserCluster(pasting: rows.joined()).scenario().applying(overrides: ["workload.rate=40"])
+        .configuration)
+    simulation.run(until: .second(25))
+    #expect(try ProductFailure.cost(simulation, of: "restart n3").endsOutage)
+  }
+
+  @Test(arguments: [
+    ("127.0.0.1,port=6380", "127.0.0.1,port=6381", 0, false),
+    ("172.17.0.1,port=6379", "172.17.0.1,port=6379", 0, true),
+    ("10.0.0.2,port=6380", "10.0.0.2,port=6381", 2, false),
+  ])
+  func replicasAddresses_showMachinesOnlyIfTheyAreTheirOwn(
+    _ one: String, _ two: String, _ machines: Int, _ isGeneric: Bool
+  ) throws {
+    let text = "role:master\nslave0:ip=\(one),state=online\nslave1:ip=\(two),state=online\n"
+    let scenario = try UserCluster(pasting: text).scenario()
+    #expect(scenario.configuration.zones.count == machines)
+    #expect(scenario.assumptions.contains(where: \.isGeneric) == isGeneric)
+  }
+}
