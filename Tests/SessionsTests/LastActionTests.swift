@@ -56,7 +56,7 @@ import Testing
     slow.expect("+2 S +3 .", says: [" took ", "while n1 is 10 times slower"])
     var cut = try LiveDashboard(
       "lagging-replica", ["workload.rate=20", "replication.reads=primary"])
-    cut.play("+1 P 'majority' Enter +6 .")
+    cut.play("+1 P Down Enter +6 .")
     #expect(cut.state.messageView?.query.subject == .gossip(cut.simulation.storageNodes[2]))
   }
 }

@@ -55,7 +55,7 @@ import Testing
     let scene = Scene(simulation, AppState())
     let (start, end) = (scene.diagnosis.start, scene.diagnosis.end)
     // Requests from before the last change may have gone elsewhere.
-    guard !scene.isMeasuring, simulation.lastChange ?? .zero < start,
+    guard !scene.isMeasuring, simulation.pastActions.last?.at ?? .zero < start,
       simulation.lastLeaderChange ?? .zero < start - .seconds(2)
     else { return }
     let history = try ExportedHistory(

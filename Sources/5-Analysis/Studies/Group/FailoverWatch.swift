@@ -45,7 +45,12 @@ public struct FailoverWatch {
       }
       return
     }
-    watchPrimary(host.id, isMissed: isMissed, successors: successors, simulation)
+    // In a split brain, the deposed primary and its replicas don't watch the new one.
+    let watchers = successors.filter { successor in
+      simulation.leaders.allSatisfy { $0 == host.id || !simulation.areConnected($0, successor) }
+        || simulation.areConnected(host.id, successor)
+    }
+    watchPrimary(host.id, isMissed: isMissed, successors: watchers, simulation)
     if !settings.replication.failsOverByItself {
       outlook = .manual
     } else if let obstacle = simulation.failoverObstacle(of: leadership) {
@@ -82,6 +87,7 @@ public struct FailoverWatch {
       silence = contact.silence
       return count(down: limit - contact.silence)
     }
+    if successors.isEmpty { outlook = .blocked(.noReplica) }
     let observers: [NodeID?] = successors.isEmpty ? [nil] : successors
     let views = observers.compactMap { observer in
       simulation.silences(seenBy: observer)[primary.index].map { (observer: observer, silence: $0) }

@@ -47,7 +47,10 @@ struct ActionRowBuilder {
     }
     let actions = simulation.pastActions[pastActions].map(\.action)
     if scene.lesson == nil, let option = scene.capChoice.option(madeBy: actions) {
-      row.short = option.name
+      // The chart has room for about 12 columns: `read primary`, `read any`, `serializable`.
+      let words = option.name.split(separator: " ").filter { $0 != "the" }
+      let isLong = words.joined(separator: " ").columns > 12
+      row.short = words.dropLast(isLong ? 1 : 0).joined(separator: " ")
       row.label = .strong(option.name)
       if !first.isPlanned { row.key = "a" }
     }

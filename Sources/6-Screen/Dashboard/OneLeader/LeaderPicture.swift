@@ -48,6 +48,9 @@ struct LeaderPicture {
 
   /// The mode of replication and what it guarantees now.
   func caption(width: Int) -> Phrase {
+    if members.count(where: \.leads) > 1, scene.settings.storage.engine == .primaryReplica {
+      return .bold("✗ split brain", .failed)
+    }
     let hasFallenBack = simulation.replicaGroups.joined().contains(where: \.hasFallenBack)
     let mode =
       scene.settings.storage.engine == .raft
@@ -111,9 +114,10 @@ struct LeaderPicture {
     }
     guard member.lag != .unknown else { return }
     let left = scene.nameWidth + 2
-    let bar = max(0, min(24, end - left - 18))
+    let bar = end - left >= 24 ? min(24, end - left - 18) : 0
     member.drawLagBar(&canvas, left, 1, width: bar)
-    canvas.phrase(left + bar + 1, 1, .longest(notes, within: end - left - bar - 1))
+    let column = left + (bar > 0 ? bar + 1 : 0)
+    canvas.phrase(column, 1, .longest(notes, within: end - column))
   }
 
   private func role(of host: HostView, _ member: GroupMember?, _ glyphs: Glyphs) -> Phrase {

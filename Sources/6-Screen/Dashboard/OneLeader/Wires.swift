@@ -80,6 +80,12 @@ struct Wires {
 
   // MARK: Where they run
 
+  /// Whether a box has a cut on both sides.
+  private func isEnclosed(_ location: Int) -> Bool {
+    (1..<max(1, columns.count - 1)).contains(location) && boxes.isCut(location - 1, location)
+      && boxes.isCut(location, location + 1)
+  }
+
   func draw(_ canvas: inout Canvas) {
     var placed: [(wire: Wire, x: Int)] = []
     for (location, column) in columns.enumerated() {
@@ -89,7 +95,7 @@ struct Wires {
       canvas.phrase(
         area.x, area.y, LocationColumns.clientsTitle(scene, location, width: area.width))
       // The wire that leaves for a box on the right must not cross the other.
-      if wires[0].route?.end ?? location > location { wires.reverse() }
+      if wires[0].route?.end ?? location > location, !isEnclosed(location) { wires.reverse() }
       let first = wires.count == 1 ? area.width : max(13, area.width / 2 - 1)
       for (wire, (x, room)) in zip(
         wires, [(area.x, first), (area.x + first, area.width - first + 1)])
@@ -107,11 +113,15 @@ struct Wires {
       guard let route = wire.route else { continue }
       let entry = placed.first { $0.wire.location == route.end && $0.wire.route == route }
       let (top, box) = (columns[wire.location].clients.y + 1, columns[route.end].box)
-      let (bend, style) = (box.y - 1, Style(wire.role))
-      let cut =
-        route.obstacle == .partition ? boxes.firstCut(from: wire.location, to: route.end) : nil
+      var (bend, goal) = (box.y - 1, route.end)
+      // Another wire may pass this box, so one that stops keeps to the row above.
+      if route.obstacle == .partition, route.end != wire.location, isEnclosed(wire.location) {
+        (bend, goal) = (top, 0)
+      }
+      let style = Style(wire.role)
+      let cut = route.obstacle == .partition ? boxes.firstCut(from: wire.location, to: goal) : nil
       let end =
-        cut.map { $0 + (route.end < wire.location ? 1 : -1) }
+        cut.map { $0 + (goal < wire.location ? 1 : -1) }
         ?? (route.end == wire.location ? x : entry?.x ?? box.x + 2)
       let corners = [Point(x, top - 1), Point(x, bend), Point(end, bend)]
       lines.add(corners + (cut == nil ? [Point(end, box.y)] : []), style)
