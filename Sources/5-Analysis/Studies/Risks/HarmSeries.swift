@@ -53,8 +53,12 @@ struct HarmSeries {
     guard range.upperBound == slices.count else { return range }
     let before = 0..<range.lowerBound
     if isNoticed(in: before), !differ(before, range) { return slices.indices }
-    let changed = RequestKind.allCases.map(of).first { $0.differ(range, end(after: range)) }
-    return changed.map(\.period).flatMap { $0.isEmpty ? nil : $0 } ?? range
+    // Slow writes come in bunches, so a change among the writes alone marks no period.
+    let reads = of(.read)
+    guard reads.differ(range, end(after: range)), case let own = reads.period, !own.isEmpty else {
+      return range
+    }
+    return own
   }
 
   /// `worstInterval`, which includes the last slice if the harm has only paused.
