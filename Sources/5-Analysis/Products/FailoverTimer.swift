@@ -14,6 +14,9 @@ struct FailoverTimer: Sendable {
   /// Another setting of the product that has to follow the timer, in the same unit. It is the timeout
   /// at `path`, minus `offset`.
   let companion: (name: String, path: String, offset: SimDuration)?
+  /// The shortest stall to which the product reacts is the timeout at `path`, minus `offset`. If nil,
+  /// it is the timer.
+  private let stall: (path: String, offset: SimDuration)?
   /// The smallest value that a fix proposes, because a smaller one needs faster heartbeats too.
   private let floor: SimDuration?
   /// How many round trips between data centers the product's guide wants the timer to last at least.
@@ -31,9 +34,8 @@ struct FailoverTimer: Sendable {
     let fields = try node.fields(
       "`timeout`",
       known: [
-        "name", "default", "least", "most", "floor", "setting", "companion", "round_trips",
-        "shifts",
-        "half_shifts", "scales",
+        "name", "default", "least", "most", "floor", "setting", "companion", "stall", "round_trips",
+        "shifts", "half_shifts", "scales",
       ])
     func words(_ name: String) throws(ScenarioError) -> [String] {
       try fields[name]?.line(limit: 200)[...].words.map(String.init) ?? []
@@ -48,6 +50,8 @@ struct FailoverTimer: Sendable {
     let (own, other) = (try words("setting"), try words("companion"))
     setting = duration(own.last).map { (own[0], $0) }
     companion = other.count < 2 ? nil : (other[0], other[1], duration(other.last) ?? .zero)
+    let shortest = try words("stall")
+    stall = shortest.first.map { ($0, duration(shortest.last) ?? .zero) }
     roundTrips = try words("round_trips").first.flatMap { Int($0) } ?? 0
     (shifted, scaled) = (try words("shifts"), try words("scales"))
     halfShifted = try words("half_shifts")
@@ -85,6 +89,23 @@ struct FailoverTimer: Sendable {
       words += " and \(name) to \(Int((timeout - offset).milliseconds / unit.milliseconds))"
     }
     return (value, words)
+  }
+
+  /// The shortest stall that can cause a failover in `cluster` once the timer is `value`.
+  ///
+  /// A timeout runs from the last heartbeat, which may be a whole interval older than the stall. With
+  /// an election timeout of 400ms and a heartbeat every 40ms, a stall of 360ms can be enough.
+  func shortestStall(at value: SimDuration, of product: Product, in cluster: ClusterConfiguration)
+    -> SimDuration
+  {
+    var changed = cluster.settings
+    for setting in settings(of: product, for: value) {
+      try? changed.set(setting.path, to: setting.value)
+    }
+    guard let (path, offset) = stall, let text = SettingCatalog.find(path)?.text(in: changed),
+      let timeout = try? SimDuration.parse(text).get()
+    else { return value }
+    return timeout - (changed.storage.engine == .raft ? changed.raft.heartbeat : offset)
   }
 
   /// Returns the settings of `product` that differ when its timer is `value`.

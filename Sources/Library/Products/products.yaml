@@ -10,7 +10,9 @@
 #              last also in round_trips, the settings that change by the same amount (shifts) or by half of it
 #              (half_shifts), and those that change in proportion (scales). A fix lowers it only if it has
 #              a `setting`: `NAME UNIT`, of which it proposes a whole number, and no less than `floor`.
-#              A `companion` follows in the same unit: `NAME PATH [OFFSET]` is that timeout minus OFFSET
+#              A `companion` follows in the same unit: `NAME PATH [OFFSET]` is that timeout minus OFFSET.
+#              `stall`, also `PATH [OFFSET]`, is the shortest stall that the product reacts to, if that is
+#              not the timer. Under Raft, its offset is one heartbeat interval
 #   reads      its consistency levels, the default first: `id: meaning; path=value ...`, or only the
 #   writes       ids if they count replicas as in Cassandra
 #   layout     the cluster that its name opens, as the options of `new`: nodes, replicas, shards, between
@@ -262,6 +264,7 @@ postgresql:
     setting: ttl 1s
     # The wait for the next loop is 5s on average. This keeps loop_wait + 2 * retry_timeout <= ttl.
     companion: retry_timeout replication.step_down 5s
+    stall: replication.step_down 5s
     shifts: replication.lease
   reads:
     primary: the primary; replication.reads=primary
@@ -403,6 +406,7 @@ mongodb:
     default: 10s
     setting: electionTimeoutMillis 1ms
     floor: 3s
+    stall: replication.step_down 2s
     scales: replication.lease replication.step_down
     half_shifts: replication.fetch_timeout
   reads:
@@ -481,7 +485,7 @@ kafka:
   voters: 3, controller
   timeout:
     {name: broker.session.timeout.ms, default: 9s, setting: broker.session.timeout.ms 1ms, floor: 4s,
-     shifts: replication.lease}
+     stall: replication.lease 1s, shifts: replication.lease}
   reads:
     leader: the leader; replication.reads=primary
   writes:
@@ -751,6 +755,7 @@ etcd:
     most: 50s
     setting: election-timeout 1ms
     companion: heartbeat-interval raft.heartbeat
+    stall: raft.election_min
     round_trips: 10
     scales: raft.heartbeat raft.election_min raft.election_max
   reads:
@@ -842,6 +847,7 @@ consul:
   nodes: consul operator raft list-peers
   timeout:
     {name: the base election timeout, default: 5s, least: 1s, most: 10s, setting: raft_multiplier 1s,
+     stall: raft.step_down,
      scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
   reads:
     default: the leader and a majority; raft.reads=index

@@ -46,16 +46,10 @@ extension Product {
       let (shorter, words) = timer.shortened(from: present, of: self, in: cluster)
     else { return nil }
     let changes = timer.settings(of: self, for: shorter)
-    // A leader can lose its role as soon as the first of these runs out.
-    let paths = [
-      "replication.lease", "replication.step_down", "raft.election_min", "raft.step_down",
-    ]
-    let stall = changes.filter { paths.contains($0.path) }.compactMap {
-      try? SimDuration.parse($0.value).get()
-    }.min()
+    let stall = timer.shortestStall(at: shorter, of: self, in: cluster)
     return Remedy(
       "Lower \(words)", changes: changes.map { ($0.path, $0.value) },
-      price: "a stall of \(stall ?? shorter) can cause a failover")
+      price: "a stall of \(stall) can cause a failover")
   }
 
   /// The write levels that wait for replicas if the remedy does, or the first that doesn't.
