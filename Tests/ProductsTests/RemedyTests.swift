@@ -24,6 +24,15 @@ import Testing
     ("--kind redis --nodes 2 --voters 2", "kill n1,kill v1", "3 Sentinels instead of 2"),
     ("--kind etcd --nodes a=3,b=2", "outage a", "Replicas in three data centers"),
     ("--kind etcd --nodes 3", "outage here", "Replicas in three data centers"),
+    ("--kind etcd --nodes a=3,b=1,c=1", "outage a", "spread evenly over three data centers"),
+    (
+      "--kind cassandra --nodes a=3,b=3,c=3 --read local_quorum --write local_quorum", "outage b",
+      "Clients fail over"
+    ),
+    (
+      "--kind cassandra --nodes 2 --read quorum --write quorum", "outage here",
+      "with 3 replicas instead of 2 and clients that fail over"
+    ),
     ("--kind etcd --nodes 2", "kill n1", "3 replicas instead of 2"),
     ("--kind postgresql-plain --nodes 2 --write sync", "kill n2", "3 nodes instead of 2"),
     ("--kind redis-cluster --nodes 3", "kill n1", "2 replicas instead of 1"),
@@ -68,6 +77,20 @@ import Testing
       #expect(number != nil, "\(title)")
       $0[$1.1] = number
     }
+  }
+
+  /// Each stall follows from the product's documented timer, less its interval between heartbeats.
+  @Test(arguments: [
+    ("redis --nodes 3", "10s"), ("redis-cluster --nodes 6", "5s"), ("kafka --nodes 3", "2s"),
+    ("mongodb --nodes 3", "1s"), ("patroni --nodes 3 --write sync", "5s"),
+    ("etcd --nodes 3", "270ms"),
+    ("consul --nodes 3", "800ms"),
+  ])
+  func shorterTimer_isPricedWithTheShortestStall(_ options: String, _ stall: String) throws {
+    let scenario = try ProductFailure.scenario("--kind " + options)
+    let risk = try ProductFailure.study(scenario, of: "kill n1").results.risks[0]
+    let remedies = try #require(Product(scenario)).remedies(for: risk, scenario.configuration)
+    #expect(remedies.map(\.price).contains("a stall of \(stall) can cause a failover"))
   }
 
   /// Consul accepts 1 to 10, and each stands for a second of its election timeout.

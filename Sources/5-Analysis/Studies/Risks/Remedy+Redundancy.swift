@@ -1,7 +1,7 @@
 import ClusterSim
 import Formatting
 
-// The remedies that add or move machines. None of them gives up a guarantee.
+// The remedies that add or move machines.
 extension Remedy {
   /// The machines of a cluster, and where they are.
   public struct Layout: Equatable, Sendable {
@@ -67,7 +67,7 @@ extension Remedy {
     actions.flatMap { action -> [Remedy?] in
       switch action {
       case .outage(let name) where cluster.zones.contains { $0.name == name }:
-        return separateZones(cluster) + [withoutArbiters(cluster, voter: voter)]
+        return separateZones(cluster, voter: voter) + [withoutArbiters(cluster, voter: voter)]
           + moreReplicas(cluster)
       case .outage, .partition(.dataCenter):
         return [withoutArbiters(cluster, voter: voter)] + thirdSite(cluster, voter: voter)
@@ -157,32 +157,60 @@ extension Remedy {
       $0 = base
       $0.setVoters(Array(zip(sites, placement)))
     }
-    let replicas = Remedy("Replicas in three data centers", price: price, cluster) {
-      $0 = base
-      $0.spreadNodes(over: sites.map { ($0, nil) })
-      if !cluster.voters.isEmpty { $0.setVoters(isTieBreaker ? [] : sites.map { ($0, 1) }) }
-      if cluster.shards.isEmpty || $0.shards.isEmpty { $0.settings.ring.spread = .location }
-      $0.settings.client.remoteFailover = true
-    }
-    return [voters, replicas]
+    guard !cluster.hasNoMajoritySite else { return [voters] }
+    var spread = base
+    spread.spreadNodes(over: sites.map { ($0, nil) })
+    if !cluster.voters.isEmpty { spread.setVoters(isTieBreaker ? [] : sites.map { ($0, 1) }) }
+    if cluster.shards.isEmpty || spread.shards.isEmpty { spread.settings.ring.spread = .location }
+    spread.settings.client.remoteFailover = true
+    let hasThree = cluster.nodes.map(\.location).uniqued.count >= 3
+    let place = (hasThree ? "spread evenly over" : "in") + " three data centers"
+    return [voters, moving(cluster, to: spread, place: place, price: price, voter: voter)]
   }
 
-  private static func separateZones(_ cluster: ClusterConfiguration) -> [Remedy?] {
+  /// The remedy of moving replicas. Its title and its price name whatever else has to change for that,
+  /// as in `Replicas in three data centers, with 3 replicas instead of 2`.
+  private static func moving(
+    _ cluster: ClusterConfiguration, to changed: ClusterConfiguration, place: String, price: String,
+    voter: String
+  ) -> Remedy? {
+    let (present, count) = (cluster.fewestReplicas, changed.fewestReplicas)
+    let added = changed.nodes.count - cluster.nodes.count
+    var further = count == present ? [] : ["\(count) replicas instead of \(present)"]
+    var prices = (price.isEmpty ? [] : [price]) + (added > 0 ? [counted(added, "more node")] : [])
+    if changed.settings.replication != cluster.settings.replication {
+      further.append(changed.voters.isEmpty ? "no \(voter)" : "one \(voter) in each")
+    }
+    let failover =
+      changed.settings.client == cluster.settings.client
+      ? nil : remoteFailover(cluster.settings)
+    if let failover {
+      further.append("clients that fail over between them")
+      prices.append(failover.price)
+    }
+    let title = "Replicas \(place)" + (further.isEmpty ? "" : ", with \(further.listed)")
+    var remedy = Remedy(title, price: prices.joined(separator: "; "), cluster) { $0 = changed }
+    remedy?.givesUpGuarantee = failover?.givesUpGuarantee == true
+    return remedy
+  }
+
+  private static func separateZones(_ cluster: ClusterConfiguration, voter: String) -> [Remedy?] {
     var zones = cluster.zones.map { (location: $0.location, zone: Optional($0.name)) }
     let price = zones.count < 3 ? "a third rack" : ""
     while zones.count < 3 {
       zones.append((zones[0].location, unusedName("rack", among: zones.compactMap(\.zone))))
     }
-    return [
-      Remedy("Each replica of a key in another rack", price: "", cluster) {
-        if $0.shards.isEmpty, $0.settings.ring.spread == .none { $0.settings.ring.spread = .zone }
-      },
-      Remedy("Replicas spread evenly over \(zones.count) racks", price: price, cluster) {
-        guard cluster.locations.count == 1 else { return }
-        $0.spreadNodes(over: zones)
-        if $0.shards.isEmpty, $0.settings.ring.spread != .rack { $0.settings.ring.spread = .zone }
-      },
-    ]
+    let apart = Remedy("Each replica of a key in another rack", price: "", cluster) {
+      if $0.shards.isEmpty, $0.settings.ring.spread == .none { $0.settings.ring.spread = .zone }
+    }
+    guard cluster.locations.count == 1 else { return [apart] }
+    var spread = cluster
+    spread.spreadNodes(over: zones)
+    if spread.shards.isEmpty, spread.settings.ring.spread != .rack {
+      spread.settings.ring.spread = .zone
+    }
+    let place = "spread evenly over \(zones.count) racks"
+    return [apart, moving(cluster, to: spread, place: place, price: price, voter: voter)]
   }
 }
 
@@ -199,6 +227,26 @@ extension ClusterConfiguration {
   fileprivate var canHaveVoters: Bool {
     let decider = settings.replication.decider
     return settings.storage.engine == .primaryReplica && decider.hasVoters && decider != .masters
+  }
+
+  /// Whether each key is known to have fewer than half of its replicas in any one data center.
+  fileprivate var hasNoMajoritySite: Bool {
+    let storage = settings.storage
+    let sites = nodes.map(\.location).uniqued.count
+    func counts(_ members: [Node]) -> [Int] {
+      locations.map { site in members.count { $0.location == site.name } }
+    }
+    let groups: [[Int]] =
+      if !storage.replicasPerLocation.isEmpty {
+        [storage.replicasPerLocation.map(\.value)]
+      } else if !shards.isEmpty {
+        shards.map { shard in counts(nodes.filter { shard.contains($0.name) }) }
+      } else if storage.n >= nodes.count {
+        [counts(nodes)]
+      } else {
+        settings.ring.spread == .location ? [(0..<sites).map { (storage.n + $0) / sites }] : []
+      }
+    return !groups.isEmpty && groups.allSatisfy { 2 * $0.max()! < $0.reduce(0, +) }
   }
 
   /// Whether each node belongs to one shard only, as in Redis Cluster.

@@ -14,7 +14,7 @@ public struct Remedy: Equatable, Sendable {
   public let price: String
   /// Whether clients could then get something that they can't get now, such as a stale read or a
   /// lost write.
-  public private(set) var givesUpGuarantee = false
+  public internal(set) var givesUpGuarantee = false
   /// The cluster's nodes and data centers, if the remedy changes them.
   public internal(set) var layout: Layout?
   /// The cluster's planned actions, if the remedy changes them.
@@ -120,6 +120,16 @@ public struct Remedy: Equatable, Sendable {
 
   private func only(if applies: Bool) -> Remedy? { applies ? self : nil }
 
+  static func remoteFailover(_ settings: Settings) -> Remedy {
+    // A local quorum promises fresh reads only to clients that stay in their data center.
+    let storage = settings.storage
+    let isLocallyFresh = storage.readLevel == .localQuorum && storage.writeLevel == .localQuorum
+    return Remedy(
+      "Clients fail over to another data center", changes: [("client.remote_failover", "true")],
+      price: isLocallyFresh ? "stale reads" : "slower requests during a failure",
+      givesUpGuarantee: isLocallyFresh)
+  }
+
   private static func againstOutages(_ cost: Risk.Cost, _ settings: Settings) -> [Remedy?] {
     let (storage, replication) = (settings.storage, settings.replication)
     let hasPrimary = storage.engine == .primaryReplica
@@ -129,15 +139,9 @@ public struct Remedy: Equatable, Sendable {
     }
     let waitsForReplicas = cause == .syncReplica || cause == .tooFewInSync || writesWait == true
     let fewestReplicas = replication.mode == .async ? 0 : 1
-    // A local quorum promises fresh reads only to clients that stay in their data center.
-    let isLocallyFresh = storage.readLevel == .localQuorum && storage.writeLevel == .localQuorum
     let quorums: KeyValuePairs = ["storage.read_level": "quorum", "storage.write_level": "quorum"]
     return [
-      Remedy(
-        "Clients fail over to another data center", changes: [("client.remote_failover", "true")],
-        price: isLocallyFresh ? "stale reads" : "slower requests during a failure",
-        givesUpGuarantee: isLocallyFresh
-      ).only(if: !settings.client.remoteFailover),
+      remoteFailover(settings).only(if: !settings.client.remoteFailover),
       Remedy(
         "Automatic failover", ["replication.failover": "hot"], price: "false failovers"
       ).only(if: hasPrimary && replication.failover == .manual && replication.decider != .nobody),
