@@ -86,6 +86,9 @@ cassandra:
       needs: storage.fill_new_replicas
     - events: crash, outage, pause
       differs: with authentication, logins can fail too, since system_auth has one replica by default
+    - events: crash, outage, pause, partition, bad-link, slow-node, gray-failure
+      cluster: storage.read_targets=quorum
+      differs: speculative retries, which ask a further replica when one is late, are not modeled
     - events: empty-return
       differs: a real node that lost its data must be replaced, and then streams it
     - events: clock-skew
@@ -97,7 +100,6 @@ cassandra:
     keyspace system_auth, are not modeled.
   tunable:
     storage.sync_interval storage.hints storage.hint_window storage.hint_limit membership.phi_threshold
-    storage.read_targets
   settings:
     membership.detector: phi, phi_convict_threshold 8
     membership.gossip_interval: 1s, every node gossips once a second
@@ -166,6 +168,9 @@ scylladb:
       differs: one replica forwards a write within its site, so writes that pick a dead one fail for about 20s
     - events: crash, outage, pause
       differs: with authentication in older versions, logins can fail too, since system_auth has one replica
+    - events: crash, outage, pause, partition, bad-link, slow-node, gray-failure
+      cluster: storage.read_targets=quorum
+      differs: speculative retries, which ask a further replica when one is late, are not modeled
     - events: empty-return
       differs: a real node that lost its data must be replaced, and then streams it
     - events: clock-skew
@@ -177,7 +182,6 @@ scylladb:
     storage.read_targets is quorum.
   tunable:
     storage.sync_interval storage.hints storage.hint_window storage.hint_limit membership.suspect_after
-    storage.read_targets
   settings:
     membership.gossip_interval: 1s, every node gossips once a second
     membership.suspect_after: 19s, with dead_after, the 20s of failure_detector_timeout_in_ms

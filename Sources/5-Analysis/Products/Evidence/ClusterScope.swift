@@ -35,8 +35,8 @@ struct ClusterScope: Sendable {
   private(set) var levels: [ConsistencyChoice.Access: [String]] = [:]
   /// The settings in which a trial differed from a new file.
   private(set) var settings: [(path: String, value: String)] = []
-  /// The settings that a document is about.
-  private var required: [(path: String, value: String)] = []
+  /// The settings that a cluster must have, in an entry that is no trial.
+  private var required: [(setting: SettingDefinition, value: String)] = []
 
   /// Returns nil if a word is invalid.
   ///
@@ -50,8 +50,10 @@ struct ClusterScope: Sendable {
         counts[count] = least...(value.last == "+" ? .max : least)
       } else if let access = ConsistencyChoice.Access(rawValue: name) {
         levels[access] = value.split(separator: "|").map(String.init)
-      } else if SettingCatalog.find(name) != nil {
-        if isTrial { settings.append((name, value)) } else { required.append((name, value)) }
+      } else if isTrial, SettingCatalog.find(name) != nil {
+        settings.append((name, value))
+      } else if let setting = SettingCatalog.find(name) {
+        required.append((setting, value))
       } else {
         return nil
       }
@@ -66,7 +68,7 @@ struct ClusterScope: Sendable {
   /// Whether a cluster of the product has this shape, these levels and these settings.
   func contains(_ cluster: ClusterConfiguration, of product: Product) -> Bool {
     counts.allSatisfy { $1.contains($0.value(in: cluster)) }
-      && required.allSatisfy { SettingCatalog.find($0)?.text(in: cluster.settings) == $1 }
+      && required.allSatisfy { $0.text(in: cluster.settings) == $1 }
       && levels.allSatisfy { access, ids in
         product.levels(access).contains {
           ids.contains($0.id) && $0.isUsed(access, in: cluster.settings)
