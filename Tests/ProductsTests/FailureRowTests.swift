@@ -82,6 +82,48 @@ import Testing
     #expect(cost.effect == "\(cost.clients.failed) requests fail")
   }
 
+  /// A gray n1 harms a larger share of the writes, and a gray n2 a larger share of all requests.
+  @Test func worstCase_isWorstForAllRequests() throws {
+    let scenario = try ProductFailure.scenario(
+      "--kind kafka --nodes a=2,b=2,c=1 --write all --min-insync 1",
+      overrides: ["workload.rate=200"])
+    var run = try Simulation(scenario.configuration)
+    run.run(until: .second(5))
+    let faults = try ProductFailure.actions("gray n1,gray n2,gray n3,gray n4,gray n5")
+    var study = FailureStudy(RiskStudy(run, actions: faults), on: run, of: scenario)
+    while study.measure(events: .max) {}
+    func endShare(_ risk: Risk) -> Double {
+      risk.cost!.seconds.suffix(10).reduce(Outcomes(), +).share(Harm.Kind.failedOrWaited.count)
+    }
+    for row in study.results.rows {
+      #expect(endShare(row.worst) > row.risks.map(endShare).max()! - 0.08, "\(row.title)")
+    }
+  }
+
+  @Test func faultThatEndsByItself_recoversFromItsEnd() throws {
+    let scenario = try Catalog.find("default", folder: nil)
+    let risk = try ProductFailure.study(scenario, of: "burst x5 10s").results.risks[0]
+    let until = try #require(risk.cost?.worstHarm?.until)
+    guard case .after(let time)? = risk.recovery else {
+      Issue.record("\(risk.cost!.effect)")
+      return
+    }
+    #expect(until > .seconds(9) && time < .seconds(2))
+  }
+
+  @Test(arguments: ["cassandra", "scylladb"]) func readsOfFewReplicas_areGeneric(_ product: String)
+    throws
+  {
+    for targets in ["all", "quorum"] {
+      let scenario = try ProductFailure.scenario(
+        "--kind \(product) --nodes 3", overrides: ["storage.read_targets=\(targets)"])
+      let evidence = try #require(
+        ProductFailure.study(scenario, of: "kill n1").results.rows[0].evidence)
+      #expect(evidence.basis == (targets == "all" ? .documented : .generic))
+      #expect(evidence.difference?.contains("speculative retries") == (targets == "quorum"))
+    }
+  }
+
   @Test func genericOutcome_neverReassures() throws {
     let results = try Self.results("--kind multi-primary --nodes 3")
     let verdict = try #require(results.verdict)

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Formatting
 import Products
 import ScenarioFiles
 import Studies
@@ -39,21 +40,53 @@ import Testing
     let results = try #require(live.state.shownFailures)
     #expect(live.text.contains(try #require(results.verdict).conclusion), "\(live.text)")
     live.play("Home")
-    for _ in results.rows {
+    for row in results.rows {
       #expect(live.session.regions.truncatedTexts.isEmpty, "\(live.text)")
+      try Self.expectOneLine(for: row, on: live.text)
       live.play("Down")
     }
+  }
+
+  /// Cuts the selected line at the columns of the headings, and finds one value in each piece.
+  private static func expectOneLine(for row: FailureRow, on page: String) throws {
+    let lines = page.split(separator: "\n", omittingEmptySubsequences: false)
+    let heading = try #require(lines.first { $0.contains("at worst") })
+    let index = try #require(lines.firstIndex { $0.hasPrefix(" ▶") })
+    func column(_ word: String) throws -> Int {
+      heading.distance(
+        from: heading.startIndex, to: try #require(heading.firstRange(of: word)).lowerBound)
+    }
+    let (strip, recovery, lost) = (
+      try column("0s "), try column("recovers"), try column("lost writes")
+    )
+    let line = Array(String(lines[index]).leftAligned(80))
+    let edges = [3, strip, strip + 7, recovery, recovery + 8, lost + 11]
+    let cells = zip(edges, edges.dropFirst()).map { String(line[$0..<$1]) }
+    let forms = [
+      #"[^▁-▇·]+ "#, #"[▁-▆·]+ *"#,
+      #"[ \d.]{4}% (fail|wait|fail or wait|stale|slow) +|[ \d]{5} fails? +| {6}[a-z ]+ "#,
+      #" *(no|partly|at once|in [\d.]+m?s)?"#, #"  +([\d,]+\+?|all)"#,
+    ]
+    for (cell, form) in zip(cells, forms) {
+      #expect(cell.wholeMatch(of: try Regex(form)) != nil, "'\(cell)' in\n\(page)")
+    }
+    #expect(row.titles.contains(cells[0].replacing("*", with: "").trimmed), "\(page)")
+    #expect(cells[0].contains("*") || row.evidence?.basis != .generic, "\(page)")
+    // The next line is another row, or the space below the table.
+    #expect(lines[index + 1].contains(/^   \S|^ *$|has a caveat$/), "\(page)")
+    #expect(heading.contains(/s {2,}at worst {2,}recovers {2,}lost writes/), "\(page)")
   }
 
   @Test func strips_shareOneScale_andEndWhereTheHarmDoes() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "3", "workload.rate=30")
     let page = screen.text(after: "+5 x +0")
-    let span = Double(try #require(page.firstMatch(of: /\ 0s +(\d+)s +at worst/)).1)!
-    let row = try #require(page.firstMatch(of: /primary dies[a-z, ]+ (\S+) +100% fail for (\d+)s/))
-    let cell = span / Double(row.1.count)
-    #expect(row.1.wholeMatch(of: /▇+[▁-▆]?·+/) != nil, "\(page)")
+    let scale = try #require(page.firstMatch(of: /\ (0s +(\d+)s) +at worst/))
+    let row = try #require(page.firstMatch(of: /primary dies[a-z, *]+ (\S+) +100% fail +in (\d+)s/))
+    let cell = Double(scale.2)! / Double(scale.1.count)
+    #expect(row.1.wholeMatch(of: /▆+[▁-▅]?·+/) != nil, "\(page)")
     #expect(abs(cell * Double(row.1.count { $0 != "·" }) - Double(row.2)!) <= cell, "\(page)")
-    #expect(page.contains(try Regex("center goes down +▇{\(row.1.count)} +100% fail ")), "\(page)")
+    #expect(
+      page.contains(try Regex("center goes down +▆{\(scale.1.count)} +100% fail ")), "\(page)")
   }
 
   @Test func page_announcesItsAdvice_untilItIsThere() throws {
@@ -72,12 +105,9 @@ import Testing
     var live = try Self.dashboard("postgresql")
     live.play("x")
     Self.measure(&live)
-    let results = try #require(live.state.shownFailures)
-    let row = results.rows[try #require(results.rowIndex(of: "kill n1"))]
-    let effect = try #require(row.worst.cost?.effect)
-    #expect(effect.hasPrefix("100% fail for 2") && live.text.contains(effect), "\(live.text)")
+    #expect(live.text.contains(/primary dies.* 100% fail +in 2\ds/), "\(live.text)")
     live.play("k i l l")
-    #expect(live.text.contains("Break something") && !live.text.contains(effect), "\(live.text)")
+    #expect(live.text.contains("Break something") && !live.text.contains("% fail"), "\(live.text)")
     live.play("Enter")
     #expect(live.state.top == nil && live.simulation.faults.map(\.action) == [.kill(host: "n1")])
   }
@@ -123,14 +153,14 @@ import Testing
     usual.run(until: .second(30))
     #expect(Diagnosis(wholeRun: usual).outcomes.failed > 0)
     for fault in ["clock skew", "is 10x slower", "50% of requests"] {
-      #expect(page.contains(try Regex(fault + " +[·▁-▇]+ +errors don't clearly rise")), "\(page)")
+      #expect(page.contains(try Regex(fault + " +[·▁-▇]+ +unclear")), "\(page)")
     }
   }
 
   @Test func pageOfFailures_showsTheMasterWithTheMostRequests() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "6", "workload.rate=100")
     let page = screen.text(after: "+5 x +0")
-    let shares = page.matches(of: /master dies(?:,| or is wiped[ ·▁-▇]+) (\d+)%/).map { Int($0.1)! }
-    #expect(shares.count == 2 && shares[0] == shares[1] && shares[0] > 35, "\(page)")
+    let row = try #require(page.firstMatch(of: /master dies or is wiped[ *·▁-▇]+ (\d+)%/))
+    #expect(Int(row.1)! > 35, "\(page)")
   }
 }

@@ -4,6 +4,7 @@ import Studies
 import TestSupport
 import Testing
 
+@testable import Dashboard
 @testable import ScenarioFiles
 
 /// One clause of a verdict, read as a user would. Only the forms that the manual lists can be read.
@@ -124,6 +125,29 @@ private struct Clause {
       expectFew(
         fact.verb, of: ["reads", "writes"].filter { !named.contains($0) }, in: period, below: 12)
     }
+    let cells = FailureCells(study.risks[0])
+    var isCellChecked = false
+    /// Checks the share in the table, if it is about this fact. It counts all requests, or all reads.
+    func checkCell(_ fact: Clause.Fact, in period: Range<Double>) {
+      let word = ["are stale": "stale", "take over 100ms": "slow"][fact.verb] ?? String(fact.verb)
+      guard let cell = cells.worst.text.wholeMatch(of: /\ *([\d.]+)% (.+)/), cell.2 == word else {
+        return
+      }
+      let percent = history.percent(
+        fact.verb, of: word == "stale" ? "reads" : "requests", in: period)
+      let rounding = 2 + 50 / max(2, period.upperBound - period.lowerBound)
+      #expect(abs(Double(cell.1)! - percent) <= rounding, "\(note): \(cell.0), not \(percent)%")
+      isCellChecked = true
+    }
+    if let time = cells.recovery.text.wholeMatch(of: /in ([\d.]+)(m?s)/) {
+      let back = 5 + Double(time.1)! / (time.2 == "s" ? 1 : 1000)
+      expectFew("fail or wait", of: ["requests"], in: min(stop, back + 1)..<stop, below: 1)
+    } else if ["no", "partly"].contains(cells.recovery.text), cost.symptom == nil {
+      let left = ["fail or wait", "stale", "slow"].map {
+        history.percent($0, of: "requests", in: stop - 5..<stop)
+      }
+      #expect(left.max()! > 0 || configuration.settings.storage.versions == .vector, "\(note)")
+    }
     guard !Clause.withoutShare.contains(Clause.template(cost.effect)) else {
       if !cost.hidesNewWrites {
         expectFew("fail or wait", of: ["reads", "writes"], in: 5..<stop, below: 1)
@@ -138,6 +162,7 @@ private struct Clause {
       }
       // A history with siblings has no order of versions, by which to call a read stale.
       if clause.worst.verb == "are stale", configuration.settings.storage.versions == .vector {
+        isCellChecked = isCellChecked || cells.worst.text.hasSuffix("stale")
         continue
       }
       check(clause.worst, in: 5 + clause.from..<(clause.until.map { 5 + $0 } ?? stop))
@@ -149,6 +174,11 @@ private struct Clause {
         }
       }
       let last = min(stop, max(stop - 5, 5.5 + (clause.until ?? 0)))..<stop
+      if let end = clause.end, clause.until == nil {
+        checkCell(end, in: last)
+      } else {
+        checkCell(clause.worst, in: 5 + clause.from..<(clause.until.map { 5 + $0 } ?? stop))
+      }
       if let end = clause.end {
         check(end, in: last)
       } else if clause.until == nil {
@@ -160,6 +190,9 @@ private struct Clause {
         expectFew("fail or wait", of: ["reads", "writes"], in: last, below: 1.5)
       }
     }
+    #expect(isCellChecked, "\(note): \(cells.worst.text)")
+    let lasts = cost.effect.contains(/\bon\b|at least|at the end/)
+    #expect(lasts == ["no", "partly"].contains(cells.recovery.text), "\(note)")
     return cost.effect
   }
 
@@ -207,6 +240,15 @@ private struct Clause {
     let cluster = try Self.cluster("multi-primary", nodes: "a=2,b=2,c=1")
     let effect = try Self.checkRow(of: "partition data-center b", in: cluster)
     #expect(effect.contains(/are stale (for|from \d\.\ds to) at least/), "\(effect)")
+  }
+
+  /// Half of the reads wait all along, while the share of the writes swings between 0% and 38%.
+  @Test func bunchOfSlowWrites_isNoPeriod() throws {
+    var cluster = UserCluster()
+    try cluster.apply(product: "consul")
+    try cluster.apply(nodes: "5")
+    let effect = try Self.checkRow(of: "delay n1 200ms", in: cluster.scenario().configuration)
+    #expect(effect.contains("wait from then on"), "\(effect)")
   }
 
   /// Writes fail at once, and reads only as the cached values expire.

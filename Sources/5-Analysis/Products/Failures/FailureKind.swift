@@ -20,12 +20,15 @@ struct FailureKind: Hashable, Sendable {
   let noun: String
   /// What happens to the subject, such as `dies`. For the whole cluster, this is the title.
   let predicate: String
+  /// The predicate without its details, for a narrow column.
+  let briefPredicate: String
 
   init(_ risk: Risk, in simulation: Simulation, product: Product?) {
     let subject = Self.subject(of: risk.action, in: simulation)
     self.subject = subject
     noun = Self.noun(for: subject, simulation, product)
     predicate = Self.predicate(of: risk, simulation)
+    briefPredicate = Self.briefPredicate(of: risk.action, subject) ?? predicate
   }
 
   private static func subject(of action: Action, in simulation: Simulation) -> Subject {
@@ -96,6 +99,19 @@ struct FailureKind: Hashable, Sendable {
     case .hotKey(let share, _): "One key gets \(NumberFormat.percent(share)) of requests"
     case .coldCache: "The caches are emptied"
     default: risk.record.name.capitalizedFirst
+    }
+  }
+
+  private static func briefPredicate(of action: Action, _ subject: Subject) -> String? {
+    switch action {
+    case .partition(.dataCenter) where subject == .cluster: "The data centers are split"
+    case .partition(.peers): "loses its peers"
+    case .fault("gray", _, _): "goes gray"
+    case .fault("lossy", _, _): "drops packets"
+    case .fault("delay", _, _): "is delayed"
+    case .fault("skew", _, _): "has clock skew"
+    case .hotKey: "One key is hot"
+    default: nil
     }
   }
 

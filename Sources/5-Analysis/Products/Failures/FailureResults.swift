@@ -64,6 +64,11 @@ public struct FailureResults: Equatable, Sendable {
       + row.allEvidence.compactMap(\.difference).uniqued
   }
 
+  /// Whether a row's verdict is generic, or has a caveat.
+  public func isQualified(_ row: FailureRow) -> Bool {
+    row.evidence?.basis == .generic || row.worst.cost?.isNoisy == true || !caveats(of: row).isEmpty
+  }
+
   /// The fix for a row, or why it has none. Nil until that is known.
   public func fix(for row: FailureRow) -> FixSearch.Result? {
     guard let cost = row.worst.cost else { return nil }

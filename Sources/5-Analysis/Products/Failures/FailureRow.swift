@@ -21,8 +21,20 @@ public struct FailureRow: Equatable, Sendable {
   private(set) var failures: [KnownFailure]
 
   /// A short sentence such as `The primary dies or freezes`.
-  public var title: String {
-    (subject.isEmpty ? "" : subject + " ") + predicates.listed(with: "or")
+  public var title: String { title(predicates) }
+  /// Names only the failure that the row shows, without its details, as in `A node drops packets`.
+  var briefTitle: String {
+    foldedTitles.isEmpty ? title([failures[0].kind.briefPredicate]) : title
+  }
+  /// The title in ever fewer words, for a column. Each wording names the failure that the row shows.
+  public var titles: [String] {
+    let two = predicates.count > 1 ? [predicates[0], failures[0].kind.predicate] : predicates
+    let bare = briefTitle.replacing(/^(The|Any|An|A)\s/, with: "").capitalizedFirst
+    return [title, title(two.uniqued), briefTitle, bare]
+  }
+  /// What else happens in the row's failures than in the one that it shows, such as `freezes`.
+  public var otherPredicates: [String] {
+    subject.isEmpty ? [] : predicates.filter { $0 != failures[0].kind.predicate }
   }
   public var risks: [Risk] { failures.map(\.risk) }
   /// The failure that the row shows, with the most writes that any of the row's has lost. It has no cost
@@ -37,6 +49,10 @@ public struct FailureRow: Equatable, Sendable {
       ? [] : failures.map(\.risk.record.name).uniqued
   }
   public var lesson: String? { failures[0].lesson }
+
+  private func title(_ predicates: [String]) -> String {
+    (subject.isEmpty ? "" : subject + " ") + predicates.listed(with: "or")
+  }
 
   func has(_ failure: KnownFailure) -> Bool { risks.contains { $0.text == failure.risk.text } }
 
@@ -192,16 +208,17 @@ extension Risk.Cost {
     return !isMilder && worstShare > other.worstShare + (isPeak ? 0.1 : 0.02)
   }
 
-  /// Whether the two outcomes last about as long, and leave about the same behind.
+  /// Like `lastsLike`, and the two outcomes also lose about as many writes.
   fileprivate func endsLike(_ other: Risk.Cost) -> Bool {
     lastsLike(other)
-      && areClose(settlement.lastingShare, other.settlement.lastingShare, slack: 0.02)
       && areClose(Double(max(0, loss.writes)), Double(max(0, other.loss.writes)), slack: 3)
   }
 
+  /// Whether the two outcomes last about as long, and leave about the same share harmed.
   fileprivate func lastsLike(_ other: Risk.Cost) -> Bool {
     (recoveryTime == nil) == (other.recoveryTime == nil) && isLasting == other.isLasting
       && settlement.staysDown == other.settlement.staysDown
+      && areClose(settlement.lastingShare, other.settlement.lastingShare, slack: 0.02)
       && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
       && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
   }

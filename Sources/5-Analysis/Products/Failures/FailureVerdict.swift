@@ -11,6 +11,9 @@ public struct FailureVerdict: Equatable, Sendable {
   public let tone: Tone
   /// The text of the loss that most needs a fix, if one does.
   var culprit: String?
+  /// What to say in place of `support` above a table that tells each failure: what the conclusion
+  /// assumes, and the worst loss of data. Nil if `support` is about no single failure.
+  public var briefSupport: String?
 }
 
 extension FailureResults {
@@ -68,7 +71,12 @@ extension FailureVerdict {
     support =
       "\(isGeneric ? "In the generic model, if" : "If") \(subject) dies, \(cost.consequence)."
       + caveats.map { " \($0.capitalizedFirst)." }.joined()
-      + Self.worstLoss(results, besides: worst) + results.lossCaveat.map { " " + $0 }.joined()
+      + (Self.worstLoss(results, besides: worst) + results.lossCaveat).map { " " + $0 }.joined()
+    let loss = Self.worstLoss(results, besides: nil) + results.lossCaveat
+    let noLoss = results.isMeasured ? ["No single failure lost a write."] : []
+    briefSupport =
+      (doubts.map { "This holds assuming \($0.assuming)." }.uniqued + (loss + noLoss).prefix(1))
+      .joined(separator: " ")
     let isBad = !fatal.isEmpty || cost.loss.writes > 0
     culprit = (isBad ? worst : losses.first { $0.risk.cost!.isLasting })?.risk.text
     let others = Self.indispensable(losses.filter { !$0.kind.subject.isDatabaseNode })
@@ -102,18 +110,19 @@ extension FailureVerdict {
 
   /// Names the failure that loses the most writes, unless the verdict is about it already. If none
   /// loses any, says whether a series of crashes and partitions does.
-  private static func worstLoss(_ results: FailureResults, besides named: KnownFailure) -> String {
+  private static func worstLoss(_ results: FailureResults, besides named: KnownFailure?)
+    -> [String]
+  {
     func lost(_ row: FailureRow) -> Int {
       row.worst.cost.map { $0.losesAllData ? .max : $0.loss.writes } ?? 0
     }
     if let row = results.rows.max(by: { lost($0) < lost($1) }), lost(row) > 0 {
-      guard !row.has(named) else { return "" }
-      return " Worst for data: \(row.worst.cost!.lossText) if \(row.title.lowercasedFirst)."
+      guard named.map(row.has) != true else { return [] }
+      return ["Worst for data: \(row.worst.cost!.lossText) if \(row.briefTitle.lowercasedFirst)."]
     }
     let isFound = results.sequences.contains {
       $0.harm == .lostWrites && $0.example?.need == .crashesOrPartitions
     }
-    return isFound
-      ? " Several faults in a row do lose writes." : ""
+    return isFound ? ["Several faults in a row do lose writes."] : []
   }
 }

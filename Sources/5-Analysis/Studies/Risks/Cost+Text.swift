@@ -14,21 +14,7 @@ extension Risk.Cost {
   }
 
   /// One line of the columns "at worst" and "in the end".
-  public struct Cells {
-    public var worst: String
-    public var end: String
-    /// The harm that `end` names.
-    public internal(set) var endKind: Harm.Kind?
-    /// Whether `end` says only that all is well.
-    public internal(set) var endsWell = false
-    /// Whether `worst` says only that the harm of `end` lasts from the failure on.
-    public internal(set) var isConstant = false
-
-    public init(_ worst: String, end: String = "") {
-      self.worst = worst
-      self.end = end
-    }
-  }
+  public typealias Cells = (worst: String, end: String)
 
   /// If there is a symptom, it is the whole verdict. It lasts if `isLasting` is true.
   public var symptom: Symptom? {
@@ -46,25 +32,21 @@ extension Risk.Cost {
   /// Whether the worst period has an end that packet loss decided by chance.
   public var isNoisy: Bool { dropsPackets && harms.first?.until != nil }
 
+  /// Whether requests fail without the failure too, so that `no errors` would be false.
+  public var failsAnyway: Bool { clients.share(\.failed) >= Diagnosis.failingThreshold }
+
   /// What clients get and when, such as `100% fail from 15s to 26s` or `54% fail from then on`.
   public var effect: String {
-    let failsAnyway = clients.share(\.failed) >= Diagnosis.failingThreshold
-    return service(isBrief: true, unharmed: failsAnyway ? "no extra errors" : "no errors")
+    service(isBrief: true, unharmed: failsAnyway ? "no extra errors" : "no errors")
   }
 
   /// `effect` as the columns "at worst" and "in the end", with a line for each clause.
   public var cells: [Cells] {
     var cells = harms.map(\.cells)
-    if cells.isEmpty {
-      cells = [symptom != nil && isLasting ? Cells("", end: effect) : Cells(effect)]
-    }
-    if isNoisy {
-      cells[0].worst += " (noisy)"
-      cells[0].isConstant = false
-    }
+    if cells.isEmpty { cells = [symptom != nil && isLasting ? ("", effect) : (effect, "")] }
+    if isNoisy { cells[0].worst += " (noisy)" }
     if cells.allSatisfy(\.end.isEmpty) {
       cells[cells.count - 1].end = isHarmedAnyway ? "as before" : "ok"
-      cells[cells.count - 1].endsWell = !isHarmedAnyway
     }
     return cells
   }
@@ -133,7 +115,8 @@ extension Risk.Cost {
 
   /// What happens, as the end of a sentence such as `If the leader dies, …`.
   public var consequence: String {
-    let service = service(isBrief: false, unharmed: "no request fails")
+    let service = service(
+      isBrief: false, unharmed: failsAnyway ? "no extra requests fail" : "no request fails")
     return mayMissLoss ? service : "\(service), and \(lossText)"
   }
 

@@ -122,7 +122,9 @@ public struct Risk: Equatable, Sendable {
         / Double(max(1, clients.total))
     }
 
-    public var worstShare: Double { worstHarm?.worst.harms[0].share ?? 0 }
+    /// The share of `worstHarm` at its worst. It is of all requests even if the text names only the
+    /// writes, so that two failures can be compared by it.
+    public var worstShare: Double { worstHarm?.peak.share ?? 0 }
 
     /// A sort key that compares lasting outages first, then lost writes, then the recovery time, then
     /// `harm`, and finally the share of the worst harm, which may be mere slowness.

@@ -8,6 +8,8 @@ public struct WorstHarm: Equatable, Sendable {
     public let kind: Harm.Kind
     /// If reads and writes fare differently, the larger share is first, and a minor one is left out.
     public let harms: [Harm]
+    /// The harmed share of all requests, or of the reads if they are stale.
+    public let share: Double
     /// Whether the harm lasts, and its requests wait for several seconds before they fail.
     public let failsAfterWait: Bool
   }
@@ -30,6 +32,8 @@ public struct WorstHarm: Equatable, Sendable {
 
   public var kind: Harm.Kind { worst.kind }
   public var duration: SimDuration { (until ?? observed) - from }
+  /// The fact with the larger share. That is the end if the harm lasts and grows.
+  public var peak: Fact { until == nil ? end ?? worst : worst }
   private var isOneFact: Bool { until == nil && end == worst }
 
   /// Such as `55% fail from then on`, or `100% fail for 32s, and 100% of writes still fail at the end`.
@@ -42,14 +46,10 @@ public struct WorstHarm: Equatable, Sendable {
     return "\(first), and \(subject) \(end.kind.verb) at the end\(end.afterWait)"
   }
 
-  /// The two facts as the cells of a table. Of a single fact, the first cell has only the period.
+  /// The two facts as the cells of a table.
   var cells: Risk.Cost.Cells {
     let last = end.map { "\($0.subject(true)) \($0.kind.verb)\($0.afterWait)" }
-    let first = isOneFact ? period : "\(worst.subject(true)) \(kind.verb) \(period)"
-    var cells = Risk.Cost.Cells(first, end: last ?? "")
-    cells.endKind = end?.kind
-    cells.isConstant = isOneFact && from < .seconds(1) && !isUnsettled
-    return cells
+    return ("\(worst.subject(true)) \(kind.verb) \(period)", last ?? "")
   }
 
   private var period: String {
@@ -137,6 +137,7 @@ extension WorstHarm.Fact {
     let (whole, inner) = (series.sum(range), series.sum(range.dropFirst().dropLast()))
     let isDiluted = inner.share(kind.count) > max(whole.share(kind.count), isShort ? 0.95 : 0)
     let outcomes = isDiluted ? inner : whole
+    share = outcomes.of(kind == .stale ? .read : nil).share(kind.count)
     let rises = RequestKind.allCases.filter { series.of($0).rise(in: range) > 0 }
     let shares = rises == [.write] ? [Harm(kind, of: .write, in: outcomes)] : outcomes.harms(kind)
     harms = shares.last!.count <= shares[0].count && shares.last!.share < 0.1 ? [shares[0]] : shares

@@ -19,9 +19,9 @@ enum AssumptionPage {
     section("What was assumed", results.scenario.currentAssumptions.map(\.text))
     let evidence = results.rows.flatMap(\.allEvidence)
     section(
-      "What the marks rest on",
+      "What the verdicts rest on",
       Basis.allCases.reversed().flatMap { basis in
-        evidence.filter { $0.basis == basis }.map { "\(Phrase.mark(basis).text) \($0.sentence)" }
+        evidence.filter { $0.basis == basis }.map(\.sentence)
       }.uniqued)
   }
 }

@@ -4,8 +4,8 @@ import Formatting
 import Products
 import Studies
 
-/// The page "What would hurt most?": one verdict, a row for each failure, and one fix for the
-/// selected row. It is about the open cluster, or about one that the form or a fix proposes.
+/// The page "What would hurt most?": one verdict, a row for each failure, and the selected row in full,
+/// with its fix. It is about the open cluster, or about one that the form or a fix proposes.
 struct FailurePage: Dialog {
   private let page: FailurePageState
   private let overlay: Overlay
@@ -75,12 +75,12 @@ struct FailurePage: Dialog {
       }
     }
     let assumptions = ScreenKey(
-      "3", "assumptions", help: "List what was assumed, and what each mark rests on."
+      "3", "assumptions", help: "List what was assumed, and what each verdict rests on."
     ) {
       $1.state.overlays.append(Overlay(.assumptions))
     }
     let hasAssumptions = count > 0 || results?.scenario.product != nil
-    return [simulateKey, tryFix, .lesson(chosen?.lesson, "learn why", key: "2")]
+    return [simulateKey, tryFix, .lesson(chosen?.lesson, "lesson", key: "2")]
       + (hasAssumptions ? [assumptions] : []) + (isProposal ? proposalKeys : [listKey, searchKey])
       + [.rows("choose"), .close("back")]
   }
@@ -97,11 +97,11 @@ struct FailurePage: Dialog {
     let actions = chosen?.worst.actions ?? []
     let refusal = chosen == nil ? "" : nil
     guard isProposal else {
-      return .enter("apply", refusal: refusal) { reducer in
+      return .enter("apply fault", refusal: refusal) { reducer in
         for action in actions { reducer.inject(action) }
       }
     }
-    return ScreenKey("Enter", "simulate it", .high, refusal: refusal) {
+    return ScreenKey("Enter", "apply fault", .high, refusal: refusal) {
       $1.commands.append(.openProposal(actions))
     }
   }
@@ -137,8 +137,8 @@ struct FailurePage: Dialog {
 
   // MARK: Drawing
 
-  private static let margin = 3
-  private static let chartHeight = 9
+  private static let margin = 1
+  private static let chartHeights = 6...9
 
   func draw(_ canvas: inout Canvas) {
     let gap = canvas.height >= 30 ? 1 : 0
@@ -147,27 +147,36 @@ struct FailurePage: Dialog {
     for (y, line) in verdict.enumerated() { canvas.phrase(Self.margin, gap + y, line) }
     guard let results else { return }
     let table = FailureTable(results, width: canvas.width)
-    let top = max(2, verdict.count) + 2 * gap
-    let help = helpLines(results, width: textWidth)
+    let top = gap + max(2, verdict.count) + 1
+    let help = detailLines(results, width: textWidth)
     // The table keeps its place while the selection moves, unless a row has unusually much to say.
-    let room = canvas.height - top - gap - 1 - max(4, help.count)
+    let room = canvas.height - top - 2 - max(5, help.count)
     let height = max(2, min(table.height, room))
     canvas.inside(Rect(x: 0, y: top, width: canvas.width, height: height)) {
       table.draw(&$0, chosen: chosenIndex)
     }
-    let y = top + height + gap
+    let y = top + height + 1
     if let row = chosen {
-      Page.rule("What would help if \(results.event(of: row))?", "", &canvas, y: y)
+      let basis = row.evidence.map { "(\($0.label))" } ?? ""
+      let title =
+        "If " + (row.foldedTitles.isEmpty ? results.event(of: row) : "one of these happens")
+      Page.rule(title, basis, &canvas, y: y)
     } else {
       Page.rule("The shortest series", "at \(SequenceSearch.workload)", &canvas, y: y)
     }
+    if results.rows.contains(where: results.isQualified) {
+      let legend = FailureTable.mark + " generic, or has a caveat"
+      canvas.textRight(table.width, y - 1, legend, .soft)
+    }
     canvas.lines(Self.margin, y + 1, help)
-    guard room - height > Self.chartHeight, let row = chosen, let cost = row.worst.cost else {
+    let chartHeight = min(Self.chartHeights.upperBound, room - height - gap)
+    guard Self.chartHeights.contains(chartHeight), let row = chosen, let cost = row.worst.cost
+    else {
       return
     }
     let area = Rect(
-      x: Self.margin, y: canvas.height - Self.chartHeight - gap, width: min(80, textWidth),
-      height: Self.chartHeight)
+      x: Self.margin, y: canvas.height - chartHeight - gap, width: min(80, textWidth),
+      height: chartHeight)
     canvas.inside(area) {
       FailureChart(
         cost: cost, rate: results.scenario.configuration.settings.workload.rate,
@@ -183,31 +192,39 @@ struct FailurePage: Dialog {
     }
     let style: Style = verdict.tone == .bad ? Style(.failed, .bold) : Style(.strong, .bold)
     return Phrase.wrapped(verdict.conclusion, style, width: width)
-      + Phrase.wrapped(verdict.support, width: width)
+      + Phrase.wrapped(verdict.briefSupport ?? verdict.support, width: width)
   }
 
-  /// The selected row's fix, or why it has none, and then what its outcome depends on.
-  private func helpLines(_ results: FailureResults, width: Int) -> [Phrase] {
+  /// The selected row in full: what happens, what that depends on, and its fix or why it has none.
+  private func detailLines(_ results: FailureResults, width: Int) -> [Phrase] {
     guard let row = chosen else {
       return chosenSequence.map { Phrase.wrapped(story(of: $0, results), width: width) } ?? []
     }
-    var lines: [Phrase]
+    let others = row.otherPredicates.listed(with: "or")
+    var notes = results.caveats(of: row) + (row.worst.cost?.notes ?? [])
+    if row.worst.cost?.mayMissLoss == true { notes.append("another run can lose writes") }
+    if !others.isEmpty { notes.append("about the same if it " + others) }
+    if !row.foldedTitles.isEmpty { notes.append("tried: " + row.foldedTitles.listed(first: 4)) }
+    func lines(_ clauses: [String], _ style: Style) -> [Phrase] {
+      let text = clauses.map { $0.capitalizedFirst + "." }.joined(separator: " ")
+      return text.isEmpty ? [] : Phrase.wrapped(text, style, width: width)
+    }
+    return lines(row.worst.cost.map { [$0.consequence] } ?? [], .text) + lines(notes, .soft)
+      + fixLines(row, results, width: width)
+  }
+
+  private func fixLines(_ row: FailureRow, _ results: FailureResults, width: Int) -> [Phrase] {
     switch results.fix(for: row) {
     case .found(let fix)?:
-      lines = Phrase.wrapped(
-        fix.remedy.title + ".", .strong, width: width - 2, after: .key("1") + " ")
-      lines += Phrase.wrapped(fix.effect, width: width - 2, after: "  ")
-    case .nothing(let reason)?: lines = Phrase.wrapped(reason, width: width)
+      let label = Phrase.key("1") + " Fix: "
+      return Phrase.wrapped(
+        fix.remedy.title + ".", .strong, width: width - label.columns, after: label)
+        + Phrase.wrapped(fix.effect, width: width - 2, after: "  ")
+    case .nothing(let reason)?: return Phrase.wrapped(reason, width: width)
     case nil:
       let wait = results.isMeasured ? "the fixes" : "all \(results.progress.total) failures"
-      lines = [Phrase("Advice will follow once \(wait) have been tried.")]
+      return [Phrase("Advice will follow once \(wait) have been tried.")]
     }
-    let tried = row.foldedTitles.isEmpty ? [] : ["Tried: " + row.foldedTitles.listed(first: 4)]
-    let notes = tried + results.caveats(of: row) + (row.worst.cost?.notes ?? [])
-    // The verdict above may have said it already.
-    return lines
-      + notes.map(\.capitalizedFirst).filter { results.verdict?.support.contains($0) != true }
-      .flatMap { Phrase.wrapped($0 + ".", .soft, width: width) }
   }
 
   private func story(of finding: SequenceFinding, _ results: FailureResults) -> String {

@@ -26,8 +26,8 @@ struct HarmStrip {
       // A stray request is no harm.
       guard let most = shares.max(), most > 0.002 else { return $0 + .soft("·") }
       let kind = kinds[shares.firstIndex(of: most)!]
-      // Seven eighths leave a gap to the row above.
-      let height = Int((7 * min(1, max(most, shares[0] + shares[1]))).rounded(.up))
+      // Six eighths leave a gap to the row above, even in a font with tall blocks.
+      let height = Int((6 * min(1, max(most, shares[0] + shares[1]))).rounded(.up))
       let role: Role = kind == .failed ? .failed : kind == .stale ? .stale : .soft
       return $0 + Phrase(String(glyphs.column(height)), Style(role))
     }
