@@ -25,7 +25,7 @@ import Testing
     #expect(live.state.top == nil && live.simulation.activeFaultTimelines.count == 1)
   }
 
-  @Test(arguments: ["z zoom", "9 scale", "O open"])
+  @Test(arguments: ["2-6 panels", "9 diagram", "O databases"])
   func firstScreen_hasAClickableHint(_ hint: String) throws {
     var live = try LiveDashboard()
     let before = live.state

@@ -104,9 +104,9 @@ enum StatusLine {
       hasPrice
       ? rate + .soft("   \(NumberFormat.dollars(scene.simulation.monthlyPrice)) a month") : rate
     guard scene.lesson == nil else { return [load, rate] }
-    let open = load + "   " + .key("O") + .soft(" open")
-    let scale = open + "   " + .key("9") + .soft(" scale")
-    return (scene.state.focus == .path ? [] : [scale]) + [open, load, rate]
+    let open = load + "   " + .key("O") + .soft(" databases")
+    let diagram = open + "   " + .key("9") + .soft(" diagram")
+    return (scene.state.focus == .path ? [] : [diagram]) + [open, load, rate]
   }
 
   /// The speed, unless the run keeps up with real time. It stands beside the clock, where it is

@@ -25,7 +25,7 @@ enum PanelKeys {
   }
 
   /// The keys that the panels show too have the lowest priority. At 80 columns, the key that resumes
-  /// takes the place of the zoom's.
+  /// takes the place of the panels'.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
       ScreenKey(.fault("kill"), ScreenKey.killVerb(scene), .permanent),
@@ -34,7 +34,7 @@ enum PanelKeys {
       tradeoff.with(.low), ScreenKey(.messages, "messages"),
       ScreenKey(.show(.faults), "faults", .low),
       ScreenKey(.lessons, "lessons", .high),
-      scene.zoomsOnEnter ? enter(scene) : ScreenKey(.zoom, "zoom", .high, name: "2-6 z"),
+      scene.zoomsOnEnter ? enter(scene) : ScreenKey(.panel(2), "panels", .high, name: "2-6"),
       .pause(scene, .high),
     ]
   }
