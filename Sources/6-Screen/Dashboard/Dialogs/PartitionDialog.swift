@@ -18,7 +18,9 @@ struct PartitionDialog: Dialog {
     self.scene = scene
     let filter = overlay.filter.text.lowercased()
     let names = scene.nodes.filter { $0.state != .left }.map(\.name)
-    let typed = overlay.filter.text.split(separator: " ").map(String.init)
+    let typed = overlay.filter.text.split(separator: " ").map(String.init).map { word in
+      names.contains(word) ? word : Self.leader(called: word, scene) ?? word
+    }
     let custom = PartitionShape.nodes(typed)
     if !typed.isEmpty, typed.allSatisfy(names.contains),
       (try? scene.simulation.blockedLinks(of: custom)) != nil
@@ -31,6 +33,14 @@ struct PartitionDialog: Dialog {
     }
     example = stride(from: 0, to: names.count, by: 3).prefix(3).map { names[$0] }
       .joined(separator: " ")
+  }
+
+  /// The node that a word such as `leader` means. Of several leaders, it is that of the followed key.
+  private static func leader(called word: String, _ scene: Scene) -> String? {
+    guard (Action.leaderWords + [scene.leaders.word]).contains(word),
+      let group = scene.simulation.group(ofKey: scene.state.followedKey)
+    else { return nil }
+    return scene.leaders.groupLeaders.dropFirst(group).first?.map(scene.name)
   }
 
   private static func choice(_ shape: PartitionShape, _ scene: Scene) -> Choice {
