@@ -26,7 +26,8 @@ extension Overlay {
         group: headings[group], name: setting.path,
         text: "\(setting.meaning(in: scene.settings)): \(setting.kind.range)",
         values: [(hasDial ? .soft("dial  ") : "") + .strong(setting.text(in: scene.settings))],
-        isDimmed: group == 3, isHiddenUntilSearch: group == 3)
+        isDimmed: group == 3, isHiddenUntilSearch: group == 3,
+        id: SettingName.of(setting.path)?.name ?? "")
     }
     return (rows, all)
   }
@@ -41,9 +42,7 @@ extension Overlay {
     ) { index, reducer in
       // Keep the list dialog open behind the text input.
       reducer.state.overlays.append(self)
-      let setting = all[index].setting
-      reducer.state.line = LineEntry(
-        .command, "set \(setting.path) \(setting.text(in: scene.settings))")
+      reducer.edit(all[index].setting)
     }
     dialog.enterHelp = "Type a new value for the selected setting."
     let chosen = dialog.chosenIndex.map { all[$0] }

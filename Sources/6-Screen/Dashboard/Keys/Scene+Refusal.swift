@@ -22,24 +22,32 @@ extension Scene {
     case .messages, .lessons, .show, .pause, .quit, .follow: return nil
     default: break
     }
-    var before = state
-    before.message = nil
-    var context = ReducerContext(size: Size(width: 80, height: 24), lesson: lesson)
-    context.status = status
-    var reducer = AppReducer(state: before, simulation: simulation, context: context)
-    reducer.knownScene = self
+    var reducer = trialReducer()
+    let before = reducer.state
     reducer.perform(intent)
     guard reducer.commands.isEmpty else { return rejection(of: reducer.commands) }
     if let message = reducer.state.message, message.kind != .done { return message.text }
     return reducer.state == before ? "" : nil
   }
 
+  /// A reducer on which to try something out.
+  func trialReducer(lessons: [LessonEntry] = []) -> AppReducer {
+    var context = ReducerContext(
+      size: Size(width: 80, height: 24), lesson: lesson, lessons: lessons)
+    context.status = status
+    var reducer = AppReducer(state: state, simulation: simulation, context: context)
+    reducer.state.message = nil
+    reducer.knownScene = self
+    return reducer
+  }
+
+  /// Whether a copy of the cluster can be changed between two frames.
+  var isCheapToCopy: Bool { nodes.count <= 64 && settings.workload.keys <= 20_000 }
+
   /// The simulation's reason to reject the first action. It isn't asked if a copy of the cluster
   /// would take too long to change, or if its answer could give away an incident.
-  private func rejection(of commands: [AppCommand]) -> String? {
-    guard case .inject(let action)? = commands.first, !hidesCause, nodes.count <= 64,
-      settings.workload.keys <= 20_000
-    else { return nil }
+  func rejection(of commands: [AppCommand]) -> String? {
+    guard case .inject(let action)? = commands.first, !hidesCause, isCheapToCopy else { return nil }
     switch action {
     // The reducer has chosen these by the state of their target.
     case .kill, .restart, .heal: return nil

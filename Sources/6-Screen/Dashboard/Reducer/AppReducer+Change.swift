@@ -116,7 +116,7 @@ extension AppReducer {
   }
 
   /// The reason why a change to a setting would have no effect, or nil if it would have an effect.
-  private func ignored(_ action: Action) -> String? {
+  func ignored(_ action: Action) -> String? {
     guard case .set(let path, let value) = action, let setting = SettingCatalog.find(path) else {
       return nil
     }

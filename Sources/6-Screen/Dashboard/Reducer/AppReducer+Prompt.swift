@@ -30,7 +30,7 @@ extension KeyTable {
 extension AppReducer {
   /// The prompt's built-in commands that take an argument. Every other command is either an action
   /// on the cluster or a name for a keyboard shortcut.
-  private static let words: [(word: String, meaning: String)] = [
+  static let words: [(word: String, meaning: String)] = [
     ("speed", "simulation speed, 0.1 to 100 times real time"),
     ("follow", "show a key's replicas on the ring"),
     ("step", "while paused, run the next simulation event and describe it"),
@@ -39,6 +39,10 @@ extension AppReducer {
     ("lesson", "start a lesson by its id"),
     ("open", "open a cluster by name or file, or list all clusters"),
   ]
+
+  /// Every word with which a command can begin, but for the retired ones.
+  static let knownWords =
+    FaultCatalog.all.map(\.verb) + words.map(\.word) + Keymap.records.compactMap(\.word)
 
   /// Returns the autocomplete suggestions for the text at the prompt. Actions on the cluster are
   /// listed first.
@@ -57,7 +61,8 @@ extension AppReducer {
     } else if parts.count == 2 {
       let head = parts[0] + " "
       switch parts[0] {
-      case "select", "observe": add(names.nodes.map { ($0, "node") }, after: head, parts[1])
+      case "select", "observe", "observer":
+        add(names.nodes.map { ($0, "node") }, after: head, parts[1])
       case "open":
         add(ClusterEntry.builtIn.map { ($0.entry.name, $0.entry.about) }, after: head, parts[1])
       case "lesson": add(lessons.map { ($0.id, $0.title) }, after: head, parts[1])
@@ -65,6 +70,7 @@ extension AppReducer {
         let settings = DialSelection.settings(in: simulation)
         add(settings.map { ($0.standardPath, $0.meaning) }, after: head, parts[1])
       case "messages": add(MessageText.subjects, after: head, parts[1])
+      case "set": add(SettingName.all.map { ($0.name, $0.path) }, after: head, parts[1])
       case "speed": add(Self.speeds.map { (short($0), "") }, after: head, parts[1])
       default: break
       }
@@ -74,6 +80,11 @@ extension AppReducer {
 
   static func short(_ speed: Double) -> String {
     speed == speed.rounded() ? "\(Int(speed))" : "\(speed)"
+  }
+
+  /// Opens the prompt with the setting's present value, to be changed.
+  mutating func edit(_ setting: SettingDefinition) {
+    state.line = LineEntry(.command, "set \(setting.path) \(setting.text(in: simulation.settings))")
   }
 
   fileprivate mutating func closePrompt() {
@@ -146,12 +157,14 @@ extension AppReducer {
 
   private func isCompleteCommand(_ text: String) -> Bool {
     if Keymap.records.contains(where: { $0.word == text }) { return true }
-    return (try? ActionGrammar.parseList(text, names: names)) != nil
+    return (try? ActionGrammar.parseList(SettingName.expanding(text), names: names)) != nil
   }
 
-  private mutating func command(_ text: String, _ line: LineEntry) {
-    if state.profile.history.last != text { state.profile.history.append(text) }
+  /// Runs a command. If it is wrong, or must be confirmed, the prompt stays open as `line`.
+  mutating func command(_ typed: String, _ line: LineEntry) {
+    if state.profile.history.last != typed { state.profile.history.append(typed) }
     if state.profile.history.count > Profile.historyLimit { state.profile.history.removeFirst() }
+    let text = SettingName.expanding(typed)
     let parts = text.split(separator: " ", maxSplits: 1).map(String.init)
     let rest = parts.count > 1 ? parts[1].trimmed : ""
     var problem: String?
@@ -174,9 +187,12 @@ extension AppReducer {
       state.line?.offer = "This change restarts the cluster. Press Enter to apply it (undo with b)."
       return
     } else if FaultCatalog.find(parts[0]) == nil {
-      let known =
-        FaultCatalog.all.map(\.verb) + Self.words.map(\.word) + Keymap.records.compactMap(\.word)
-      problem = Nearest.message("command", parts[0], among: known)
+      let intent =
+        Keymap.records.first { $0.word == parts[0] }?.intent ?? RetiredKeys.words[parts[0]]
+      problem =
+        if let intent { perform(intent, parts[0], with: rest) } else {
+          Nearest.message("command", parts[0], among: Self.knownWords)
+        }
     } else {
       do {
         inject(try ActionGrammar.parseList(text, names: names))
@@ -189,6 +205,31 @@ extension AppReducer {
       state.line = line
       state.line?.error = problem
     }
+  }
+
+  /// Runs a shortcut's command with an argument. Returns an error message if that is invalid.
+  private mutating func perform(_ intent: Intent, _ word: String, with rest: String) -> String? {
+    switch intent {
+    case .seek(let direction):
+      guard let time = Self.seekTime(rest) else {
+        return "invalid time '\(rest)'; expected up to 1h, such as 10 or 500ms"
+      }
+      seek(by: time * direction)
+    case .observer:
+      if let problem = runBuiltIn("select", rest) { return problem }
+      state.observer = nil
+      perform(.observer)
+    case .search: search(rest)
+    case .filter: if leaveMessagesForPanels() { state.nodeFilter = rest }
+    default: return "'\(word)' takes no argument"
+    }
+    return nil
+  }
+
+  /// The time by which `back` and `forward` move. A bare number is in seconds.
+  static func seekTime(_ text: String) -> SimDuration? {
+    let time = try? SimDuration.parse(text.last?.isNumber == true ? text + "s" : text).get()
+    return time.flatMap { $0 > .zero && $0 <= .seconds(3600) ? $0 : nil }
   }
 
   /// Runs a command that takes an argument. Returns an error message if the argument is invalid.
@@ -211,7 +252,7 @@ extension AppReducer {
         return Nearest.message("node", rest, among: names.nodes)
       }
       if word == "select" { state.select(id, in: simulation) } else { state.observer = id }
-    case "dial": return openDial(changing: rest)
+    case "dial": return isPreviewOfLargeCluster ? nil : openDial(changing: rest)
     case "open":
       if !isRefused(.open) { commands.append(rest.isEmpty ? .listClusters : .open(rest)) }
     default:
@@ -224,11 +265,17 @@ extension AppReducer {
     return nil
   }
 
+  /// A command that is only tried out for the help must not copy or build a large cluster.
+  private var isPreviewOfLargeCluster: Bool { knownScene?.isCheapToCopy == false }
+
   /// Returns `PATH=VALUE` if `text` changes a setting that requires restarting the cluster.
   private func reopening(_ text: String) -> String? {
     let words = text.replacing("=", with: " ").split(separator: " ", maxSplits: 2).map(String.init)
     guard words.count == 3, words[0] == "set", !hasLesson else { return nil }
     let (path, value) = (words[1], words[2].trimmed)
+    if isPreviewOfLargeCluster {
+      return SettingCatalog.find(path)?.live == false ? "\(path)=\(value)" : nil
+    }
     var trial = simulation
     guard (try? trial.inject(.set(path: path, value: value))) == nil else { return nil }
     var configuration = simulation.presentConfiguration()

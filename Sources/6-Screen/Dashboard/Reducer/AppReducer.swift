@@ -130,6 +130,8 @@ public struct AppReducer {
     case .paste(let text) where key.isStatusTable: importCluster(text)
     case .paste:
       say(.error, "That isn't a status table. To describe your cluster, press O and Enter.")
+    case .control("s"):
+      say(.note, "Ctrl-S does nothing here. R saves the session, and y the screen.")
     case .character: say(.error, "\(key) does nothing here; press ? for shortcuts")
     default: break
     }
@@ -179,14 +181,13 @@ public struct AppReducer {
       guard leaveMessagesForPanels() else { return }
       state.line = LineEntry(.filter, state.nodeFilter)
     case .nextMatch: selectMatch(forward: true)
+    case .previousMatch where state.searched.isEmpty:
+      say(.note, "N goes to the previous match of a search (/). To set N, press ? and type N=5.")
     case .previousMatch: selectMatch(forward: false)
     case .pause: state.isPaused.toggle()
     case .step where state.isPaused: commands.append(.step)
     case .step: say(.note, "pause first (Space), then type :step to run one event")
-    case .seek(let seconds):
-      // Pause when seeking, or the simulation would immediately run past the target time.
-      state.isPaused = true
-      commands.append(.seek(.seconds(Double(seconds))))
+    case .seek(let seconds): seek(by: .seconds(Double(seconds)))
     case .live: commands.append(.seekLive)
     case .switchFork where context.status.hasOtherFork: commands.append(.switchFork)
     case .compareForks where context.status.hasOtherFork || context.status.hasAlternativeFork:
@@ -213,6 +214,13 @@ public struct AppReducer {
     case .lessonContinue, .lessonHint, .lessonRetry, .lessonPrevious, .lessonSkip, .lessonLeave:
       performLesson(intent)
     }
+  }
+
+  mutating func seek(by time: SimDuration) {
+    if isRefused(.seek(time < .zero ? -1 : 1)) { return }
+    // Pause when seeking, or the simulation would immediately run past the target time.
+    state.isPaused = true
+    commands.append(.seek(time))
   }
 
   /// The speeds that + and - step through. They double from 0.125 to 64, with the minimum (0.1) and
