@@ -102,9 +102,14 @@ import Testing
     ("two-coasts", "kill n1"), ("two-coasts", "set storage.r 1"), ("two-coasts", "speed 4"),
     ("two-coasts", "open default"), ("the-slow-captain", "heal"), ("the-slow-captain", "step"),
     ("the-slow-captain", "messages key user:1"), ("lying-cache", "wipe n1"),
+    ("two-coasts", "R=1"), ("two-coasts", "back 10"), ("the-slow-captain", "forward 5s"),
   ])
   func commandWithArguments_isRefusedToo(id: String, line: String) throws {
-    let outcome = try Situation(id).type(line)
+    let situation = try Situation(id)
+    let outcome = situation.type(line)
     #expect(outcome.effect == nil && outcome.message != nil, "\(outcome)")
+    guard line.contains(where: { $0.isNumber }) else { return }
+    let inHelp = situation.press([.character("?"), .paste(line), .enter], from: AppState())
+    #expect(inHelp == outcome)
   }
 }

@@ -24,8 +24,8 @@ enum HelpRows {
     (.show(.faults), "Rank every fault by its cost."), (.lessons, "Show the lessons."),
     (.open, "Open another cluster, or describe your own."),
     (.panel(1), "Go to the panel with that number."),
-    (.details, "Zoom in on panels 2 to 6, and then show details."),
-    (.pause, "Pause or resume."), (.back, "Go back one step along the top row."), (.quit, "Quit."),
+    (.command, "Type a command at the prompt."), (.show(.settings), "Show all settings."),
+    (.pause, "Pause or resume."), (.quit, "Quit."),
   ]
   private static let essentials = firstKeys.map(\.intent)
 
@@ -51,6 +51,7 @@ enum HelpRows {
     // A single help row covers all the digit keys.
     case .panel(1): (row.key, row.text) = ("1-9", "Go to the panel with that number.")
     case .panel: row.isHiddenUntilSearch = true
+    case .saveRecording: row.otherTitles = ["save"]
     default: break
     }
     return row
@@ -98,9 +99,10 @@ enum HelpRows {
     case .fault, .recover, .traffic: return .faults
     case .step, .seek, .live, .switchFork, .compareForks, .faster, .slower, .normalSpeed:
       return .time
-    case .show(.help), .show(.settings): return .general
+    case .show(.help): return .general
     case .show, .observer, .follow: return .details
-    case .panel, .nextPanel, .previousPanel, .move, .zoom, .back, .search, .filter, .nextMatch,
+    case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .search, .filter,
+      .nextMatch,
       .previousMatch:
       return .panels
     default: return .general

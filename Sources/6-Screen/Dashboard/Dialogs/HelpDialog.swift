@@ -1,7 +1,9 @@
 import CellUI
+import ClusterSim
+import Formatting
 
 /// Opens on one page of keys: a newcomer's, or those of the screen that the help covers. Its last
-/// row, and any search, lead to all bindings.
+/// row leads to all bindings. A search also finds commands and settings, and takes a whole command.
 enum HelpDialog {
   struct Entry {
     var row: ListRow
@@ -15,6 +17,16 @@ enum HelpDialog {
 
   private struct State: PageState {
     var showsAll = false
+  }
+
+  private struct Page {
+    let entries: [Entry]
+    let rows: [ListRow]
+
+    init(_ entries: [Entry]) {
+      self.entries = entries
+      rows = entries.map(\.row)
+    }
   }
 
   /// The heading of the bindings that don't work while the covered dialog is open.
@@ -32,13 +44,81 @@ enum HelpDialog {
         covered.map { KeyTable($0.kind.dialog($0, scene, lessons), $0, size: size) }
         ?? KeyTable(dashboard: scene, size: size)
       let all = Self.entries(table, scene)
-      return [firstPage(of: all, table, scene), all].map { (entries: $0, rows: $0.map(\.row)) }
+      return [firstPage(of: all, table, scene), all].map(Page.init)
     }
-    let (entries, rows) = pages[
-      overlay.filter.text.isEmpty && !overlay[State.self].showsAll ? 0 : 1]
-    return ListDialog("Keys", width: 100, overlay, rows: rows, enterLabel: "run") {
-      entries[$0].run(&$1)
+    let filter = overlay.filter.text
+    let page =
+      filter.isEmpty
+      ? pages[overlay[State.self].showsAll ? 1 : 0]
+      : overlay.cached(for: filter, pages[1].rows, scene.keyInputs) {
+        let others = overlay.cached(for: scene.settings) { commandsAndSettings(scene) }
+        return Page(search(filter.trimmed, in: pages[1].entries + others, scene, lessons))
+      }
+    var dialog = ListDialog("Keys", width: 100, overlay, rows: page.rows, enterLabel: "run") {
+      page.entries[$0].run(&$1)
     }
+    dialog.prompt = filter.isEmpty ? examples(scene) : .soft("find or do: ")
+    guard !filter.isEmpty else { return dialog }
+    // The longest meanings of settings are wrapped instead.
+    dialog.width = 100
+    dialog.extraKeys = [ScreenKey("Tab", "complete") { complete(filter, &$1) }]
+    return dialog
+  }
+
+  /// Three things to type that work on this cluster.
+  private static func examples(_ scene: Scene) -> Phrase {
+    let node = scene.nodes.last { $0.state == .up && $0.name.columns <= 12 }
+    let all = [
+      node.map { "kill \($0.name)" }, scene.settings.storage.usesNumericQuorum ? "R=1" : nil,
+      "traffic 1200", "back 10", "save",
+    ]
+    let texts = all.compactMap { $0 }.prefix(3).map(Phrase.strong)
+    return .soft("type a word, or try ") + texts[0] + .soft(", ") + texts[1] + .soft(", ")
+      + texts[2]
+      + " "
+  }
+
+  /// The entries for a text. A command is the only one, unless it is plain words that the search finds
+  /// too: `split brain` is a valid action, but hardly meant as one.
+  private static func search(
+    _ text: String, in entries: [Entry], _ scene: Scene, _ lessons: () -> [LessonEntry]
+  ) -> [Entry] {
+    guard let preview = CommandPreview(text, scene, lessons) else { return entries }
+    let isPlain = text.allSatisfy { $0.isLetter || $0 == " " }
+    let found = isPlain ? entries.map(\.row).matching(text).map { entries[$0] } : []
+    guard preview.isValid || found.isEmpty else { return found }
+    let row = ListRow(
+      group: found.isEmpty ? "" : "Commands", key: ":", name: "", text: preview.sentence,
+      isAlwaysFound: true)
+    return found + [Entry(row: row) { $0.command(text, LineEntry(.command, text)) }]
+  }
+
+  /// The commands that have no key, and the settings. Enter begins each of them at the prompt.
+  private static func commandsAndSettings(_ scene: Scene) -> [Entry] {
+    let actions = FaultCatalog.all.filter { $0.key == nil && $0.isApplicable(scene.settings) }
+    let commands = (actions.map { ($0.verb, $0.summary) } + AppReducer.words).map { word, meaning in
+      Entry(row: ListRow(group: "Commands", key: ":", name: "", text: "\(word): \(meaning)")) {
+        $0.state.line = LineEntry(.command, word + " ")
+      }
+    }
+    let settings = SettingCatalog.all.map { setting in
+      let hasEffect = setting.ignored(in: scene.settings) == nil
+      let row = ListRow(
+        group: hasEffect ? "Settings" : "Settings without an effect in this cluster", key: ",",
+        name: "", text: "\(setting.path): \(setting.meaning(in: scene.settings))",
+        values: [.strong(setting.text(in: scene.settings))], isDimmed: !hasEffect,
+        id: SettingName.of(setting.path)?.name ?? "")
+      return Entry(row: row) { $0.edit(setting) }
+    }
+    return commands + settings.filter { !$0.row.isDimmed } + settings.filter(\.row.isDimmed)
+  }
+
+  /// Completes as at the prompt, where a setting would follow `set`.
+  private static func complete(_ text: String, _ reducer: inout AppReducer) {
+    let head = text.prefix { $0 != " " }.contains(".") ? "set " : ""
+    let choices = AppReducer.choices(head + text, reducer.simulation, reducer.context.lessons)
+    guard let line = choices.first?.line else { return }
+    reducer.overlay = Overlay(.help, filter: line.dropFirst(head.count) + " ")
   }
 
   /// The most keys of a screen of its own that fit on one page at 80x24, with some of them wrapped.
@@ -151,6 +231,6 @@ enum HelpDialog {
 
   private static func explaining(_ refusal: String?, _ text: String) -> String {
     guard let refusal, !refusal.isEmpty else { return text }
-    return "\(text) Not now: \(refusal)" + (refusal.hasSuffix(".") ? "" : ".")
+    return text + " " + "Not now: \(refusal)".asSentence
   }
 }

@@ -7,7 +7,7 @@ struct ListDialog: Dialog {
   var title: String
   /// The dialog's preferred width, which fits the longest row. On a narrow screen, the dialog may
   /// be narrower.
-  let width: Int
+  var width: Int
   /// Titles above the columns of `ListRow.values`.
   var columns: [String] = []
   var enterLabel: String
@@ -18,6 +18,8 @@ struct ListDialog: Dialog {
   /// A pane below the list that describes the selected row, with as many whole sentences as fit.
   var detail: (rows: Int, text: String)?
   var isFilterable = true
+  /// What stands before the filter.
+  var prompt = Phrase.soft("type to filter: ")
   let overlay: Overlay
   private let table: Table
   private var rows: [(index: Int, row: ListRow)] { table.rows }
@@ -77,7 +79,7 @@ struct ListDialog: Dialog {
   func count(_ size: Size) -> Int { rows.count }
   var note: Phrase {
     guard isFilterable else { return "" }
-    return .soft("type to filter: ") + .strong(overlay.filter.text + "▏")
+    return prompt + .strong(overlay.filter.text + "▏")
   }
   var keys: [ScreenKey] {
     let select = [.rows("choose", help: "Select a row.")] + extraKeys + [.close()]
@@ -137,7 +139,8 @@ struct ListDialog: Dialog {
   private var detailHeight: Int { detail.map { 1 + $0.rows } ?? 0 }
 
   func height(width: Int) -> Int {
-    max(2, lines(width: width).count) + (columns.isEmpty ? 1 : 2) + detailHeight
+    // With fewer than three lines, the frame would have no room for the keys.
+    max(3, lines(width: width).count) + (columns.isEmpty ? 1 : 2) + detailHeight
   }
 
   /// The index of the first visible line, and the canvas rows that the list occupies.

@@ -19,10 +19,13 @@ struct ListRow: Equatable {
   var id = ""
   /// What other screens call the row's item.
   var otherTitles: [String] = []
+  /// Whether the row was made for the filter, and so passes it, though last.
+  var isAlwaysFound = false
 
   /// How well the row matches, or 0 if it doesn't. Its shortcut counts most, then its titles, and
   /// then all other text alike.
   fileprivate func rank(_ filter: String, _ search: ReviewSearch) -> Int {
+    guard !isAlwaysFound else { return 1 }
     guard filter != key else { return .max }
     let parts = [group, key, name, id, keywords, text] + otherTitles + values.map(\.text)
     let all = parts.joined(separator: " ")

@@ -86,5 +86,5 @@ struct NetworkKeys {
 
 extension String {
   /// An error's message as a sentence of the screen.
-  var asSentence: String { capitalizedFirst + "." }
+  var asSentence: String { capitalizedFirst + (hasSuffix(".") ? "" : ".") }
 }

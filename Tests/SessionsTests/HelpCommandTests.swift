@@ -1,0 +1,114 @@
+import CellUI
+import ClusterSim
+import Testing
+
+@testable import Dashboard
+@testable import Sessions
+
+@Suite struct HelpCommandTests {
+  private static func dashboard(_ name: String = "default") throws -> LiveDashboard {
+    var live = try LiveDashboard(name, ["workload.rate=20"])
+    live.play("+3")
+    return live
+  }
+
+  /// Types into the help, and returns the text of the selected row.
+  private static func ask(_ text: String, _ live: inout LiveDashboard) -> String {
+    live.play("?")
+    live.press(.paste(text))
+    return live.text.firstMatch(of: /│ ▶ \S+ +(.*?) *│/).map { String($0.1) } ?? live.text
+  }
+
+  @Test(arguments: [
+    ("N=5", "set storage.n 5", "Set N to 5 (now 3)."),
+    ("r 1", "set storage.r 1", "Set R to 1 (now 2)."),
+    ("set W = 3", "set storage.w 3", "Set W to 3 (now 2)."),
+    ("cache size 500", "set cache.capacity 500", "Set the cache size to 500 keys (now 1,000)."),
+    ("traffic 1200", "set workload.rate 1200", "Set the traffic to 1,200 req/s (now 20)."),
+    ("storage.hints false", "set storage.hints false", "Set storage.hints to false (now true)."),
+    ("kill n7", "kill n7", "Kill n7: the process dies, the disk stays."),
+    ("observer n6", "observe n6", "Show the cluster as n6 sees it."),
+  ])
+  func typedCommand_doesWhatItsRowSays(typed: String, spelledOut: String, row: String) throws {
+    var (help, prompt, reference) = (
+      try Self.dashboard(), try Self.dashboard(), try Self.dashboard()
+    )
+    #expect(Self.ask(typed, &help) == row)
+    help.play("Enter")
+    prompt.command(typed)
+    reference.command(spelledOut)
+    #expect(!reference.simulation.pastActions.isEmpty || reference.state.observer != nil)
+    for live in [help, prompt] {
+      #expect(live.state.top == nil && live.state.line == nil)
+      #expect(
+        live.simulation.pastActions.map(\.action) == reference.simulation.pastActions.map(\.action))
+      #expect(live.state.observer == reference.state.observer)
+    }
+  }
+
+  @Test(arguments: ["N=many", "traffic lots", "kill n99", "back soon", "pause 3"])
+  func wrongValue_getsThePromptsMessage(_ typed: String) throws {
+    var (help, prompt) = (try Self.dashboard(), try Self.dashboard())
+    prompt.command(typed)
+    let error = try #require(prompt.state.line?.error)
+    #expect(error.hasPrefix(Self.ask(typed, &help)), "\(help.text)")
+    help.play("Enter")
+    #expect(help.state.line?.error == error && help.simulation.pastActions.isEmpty)
+  }
+
+  @Test(arguments: [
+    ("raft.heartbeat 10ms", "No effect"), ("W=5", "Set W to 5"),
+    ("storage.engine raft", "Restart the cluster"), ("split brain", "Partition"),
+    ("add a node", "Add a node"), ("cache size", "cache.capacity"), ("save", "Save the session"),
+    ("reset", "Reset the cluster"), ("ramp", "ramp: "),
+  ])
+  func firstRow_saysWhatEnterWillDo(typed: String, expected: String) throws {
+    var live = try Self.dashboard()
+    let row = Self.ask(typed, &live)
+    #expect(row.contains(expected), "\(live.text)")
+  }
+
+  @Test func tab_completesAsThePromptDoes() throws {
+    var live = try Self.dashboard()
+    _ = Self.ask("cache.capa", &live)
+    live.play("Tab 7 Enter")
+    #expect(live.simulation.settings.cache.capacity == 7)
+  }
+
+  @Test func backAndForward_takeATime() throws {
+    var live = try Self.dashboard()
+    let start = live.simulation.now
+    live.command("back 2")
+    live.settle()
+    #expect(start - live.simulation.now == .seconds(2))
+    live.command("forward 500ms")
+    live.settle()
+    #expect(start - live.simulation.now == .milliseconds(1500))
+  }
+
+  @Test func knownWord_isNeverUnknown() throws {
+    let simulation = try Self.dashboard().simulation
+    for word in AppReducer.knownWords + RetiredKeys.words.keys {
+      var state = AppState()
+      state.line = LineEntry(.command, word + " 10")
+      _ = AppReducer.reduce(
+        &state, .enter, simulation, ReducerContext(size: Size(width: 80, height: 24)))
+      #expect(state.line?.error?.contains("unknown command") != true, "\(word)")
+    }
+  }
+
+  @Test func leader_isANameInThePartitionDialog() throws {
+    var live = try Self.dashboard("failover-async")
+    let leader = live.simulation.host(try #require(live.simulation.leaders.first)).name
+    live.play("P l e a d e r Enter")
+    #expect(live.simulation.pastActions.last?.action == .partition(.nodes([leader])))
+  }
+
+  @Test(arguments: [Key.character("N"), .control("s")])
+  func keyThatIsOftenGuessed_saysWhatToPress(_ key: Key) throws {
+    var live = try Self.dashboard()
+    let selected = live.state.selectedHost
+    live.press(key)
+    #expect(live.state.selectedHost == selected && live.state.message?.kind == .note)
+  }
+}
