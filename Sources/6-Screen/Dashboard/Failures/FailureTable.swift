@@ -55,7 +55,10 @@ struct FailureTable {
         body.clickable(y: y, .row(index))
         guard index == chosen else { return }
         body.pointer(1, y, "▶")
-        body.shade(Rect(x: 0, y: y, width: body.width - 1, height: 1), .chip)
+        // Without color, a shaded strip would be inverted, and would fuse with its neighbors.
+        let end = starts.strip + (index < cells.count ? strip.width : 0)
+        body.shade(Rect(x: 0, y: y, width: starts.strip, height: 1), .chip)
+        body.shade(Rect(x: end, y: y, width: max(0, body.width - 1 - end), height: 1), .chip)
       }
     }
   }
