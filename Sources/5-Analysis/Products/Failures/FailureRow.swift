@@ -29,8 +29,11 @@ public struct FailureRow: Equatable, Sendable {
   /// The title in ever fewer words, for a column. Each wording names the failure that the row shows.
   public var titles: [String] {
     let two = predicates.count > 1 ? [predicates[0], failures[0].kind.predicate] : predicates
-    let bare = briefTitle.replacing(/^(The|Any|An|A)\s/, with: "").capitalizedFirst
-    return [title, title(two.uniqued), briefTitle, bare]
+    let bare = briefTitle.wholeMatch(of: /(?:The|Any|An|A) (.+)/).map {
+      String($0.1).capitalizedFirst
+    }
+    let named = subject.isEmpty ? nil : "\(worst.victim) \(failures[0].kind.briefPredicate)"
+    return [title, title(two.uniqued), briefTitle, bare, named].compactMap { $0 }
   }
   /// What else happens in the row's failures than in the one that it shows, such as `freezes`.
   public var otherPredicates: [String] {
