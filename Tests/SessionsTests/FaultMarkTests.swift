@@ -67,8 +67,8 @@ import Testing
   @Test func leadersChart_keepsALongLeadership_throughManyElections() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
     let rows = screen.text(after: "+25").split(separator: "\n").filter {
-      $0.contains("│ group ") && $0.contains("··")
+      $0.contains("│ group ") && $0.contains("╸╸")
     }
-    #expect(!rows.isEmpty && rows.allSatisfy { $0.contains("·━━") }, "\(rows)")
+    #expect(!rows.isEmpty && rows.allSatisfy { $0.contains(" ━━━━━━") }, "\(rows)")
   }
 }

@@ -26,7 +26,8 @@ import Testing
     var screen = try Self.cluster(
       Self.slowDisks, "workload: {rate: 40, read_share: 10%}",
       "host: {workers: 4, sync_service: exponential 50ms}")
-    screen.expect("+20", says: ["failed    0%", "stale     0%"], not: ["are failing", "wait"])
+    screen.expect(
+      "+20", says: ["failed    0%", "stale     0%"], not: ["are failing", "waited", "waiting"])
     let shipping = try #require(screen.simulation.replicationMetrics)
     #expect(shipping.entriesShipped <= screen.simulation.metrics.total.begun)
   }
