@@ -119,7 +119,7 @@ enum ClusterPanel: Panel {
 
   /// Two rows such as `reaches 1 of 3,` and `needs 2`, if a partition is active and those counts decide.
   private static func reach(_ scene: Scene, _ location: Int, width: Int) -> [Phrase] {
-    guard scene.situation.isPartitioned, !scene.hidesCause, scene.lesson?.stage != .asking,
+    guard scene.situation.isPartitioned, !scene.hidesCause,
       let counts = scene.availability(in: location)?.counts, counts.reads == counts.writes
     else { return [] }
     let reached = .soft("reaches ") + .strong("\(counts.reached)") + .soft(" of \(counts.replicas)")

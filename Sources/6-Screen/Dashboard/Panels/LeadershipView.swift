@@ -109,7 +109,7 @@ enum LeadershipView {
         leaders[x].append(leadership.host)
       }
     }
-    var x = 0
+    var x = ClientsPanel.past(scene) == nil ? column(of: .zero, width: width, scene) : 0
     while x < width {
       let hosts = leaders[x]
       let length = leaders[x...].prefix { $0 == hosts }.count
@@ -127,10 +127,7 @@ enum LeadershipView {
   /// The columns of a line of 30s in which a leader served. Like panel 1, the line begins before the run
   /// does, with the group's first leader.
   private static func columns(of leadership: Leadership, width: Int, _ scene: Scene) -> [Int] {
-    func column(_ at: Instant) -> Int {
-      let age = (scene.now - at).seconds / OutcomeChart.span
-      return max(0, min(width, Int((1 - age) * Double(width))))
-    }
+    func column(_ at: Instant) -> Int { Self.column(of: at, width: width, scene) }
     let isFirst = scene.simulation.leaderships.first { $0.group == leadership.group } == leadership
     let past = isFirst && ClientsPanel.past(scene) != nil ? 0..<column(.zero) : 0..<0
     let (from, to) = (column(leadership.from), column(end(of: leadership, scene) ?? scene.now))
@@ -140,6 +137,11 @@ enum LeadershipView {
       + (from..<(hasScrolledOut ? from : max(from + 1, to))).filter {
         $0 < width && !fenced.contains($0)
       }
+  }
+
+  private static func column(of time: Instant, width: Int, _ scene: Scene) -> Int {
+    let age = (scene.now - time).seconds / OutcomeChart.span
+    return max(0, min(width, Int((1 - age) * Double(width))))
   }
 
   /// The leaderships that reach into the last 30s.
