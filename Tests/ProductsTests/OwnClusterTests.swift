@@ -48,7 +48,9 @@ import Testing
       } catch { return error.description }
     }
     let start = "x:\n  name: X\n  kind: raft\n  nodes: list\n  differs: Much.\n"
-    #expect(errorMessage(start + "  sources: []\n  settings: {}\n") == "accepted")
+    let rest = "  sources: []\n  settings: {}\n  layout: {nodes: 3}\n"
+    #expect(errorMessage(start + rest).contains("`choice` is missing"))
+    #expect(errorMessage(start + rest + "  choice: It has none.\n") == "accepted")
     #expect(errorMessage(start).contains("`sources` is missing"))
     #expect(
       errorMessage(start + "  sources: []\n  settings:\n    ring.vnodes: 16\n").hasPrefix(
