@@ -44,6 +44,16 @@ import Testing
     #expect(try holders(live.simulation) == ["n1"] && live.simulation.heldMessageCount == 2)
   }
 
+  @Test(arguments: [("+1", true), ("w +1", false)])
+  func overlappingQuorums_promiseFreshReads_ifGrownBeforeAnyWrite(first: String, isFresh: Bool)
+    throws
+  {
+    var live = try LiveDashboard("sandbox")
+    live.play(first + " " + grow)
+    for size in ["r", "w"] { live.command("set storage.\(size) 3") }
+    #expect(live.simulation.promises.database.freshReads.hazards.isEmpty == isFresh)
+  }
+
   @Test func recording_opensAsASandbox() throws {
     var live = try LiveDashboard("sandbox")
     live.play("w +1")

@@ -42,7 +42,7 @@ extension Simulation.State {
     let node = world.addHost(name, .storage, location: location, weight: weight, role: .joining)
     world.hosts[node.index].zone = zone
     if let token { world.joinTokens.append((node, token)) }
-    if !world.hasGroups, !world.settings.ring.bootstraps { leaveReplicasEmpty() }
+    if !world.hasGroups, !world.settings.ring.bootstraps, mayHoldData { leaveReplicasEmpty() }
     admit(node)
     world.storageNodes.append(node)
     members.memberList = members.memberList.adding(node, now: world.now.nanoseconds)
@@ -92,10 +92,21 @@ extension Simulation.State {
     let isRedistributed = previous.storage.replicasPerLocation != storage.replicasPerLocation
     guard isRaised || isRedistributed else { return }
     if isRedistributed { ring.skipsNextRearrangement = true }
+    guard mayHoldData else { return }
     leaveReplicasEmpty()
     if !storage.antiEntropy {
       warn("new replicas lack all older data until a repair; `set storage.anti_entropy true`")
     }
+  }
+
+  /// Whether a new replica can lack anything. A write in flight may not have reached a disk yet.
+  private var mayHoldData: Bool {
+    world.settings.workload.rate > 0 || world.operations.count > 0
+      || world.hosts.contains { host in
+        var isWritten = !host.hints.isEmpty
+        host.store.visit { if $1.version > .initial { isWritten = true } }
+        return isWritten
+      }
   }
 
   private mutating func leaveReplicasEmpty() {
