@@ -5,6 +5,7 @@ import ScenarioFiles
 import Testing
 
 @testable import Reports
+@testable import Sessions
 
 @Suite struct LossAndCostTests {
   private static func scenario(_ engine: String, seed: UInt64) -> String {
@@ -66,5 +67,12 @@ import Testing
     let dead = rows.filter { $0.contains("│") && $0.contains(" n1 ") && $0.contains("restart ") }
     #expect(dead.count == 1, "\(rows)")
     #expect(!rows.contains { $0.contains("gray failure") && $0.contains(" n1 ") }, "\(rows)")
+  }
+
+  @Test func afterAHeal_theHeadlineHasTheLostWrites() throws {
+    var live = try LiveDashboard()
+    live.play("+3 P Enter +6 a +6 U +4")
+    let lost = live.simulation.lostWrites.count
+    #expect(lost > 1 && live.text.contains("Healed. \(lost) writes lost."), "\(live.text)")
   }
 }

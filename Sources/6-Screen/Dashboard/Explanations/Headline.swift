@@ -31,11 +31,25 @@ struct Headline {
     let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
     let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
     let names = state.wordings
+    let isFirstSmall = harms.allSatisfy { $0.share < Self.minSecondShare }
+    let withLoss = loss.map { loss in
+      (results + (isSecondSmall ? brief : [])).map { loss + " " + $0 }
+        + (isFirstSmall ? [loss] : [])
+    }
     let wordings =
-      stating(names, results) + stating(names, isSecondSmall || !state.counts.isEmpty ? brief : [])
+      stating(names, (withLoss ?? []) + results)
+      + stating(names, isSecondSmall || !state.counts.isEmpty ? brief : [])
       + stating(state.counts, results) + results
       + (isSecondSmall || harms[0].kind != harms[1].kind ? brief + bare : bare)
     return wordings.first { $0.columns <= width } ?? wordings.last!
+  }
+
+  /// The price of the faults that have just ended, such as `14 writes lost.` Nil if there is none.
+  private var loss: Phrase? {
+    guard scene.situation.isRepaired, case let count = scene.writesLostInIncident, count > 0
+    else { return nil }
+    let figure = NumberFormat.count(count) + (simulation.mayHaveLostMoreWrites ? "+" : "")
+    return .bold("\(figure) \(plural(count, "write")) lost.", .failed)
   }
 
   private var harms: [Harm] {

@@ -24,13 +24,22 @@ enum Losses {
 }
 
 extension Scene {
-  /// Whether the present incident has lost acknowledged work. Conflicts also happen in a healthy
-  /// cluster, so they count only during the recovery from a partition.
+  /// Whether the present incident has lost acknowledged work.
   var hasLostWork: Bool {
-    let before = incidentStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
-    let lost = simulation.loss.since(before?.loss ?? Loss())
+    writesLostInIncident > 0 || incidentLoss.items > 0 && disruptions.isEmpty
+  }
+
+  /// Conflicts also happen in a healthy cluster, so by themselves they count only during the recovery
+  /// from a partition.
+  var writesLostInIncident: Int {
+    let lost = incidentLoss
     let isHeal = situation.isRepaired && simulation.lastEndedFault?.action.isPartition == true
-    return lost.writes > (isHeal ? 0 : lost.conflicts) || lost.items > 0 && disruptions.isEmpty
+    return isHeal || lost.writes > lost.conflicts ? lost.writes : 0
+  }
+
+  private var incidentLoss: Loss {
+    let before = incidentStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
+    return simulation.loss.since(before?.loss ?? Loss())
   }
 
   /// The start of the newest active fault or, during recovery, of the earliest fault that the
