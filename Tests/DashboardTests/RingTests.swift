@@ -195,13 +195,33 @@ import Testing
       }
     let labels = hosts.filter { $0.frame.width > 1 }
     #expect(Set(labels.map(\.host)).count == 8)
+    // A replica's arc can be too short for a label, which then follows that of the replica before it.
+    let replicas = cluster.replicas(ofKey: AppState().followedKey)
     for label in labels {
       let around = [label.frame.inset(x: -1, y: 0), label.frame.inset(x: 0, y: -1)]
+      let before = zip(replicas, replicas.dropFirst()).first { $1 == label.host }?.0
       #expect(
         hosts.contains { cell in
-          cell.host == label.host && cell.frame.width == 1
+          cell.host == (cell.frame.width == 1 ? label.host : before)
             && around.contains { !$0.intersection(cell.frame).isEmpty }
         })
+    }
+  }
+
+  @Test(arguments: [3, 16, 256], [(80, 24), (120, 40)])
+  func followedKeysReplicas_allHaveALabel(tokens: Int, size: (Int, Int)) throws {
+    let cluster = try Self.cluster(tokens: tokens)
+    for key in (0..<UInt32(12)).map(cluster.keyName) {
+      var state = AppState()
+      state.followedKey = key
+      let canvas = Fixture.draw(cluster, state, width: size.0, height: size.1)
+      let ring = try #require(Layout(canvas.grid.size, state, cluster, nil).tile(of: .ring)).frame
+      let labels = canvas.regions.filter {
+        $0.frame.width > 1 && ring.contains(Point($0.frame.x, $0.frame.y))
+      }
+      for replica in cluster.replicas(ofKey: key) {
+        #expect(labels.contains { $0.meaning as? ClickTarget == .host(replica) }, "\(key)")
+      }
     }
   }
 

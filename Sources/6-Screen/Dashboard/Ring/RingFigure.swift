@@ -143,14 +143,21 @@ struct RingFigure {
     let frame: Rect
   }
 
-  /// Labels as many of the ring's arcs as there is room for: the highlighted arcs first, then the
-  /// longest. A label always touches a cell of its arc. An arc gets none if its neighbor already
-  /// carries the same one.
+  /// The arcs that end at the tokens of the followed key's replicas, if the ring shows that key.
+  private var replicaArcs: [Int] {
+    guard !showsSides, let position = keyPosition else { return [] }
+    return model.walk(from: position).filter { $0.rank != nil }.compactMap { stop in
+      model.arcs.firstIndex { $0.end == stop.position }
+    }
+  }
+
+  /// Labels the followed key's replicas, and then as many arcs as there is room for: the highlighted
+  /// ones first, then the longest. Their labels always touch a cell of their arc. An arc gets none if
+  /// its neighbor already carries the same one.
   private func labels(beside cells: RingCircle.Cells) -> [Label] {
-    guard !circle.isDense else { return [] }
-    let arcs = model.arcs
+    let (arcs, replicas) = (model.arcs, replicaArcs)
     var labels: [Label] = []
-    for index in marks.arcsByImportance {
+    for index in (replicas + (circle.isDense ? [] : marks.arcsByImportance)).uniqued {
       let texts = texts(arcs[index])
       let isRepeated = labels.contains {
         [1, arcs.count - 1].contains(abs($0.arc - index)) && $0.text == texts[0]
@@ -159,7 +166,8 @@ struct RingFigure {
       let taken = labels.map(\.frame)
       let fitting = texts.lazy.compactMap { text in
         circle.labelFrame(
-          arc: index, atToken: positions != nil, width: text.columns, cells, avoiding: taken
+          arc: index, atToken: positions != nil, rank: replicas.firstIndex(of: index),
+          width: text.columns, cells, avoiding: taken
         )
         .map { Label(arc: index, text: text, frame: $0) }
       }

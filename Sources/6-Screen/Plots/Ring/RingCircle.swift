@@ -189,12 +189,18 @@ public struct RingCircle {
 
   /// Finds room outside the circle for a label that touches an arc, and keeps a column away from
   /// the frames that are `taken`.
+  ///
+  /// - Parameter rank: Counts the followed key's replicas from 0. If the arc of one has no room, its
+  ///   label takes a free place nearby, a little further clockwise for each rank.
   public func labelFrame(
-    arc: Int, atToken: Bool, width: Int, _ cells: Cells, avoiding taken: [Rect]
+    arc: Int, atToken: Bool, rank: Int?, width: Int, _ cells: Cells, avoiding taken: [Rect]
   ) -> Rect? {
-    let own = cells.inks.compactMap { $0.value.arc == arc ? $0.key : nil }
+    let own = isDense ? [] : cells.inks.compactMap { $0.value.arc == arc ? $0.key : nil }
     let turns = model.arcs[arc].end - (atToken ? 0 : model.arcs[arc].share / 2)
-    return frames(touching: own, near: turns, width: width).first { frame in
+    let nearby = rank.map {
+      frames(touching: Array(cells.inks.keys), near: turns + Double($0) / (2 * outer), width: width)
+    }
+    return (frames(touching: own, near: turns, width: width) + (nearby ?? [])).first { frame in
       Rect(dial.size).intersection(frame) == frame
         && (frame.x..<frame.maxX).allSatisfy {
           cells.inks[Point($0, frame.y)] == nil && dial.radius(of: Point($0, frame.y)) > outer - 1
