@@ -180,7 +180,7 @@ import Testing
     let picture = canvas.picture(of: ring.frame)
     let location = simulation.host(state.selectedHost!).location
     #expect(picture.text.contains(" fail") && !picture.text.contains("stale"))
-    #expect(picture.text.contains("keys in " + simulation.locationNames[location]))
+    #expect(picture.text.contains("what \(simulation.locationNames[location])'s"))
     func dots(_ role: Role) -> Double {
       let cells = picture.cells.filter {
         $0.style.role == role && (0x2801...0x28FF).contains($0.code)

@@ -120,14 +120,14 @@ struct RingCaption {
     let fail = swatch(.unavailable, glyphs) + .bold("fail", .failed)
     let names = scene.simulation.shortLocationNames
     let name = Phrase.bold(scene.short(names[location], 8), .location(location))
-    let place = names.count == 1 ? [] : [.soft("in ") + name]
-    let heading = ([.soft("keys")] + place).joined(" ")
+    let whose = names.count == 1 ? [] : [.soft("what ") + name + .soft("'s")]
+    let heading = whose + [.soft("clients get:")]
     let lines: [Phrase]
     switch (access.contains(.stale), access.contains(.unavailable)) {
     case (false, false): return nil
-    case (false, true): lines = [heading, fail]
-    case (true, false): lines = [heading, stale]
-    case (true, true): lines = [heading, stale, fail]
+    case (false, true): lines = heading + [fail]
+    case (true, false): lines = heading + [stale]
+    case (true, true): lines = heading + [stale, fail]
     }
     var caption = RingCaption(lines)
     caption.marking = .access(access)
