@@ -151,11 +151,13 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (120, 40)], [false, true])
-  func homeScreen_namesTheThreshold(_ size: (Int, Int), afterACrash: Bool) throws {
+  func homeScreen_namesTheThreshold_whereItHasARowOfItsOwn(_ size: (Int, Int), afterACrash: Bool)
+    throws
+  {
     let kill: [(Double, Action)] = afterACrash ? [(1, .kill(host: "n1"))] : []
     let cluster = try Fixture.cluster(seconds: 6, actions: kill) { $0.workload.rate = 5 }
     let text = Fixture.draw(cluster, AppState(), width: size.0, height: size.1).grid.text
-    #expect(text.contains("dead after 3s silent"), "\(text)")
+    #expect(text.contains("declared dead after 3s of silence") == (size.0 > 80), "\(text)")
     #expect(text.contains("─ ✗ dead") == afterACrash, "\(text)")
   }
 

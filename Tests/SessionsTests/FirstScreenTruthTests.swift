@@ -156,8 +156,20 @@ import Testing
     for (versions, isCounted) in [("last-write-wins", true), ("vector", false)] {
       var simulation = try Self.cluster("storage: {versions: \(versions)}", seed: 1, actions: [])
       simulation.run(until: .zero + .seconds(1))
-      #expect(try Self.rows(of: .quorum, simulation).joined().contains("behind") == isCounted)
+      #expect(try Self.rows(of: .quorum, simulation).joined().contains("newer") == isCounted)
     }
+  }
+
+  /// Each location has two of the key's six replicas.
+  @Test(arguments: [(2, false), (4, true)])
+  func writesBehind_isLeftOut_whileBothSidesWrite(w: Int, isCounted: Bool) throws {
+    var simulation = try Self.cluster(
+      "storage: {n: 6, r: 1, w: \(w)}", seed: 1, actions: ["{at: 1s, partition: data-center a}"])
+    simulation.run(until: .zero + .seconds(1.1))
+    var state = AppState()
+    state.followedKey = simulation.keyName(0)
+    let scene = Scene(simulation, state, cache: DrawCache())
+    #expect((scene.writesBehind(on: scene.replicasByLocation) != nil) == isCounted)
   }
 
   /// The marked part of the ring is compared with the keys that a location can't read or write.

@@ -128,7 +128,7 @@ import Testing
   }
 
   /// The first click selects the quorum's panel, which puts its squares under the mouse.
-  @Test(arguments: [("K kill n1", "K kill n1"), ("behind", "■ ■ ■")])
+  @Test(arguments: [("K kill n1", "K kill n1"), ("newer writes", "■ ■ ■")])
   func doubleClick_changesNothingElse(first: String, second: String) throws {
     var live = try LiveDashboard("default", Self.light)
     live.play("K +3")

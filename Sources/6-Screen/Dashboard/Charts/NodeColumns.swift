@@ -70,12 +70,6 @@ struct NodeColumns {
     }
   }
 
-  /// The last row of the last location's frame, if no node is in it.
-  var freeRow: Rect? {
-    guard let row = frames.last?.splitBottom(1).bottom else { return nil }
-    return rows.allSatisfy { $0.frame.intersection(row).isEmpty } ? row : nil
-  }
-
   /// The y coordinate of the first screen row below the nodes.
   var end: Int { frames.map(\.maxY).max() ?? 1 }
 }

@@ -22,7 +22,7 @@ enum Definitions {
     ("stale", "the read missed a write that had been acknowledged before the read began."),
     ("fresh", "the read got the latest value within 1s."),
     (
-      "writes behind",
+      "newer writes",
       "the acknowledged writes that are newer than a replica's value. + marks a lower bound."
     ),
     (

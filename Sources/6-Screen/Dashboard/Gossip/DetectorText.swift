@@ -89,8 +89,8 @@ struct DetectorText {
     let all = thresholds
     guard let last = all.last else { return [] }
     guard !Heartbeats.hasTraces(scene) else {
-      let isPhi = membership.detector == .phi
-      return [.soft(isPhi ? "dead at \(last.value)" : "dead after \(last.value) silent")]
+      let rule = membership.detector == .phi ? "at \(last.value)" : "after \(last.value) of silence"
+      return ["A node is declared dead \(rule).", "threshold \(last.value)"].map(Phrase.soft)
     }
     guard !scene.votersLackMajority || !canFailOver else {
       let state = "no node reaches a majority of the voters"

@@ -101,8 +101,8 @@ struct LiveQuorum {
 
   private func drawBehind(_ columns: ReplicaColumns, _ canvas: inout Canvas) {
     guard let behind else { return }
-    let words = ["acknowledged writes newer than its value", "newer acknowledged writes"]
-    columns.drawRow(1, .soft("writes behind"), words.map(Phrase.soft), &canvas) { behind[$0] }
+    let words = ["acknowledged, but missing on this replica", "that this replica lacks"]
+    columns.drawRow(1, .soft("newer writes"), words.map(Phrase.soft), &canvas) { behind[$0] }
   }
 
   private func draw(

@@ -88,14 +88,7 @@ enum NodesPanel: Panel {
       summary.draw(scene, &canvas)
     case .rows(let columns):
       let below = canvas.bounds.inset(left: 2, top: columns.end, right: 1)
-      var legend = DetectorText(scene).legend
-      // The last location may have fewer nodes than another, and so a free row.
-      if let free = columns.freeRow, Heartbeats.hasTraces(scene), !columns.isBoxed,
-        case let text = Phrase.longest(legend, within: free.width - 1), !text.isEmpty
-      {
-        canvas.phrase(free.x + 1, free.y, text)
-        legend = []
-      }
+      let legend = DetectorText(scene).legend
       // If the only free row is needed for an event, the title names the thresholds.
       let hasLegendRow =
         !legend.isEmpty && below.height > (events(scene, below.size).isEmpty ? 0 : 1)
@@ -347,11 +340,13 @@ enum NodesPanel: Panel {
       Heartbeats.drawTrace(scene, index, &canvas, x: x, width: width)
       return (x + width + 1, word)
     }
-    let isAlive = word.text == "alive"
-    if scene.nodes[index].state == .up, isAlive || width >= "listens".columns {
-      canvas.text(x, 0, "listens", .soft)
+    let (role, rest) = ("observer", word.text == "alive" ? "" : word)
+    let end = x + max(width, role.columns) + 1
+    guard scene.nodes[index].state == .up, rest.isEmpty || end + rest.columns <= canvas.width else {
+      return (x + width + 1, rest)
     }
-    return (x + max(width + 1, isAlive ? 8 : 0), isAlive ? "" : word)
+    canvas.text(x, 0, role, .soft)
+    return (end, rest)
   }
 
   /// Draws a node's name, after a column for the pointer.

@@ -96,15 +96,15 @@ enum QuorumPanel: Panel {
     }
   }
 
-  /// A row such as `writes behind: n1 47  n7  0  n8  0`, if it can be counted and fits.
+  /// A row such as `lacks newer writes: n1 47  n7  0  n8  0`, if it can be counted and fits.
   private static func writesBehind(_ scene: Scene, width: Int) -> [Phrase] {
     let replicas = scene.replicasByLocation
     guard !replicas.isEmpty, let counts = scene.writesBehind(on: replicas) else { return [] }
     let cells = zip(replicas, counts).map { replica, count in
       scene.coloredName(replica.id, width: 8) + (count.columns < 2 ? "  " : " ") + count
     }
-    let line = Phrase.soft("writes behind: ") + cells.joined("  ")
-    return line.columns <= width ? [line] : []
+    let lines = ["lacks newer writes: ", "newer writes: "].map { .soft($0) + cells.joined("  ") }
+    return lines.first { $0.columns <= width }.map { [$0] } ?? []
   }
 
   /// Returns a hint that names the keyboard shortcuts for changing N, R and W.

@@ -129,9 +129,17 @@ extension Scene {
     return key
   }
 
+  /// Whether clients that have no node in common can all write the followed key.
+  private var bothSidesWrite: Bool {
+    let sides = simulation.locationNames.indices
+      .filter { availability(in: $0)?.canWrite == true }.map(simulation.side(ofLocation:))
+    return sides.contains { side in sides.contains { $0.intersection(side).isEmpty } }
+  }
+
   /// How far each of these replicas of the followed key is behind, such as `47` or `1,200+`. Nil if that
-  /// can't be counted.
+  /// can't be counted, or would hide that two sides drift apart: the one that wrote last has a 0.
   func writesBehind(on replicas: [HostView]) -> [Phrase]? {
+    if situation.isPartitioned, bothSidesWrite { return nil }
     let counts = replicas.compactMap {
       pictures.writesBehind.count(ofKey: state.followedKey, on: $0.id, in: simulation)
     }
