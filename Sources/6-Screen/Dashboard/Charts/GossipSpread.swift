@@ -8,7 +8,9 @@ import Plots
 /// During a partition there is no prediction, because running ahead is too slow when thousands of
 /// nodes suspect each other.
 public struct GossipSpread {
-  public private(set) var counts: [(at: Instant, heard: [Int])] = []
+  /// How many nodes of each location have heard of the failure, and how many of those have declared the
+  /// node dead.
+  public private(set) var counts: [(at: Instant, heard: [Int], declared: [Int])] = []
   /// The ID numbers of the tracked node failure and then of every active fault, as of the last
   /// `refresh`.
   private var faults: [Int] = []
@@ -59,7 +61,11 @@ public struct GossipSpread {
     guard !faults.isEmpty, due == nil, fork == nil, counts.count < Self.maxSamples,
       counts.last.map({ $0.at < simulation.now }) ?? true
     else { return }
-    if !isOver(nodes) { counts.append((simulation.now, GossipSnapshot(simulation, nodes).counts)) }
+    if !isOver(nodes) { append(GossipSnapshot(simulation, nodes), at: simulation.now) }
+  }
+
+  private mutating func append(_ snapshot: GossipSnapshot, at time: Instant) {
+    counts.append((time, snapshot.counts, snapshot.declaredCounts))
   }
 
   /// Advances the fork that predicts how gossip will spread. Each call takes a few milliseconds.
@@ -81,7 +87,7 @@ public struct GossipSpread {
     let nodes = then.storageViews
     // The scenario may kill another node in the fork, but the chart stays with this failure.
     if let death = then.activeFaultTimelines.first(where: { $0.number == faults[0] }) {
-      counts.append((next, GossipSnapshot(then, nodes, about: death).counts))
+      append(GossipSnapshot(then, nodes, about: death), at: next)
     }
     if isOver(nodes) || counts.count >= Self.maxSamples { fork = nil }
     return true
@@ -96,15 +102,18 @@ public struct GossipSpread {
     return counts.first { isReached($0.heard) }?.at
   }
 
-  /// Returns how many nodes in each location knew of the failure at `instant`, or nil if `instant`
-  /// is after the last sample.
-  func heard(at instant: Instant) -> [Double]? {
+  /// Returns how many nodes in each location had declared the node dead at `instant`, and how many
+  /// others suspected it. Nil if `instant` is after the last sample.
+  func beliefs(at instant: Instant) -> (declared: [Double], suspecting: Double)? {
     guard let after = counts.firstIndex(where: { $0.at >= instant }) else { return nil }
     let (next, last) = (counts[after], counts[max(0, after - 1)])
     let gap = Double((next.at - last.at).nanoseconds)
     let part = gap > 0 ? Double((instant - last.at).nanoseconds) / gap : 1
-    return next.heard.indices.map {
-      Double(last.heard[$0]) + Double(next.heard[$0] - last.heard[$0]) * max(0, part)
+    func between(_ from: Int, _ to: Int) -> Double {
+      Double(from) + Double(to - from) * max(0, part)
     }
+    let declared = zip(last.declared, next.declared).map(between)
+    let heard = between(last.heard.reduce(0, +), next.heard.reduce(0, +))
+    return (declared, heard - declared.reduce(0, +))
   }
 }

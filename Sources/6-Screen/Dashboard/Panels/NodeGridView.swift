@@ -94,19 +94,13 @@ enum NodeGridView {
   static func legend(_ scene: Scene, screen: Size) -> Phrase {
     let locations = scene.simulation.locationNames.indices
     let panel = Layout(screen, scene.state, scene.simulation, scene.lesson).tile(of: .nodes)
-    guard let panel, fits(scene, panel.frame.size) else {
-      let subject = Phrase.soft("nodes that suspect \(scene.gossip.subject?.name ?? "it")")
-      return locations.reduce(subject) {
-        $0 + Phrase("  ■ ", Style(.location($1))) + .soft(scene.simulation.shortLocationNames[$1])
-      }
-    }
     func squares(_ shade: UInt8) -> Phrase {
       locations.reduce("") { $0 + Phrase("■", Style(.location($1), shade: shade)) }
     }
-    var legend: Phrase = squares(13) + .soft(" alive  ")
-    legend += Phrase("■", Style(.strong)) + .soft(" just heard  ")
-    legend += Phrase("■", Style(.stale)) + .soft(" suspected  ")
-    return legend + squares(0) + .soft(" dead")
+    let charted = Phrase("■", Style(.stale)) + .soft(" suspected  ") + squares(0) + .soft(" dead")
+    guard let panel, fits(scene, panel.frame.size) else { return note(scene) + "  " + charted }
+    let heard = Phrase("■", Style(.strong)) + .soft(" just heard  ")
+    return squares(13) + .soft(" alive  ") + heard + charted
   }
 
   static func drawGossipSpread(_ scene: Scene, _ canvas: inout Canvas) {
@@ -126,11 +120,12 @@ enum NodeGridView {
       part.text(0, 0, "all ", .soft)
       for x in 0..<part.width {
         let at = instant(Double(x) + 0.5)
-        guard let heard = record.heard(at: at) else { continue }
+        guard let (declared, suspecting) = record.beliefs(at: at) else { continue }
+        let counts = declared.enumerated().map { (Role.location($0), $1) } + [(.stale, suspecting)]
         // Even the first few nodes get a sliver, and a prediction is dim.
-        let layers = heard.enumerated().map { location, count -> Canvas.Layer in
+        let layers = counts.map { role, count -> Canvas.Layer in
           let height = count / Double(max(1, scene.up)) * Double(rows)
-          return (count > 0 ? max(height, 0.07) : 0, .location(location), at > scene.now ? 13 : 0)
+          return (count > 0.01 ? max(height, 0.07) : 0, role, at > scene.now ? 13 : 0)
         }
         for row in 0..<max(0, rows) { part.stack(layers, x: x, row: row) }
       }

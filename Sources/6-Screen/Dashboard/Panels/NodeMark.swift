@@ -21,7 +21,7 @@ enum NodeMark {
       return lead
     }
     let leads = !isOneOfMany && scene.leaders.leads[node.id]?.groups ?? 0 > 0
-    let degraded = fault.map { Phrase.strong("≈ " + $0 + (leads ? " ★" : "")) }
+    let degraded = fault.map { Phrase.bold("≈ " + $0 + (leads ? " ★" : ""), .stale) }
     var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
     switch scene.belief(index) {
     case .alive?:
