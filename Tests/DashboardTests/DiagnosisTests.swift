@@ -97,8 +97,7 @@ import Testing
     let burst = Action.burst(factor: 4, length: .seconds(3))
     let scene = try Self.scene("retry-storm", [], [(1, burst), (6, .kill(host: "n4"))], until: 11)
     let runs = try #require(scene.explanation.whatIfs).quoted
-    #expect(Self.cure(scene) == [.kill(host: "n4")] && runs.last?.variant == .noFault)
-    #expect(runs[0].outcomes.share(\.unserved) > 0.5 && runs[1].outcomes.unserved == 0)
+    #expect(runs.map(\.variant) == [.noFault] && runs[0].outcomes.unserved == 0)
     #expect(Self.why(scene).contains("retries after errors add"))
   }
 

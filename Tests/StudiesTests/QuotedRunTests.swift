@@ -22,7 +22,7 @@ import Testing
       return run(name == "all" ? .noFault : .without(subject), count)
     }
     let runs = [run(.real, real)] + others
-    return WhatIfs.quoted(runs, for: Harm(.failed, of: nil, in: runs[0].outcomes)).map {
+    return WhatIfs.quoted(runs, for: [Harm(.failed, of: nil, in: runs[0].outcomes)]).map {
       if case .without(let subject) = $0.variant { subject.actions[0].host! } else { "all" }
     }
   }
@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test func harmWithoutAnyFault_isQuoted_evenBesideARunThatHelps() {
-    #expect(quoted(real: 500, ["n1": 495, "n2": 510, "all": 490]) == ["n1", "all"])
+    #expect(quoted(real: 500, ["n1": 495, "n2": 510, "all": 490]) == ["all"])
     #expect(quoted(real: 500, ["n1": 100, "n2": 510, "all": 490]) == ["n1", "all"])
   }
 
@@ -50,6 +50,24 @@ import Testing
   }
 
   @Test func tooFewRequests_showNoRunThatHelps() {
-    #expect(quoted(real: 3, ["n1": 0, "n2": 1, "all": 0], of: 10) == ["n1", "all"])
+    #expect(quoted(real: 3, ["n1": 0, "n2": 1, "all": 0], of: 10) == ["all"])
+  }
+
+  /// The stale reads are the larger harm, but the run without n1 spares more requests in all.
+  @Test func twoHarms_areRankedTogether_andARunThatDoesNotHelpIsLeftOut() {
+    func run(_ variant: WhatIfs.Variant, failed: Int, stale: Int) -> WhatIfs.Run {
+      var outcomes = Outcomes()
+      (outcomes.failed, outcomes.stale, outcomes.fresh) = (failed, stale, 1000 - failed - stale)
+      return WhatIfs.Run(variant: variant, outcomes: outcomes)
+    }
+    let without = ["n1", "n2", "n3"].map {
+      WhatIfs.Variant.without(.init(actions: [.kill(host: $0)], at: .zero, isActiveFault: true))
+    }
+    let runs = [
+      run(.real, failed: 300, stale: 400), run(without[2], failed: 300, stale: 400),
+      run(without[1], failed: 300, stale: 150), run(without[0], failed: 0, stale: 350),
+    ]
+    let harms = [Harm.Kind.failed, .stale].map { Harm($0, of: nil, in: runs[0].outcomes) }
+    #expect(WhatIfs.quoted(runs, for: harms).map(\.variant) == [without[0], without[1]])
   }
 }

@@ -70,28 +70,38 @@ public struct WhatIfs {
   /// deserves it most. Those two say all that there is to say about a lone partition.
   public var quoted: [Run] {
     if hasTradeoff, runs.count(where: \.omitsActiveFault) == 1 { return [] }
-    return harms.max { $0.share < $1.share }.map { Self.quoted(runs, for: $0) } ?? []
+    return harms.isEmpty ? [] : Self.quoted(runs, for: harms)
   }
 
-  /// A run helps if it halves the harm, and by more than chance. These are quoted, the best first, and
-  /// so is the run without any fault if it keeps most of the harm. If none helps, the best one and that
-  /// run are. While a fault is active, the runs without a setting or an ended fault are not considered.
-  static func quoted(_ runs: [Run], for harm: Harm) -> [Run] {
-    let count = (harm.kind == .stale ? Harm.Kind.stale : .failedOrWaited).count
-    func share(_ run: Run) -> Double { run.outcomes.of(harm.requests).share(count) }
+  /// The runs that halve one of the harms are quoted, in the order of all their harmed requests. So is
+  /// the best run if it helps at all, and the run without any fault unless that only confirms a halving.
+  /// While a fault is active, the runs without a setting or an ended fault are not considered.
+  static func quoted(_ runs: [Run], for harms: [Harm]) -> [Run] {
+    let real = runs[0].outcomes
+    func halves(_ run: Run) -> Bool {
+      harms.contains { harm in
+        let count = (harm.kind == .stale ? Harm.Kind.stale : .failedOrWaited).count
+        let (own, real) = (run.outcomes.of(harm.requests), real.of(harm.requests))
+        return 2 * own.share(count) <= real.share(count) && own.differs(from: real, in: count)
+      }
+    }
+    func share(_ run: Run) -> Double { run.outcomes.share(\.harmed) }
     func helps(_ run: Run) -> Bool {
-      2 * share(run) <= share(runs[0])
-        && run.outcomes.of(harm.requests).differs(
-          from: runs[0].outcomes.of(harm.requests), in: count)
+      share(run) < share(runs[0]) && run.outcomes.differs(from: real, in: \.harmed)
     }
     let active = runs.filter(\.omitsActiveFault)
     let all = runs.filter { if case .without = $0.variant { true } else { false } }
     let omissions = (active.isEmpty ? all : active).sorted { share($0) < share($1) }
+    let helpful = omissions.enumerated().filter { halves($1) || $0 == 0 && helps($1) }.map(
+      \.element)
     let faultless = runs.filter { $0.variant == .noFault }
-    let helpful = omissions.filter(helps)
-    return helpful.isEmpty
-      ? omissions.prefix(1) + faultless : helpful + faultless.filter { !helps($0) }
+    return helpful + faultless.filter { !helpful.contains(where: halves) || !halves($0) }
   }
+}
+
+extension Outcomes {
+  /// The requests that failed, waited or got a stale value, each counted once.
+  fileprivate var harmed: Int { failed + waited + stale - lateStale }
 }
 
 extension WhatIfs.Run {
