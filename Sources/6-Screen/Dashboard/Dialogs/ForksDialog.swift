@@ -115,9 +115,9 @@ struct ForksDialog: Dialog {
       canvas.textRight(end, first, title, .soft)
     }
     let kept = OutcomeRecord.slice * OutcomeRecord.capacity
-    let isLong = forks[0].now - forks[0].branchPoint.at > kept
-    let note = isLong ? " (requests: last \(NumberFormat.duration(kept)))" : ""
-    canvas.phrase(0, first, .strong("Since then") + .soft(note))
+    let apart = forks[0].now - forks[0].branchPoint.at
+    let note = apart > kept ? " (requests: last \(NumberFormat.duration(kept)))" : ""
+    canvas.phrase(0, first, .strong("Apart for \(NumberFormat.duration(apart))") + .soft(note))
     for (index, row) in rows.enumerated() {
       let y = first + 1 + index
       canvas.text(0, y, row.name, .text)
