@@ -62,10 +62,13 @@ struct LessonLines {
   }
 
   /// The story, of which a learner who has just read it and made a prediction needs only the last sentence.
-  /// That says what to do. The hint brings the rest back.
+  /// That says what to do, unless a control or offers do. The hint brings the rest back.
   var task: [Line] {
     guard let step = lesson.step, step.predict != nil, !scene.state.lessonStep.showsHint else {
       return story
+    }
+    if !step.act.isEmpty, step.unofferedActions.allSatisfy({ shortcut($0, step.control) == nil }) {
+      return []
     }
     let text = lesson.text(step.say, in: lesson.start)
     let start = [". ", "? "].compactMap { text.ranges(of: $0).last?.upperBound }.max()
@@ -167,10 +170,10 @@ struct LessonLines {
     guard let step = lesson.step else { return }
     let heading =
       step.isUnguided ? "Find and fix the fault" : step.design == nil ? "Your task" : "Now watch"
-    first = lines(heading, .strong) + [blank] + task
-    if let control = step.control { first += [blank] + controlLines(control) }
-    if !step.offers.isEmpty { first += [blank] + offerLines }
-    first += shortcuts(step)
+    let parts = [lines(heading, .strong), task, step.control.map(controlLines) ?? [], offerLines]
+    first = Array(parts.filter { !$0.isEmpty }.joined(separator: [blank]))
+    // The message view has other keys, and names them in its footer.
+    if scene.state.messageView == nil { first += shortcuts(step) }
     if let shift = step.shift {
       addAlarm(shift)
       addHint()
