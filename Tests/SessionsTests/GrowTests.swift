@@ -90,6 +90,22 @@ import Testing
     }
   }
 
+  /// The run is the same as that of a learner who waits for the load to rise.
+  @Test func machineAddedWhileTheLoadRises_comesAfterIt() throws {
+    var (early, patient) = (try Player(), try Player())
+    try early.press("2 Enter")
+    early.dashboard.advance(.seconds(2))
+    try early.press("A")
+    try patient.press("2 Enter")
+    let start = try #require(patient.dashboard.lesson?.actingStart)
+    patient.dashboard.advance(start - patient.dashboard.simulation.now)
+    try patient.press("A")
+    #expect(early.dashboard.lesson?.earlyScore?.isCorrect == true)
+    #expect(early.dashboard.simulation.stateHash == patient.dashboard.simulation.stateHash)
+    try early.press("u")
+    #expect(early.dashboard.simulation.machines.count == 3)
+  }
+
   @Test func topRowOfTheImprovements_passesTheFirstThreeStages() throws {
     var player = try Player()
     for change in ["Add a web server", "Add 3 web servers", "Add a replica"] {

@@ -30,6 +30,12 @@ extension LessonRunner {
   /// The time from which the learner may act in this step.
   public var actingStart: Instant { start.now + (step?.growth?.watchDuration ?? .zero) }
 
+  /// When a change is made that the learner asks for while the load still rises, or else nil. The
+  /// prediction is about the system as it was, so the run skips ahead to the end of the rise.
+  public func postponedTime(of action: Action) -> Instant? {
+    stage == .watching && !action.isOperation ? actingStart : nil
+  }
+
   /// Returns the load increases that the lesson step has scheduled between the previous call and
   /// `now`. The caller must inject these actions.
   public mutating func takeDueLoad(at now: Instant) -> [Action] {
@@ -101,7 +107,9 @@ extension LessonRunner {
     guard let growth = step?.growth, !action.isOperation else { return nil }
     if action.isSetting { return "Traffic and settings are locked; scale machines instead." }
     if stage == .concluding { return "This stage is done. Press Enter to continue." }
-    if simulation.now < actingStart { return "First watch what the new load does to the system." }
+    if stage == .acting, simulation.now < actingStart {
+      return "First watch what the new load does to the system."
+    }
     if growth.weakestDiesAt != nil, action.endsFault {
       return "This machine is gone for good. Add another, and remove the dead one."
     }

@@ -7,6 +7,10 @@ import Products
 extension Session {
   /// Injects an action of the user's. If the cluster rejects it, the status message says why.
   func inject(_ action: Action) {
+    if let time = activeLesson?.runner.postponedTime(of: action) {
+      advance(to: time)
+      updateLesson()
+    }
     workspace.lesson?.runner.willAct(in: workspace.timeline.simulation)
     if state.undo.count < undoBefore.count { workspace.lesson?.runner.willUndo() }
     let isFork: Bool

@@ -88,6 +88,7 @@ extension AppReducer {
     if isRefused(.act(action)) { return }
     let record = undo ?? UndoRecord(action, before: simulation)
     if var record {
+      record.at = context.lesson?.postponedTime(of: action) ?? record.at
       record.press = pressNumber ?? (state.undo.last?.press ?? 0) + 1
       pressNumber = record.press
       state.undo.append(record)

@@ -54,6 +54,8 @@ public struct AppReducer {
   /// when a lesson has raised the traffic and the learner may start to change the system.
   public static func loadHasRisen(_ state: inout AppState, _ simulation: Simulation) {
     state.focus = .path
+    // A note that asks the learner to wait no longer holds.
+    if state.message?.kind == .note { state.message = nil }
     if case .tier(let tier)? = simulation.bottleneck {
       state.diagram = DiagramSelection(box: .tier(tier))
     }

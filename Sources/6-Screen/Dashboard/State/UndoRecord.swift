@@ -9,7 +9,7 @@ public struct UndoRecord: Equatable, Sendable {
   public let action: Action
   /// The simulated time at which the action happened. If the user has rewound, this may be later
   /// than the current time.
-  public let at: Instant
+  public internal(set) var at: Instant
   /// The actions of one key press have the same number, and are undone together.
   var press = 0
   private let strategy: Strategy
