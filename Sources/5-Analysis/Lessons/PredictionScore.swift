@@ -49,6 +49,8 @@ public struct PredictionScore: Equatable, Sendable {
   public let grade: PredictionGrade?
   /// The comparison in a sentence, if the usual wording doesn't suit the question.
   public var verdict: String?
+  /// The share of requests that failed, if the question asked for an availability.
+  public var failedShare: Double?
 
   public var isCorrect: Bool? { grade.map { $0 == .right } }
 }
@@ -80,6 +82,16 @@ extension Lesson.Prediction {
 
   /// Compares a prediction with what is measured now.
   func score(
+    _ answer: PredictionAnswer, in simulation: Simulation, since start: Simulation?
+  ) -> PredictionScore {
+    var score = grade(answer, in: simulation, since: start)
+    if case .number(.measured("availability", _), _, _) = kind {
+      score.failedShare = score.value.map { 1 - $0 }
+    }
+    return score
+  }
+
+  private func grade(
     _ answer: PredictionAnswer, in simulation: Simulation, since start: Simulation?
   ) -> PredictionScore {
     let question = ask.text(in: start ?? simulation)

@@ -1,4 +1,5 @@
 import CellUI
+import ClusterSim
 import Lessons
 import ScenarioFiles
 
@@ -45,13 +46,16 @@ extension LessonLines {
     if case .choice = score.answer, score.isCorrect == false {
       return "Wrong: the answer is \"\(score.measured)\"."
     }
+    // Panel 1 shows the share that fails.
+    let failed = score.failedShare.map { " (\(MetricUnit.share.words($0)) failed)" }
+    let measured = score.measured + (failed ?? "")
     return switch score.grade {
-    case .right? where score.guessed == score.measured: "Right: \(score.measured)."
-    case .right?: "Right: you said \(score.guessed), it was \(score.measured)."
-    case .close?: "Close: you said \(score.guessed), it was \(score.measured)."
-    case .wrong?: "You said \(score.guessed). It was \(score.measured)."
-    case nil where score.value == nil: "The answer: \(score.measured)."
-    case nil: "It was \(score.measured)."
+    case .right? where score.guessed == score.measured: "Right: \(measured)."
+    case .right?: "Right: you said \(score.guessed), it was \(measured)."
+    case .close?: "Close: you said \(score.guessed), it was \(measured)."
+    case .wrong?: "You said \(score.guessed). It was \(measured)."
+    case nil where score.value == nil: "The answer: \(measured)."
+    case nil: "It was \(measured)."
     }
   }
 }
