@@ -20,14 +20,14 @@ lesson:
         ask: How many requests go to the dead server?
         number: {metric: web.unanswered(step), tolerance: 200, max: 2000}
       goal:
-        "web2 is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
+        "the server is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
       for: 1s
       expect: web.unanswered(step) > 300
       hint: K kills web2.
       conclude: >
-        Three checks, two seconds apart, take four to six seconds to fail. Until then, web2 got its quarter of
-        the requests, {web.unanswered(step)} in all. It has only just been ejected, so the last seconds still
-        show those failures.
+        Three checks, two seconds apart, take four to six seconds to fail. Until then, the dead server got its
+        quarter of the requests, {web.unanswered(step)} in all. It has only just been ejected, so the last
+        seconds still show those failures.
       act: [{kill: web2}]
       instead:
         dead for a second: [{kill: web2}, {at: 1s, restart: web2}]
@@ -42,12 +42,12 @@ lesson:
           about as many: web.unanswered(step) >= 200 and web.unanswered(step) < 800
           far more: web.unanswered(step) >= 800
       goal:
-        "web2 is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
+        "the server is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
       for: 1s
       expect: web.unanswered(step) < 200
       hint: K kills web2.
       conclude: >
-        Only {web.unanswered(step)}, so hardly any requests failed: a few open requests made web2 look
-        busiest. But a server that returns errors instantly looks idle, and attracts most requests. You still
-        need health checks.
+        Only {web.unanswered(step)}, so hardly any requests failed: a few open requests made the dead server
+        look busiest. But a server that returns errors instantly looks idle, and attracts most requests. You
+        still need health checks.
       act: [{kill: web2}]
