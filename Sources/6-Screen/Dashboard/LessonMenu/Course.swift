@@ -37,8 +37,8 @@ public struct Course: Sendable {
     case figure(String)
     /// A row that leads to the section of this topic.
     case topic(ReviewTopic)
-    /// Says that nothing has this name. It comes first, so that Enter starts none of the loosely
-    /// related rows below it.
+    /// Says that nothing matches the whole query. It comes first, so that Enter starts none of the rows
+    /// below it, which match only a part.
     case noEntry(String)
   }
 

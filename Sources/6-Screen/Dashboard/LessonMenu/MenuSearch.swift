@@ -82,8 +82,7 @@ extension MenuSearch {
     groups.append(("By title", titled))
     groups += results.groups
     groups += [("Textbook figures", figures), ("Also mentioned in", mentioned)]
-    if results.isUndefined, results.isPartial || !results.isName, (named + titled + figures).isEmpty
-    {
+    if results.isPartial || results.isEmpty, (named + titled + figures + mentioned).isEmpty {
       groups.insert(("", [.noEntry(query)]), at: 0)
     }
     var listed: Set<String> = []
