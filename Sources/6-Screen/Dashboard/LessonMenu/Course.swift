@@ -101,6 +101,11 @@ public struct Course: Sendable {
 
   func section(ofPath id: String) -> Section? { sections.first { $0.topic.path == id } }
 
+  /// The heading above a lesson in a list of a path's lessons, or of all.
+  public static func heading(of lesson: LessonEntry, onPath path: String?) -> String {
+    path == ddiaPath ? Row.lesson(lesson).chapterHeading : lesson.topic
+  }
+
   /// The learning paths, each with its ID and its lessons.
   public var paths: [(id: String, name: String, lessons: [LessonEntry])] {
     sections.compactMap { section in

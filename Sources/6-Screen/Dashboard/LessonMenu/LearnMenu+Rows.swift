@@ -147,7 +147,7 @@ extension Course.Row {
     }
   }
 
-  fileprivate var chapterHeading: String {
+  var chapterHeading: String {
     let titles = [
       5: "Replication", 6: "Partitioning", 7: "Transactions",
       8: "The Trouble with Distributed Systems", 9: "Consistency and Consensus",

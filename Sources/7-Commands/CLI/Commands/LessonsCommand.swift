@@ -56,7 +56,7 @@ extension Command {
       let listed =
         course.paths.first { $0.id == path }?.lessons ?? LessonStore.entries(LessonProgress.load())
       let lessons = listed.filter { $0.steps > 0 && !$0.isOnCallShift }
-      try Descriptor.print(isJSON ? json(lessons) : text(lessons) + paths(course))
+      try Descriptor.print(isJSON ? json(lessons) : text(lessons, onPath: path) + paths(course))
       return ExitCode.success
     })
 
@@ -84,14 +84,15 @@ extension Command {
     return ExitCode.success
   }
 
-  private static func text(_ lessons: [LessonEntry]) -> String {
+  private static func text(_ lessons: [LessonEntry], onPath path: String?) -> String {
     let width = lessons.map(\.id.count).max() ?? 0
     var topic = ""
     return lessons.map { entry in
       let state = entry.progressText.map { ", " + $0 } ?? ""
       let id = entry.id.leftAligned(width)
-      let heading = entry.topic == topic ? "" : "\(entry.topic)\n"
-      topic = entry.topic
+      let own = Course.heading(of: entry, onPath: path)
+      let heading = own == topic ? "" : "\(own)\n"
+      topic = own
       return heading
         + "  \(id)  \(entry.title), \(entry.minutes) min\(state)\n"
     }.joined()
