@@ -34,7 +34,7 @@ struct LearnerRecordTests {
   @Test func verifyLessons_printsTheKey_andWarnsIfHealingIsEnough() {
     let output = Self.output(
       """
-      "$CT" verify-lessons --answers two-captains | grep -E 'answer:|healing'
+      "$CT" verify-lessons --answers two-captains | grep -E 'question:|answer:|healing'
       cat > heal.yaml <<END
       cluster: {nodes: 3}
       cache: {enabled: false}
@@ -55,7 +55,8 @@ struct LearnerRecordTests {
     let lines = output.split(separator: "\n").map { $0.drop { $0 == " " } }
     #expect(
       lines == [
-        "answer: choice 3, seconds' worth", "answer: choice 3, few lost, many refused",
+        "question: How many acknowledged writes will be lost?", "answer: choice 3, seconds' worth",
+        "question: What happens to the west's writes?", "answer: choice 3, few lost, many refused",
         "step 1: healing alone",
       ])
   }

@@ -34,8 +34,13 @@ public struct LessonProof: Equatable, Sendable {
   public internal(set) var measures: [[Measure]]
   /// For each step, the longest time that its solution took to reach the goals in any trial.
   public internal(set) var lengths: [SimDuration]
+  public struct Answer: Equatable, Sendable {
+    public let question: String
+    public let text: String
+  }
+
   /// The right answer to each step's question, by step index, as the first seed gives it.
-  public private(set) var answers: [Int: String] = [:]
+  public private(set) var answers: [Int: Answer] = [:]
   public internal(set) var trials = 0
   /// One line per problem found.
   public internal(set) var problems: [String] = []
@@ -167,14 +172,14 @@ public struct LessonProof: Equatable, Sendable {
 
   /// Notes what a concluded step has graded as right, with its number if it is a choice.
   private mutating func noteAnswer(_ runner: LessonRunner) {
-    guard answers[runner.stepIndex] == nil, var answer = runner.results.last?.score?.measured
-    else { return }
+    guard answers[runner.stepIndex] == nil, let score = runner.results.last?.score else { return }
+    var answer = score.measured
     if case .choices(let choices)? = runner.step?.predict?.kind,
       let index = choices.firstIndex(where: { $0.text == answer })
     {
       answer = "choice \(index + 1), \(answer)"
     }
-    answers[runner.stepIndex] = answer
+    answers[runner.stepIndex] = Answer(question: score.question, text: answer)
   }
 
   /// Finishes a step that only asks a question, and begins the next one.

@@ -6,7 +6,7 @@ import Sessions
 import TextSearch
 
 extension Option {
-  static let answers = Option("answers", "also print the right answer to each question")
+  static let answers = Option("answers", "also print each question and its right answer")
   static let timings = Option(
     "timings", value: "N", "only play each lesson N times, with the keys pressed at other moments")
 }
@@ -160,7 +160,7 @@ extension Command {
 
   /// Formats a lesson's result, one line per step.
   private static func lesson(
-    _ id: String, _ proof: LessonProof, _ scenario: Scenario, answers: [Int: String]
+    _ id: String, _ proof: LessonProof, _ scenario: Scenario, answers: [Int: LessonProof.Answer]
   ) -> Report {
     var text = "\(id): \(proof.holds ? "holds" : "DOES NOT HOLD"), \(proof.trials) trials\n"
     for (step, measures) in proof.measures.enumerated() {
@@ -170,7 +170,9 @@ extension Command {
       let parts = estimate.map { [$0] } ?? measures.map { "\($0.metric.text) \($0.text)" }
       let seconds = proof.lengths[step].seconds.rounded(.up)
       text += "  \(step + 1)  \(Int(seconds))s  \(parts.joined(separator: "; "))\n"
-      if let answer = answers[step] { text += "     answer: \(answer)\n" }
+      if let answer = answers[step] {
+        text += "     question: \(answer.question)\n     answer: \(answer.text)\n"
+      }
     }
     for problem in proof.problems { text += "  FAIL \(problem)\n" }
     for warning in proof.warnings { text += "  warning: \(warning)\n" }
