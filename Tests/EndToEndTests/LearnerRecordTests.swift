@@ -31,6 +31,16 @@ struct LearnerRecordTests {
     #expect(output == Self.unplayed + Self.week5 + Self.week6 + "\"id\": \"homework.yaml\"\n")
   }
 
+  @Test func miss_isDropped_whenItsStepHasAnotherQuestion() {
+    let output = Self.output(
+      """
+      missed() { "$CT" lessons week6 --format json | tr -d ' \\n' | grep -o 'missed_steps[^]]*.'; }
+      play week6 'answer 7'; missed
+      sed -i 's/The question of/Another one for/' week6/homework.yaml; missed; rows week6
+      """)
+    #expect(output == "missed_steps\":[1]\nmissed_steps\":[]\n" + Self.week6)
+  }
+
   @Test func verifyLessons_printsTheKey_andWarnsIfHealingIsEnough() {
     let output = Self.output(
       """

@@ -7,6 +7,17 @@ import ScenarioFiles
 enum LessonIdentity {
   case builtIn(id: String)
   case file(LessonFile)
+
+  /// Whether the step still has this stored question. A twin's question comes from the run.
+  func hasQuestion(_ question: String, inStep index: Int) -> Bool {
+    let lesson =
+      switch self {
+      case .builtIn(let id): try? LessonStore.builtIn.get().first { $0.id == id }?.lesson
+      case .file(let file): Optional(file.lesson)
+      }
+    guard let lesson, lesson.steps.indices.contains(index) else { return false }
+    return lesson.steps[index].comparesTwin || lesson.asks(question, inStep: index)
+  }
 }
 
 /// A user's lesson file, with what it takes to recognize it after an edit or a move.
@@ -20,7 +31,7 @@ struct LessonFile {
     let fingerprint: String
   }
 
-  private let lesson: Lesson
+  let lesson: Lesson
   let signature: Signature
 
   init(_ lesson: Lesson, at path: String) {
@@ -62,17 +73,22 @@ struct LessonFile {
     return path.hasSuffix("/" + typed.joined(separator: "/")) || FileSystem.resolved(key) == path
   }
 
-  /// Whether some step asks this stored question, with any of the lesson's sets of numbers.
+  /// Whether some step asks this stored question.
   func asks(_ question: String) -> Bool {
-    ([lesson.steps] + lesson.draws).joined().contains { step in
+    lesson.steps.indices.contains { lesson.asks(question, inStep: $0) }
+  }
+}
+
+extension Lesson {
+  /// Whether a step asks this stored question, with any of the lesson's sets of numbers.
+  func asks(_ question: String, inStep index: Int) -> Bool {
+    ([steps] + draws).compactMap { $0.dropFirst(index).first }.contains { step in
       step.estimate.map { Sanitized.line($0.ask) } == question
         || !step.scope.isEmpty && question == ScopeQuestion.prompt
         || step.predict?.ask.couldRead(as: question) == true
     }
   }
-}
 
-extension Lesson {
   fileprivate func fingerprint(titled title: String) -> String {
     var texts = [title, topic]
     for step in steps {

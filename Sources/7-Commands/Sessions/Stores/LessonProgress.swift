@@ -187,8 +187,8 @@ package struct LessonProgress {
     let answers = predictions[id]?.sorted { $0.key < $1.key } ?? []
     entry.predictions = answers.map(\.value)
     entry.misses = answers.filter { step, record in
-      record.grade == .wrong && (0..<entry.steps).contains(step)
-        && cleared[id]?.contains(step) != true
+      record.grade == .wrong && cleared[id]?.contains(step) != true
+        && lesson.hasQuestion(record.question, inStep: step)
     }.map { LessonEntry.Miss(step: $0, question: $1.question) }
     return entry
   }
