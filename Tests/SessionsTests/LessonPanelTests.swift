@@ -28,4 +28,23 @@ import Testing
     live.play("Up")
     #expect(live.text.contains("Enter choose") && !live.text.contains("next lesson"))
   }
+
+  @Test func anAvailability_comesWithTheShareThatPanel1Shows() throws {
+    var live = try LiveDashboard()
+    live.session.startLesson("the-wrong-neighbour")
+    live.play("n +20")
+    let quoted = try #require(live.text.firstMatch(of: /It was \d+% \((\d+%) failed\)/)).1
+    #expect(live.text.firstMatch(of: /failed +(\d+%) of requests/)?.1 == quoted, "\(live.text)")
+  }
+
+  @Test func onALargeTerminal_theTextStandsBesideTheMessages_andTheCaptionBelowThem() throws {
+    var live = try LiveDashboard(width: 160, height: 48)
+    live.session.startLesson("prove-cap")
+    live.play("P Enter +1 w +1")
+    let rows = live.text.split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(rows[1].contains("Prove CAP") && rows[1].contains("Messages"), "\(live.text)")
+    let last = try #require(rows.lastIndex { $0.contains("hint for n3") })
+    let caption = try #require(rows.firstIndex { $0.contains("because W=1") })
+    #expect((1...3).contains(caption - last), "\(live.text)")
+  }
 }

@@ -97,7 +97,7 @@ public enum Screen {
   }
 
   /// Draws the lesson panel, with a background color that sets it apart from the dashboard.
-  private static func drawLesson(_ scene: Scene, _ area: Rect, _ canvas: inout Canvas) {
+  static func drawLesson(_ scene: Scene, _ area: Rect, _ canvas: inout Canvas) {
     canvas.inside(area) { part in
       part.fill()
       part.phrase(1, 0, LessonPanel.heading(scene))

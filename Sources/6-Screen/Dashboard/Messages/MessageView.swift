@@ -27,7 +27,9 @@ struct MessageView {
     let (status, below) = canvas.bounds.splitTop(1)
     var (page, footer) = below.splitBottom(1)
     canvas.inside(status) { StatusLine.draw(scene, &$0) }
-    if scene.lesson != nil {
+    // The lesson gets its usual column if that leaves the diagram the width of a standard terminal.
+    let hasColumn = scene.lesson != nil && canvas.width >= 120 && canvas.height >= 30
+    if scene.lesson != nil, !hasColumn {
       let banner = LessonBanner(scene, width: canvas.width, maxRows: page.height - 6)
       let (top, rest) = page.splitTop(banner.rows)
       canvas.inside(top) { banner.draw(&$0) }
@@ -45,7 +47,14 @@ struct MessageView {
       let upper = KeyTable(rows: scene.state.top == nil ? rows : [])
       canvas.inside(footer) { upper.drawFooter(scene, &$0) }
     }
+    let (column, rest) = page.splitLeft(hasColumn ? min(42, page.width - 80) : 0)
+    if hasColumn { Screen.drawLesson(scene, column, &canvas) }
+    canvas.inside(rest) { drawPage(&$0) }
+  }
 
+  /// Draws the title, the diagram, and below its last row what there is to say about the selected one.
+  private func drawPage(_ canvas: inout Canvas) {
+    let page = canvas.bounds
     let isRoomy = page.height >= 18 || canvas.width < 70
     var captionRows = isRoomy ? 3 : 2
     if let orders {
@@ -55,14 +64,16 @@ struct MessageView {
     if page.height < 8 { captionRows = 0 }
     let hasRule = page.height >= 18
     let (diagram, caption) = page.splitBottom(captionRows + (hasRule ? 1 : 0))
-    canvas.inside(diagram) { part in
-      drawTitle(&part)
-      let (lines, detail) = part.bounds.inset(top: 1).splitBottom(
-        detailRows(in: part.bounds.inset(top: 1).size))
-      part.inside(lines) { drawDiagram(&$0) }
-      part.inside(detail.inset(left: 1, right: 1)) { drawDetail(&$0) }
+    let body = diagram.inset(top: 1)
+    let (lines, detail) = body.splitBottom(detailRows(in: body.size))
+    canvas.inside(diagram) { drawTitle(&$0) }
+    var unused = 0
+    canvas.inside(lines) { unused = drawDiagram(&$0, leastRows: page.height > 24 ? 6 : .max) }
+    func raised(_ area: Rect) -> Rect {
+      Rect(x: area.x, y: area.y - unused, width: area.width, height: area.height)
     }
-    canvas.inside(caption) { part in
+    canvas.inside(raised(detail).inset(left: 1, right: 1)) { drawDetail(&$0) }
+    canvas.inside(raised(caption)) { part in
       if hasRule { part.hline(0, 0, part.width) }
       part.inside(part.bounds.inset(left: 1, top: hasRule ? 1 : 0, right: 1)) { drawCaption(&$0) }
     }
@@ -142,10 +153,14 @@ struct MessageView {
 
   // MARK: The diagram
 
-  func drawDiagram(_ canvas: inout Canvas) {
+  /// Returns the number of rows that stay empty.
+  ///
+  /// - Parameter leastRows: How far the lifelines reach if the messages end earlier.
+  @discardableResult
+  func drawDiagram(_ canvas: inout Canvas, leastRows: Int = .max) -> Int {
     guard let content = view.content else {
       canvas.text(1, 1, "Replaying the run…", .soft)
-      return
+      return 0
     }
     let changes = ComparedRuns.of(view, scene)?.changes(in: content.diagram)
     let formerStates = changes?.formerStates ?? [:]
@@ -201,7 +216,8 @@ struct MessageView {
       y += 1
     }
     let faults = view.query.isFocused ? content.lines.last?.last.faults : nil
-    for row in y..<max(y, canvas.height) {
+    let end = min(canvas.height, max(leastRows, y + lastRows + 1))
+    for row in y..<max(y, end) {
       painter.drawLifelines(faults ?? content.diagram.faults, row, &canvas)
     }
     if content.lines.isEmpty, let key = MessageKeys.firstKey(view, scene) {
@@ -218,10 +234,12 @@ struct MessageView {
     } else if let lastStates, visible.upperBound == content.lines.count {
       painter.drawStates(lastStates, y, &canvas)
       canvas.phraseRight(DiagramColumns.margin, y, .soft("now "))
-      guard !formerStates.isEmpty else { return }
-      painter.drawStates(formerStates, y + 1, &canvas)
-      canvas.phrase(0, y + 1, .soft("original") + .changeMark)
+      if !formerStates.isEmpty {
+        painter.drawStates(formerStates, y + 1, &canvas)
+        canvas.phrase(0, y + 1, .soft("original") + .changeMark)
+      }
     }
+    return canvas.height - end
   }
 
   /// The hosts' states after the last row, if they need a row of their own: because they `differ` from
