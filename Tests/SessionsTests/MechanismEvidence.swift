@@ -74,11 +74,11 @@ struct MechanismEvidence {
       let isLossy = simulation.faults.contains { $0.action.degradation == .lossy }
       return (isLossy && settings.network.transport == .tcp, "TCP")
     case .slowResponses(let hosts):
-      let slowed = simulation.faults.filter { ["slow", "delay"].contains($0.action.verb) }
+      let slowed = simulation.faults.filter { [.slow, .delay].contains($0.action.hostFault) }
       return (!hosts.isEmpty && !slowed.isEmpty && most(tookLong), "too long")
     case .distantMajority:
       let isFar = simulation.links(from: 0, to: 1).latency ?? 0 > 50e6
-      return (isFar || simulation.faults.contains { $0.action.verb == "delay" }, "too far")
+      return (isFar || simulation.faults.contains { $0.action.hostFault == .delay }, "too far")
     case .openBreaker: return (most { $0.outcome == .fail && !tookLong($0) }, "paused")
     case .fullQueues:
       let hosts = (simulation.otherServers + simulation.storageNodes).map(host)

@@ -64,7 +64,7 @@ extension ActionCost {
   @Test func harmlessFaultDuringAPartition_costsNothing() throws {
     var harness = try Harness()
     try harness.act(8, Self.westPartition)
-    try harness.act(18, .fault(verb: "duplicate", host: "n3", amounts: [.share(0.2)]))
+    try harness.act(18, .fault(.duplicate, host: "n3", amounts: [.share(0.2)]))
     harness.run(until: 23)
     let cost = try #require(harness.counterfactuals.costs.last)
     #expect(abs(cost.actual.failed - cost.baseline.failed) <= 5 && cost.baseline.failed > 1000)
@@ -78,7 +78,7 @@ extension ActionCost {
       var harness = try Harness(seed: seed)
       try harness.act(5, .burst(factor: 3, length: .seconds(30)))
       // A microsecond of delay is harmless, but it changes which requests find the queues full.
-      try harness.act(8, .fault(verb: "delay", host: "n3", amounts: [.time(.microseconds(1))]))
+      try harness.act(8, .fault(.delay, host: "n3", amounts: [.time(.microseconds(1))]))
       harness.run(until: 20)
       let cost = harness.counterfactuals.costs[1]
       #expect(cost.baseline.failed > 100)

@@ -8,7 +8,7 @@ extension KeyTopic {
     let storage = simulation.settings.storage
     guard !hasTraffic, storage.versions == .lastWriteWins,
       storage.engine == .leaderless || storage.engine == .multiPrimary,
-      simulation.faults.contains(where: { $0.action.verb == "skew" })
+      simulation.faults.contains(where: { $0.action.hostFault == .skew })
     else { return }
     var (byOperation, byValue) = ([UInt64: String](), [String: String]())
     for (value, operation) in writes.sorted(by: { $0.key < $1.key }) {

@@ -195,7 +195,7 @@ extension Action {
     case (.partition(let one), .partition(let two)): return (one == .oneWay) == (two == .oneWay)
     // Any two clock skews are equivalent, because the lessons work whether the clock is ahead or
     // behind.
-    case (.fault("skew", _, _), .fault("skew", _, _)): return true
+    case (.fault(.skew, _, _), .fault(.skew, _, _)): return true
     case (.fault(let one, _, let amounts), .fault(let two, _, let others)):
       return one == two && amounts == others && kind(self) == kind(other)
     case (.set(let path, let one), .set(let other, let two)) where path == other:

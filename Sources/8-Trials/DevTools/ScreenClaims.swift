@@ -164,7 +164,7 @@ struct ScreenClaims {
       if faults.contains(where: { begins($0, past) }) {
         // A burst or a hot key ends the previous one. That earlier fault must still end here, or
         // it would take the omitted fault's place.
-        guard ["burst", "hot-key"].contains(action.verb),
+        guard action.isBurst || action.isHotKey,
           let replaced = simulation.faults.first(where: {
             $0.endedAt == past.at && $0.action.verb == action.verb
           })

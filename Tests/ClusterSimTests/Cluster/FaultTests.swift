@@ -198,7 +198,8 @@ import Testing
 
   /// A host fault leaves no state behind once it ends.
   @Test func hostFaults_leaveNoStateBehind() throws {
-    for record in FaultCatalog.all where record.isHostFault {
+    for fault in HostFault.allCases {
+      let record = fault.definition
       var sim = try Clusters.two(east: 3, west: 2, quiet)
       func state() -> [String] {
         let host = sim.world.hosts[0]
@@ -207,7 +208,7 @@ import Testing
           + sim.world.network.rules.map { "\($0.effect)" }
       }
       let before = state()
-      try sim.inject(.fault(verb: record.verb, host: "n1", amounts: record.amounts))
+      try sim.inject(.fault(fault, host: "n1", amounts: record.amounts))
       #expect(state() != before, "\(record.verb) does nothing")
       try sim.inject(.recover(host: "n1"))
       #expect(state() == before, "\(record.verb) leaves something")
@@ -230,9 +231,7 @@ import Testing
       .ramp(rate: 600, length: .seconds(10)),
     ]
     actions += TierCatalog.verbs.map { .tier(verb: $0.fault.verb) }
-    actions += FaultCatalog.all.filter(\.isHostFault).map {
-      .fault(verb: $0.verb, host: "n1", amounts: $0.amounts)
-    }
+    actions += HostFault.allCases.map { .fault($0, host: "n1", amounts: $0.definition.amounts) }
     let verbs = actions.map { String($0.text.prefix { $0 != " " }) }
     #expect(verbs.sorted() == FaultCatalog.all.map(\.verb).sorted())
     let keys = FaultCatalog.all.compactMap(\.key)

@@ -42,7 +42,7 @@ enum HostEffect: Sendable {
 }
 
 /// Defines one action that the user can apply to the cluster: its key binding, menu entry, help
-/// text, `:` command and scenario verb. A fault that reuses an effect needs only a definition.
+/// text, `:` command and scenario verb.
 public struct FaultDefinition: Sendable {
   /// First word of the action's text.
   public let verb: String
@@ -73,14 +73,8 @@ public struct FaultDefinition: Sendable {
   public var prerequisite = ""
   /// Whether the action only changes the workload's requests, and so needs some.
   public var needsTraffic = false
-  /// What the fault does to its target host. It is set only for faults that use the generic
-  /// `Action.fault` case.
+  /// What the fault does to its target host. It is set only for a `HostFault`.
   var effect: HostEffect?
-  /// `label` returns a description of the fault, and `state` returns a sentence about the host's
-  /// resulting state, whose subject starts with the host's name. Both closures take the host's name and the fault's first numeric argument. If
-  /// they are nil, the dashboard shows the action's text instead.
-  public var label: (@Sendable (String, Double) -> String)?
-  public var state: (@Sendable (String, Double) -> (subject: String, predicate: String))?
   /// Describes this fault's effect on a host, in words that complete the sentence "The host is …".
   /// Returns nil if the host doesn't have the fault.
   public var hostFault: (@Sendable (HostView) -> String?)?
@@ -109,17 +103,6 @@ public struct FaultDefinition: Sendable {
 public enum FaultCatalog {
   public static let all = cluster + TierCatalog.verbs.map(\.fault)
 
-  /// Describes a clock's skew. `offset` is in nanoseconds, and is 0 if the clock only drifts.
-  private static func describeClock(_ offset: Double) -> String {
-    if offset == 0 { return "too fast or too slow" }
-    let time = SimDuration(nanoseconds: Int64(offset.magnitude)).description
-    return "\(time) \(offset < 0 ? "behind" : "ahead")"
-  }
-
-  private static func describeLoss(_ share: Double) -> String {
-    "loses \(Int((share * 100).rounded()))% of its messages"
-  }
-
   private static let cluster: [FaultDefinition] = [
     FaultDefinition(
       verb: "kill", key: "K", group: .nodes, name: "kill",
@@ -129,67 +112,17 @@ public enum FaultCatalog {
       verb: "freeze", group: .nodes, name: "freeze",
       summary: "the process stalls, as in a long GC pause", target: .host, undo: "thaw",
       hostFault: { $0.state == .frozen ? "frozen" : nil }),
-    FaultDefinition(
-      verb: "slow", key: "S", group: .nodes, name: "slow", summary: "each request takes longer",
-      target: .host, amounts: [.factor(10)], choices: ["x2", "x5", "x10", "x30", "x100"],
-      defaultChoice: 2, undo: "recover",
-      effect: .host(
-        refusal: { host, _ in
-          host.whyUnavailable
-            ?? (host.kind == .balancer
-              ? "\(host.name) can't be slowed down; kill, freeze or delay it" : nil)
-        }, begin: { host, amounts, _ in host.slowFactor = Int(amounts[0]) },
-        end: { host, _ in host.slowFactor = 1 }),
-      label: { "\($0) \(Int($1)) times slower" }, state: { ($0, "is \(Int($1)) times slower") },
-      hostFault: {
-        $0.state == .up && !$0.gray && $0.slowFactor > 1 ? "\($0.slowFactor) times slower" : nil
-      }, cause: .slow),
-    FaultDefinition(
-      verb: "gray", key: "Y", group: .nodes, name: "gray failure",
-      summary: "sends heartbeats but serves no requests", target: .node, undo: "recover",
-      effect: .host(
-        refusal: { host, _ in
-          host.whyUnavailable ?? (host.gray ? "\(host.name) already has a gray failure" : nil)
-        }, begin: { host, _, _ in host.gray = true }, end: { host, _ in host.gray = false }),
-      label: { host, _ in "\(host) gray failure" },
-      state: { host, _ in (host, "has a gray failure") },
-      hostFault: { $0.state == .up && $0.gray ? "in gray failure" : nil }, cause: .unresponsive),
+    HostFault.slow.definition,
+    HostFault.gray.definition,
     FaultDefinition(
       verb: "wipe", group: .nodes, name: "wipe the disk",
       summary: "the process dies and its data is gone", target: .host, undo: "restart"),
-    FaultDefinition(
-      verb: "skew", group: .nodes, name: "clock skew",
-      summary: "the node's writes get wrong timestamps", target: .node,
-      amounts: [.offset(.milliseconds(500)), .drift(0)],
-      choices: ["-60s", "-5s", "-500ms", "500ms", "5s"], defaultChoice: 3, undo: "recover",
-      effect: .host(
-        refusal: {
-          $0.whyUnavailable
-            ?? ($1 == [0, 0]
-              ? "clock skew needs a nonzero offset or drift, such as 500ms or 50ppm" : nil)
-        },
-        begin: { $0.clock.set(offset: Int64($1[0]), drift: $1[1], at: $2) },
-        end: { $0.clock.set(offset: 0, drift: 0, at: $1) }),
-      label: { "\($0)'s clock \(describeClock($1))" },
-      state: { ("\($0)'s clock", "is \(describeClock($1))") },
-      cause: .clockSkew),
+    HostFault.skew.definition,
     FaultDefinition(
       verb: "partition", key: "P", group: .network, name: "partition",
       summary: "split the network in two", target: .partition, undo: "heal"),
-    FaultDefinition(
-      verb: "lossy", key: "L", group: .network, name: "lossy link",
-      summary: "some messages never arrive", target: .host, amounts: [.share(0.2)],
-      choices: ["2%", "5%", "20%", "50%", "90%"], defaultChoice: 2, undo: "heal",
-      effect: .links { .lossy($0[0]) },
-      label: { "\($0) \(describeLoss($1))" }, state: { ($0, describeLoss($1)) }),
-    FaultDefinition(
-      verb: "delay", group: .network, name: "slow link", summary: "messages take longer",
-      target: .host, amounts: [.time(.milliseconds(200))],
-      choices: ["10ms", "50ms", "200ms", "1s"], defaultChoice: 2, undo: "heal",
-      effect: .links { .delay(Int64($0[0])) },
-      label: { "\($0) delayed by \(SimDuration(nanoseconds: Int64($1)))" },
-      state: { host, _ in (host, "has a slow link") }
-    ),
+    HostFault.lossy.definition,
+    HostFault.delay.definition,
     FaultDefinition(
       verb: "outage", group: .network, name: "data center outage",
       summary: "all hosts in the data center die", target: .location, undo: "heal"),
@@ -255,14 +188,8 @@ public enum FaultCatalog {
       verb: "heal", name: "heal links",
       summary: "clear all link faults and outages, or only the one with this NUMBER",
       extraSyntax: "[NUMBER]"),
-    FaultDefinition(
-      verb: "duplicate", name: "duplicating link",
-      summary: "some datagrams to and from the host arrive twice", target: .host,
-      amounts: [.share(0.2)], undo: "heal", effect: .links { .duplicate($0[0]) }),
-    FaultDefinition(
-      verb: "reorder", name: "reordering link",
-      summary: "datagrams to and from the host arrive out of order", target: .host,
-      amounts: [.time(.milliseconds(50))], undo: "heal", effect: .links { .reorder(Int64($0[0])) }),
+    HostFault.duplicate.definition,
+    HostFault.reorder.definition,
     FaultDefinition(
       verb: "add", name: "add a machine", summary: "a new machine starts and then takes traffic",
       extraSyntax: "KIND [xCOUNT] [in LOCATION]"),

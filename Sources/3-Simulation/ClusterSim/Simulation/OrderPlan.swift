@@ -61,7 +61,7 @@ public struct OrderPlan: Equatable, Sendable {
       script.client = script.client ?? unusedNames.next()
       script.heldReplicas = .all
       // Any write invalidates the caches, but only a read that went through one fills it.
-      script.held = trace?.cache != nil || request.action.verb != "read" ? caches : []
+      script.held = trace?.cache != nil || !request.action.isRead ? caches : []
       return request.action.sent(
         via: Self.coordinator(of: request.action, trace, simulation), script)
     }
@@ -145,8 +145,8 @@ public struct OrderPlan: Equatable, Sendable {
   /// Whether the seed chooses the replicas of some request, so that other choices go untried.
   var drawsReplicas: Bool {
     requests.contains { request in
-      let reads = request.verb != "write" && request.script!.replicas.isEmpty
-      return reads && draws(.read) || request.verb != "read" && draws(.write)
+      let reads = !request.isWrite && request.script!.replicas.isEmpty
+      return reads && draws(.read) || !request.isRead && draws(.write)
     }
   }
 

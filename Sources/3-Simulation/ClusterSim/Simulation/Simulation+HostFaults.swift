@@ -94,9 +94,9 @@ extension Simulation.State {
   /// The active fault that `action` replaces. A host has at most one fault of each kind, such as
   /// `slow` or `lossy`.
   func replaced(by action: Action) -> FaultTimeline? {
-    guard case .fault(let verb, let host, _) = action else { return nil }
+    guard case .fault(let kind, let host, _) = action else { return nil }
     return activeFaultTimelines.first {
-      if case .fault(verb, host, _) = $0.action { true } else { false }
+      if case .fault(kind, host, _) = $0.action { true } else { false }
     }
   }
 

@@ -15,8 +15,8 @@ extension Action {
     case .thaw(let host): .thaw(host: try rename(host))
     case .wipe(let host): .wipe(host: try rename(host))
     case .recover(let host): .recover(host: try rename(host))
-    case .fault(let verb, let host, let amounts):
-      .fault(verb: verb, host: try rename(host), amounts: amounts)
+    case .fault(let kind, let host, let amounts):
+      .fault(kind, host: try rename(host), amounts: amounts)
     case .decommission(let node): .decommission(node: try rename(node))
     case .remove(let host): .remove(host: try rename(host))
     case .resize(let host, let size): .resize(host: try rename(host), size: size)

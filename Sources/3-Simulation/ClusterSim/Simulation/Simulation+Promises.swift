@@ -41,7 +41,7 @@ extension Simulation.State {
   }
 
   func incidents(of action: Action) -> [PromiseRecord.Incident] {
-    guard case .fault("skew", let name, let amounts) = action, let host = world.hostID(named: name)
+    guard case .fault(.skew, let name, let amounts) = action, let host = world.hostID(named: name)
     else { return [] }
     return [world.hosts[host.index].kind == .storage ? .nodeSkew : .senderSkew]
       + (amounts[1].number != 0 ? [.clockDrift] : [])

@@ -101,13 +101,13 @@ extension ActionGrammar {
       case "read", "write", "append": return try request()
       case "release": return words.peek == nil ? .release : .releaseMessage(try messageNumber())
       case "drop": return .dropMessage(try messageNumber())
-      case let verb where record.isHostFault:
+      case let verb:
+        // Any other verb belongs to a tier of the request path, such as DNS, and takes no arguments.
+        guard let kind = HostFault(rawValue: verb) else { return .tier(verb: verb) }
         let host = record.target == .node ? try node() : try host()
         var amounts: [Amount] = []
         for amount in record.amounts { amounts.append(try self.amount(or: amount)) }
-        return .fault(verb: verb, host: host, amounts: amounts)
-      // Any other verb belongs to a tier of the request path, such as DNS, and takes no arguments.
-      case let verb: return .tier(verb: verb)
+        return .fault(kind, host: host, amounts: amounts)
       }
     }
 

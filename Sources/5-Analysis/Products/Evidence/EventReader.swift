@@ -42,13 +42,13 @@ struct EventReader {
       resume(at: time) { $0.host == host }
     case .heal(let number):
       let healed = simulation.faults.first { $0.number == number }?.action
-      resume(at: time) { number == nil ? $0.cause.verb == "outage" : $0.cause == healed }
+      resume(at: time) { number == nil ? $0.cause.isOutage : $0.cause == healed }
     case .partition(let shape): add(partition: shape, at: time)
-    case .fault("lossy", let name, [.share(1)]):
+    case .fault(.lossy, let name, [.share(1)]):
       add(.partition, .lossy, on: hosts(named: [name]), at: time)
-    case .fault(let verb, let name, _):
+    case .fault(let fault, let name, _):
       let targets = hosts(named: [name])
-      add(targets.isEmpty ? .other : Self.kind(ofFault: verb), on: targets, at: time)
+      add(targets.isEmpty ? .other : Self.kind(of: fault), on: targets, at: time)
     case .burst, .hotKey: add(.load, at: time)
     case .transfer, .promote: add(.switchover, at: time)
     case .join, .add(.replica, _, _), .add(.shard, _, _), .add(.dataCenter, _, _):
@@ -66,13 +66,12 @@ struct EventReader {
     }
   }
 
-  private static func kind(ofFault verb: String) -> ClusterEvent.Kind {
-    switch verb {
-    case "slow": .slowNode
-    case "gray": .grayFailure
-    case "skew": .clockSkew
-    case "lossy", "delay", "duplicate", "reorder": .badLink
-    default: .other
+  private static func kind(of fault: HostFault) -> ClusterEvent.Kind {
+    switch fault {
+    case .slow: .slowNode
+    case .gray: .grayFailure
+    case .skew: .clockSkew
+    case .lossy, .delay, .duplicate, .reorder: .badLink
     }
   }
 
@@ -133,7 +132,7 @@ struct EventReader {
     let kind: ClusterEvent.Kind =
       if returning.contains(where: \.isWiped) {
         .emptyReturn
-      } else if returning.allSatisfy({ $0.cause.verb == "freeze" }) {
+      } else if returning.allSatisfy({ $0.cause.isFreeze }) {
         .heal
       } else {
         .restart

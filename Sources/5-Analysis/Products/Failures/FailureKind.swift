@@ -90,11 +90,7 @@ struct FailureKind: Hashable, Sendable {
     case .kill: "dies"
     case .freeze: "freezes"
     case .wipe: risk.simultaneous.isEmpty ? "is wiped" : "restarts empty"
-    case .fault("gray", _, _): "has a gray failure"
-    case .fault("slow", _, let amounts): "is \(amounts[0].text.dropFirst())x slower"
-    case .fault("lossy", _, let amounts): "drops \(amounts[0].text) of packets"
-    case .fault("delay", _, let amounts): "is delayed by \(amounts[0].text)"
-    case .fault("skew", _, let amounts): "has \(amounts[0].text) of clock skew"
+    case .fault(let kind, let host, let amounts): kind.words(host: host, amounts: amounts).failure
     case .burst(let factor, _): "Traffic bursts to \(Int(factor))x"
     case .hotKey(let share, _): "One key gets \(NumberFormat.percent(share)) of requests"
     case .coldCache: "The caches are emptied"
@@ -106,10 +102,8 @@ struct FailureKind: Hashable, Sendable {
     switch action {
     case .partition(.dataCenter) where subject == .cluster: "The data centers are split"
     case .partition(.peers): "loses its peers"
-    case .fault("gray", _, _): "goes gray"
-    case .fault("lossy", _, _): "drops packets"
-    case .fault("delay", _, _): "is delayed"
-    case .fault("skew", _, _): "has clock skew"
+    case .fault(let kind, let host, let amounts):
+      kind.words(host: host, amounts: amounts).briefFailure
     case .hotKey: "One key is hot"
     default: nil
     }

@@ -196,8 +196,8 @@ extension TimedAction {
     case (.burst, .burst), (.hotKey, .hotKey): true
     case (.kill(let host), .wipe(let target)): host == target
     case (.set, .set): at == later.at
-    case (.fault(let verb, let host, _), .fault(let other, let target, _))
-    where verb == other && host == target:
+    case (.fault(let kind, let host, _), .fault(let other, let target, _))
+    where kind == other && host == target:
       true
     default:
       simulation.haveSameEffect(action, later.action)

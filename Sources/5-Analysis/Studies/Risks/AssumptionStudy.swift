@@ -47,7 +47,7 @@ public struct AssumptionStudy {
     self.risks = risks.filter { risk in
       risk.cost != nil
         && (risks.count == 1
-          || ["kill", "outage", "partition", "wipe", "freeze"].contains(risk.action.verb))
+          || risk.action.stopsHost || risk.action.isOutage || risk.action.isPartition)
     }
     let past = history?.pastActions.map(\.action) ?? configuration.actions.map(\.action)
     let failures = self.risks.filter { risks.count == 1 || $0.hitsLocation }.flatMap(\.actions)
@@ -86,7 +86,7 @@ public struct AssumptionStudy {
       let tried = risks.filter { alternative.doubt.concerns(past + $0.actions) }.filter {
         if alternative.kind == .otherLeader { return risks.count == 1 || $0.hitsLocation }
         return risks.count == 1 || !alternative.doubt.changes.isEmpty
-          || !["wipe", "freeze"].contains($0.action.verb)
+          || !($0.action.isWipe || $0.action.isFreeze)
       }
       study = RiskStudy(ready, repeating: tried, for: span)
     }

@@ -37,8 +37,8 @@ extension Action {
       case let healed: return .strong(healed?.host.map { "heal \($0)" } ?? "heal")
       }
     case .recover(let host): return .strong("heal \(host)")
-    case .fault(_, let host, let amounts):
-      return .strong(record?.label?(host, amounts.first?.number ?? 0) ?? text)
+    case .fault(let kind, let host, let amounts):
+      return .strong(kind.words(host: host, amounts: amounts).label)
     case .burst(let factor, _):
       return .strong("burst x\(NumberFormat.compact(factor))")
     case .hotKey: return .strong("hot key")
@@ -85,7 +85,7 @@ extension Action {
     case .moveShard: "shard move"
     case .splitShard: "shard split"
     case .kill(let host), .freeze(let host): "\(verb) \(host)"
-    case .fault(let verb, let host, _) where degradation != nil:
+    case .fault(_, let host, _) where degradation != nil:
       verb + " " + (host.contains(" ") ? "servers" : host)
     case .fault: record?.name ?? verb
     case .set(let path, let value):
@@ -101,7 +101,7 @@ extension Action {
     switch self {
     case .partition: "the partition"
     case .hotKey: "the hot key"
-    case .fault(let verb, let host, _): "\(verb) \(host)"
+    case .fault(_, let host, _): "\(verb) \(host)"
     case .outage: "the outage"
     case .promote(let node, _), .transfer(let node, _): "the promotion of \(node)"
     case .coldCache: "cold caches"

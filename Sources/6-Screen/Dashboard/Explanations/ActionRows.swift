@@ -89,7 +89,7 @@ struct ActionRows {
     case .thaw where actions.allSatisfy({ $0.thawedHost != nil }):
       .thaw(host: FaultText.list(actions.compactMap(\.thawedHost), of: "server"))
     case let action where action.endsFault && actions.count > 1: .heal(fault: nil)
-    case .fault(let verb, _, let amounts): .fault(verb: verb, host: hosts, amounts: amounts)
+    case .fault(let kind, _, let amounts): .fault(kind, host: hosts, amounts: amounts)
     case let action: action
     }
   }

@@ -10,10 +10,7 @@ extension FaultText {
       switch fault.action {
       case .kill(let host), .wipe(let host): states.append((host, "down"))
       case .freeze(let host): states.append((host, "frozen"))
-      case .fault(let verb, let host, _) where fault.action.degradation != nil:
-        states.append((host, verb))
-      case .fault("skew", let host, _): states.append((host, "skewed"))
-      case .fault("delay", let host, _): states.append((host, "delayed"))
+      case .fault(let kind, let host, _): states.append((host, kind.adjective))
       case .outage: others.append("outage")
       case .resize: others.append("restart")
       case .coldCache: others.append("cache flush")

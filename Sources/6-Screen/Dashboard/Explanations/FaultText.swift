@@ -96,10 +96,10 @@ enum FaultText {
         down.append(host)
       case .fault(_, let host, _) where stopped.contains(host): break
       case .outage(let location): locations.append(simulation.shorteningLocations(location))
-      case .fault("slow", let host, _): slow = slow.filter { $0.host != host } + [action]
-      case .fault("lossy", _, _) where active.count(where: { $0.action.degradation == .lossy }) > 1:
+      case .fault(.slow, let host, _): slow = slow.filter { $0.host != host } + [action]
+      case .fault(.lossy, _, _) where active.count(where: { $0.action.degradation == .lossy }) > 1:
         lossy.append(action)
-      case .fault("gray", let host, _)
+      case .fault(.gray, let host, _)
       where active.count(where: { $0.action.degradation == .gray }) > 1:
         gray.append(host)
       // A query reads many keys, and the share is only that of the other requests.
@@ -160,10 +160,8 @@ enum FaultText {
     case .hotKey(let share, _):
       // The key keeps its usual share of the other requests, so it can get far more than this.
       return Clause("\(NumberFormat.percent(share)) of the traffic", "is diverted to one key")
-    case .fault(_, let host, let amounts):
-      guard let state = action.record?.state?(host, amounts.first?.number ?? 0) else {
-        return Clause(host: host, "has a \(action.record?.name ?? "fault")")
-      }
+    case .fault(let kind, let host, let amounts):
+      let state = kind.words(host: host, amounts: amounts).state
       return Clause(host: state.subject, state.predicate)
     default: return Clause(action.text, "is in effect")
     }

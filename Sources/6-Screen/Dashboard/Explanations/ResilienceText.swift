@@ -134,7 +134,7 @@ struct ResilienceText {
   }
 
   private func linkFault(_ fault: FaultTimeline, on host: HostView) -> [String] {
-    guard case .fault("lossy", _, _) = fault.action, scene.settings.network.transport == .tcp else {
+    guard case .fault(.lossy, _, _) = fault.action, scene.settings.network.transport == .tcp else {
       return []
     }
     guard !diagnosis.isSlow else {

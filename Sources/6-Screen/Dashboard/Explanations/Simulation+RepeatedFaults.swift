@@ -18,12 +18,12 @@ extension Simulation {
 
   /// The gravest fault that a host had when it was stopped. The run without the kill still has it, and
   /// can be the worse one.
-  func fault(replacedBy kill: FaultTimeline) -> Degradation? {
+  func fault(replacedBy kill: FaultTimeline) -> HostFault? {
     guard kill.action.stopsHost, let host = kill.host else { return nil }
     let earlier = faults.filter {
       $0.host == host && $0.at < kill.at && $0.endedAt ?? now >= kill.at
     }
-    return Degradation.allCases.first(where: earlier.map(\.action.degradation).contains)
+    return HostFault.allCases.first(where: earlier.map(\.action.degradation).contains)
   }
 
   /// When the scenario would have caused this crash anyway, if that time has come while it lasted. The

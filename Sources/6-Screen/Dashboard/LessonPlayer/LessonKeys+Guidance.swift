@@ -64,7 +64,7 @@ extension LessonKeys {
         .note($0, "Press . for the messages first, and then \($0).")
       }
     }
-    let kills = [asked, done].map { $0.count { $0.verb == "kill" } }
+    let kills = [asked, done].map { $0.count { $0.isKill } }
     if kills[1] > 0, kills[1] < kills[0], scene.selectedHost?.state == .killed,
       !asked.contains(where: \.endsFault)
     {

@@ -54,7 +54,7 @@ extension Simulation {
   /// A request as the user who is the network sends it: from a client that isn't waiting, and with its
   /// messages held.
   func holdingMessages(of request: Action, from side: NodeID) -> Action {
-    let isRead = request.verb == "read"
+    let isRead = request.isRead
     var script = RequestScript(client: isRead ? nextReader : nextWriter)
     if settings.cache.enabled {
       // A write that goes through its own cache invalidates only the others.
@@ -73,7 +73,7 @@ extension Simulation {
 
   /// Alice and Bob take turns, and others join only while both are waiting.
   private var nextReader: String {
-    let last = requestsByHand.last { $0.verb == "read" }?.script?.client
+    let last = requestsByHand.last { $0.isRead }?.script?.client
     let names = (last == "alice" ? ["bob", "alice"] : ["alice", "bob"]) + ["carol", "dave"]
     return (0...).lazy.map { $0 < names.count ? names[$0] : "reader\($0 + 1)" }
       .first { !isWaiting(client: $0) }!

@@ -58,7 +58,7 @@ extension LessonRunner {
     // A warm-up that only writes gives the keys their values. One that also reads tells a story.
     let begin = Instant.zero + Lesson.warmUp
     let isStory = simulation.configuration.actions.contains {
-      $0.at < begin && $0.action.verb == "read"
+      $0.at < begin && $0.action.isRead
     }
     return MessageQuery(.key(keyByHand(in: simulation)), from: isStory ? .zero : begin)
   }

@@ -73,7 +73,7 @@ extension Swarm {
     let stopsSyncing = played.actions.contains {
       $0.action == .set(path: "storage.fsync", value: "false")
     }
-    return played.actions.contains { $0.action.verb == "wipe" } || stopsSyncing
+    return played.actions.contains { $0.action.isWipe } || stopsSyncing
       || !played.configuration.settings.storage.fsync
   }
 

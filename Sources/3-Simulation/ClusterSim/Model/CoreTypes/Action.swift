@@ -12,9 +12,8 @@ public enum Action: Hashable, Sendable {
   case thaw(host: String)
   /// Kills the host and erases its disk.
   case wipe(host: String)
-  /// Any other fault of a host or its links, such as `slow n3 x10`. The effect is defined by the
-  /// `FaultCatalog` entry for `verb`, which is `slow` in this example.
-  case fault(verb: String, host: String, amounts: [Amount])
+  /// Any other fault of a host or its links, such as `slow n3 x10`.
+  case fault(HostFault, host: String, amounts: [Amount])
   /// Ends every fault on the host: restarts it, thaws it and restores its full speed.
   case recover(host: String)
   // The cases `partition`, `outage` and `heal` start or end faults that affect many hosts.
@@ -81,9 +80,10 @@ public enum Action: Hashable, Sendable {
     case .freeze(let host): "freeze \(host)"
     case .thaw(let host): "thaw \(host)"
     case .wipe(let host): "wipe \(host)"
-    case .fault(let verb, let host, let amounts):
+    case .fault(let kind, let host, let amounts):
       // Omit the clock drift from the action's text if the drift is zero, which is the normal case.
-      ([verb, host] + amounts.filter { $0 != .drift(0) }.map(\.text)).joined(separator: " ")
+      ([kind.rawValue, host] + amounts.filter { $0 != .drift(0) }.map(\.text)).joined(
+        separator: " ")
     case .outage(let location): "outage \(location)"
     case .recover(let host): "recover \(host)"
     case .partition(let shape): "partition \(shape.text)"
@@ -198,7 +198,7 @@ extension Action {
   public func isSameFault(as other: Action) -> Bool {
     switch (self, other) {
     case (.kill, .kill), (.freeze, .freeze): true
-    case (.fault("slow", _, let one), .fault("slow", _, let two)): one == two
+    case (.fault(.slow, _, let one), .fault(.slow, _, let two)): one == two
     default: false
     }
   }
@@ -207,24 +207,24 @@ extension Action {
 // Convenience constructors for faults that are created in code rather than parsed from text.
 extension Action {
   public static func slow(host: String, factor: Int) -> Action {
-    .fault(verb: "slow", host: host, amounts: [.factor(factor)])
+    .fault(.slow, host: host, amounts: [.factor(factor)])
   }
   public static func gray(host: String) -> Action {
-    .fault(verb: "gray", host: host, amounts: [])
+    .fault(.gray, host: host, amounts: [])
   }
   public static func skew(host: String, offset: SimDuration, drift: Double) -> Action {
-    .fault(verb: "skew", host: host, amounts: [.offset(offset), .drift(drift)])
+    .fault(.skew, host: host, amounts: [.offset(offset), .drift(drift)])
   }
   public static func lossy(host: String, share: Double) -> Action {
-    .fault(verb: "lossy", host: host, amounts: [.share(share)])
+    .fault(.lossy, host: host, amounts: [.share(share)])
   }
   public static func delay(host: String, by time: SimDuration) -> Action {
-    .fault(verb: "delay", host: host, amounts: [.time(time)])
+    .fault(.delay, host: host, amounts: [.time(time)])
   }
   public static func duplicate(host: String, share: Double) -> Action {
-    .fault(verb: "duplicate", host: host, amounts: [.share(share)])
+    .fault(.duplicate, host: host, amounts: [.share(share)])
   }
   public static func reorder(host: String, by time: SimDuration) -> Action {
-    .fault(verb: "reorder", host: host, amounts: [.time(time)])
+    .fault(.reorder, host: host, amounts: [.time(time)])
   }
 }

@@ -1,0 +1,137 @@
+/// A fault that leaves its host running, the gravest first. The raw value is the action's verb.
+///
+/// A new case needs its definition and its words here, and a place in `FaultCatalog`.
+public enum HostFault: String, CaseIterable, Sendable {
+  case gray, lossy, slow, skew, delay, duplicate, reorder
+
+  public var definition: FaultDefinition {
+    switch self {
+    case .gray:
+      FaultDefinition(
+        verb: rawValue, key: "Y", group: .nodes, name: "gray failure",
+        summary: "sends heartbeats but serves no requests", target: .node, undo: "recover",
+        effect: .host(
+          refusal: { host, _ in
+            host.whyUnavailable ?? (host.gray ? "\(host.name) already has a gray failure" : nil)
+          }, begin: { host, _, _ in host.gray = true }, end: { host, _ in host.gray = false }),
+        hostFault: { $0.state == .up && $0.gray ? "in gray failure" : nil }, cause: .unresponsive)
+    case .lossy:
+      FaultDefinition(
+        verb: rawValue, key: "L", group: .network, name: "lossy link",
+        summary: "some messages never arrive", target: .host, amounts: [.share(0.2)],
+        choices: ["2%", "5%", "20%", "50%", "90%"], defaultChoice: 2, undo: "heal",
+        effect: .links { .lossy($0[0]) })
+    case .slow:
+      FaultDefinition(
+        verb: rawValue, key: "S", group: .nodes, name: "slow", summary: "each request takes longer",
+        target: .host, amounts: [.factor(10)], choices: ["x2", "x5", "x10", "x30", "x100"],
+        defaultChoice: 2, undo: "recover",
+        effect: .host(
+          refusal: { host, _ in
+            host.whyUnavailable
+              ?? (host.kind == .balancer
+                ? "\(host.name) can't be slowed down; kill, freeze or delay it" : nil)
+          }, begin: { host, amounts, _ in host.slowFactor = Int(amounts[0]) },
+          end: { host, _ in host.slowFactor = 1 }),
+        hostFault: {
+          $0.state == .up && !$0.gray && $0.slowFactor > 1 ? "\($0.slowFactor) times slower" : nil
+        }, cause: .slow)
+    case .skew:
+      FaultDefinition(
+        verb: rawValue, group: .nodes, name: "clock skew",
+        summary: "the node's writes get wrong timestamps", target: .node,
+        amounts: [.offset(.milliseconds(500)), .drift(0)],
+        choices: ["-60s", "-5s", "-500ms", "500ms", "5s"], defaultChoice: 3, undo: "recover",
+        effect: .host(
+          refusal: {
+            $0.whyUnavailable
+              ?? ($1 == [0, 0]
+                ? "clock skew needs a nonzero offset or drift, such as 500ms or 50ppm" : nil)
+          },
+          begin: { $0.clock.set(offset: Int64($1[0]), drift: $1[1], at: $2) },
+          end: { $0.clock.set(offset: 0, drift: 0, at: $1) }),
+        cause: .clockSkew)
+    case .delay:
+      FaultDefinition(
+        verb: rawValue, group: .network, name: "slow link", summary: "messages take longer",
+        target: .host, amounts: [.time(.milliseconds(200))],
+        choices: ["10ms", "50ms", "200ms", "1s"], defaultChoice: 2, undo: "heal",
+        effect: .links { .delay(Int64($0[0])) })
+    case .duplicate:
+      FaultDefinition(
+        verb: rawValue, name: "duplicating link",
+        summary: "some datagrams to and from the host arrive twice", target: .host,
+        amounts: [.share(0.2)], undo: "heal", effect: .links { .duplicate($0[0]) })
+    case .reorder:
+      FaultDefinition(
+        verb: rawValue, name: "reordering link",
+        summary: "datagrams to and from the host arrive out of order", target: .host,
+        amounts: [.time(.milliseconds(50))], undo: "heal", effect: .links { .reorder(Int64($0[0])) }
+      )
+    }
+  }
+
+  /// The ways to name one fault. The examples are those of `skew n1 500ms`.
+  public struct Words {
+    /// `n1's clock 500ms ahead`
+    public let label: String
+    /// `n1's clock`, `is 500ms ahead`. The subject starts with the host's name.
+    public let state: (subject: String, predicate: String)
+    /// `has 500ms of clock skew`, after any word for the host.
+    public let failure: String
+    /// `has clock skew`. Nil if `failure` is short enough.
+    public var briefFailure: String?
+  }
+
+  /// The word that follows a host's name in a list of faults.
+  public var adjective: String {
+    switch self {
+    case .gray, .lossy, .slow: rawValue
+    case .skew: "skewed"
+    case .delay: "delayed"
+    case .duplicate: "duplicating"
+    case .reorder: "reordering"
+    }
+  }
+
+  public func words(host: String, amounts: [Amount]) -> Words {
+    let number = amounts.first?.number ?? 0
+    let amount = amounts.first?.text ?? ""
+    switch self {
+    case .gray:
+      return Words(
+        label: "\(host) gray failure", state: (host, "has a gray failure"),
+        failure: "has a gray failure", briefFailure: "goes gray")
+    case .lossy:
+      let loss = "loses \(Int((number * 100).rounded()))% of its messages"
+      return Words(
+        label: "\(host) \(loss)", state: (host, loss), failure: "drops \(amount) of packets",
+        briefFailure: "drops packets")
+    case .slow:
+      let times = "\(Int(number)) times slower"
+      return Words(
+        label: "\(host) \(times)", state: (host, "is \(times)"),
+        failure: "is \(amount.dropFirst())x slower")
+    case .skew:
+      let time = SimDuration(nanoseconds: Int64(number.magnitude))
+      let direction = number < 0 ? "behind" : "ahead"
+      // Without an offset, the clock only drifts.
+      let error = number == 0 ? "too fast or too slow" : "\(time) \(direction)"
+      return Words(
+        label: "\(host)'s clock \(error)", state: ("\(host)'s clock", "is \(error)"),
+        failure: "has \(amount) of clock skew", briefFailure: "has clock skew")
+    case .delay:
+      return Words(
+        label: "\(host) delayed by \(amount)", state: (host, "has a slow link"),
+        failure: "is delayed by \(amount)", briefFailure: "is delayed")
+    case .duplicate:
+      return Words(
+        label: "duplicate \(host) \(amount)", state: (host, "has a duplicating link"),
+        failure: "duplicates \(amount) of packets")
+    case .reorder:
+      return Words(
+        label: "reorder \(host) \(amount)", state: (host, "has a reordering link"),
+        failure: "reorders packets")
+    }
+  }
+}
