@@ -145,7 +145,8 @@ struct WholeInputTests {
   @Test func highlyCompressedFile_isRefusedWithAWayOut() {
     let outcome = Program.shell(
       #"yes "$(printf '%01000d' 1)" | head -c 70000000 | zstd | "$CT" cache -"#)
-    #expect(outcome.code == 2 && outcome.errors.contains("decompress it first with `zstd -d`"))
+    #expect(
+      outcome.code == 2 && outcome.errors.contains("decompress it first with `zstd -d --long=31`"))
   }
 
   @Test func noncharacterInAName_leavesSVGWellFormed() {

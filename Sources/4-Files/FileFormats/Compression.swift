@@ -31,7 +31,14 @@ enum Compression: CaseIterable {
   }
 
   /// The shell command that decompresses a file in this format.
-  var tool: String { self == .zip ? "unzip" : "\(self) -d" }
+  var tool: String {
+    switch self {
+    case .zip: "unzip"
+    // Without the option, zstd refuses a file that needs more than 128 MB.
+    case .zstd: "zstd -d --long=31"
+    case .gzip, .xz, .bzip2, .lz4: "\(self) -d"
+    }
+  }
 
   var unpackFirst: String { "is compressed with \(self); decompress it first with `\(tool)`" }
 }

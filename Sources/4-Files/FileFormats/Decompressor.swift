@@ -9,8 +9,8 @@ final class Decompressor {
     case zstd(OpaquePointer)
   }
 
-  /// The decoder's memory limit in bytes, which is more than `xz -9` and `zstd --ultra -22` need.
-  private static let memoryLimit: UInt64 = 256 << 20
+  /// The decoder may use 2^28 bytes, or 256 MB, which is more than `xz -9` and `zstd --ultra -22` need.
+  private static let memoryLog: Int32 = 28
 
   let format: Compression
   private let stream: Stream
@@ -37,6 +37,7 @@ final class Decompressor {
     case .zstd:
       guard let stream = ZSTD_createDStream() else { return nil }
       self.stream = .zstd(stream)
+      ZSTD_DCtx_setParameter(stream, ZSTD_d_windowLogMax, Self.memoryLog)
     case .bzip2, .lz4, .zip: return nil
     }
   }
@@ -58,7 +59,7 @@ final class Decompressor {
     isComplete = false
     switch stream {
     case .gzip(let stream): return inflateReset(stream) == Z_OK
-    case .xz(let stream): return lzma_stream_decoder(stream, Self.memoryLimit, 0) == LZMA_OK
+    case .xz(let stream): return lzma_stream_decoder(stream, 1 << Self.memoryLog, 0) == LZMA_OK
     case .zstd(let stream): return ZSTD_isError(ZSTD_initDStream(stream)) == 0
     }
   }
