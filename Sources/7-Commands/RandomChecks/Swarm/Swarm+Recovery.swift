@@ -4,18 +4,21 @@
 // drew, except for the workload. No warning excuses an outage: the healed cluster must serve within ten
 // points of its control, which is the same run without the faults.
 extension Swarm {
-  /// The shares of reads and of writes that succeeded in a period.
+  /// The shares of reads and of writes that succeeded in a period. Nil for a kind that wasn't sent.
   struct Service {
-    var reads = 1.0
-    var writes = 1.0
+    var reads: Double? = 1
+    var writes: Double? = 1
 
     static let full = Service()
 
     /// Whether nothing failed. One request may still be on its way when a period ends.
-    var isFlawless: Bool { min(reads, writes) >= 0.98 }
+    var isFlawless: Bool { [reads, writes].compactMap { $0 }.min() ?? 0 >= 0.98 }
 
     func isClose(to other: Service) -> Bool {
-      reads >= other.reads - 0.1 && writes >= other.writes - 0.1
+      let gaps = [(reads, other.reads), (writes, other.writes)].compactMap { own, others in
+        own.flatMap { own in others.map { $0 - own } }
+      }
+      return (reads ?? writes) != nil && gaps.allSatisfy { $0 <= 0.1 }
     }
   }
 
@@ -50,8 +53,9 @@ extension Swarm {
     run(until: simulation.now)
     expect(recovers, "requests still fail after healing")
     // Writes that can't succeed hold up a move, a change of members or a queue.
-    guard recovers, expected.isClose(to: Service(reads: 0)), served.isClose(to: Service(reads: 0))
-    else { return }
+    guard recovers, [expected, served].allSatisfy({ $0.writes ?? $0.reads ?? 0 >= 0.9 }) else {
+      return
+    }
     promoteWhereNeeded()
     if served.isClose(to: .full) { checkProgress() }
     checkRest()
@@ -221,6 +225,6 @@ extension Simulation {
     let reads = share(period.readLatency.count, of: period.reads)
     let writes = share(period.writeLatency.count, of: period.writes)
     // A workload may have only one kind, and an append sends no write if its read fails.
-    return Swarm.Service(reads: reads ?? writes ?? 0, writes: writes ?? reads ?? 0)
+    return Swarm.Service(reads: reads, writes: writes)
   }
 }
