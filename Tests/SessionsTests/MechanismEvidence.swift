@@ -50,14 +50,27 @@ struct MechanismEvidence {
     case .replaysLog(let hosts):
       let promoted = simulation.failovers.count + simulation.pastActions.count > 0
       return (promoted && most { replicas($0).contains(where: hosts.contains) }, "the log")
-    case .lostCoverage: return (diagnosis.outcomes.share(\.unserved) > 0.5, "all shards stop")
+    case .lostCoverage:
+      // Even a shard whose master works refuses.
+      let isBeyondOneShard = requests.contains { request in
+        replicas(request).contains {
+          isLeader($0) && isWorking($0) && simulation.reachable(client(request), $0)
+        }
+      }
+      return (isBeyondOneShard && diagnosis.outcomes.share(\.unserved) > 0.5, "all shards stop")
     case .silent(let hosts, _):
       let areGray = hosts.map(host).allSatisfy { $0.gray && $0.state == .up }
       let areReached = most { request in
         hosts.contains { simulation.reachable(client(request), $0) }
       }
       return (areGray && areReached, "heartbeats|never respond")
-    case .stopped(let hosts): return (hosts.allSatisfy { host($0).state != .up }, "still went to")
+    case .stopped(let hosts):
+      let wentThere = most { request in
+        let path = [request.server, request.cache, request.coordinator].compactMap { $0 }
+        return (path + request.targets.map(\.node) + replicas(request)).contains(
+          where: hosts.contains)
+      }
+      return (hosts.allSatisfy { host($0).state != .up } && wentThere, "still went to")
     case .markedDown(let hosts):
       // A coordinator doesn't even ask a replica that it takes for dead.
       let isTrue = most { request in
@@ -72,24 +85,24 @@ struct MechanismEvidence {
       return (isTrue, "no server left|health checks")
     case .retransmissions:
       let isLossy = simulation.faults.contains { $0.action.degradation == .lossy }
-      return (isLossy && settings.network.transport == .tcp, "TCP")
+      return (isLossy && settings.network.transport == .tcp && most(tookLong), "TCP")
     case .slowResponses(let hosts):
       let slowed = simulation.faults.filter { [.slow, .delay].contains($0.action.hostFault) }
       return (!hosts.isEmpty && !slowed.isEmpty && most(tookLong), "too long")
     case .distantMajority:
       let isFar = simulation.links(from: 0, to: 1).latency ?? 0 > 50e6
-      return (isFar || simulation.faults.contains { $0.action.hostFault == .delay }, "too far")
+      let isDelayed = simulation.faults.contains { $0.action.hostFault == .delay }
+      return ((isFar || isDelayed) && most(tookLong), "too far")
     case .openBreaker: return (most { $0.outcome == .fail && !tookLong($0) }, "paused")
-    case .fullQueues:
-      let hosts = (simulation.otherServers + simulation.storageNodes).map(host)
-      return (hosts.contains { $0.queue > 0 } || most(wasRejectedOrLate), "queues")
+    case .fullQueues: return (most(wasRejectedOrLate), "queues")
     case .hotKey(let key, _): return (most { simulation.keyName($0.key) == key }, key)
     case .retries(let rate):
       let begun = simulation.metrics.outcomes.begun(in: diagnosis.window)
       let isMany = Double(rate) * (diagnosis.end - diagnosis.start).seconds > 0.45 * Double(begun)
       return (isMany && settings.client.retries > 0 && most { $0.attempt > 0 }, "retries")
     case .waitingWorkers(let hosts):
-      return (hosts.map(host).allSatisfy { $0.kind == .web && $0.busy > 0 }, "other tiers")
+      let areBusy = hosts.map(host).allSatisfy { $0.kind == .web && $0.busy > 0 }
+      return (areBusy && most(wasRejectedOrLate), "other tiers")
     case .overloaded: return (most(wasRejectedOrLate), "can't keep up")
     case .staleCache(.unflushedWrites):
       let interval = settings.cache.flushInterval.nanoseconds
@@ -105,11 +118,12 @@ struct MechanismEvidence {
       let terms = simulation.leaderships.filter {
         $0.servedUntil ?? .second(99_999) > diagnosis.start
       }
-      return (Set(terms.map(\.group)).count < terms.count, "two nodes")
+      return (Set(terms.map(\.group)).count < terms.count && most(\.isStale), "two nodes")
     case .catchingUp:
       let lastEnd = simulation.faults.compactMap(\.endedAt).max()?.nanoseconds ?? -1
       return (most { $0.invoked - $0.staleBy <= lastEnd }, "still lack")
-    case .general(let kind): return (requests.allSatisfy { $0.cause == kind }, "\\w")
+    case .general(let kind):
+      return (most { kind.isStale ? $0.isStale : $0.outcome != .ok || tookLong($0) }, "\\w")
     }
   }
 
