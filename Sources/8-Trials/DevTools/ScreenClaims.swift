@@ -139,8 +139,10 @@ struct ScreenClaims {
   /// that are waiting.
   private var showsTheTable: String? {
     for (kind, word) in [(Harm.Kind.failed, "failed"), (.stale, "stale")] {
+      let isUnmeasured = outcomes.of(kind == .stale ? .read : nil).total == 0
       let figures =
-        (outcomes.harms(kind) + [Harm(kind, of: nil, in: outcomes)]).map(\.figure) + ["-"]
+        isUnmeasured
+        ? ["-"] : (outcomes.harms(kind) + [Harm(kind, of: nil, in: outcomes)]).map(\.figure)
       let shown = numbers.map { $0.split(separator: " ") }.first {
         $0.dropFirst().first == word[...]
       }
@@ -149,7 +151,10 @@ struct ScreenClaims {
       }
     }
     let stalled = simulation.metrics.total.stalled
-    return stalled == 0 || numbers.contains { $0.contains(/waiting +\d/) }
+    let harms = outcomes.harms(.waited) + [Harm(.waited, of: nil, in: outcomes)]
+    let figures = harms.map(\.figure) + [NumberFormat.compact(stalled)]
+    let shown = numbers.lazy.compactMap { $0.firstMatch(of: /waiting +(\S+)/) }.first
+    return stalled == 0 || shown.map { figures.contains(String($0.1)) } == true
       ? nil : "no figure of the \(stalled) waiting requests"
   }
 
