@@ -273,7 +273,7 @@ let package = Package(
         "CellUI", "ClusterSim", "Consistency", "DevTools", "Lessons", "Platform", "RandomChecks",
         "Reports", "ScenarioFiles", "Sessions", "TestSupport",
       ],
-      exclude: ["Cases", "failing-seeds.txt"], swiftSettings: tests),
+      exclude: ["Cases"], swiftSettings: tests),
     .testTarget(
       name: "FileFormatsTests", dependencies: ["FileFormats"], swiftSettings: tests),
     .testTarget(

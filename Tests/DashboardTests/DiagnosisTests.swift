@@ -93,7 +93,7 @@ import Testing
     #expect(Self.cure(scene) == [.gray(host: "n1")])
   }
 
-  @Test func retryStorm_outlastsItsBurst_andALaterKillIsNoCure() throws {
+  @Test func retryStorm_outlastsItsBurst_andOnlyTheRunWithoutAnyFaultServes() throws {
     let burst = Action.burst(factor: 4, length: .seconds(3))
     let scene = try Self.scene("retry-storm", [], [(1, burst), (6, .kill(host: "n4"))], until: 11)
     let runs = try #require(scene.explanation.whatIfs).quoted

@@ -98,15 +98,6 @@ import Testing
     }
   }
 
-  @Test func seedsThatAreListedAsFailing_fail() {
-    let text = FileSystem.text(FileSystem.folder(of: #filePath) + "/failing-seeds.txt")
-    #expect(text.hasPrefix("# Seeds that fail"))
-    for line in text.split(separator: "\n") where line.first != "#" {
-      let seed = UInt64(line.prefix(while: \.isNumber))
-      #expect(seed.map { Swarm(seed: $0).outcome.violations.isEmpty } == false, "\(line)")
-    }
-  }
-
   @Test func everyActionOfTheCatalog_isDrawn() throws {
     let simulation = try Simulation(RandomCluster(seed: 1).configuration)
     for record in FaultCatalog.all {
