@@ -254,7 +254,7 @@ struct HeadlessTests {
 
   @Test func version_asked_namesTheBuild() {
     let first = Program.run("--version")
-    #expect(first.output.hasPrefix("clustertop 0.9.0+"))
+    #expect(first.output.hasPrefix("clustertop 0.10.0+"))
     #expect(first.output == Program.run("--version").output)
   }
 
