@@ -204,7 +204,7 @@ import Testing
         hosts.contains { cell in
           cell.host == (cell.frame.width == 1 ? label.host : before)
             && around.contains { !$0.intersection(cell.frame).isEmpty }
-        })
+        }, "\(cluster.host(label.host).name) at \(label.frame)\n\(canvas.grid.text)")
     }
   }
 

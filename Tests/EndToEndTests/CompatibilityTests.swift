@@ -216,7 +216,7 @@ struct CompatibilityTests {
   /// Skipping a step plays its solution, which must reach goals that use the metrics of orders.
   @Test func lessonAboutOrders_ofFormat7_reachesItsGoals() {
     let outcome = Self.shell(
-      "ee93e32", "\"$CT\" picture ./orders.yaml --format text --keys 'n Enter n'")
+      "ee93e32", "\"$CT\" picture ./orders.yaml --size 100x40 --format text --keys 'n Enter n'")
     #expect(outcome.code == 0 && outcome.output.contains("orders are linearizable"), "\(outcome)")
   }
 
@@ -358,13 +358,13 @@ struct CompatibilityTests {
   }
 
   /// The stored predictions of the built-in lessons say which were wrong, and `cleared` which of those
-  /// have been answered rightly since.
+  /// have been answered rightly since. One is about the west's reads, which its step no longer asks for.
   @Test(arguments: versions) func misses_areListed(version: String) {
     let outcome = Self.shell(
       version,
       """
       mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
-      wrong=$(cat state/predictions 2> /dev/null | awk -F '\\t' '$3 == "false" && $1 !~ /yaml/' | wc -l)
+      wrong=$(grep -v "the west's reads" state/predictions 2> /dev/null | awk -F '\\t' '$3 == "false" && $1 !~ /yaml/' | wc -l)
       echo $((wrong - $(cat state/cleared 2> /dev/null | wc -l)))
       "$CT" lessons --format json | grep -o '"missed_steps": \\[[^]]*' | grep -o '[0-9]\\+' | wc -l
       """)

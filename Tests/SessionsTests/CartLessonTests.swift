@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct CartLessonTests {
   @Test func theLearnersKeys_loseTheMilk_andAreReplayedThreeWays() throws {
-    var screen = try ScriptedScreen(lesson: "where-is-my-milk")
+    var screen = try ScriptedScreen(lesson: "where-is-my-milk", width: 110)
     screen.expect("P Enter +1", says: ["add milk"])
     screen.expect("w +1 Left w +3", says: ["+ milk", "tea milk", "+ eggs", "tea eggs"])
     let rows = screen.text(after: "Enter Enter U +8").split(separator: "\n")

@@ -32,7 +32,10 @@ import Testing
     for keys in ["+16", "+8"] {
       let text = screen.text(after: keys)
       let figures = text.matches(of: /([\d,]+)\+? (?:more |writes? )?lost|lost \d+ →/).map(\.1)
-      #expect(figures == ["\(screen.simulation.lostWrites.count)"], "\(text)")
+      // After a heal, the headline repeats the figure.
+      let copies = text.contains("Healed. ") || text.contains(" diverged. ") ? 2 : 1
+      let count = Substring("\(screen.simulation.lostWrites.count)")
+      #expect(figures == Array(repeating: count, count: copies), "\(text)")
     }
   }
 

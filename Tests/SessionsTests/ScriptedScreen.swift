@@ -34,8 +34,9 @@ struct ScriptedScreen {
 
   init(small name: String) throws { try self.init(small: NamedCluster.find(name, folder: nil)) }
 
-  init(lesson id: String) throws {
+  init(lesson id: String, width: Int = 120) throws {
     try self.init(builtIn: "default")
+    dashboard.resize(Size(width: width, height: 40))
     dashboard.startLesson(id)
   }
 

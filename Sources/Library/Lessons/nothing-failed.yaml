@@ -10,7 +10,7 @@ cache: {enabled: false}
 workload: {rate: 0}
 actions: [{at: 1s, append: cart tea via east}]
 lesson:
-  title: Lose an item, although nothing fails
+  title: Lose an item without a fault
   source: ["DDIA 7: Preventing Lost Updates"]
   topic: Break it yourself
   review: [Consistency]

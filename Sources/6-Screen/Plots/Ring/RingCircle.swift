@@ -191,15 +191,15 @@ public struct RingCircle {
   /// the frames that are `taken`.
   ///
   /// - Parameter rank: Counts the followed key's replicas from 0. If the arc of one has no room, its
-  ///   label takes a free place nearby, a little further clockwise for each rank.
+  ///   label takes the nearest free place.
   public func labelFrame(
     arc: Int, atToken: Bool, rank: Int?, width: Int, _ cells: Cells, avoiding taken: [Rect]
   ) -> Rect? {
     let own = isDense ? [] : cells.inks.compactMap { $0.value.arc == arc ? $0.key : nil }
     let turns = model.arcs[arc].end - (atToken ? 0 : model.arcs[arc].share / 2)
-    let nearby = rank.map {
-      frames(touching: Array(cells.inks.keys), near: turns + Double($0) / (2 * outer), width: width)
-    }
+    // On a dense ring, the replicas' arcs lie at one angle, and only their ranks keep them in order.
+    let angle = rank.map { turns + (isDense ? Double($0) / (2 * outer) : 0) }
+    let nearby = angle.map { frames(touching: Array(cells.inks.keys), near: $0, width: width) }
     return (frames(touching: own, near: turns, width: width) + (nearby ?? [])).first { frame in
       Rect(dial.size).intersection(frame) == frame
         && (frame.x..<frame.maxX).allSatisfy {
