@@ -154,7 +154,8 @@ public enum Keymap {
   private static let cluster: [KeyBinding] = [
     KeyBinding(
       "a", .cap, word: "cap",
-      "Switch between the database's strict and available settings, such as QUORUM and ONE."),
+      "Switch between the database's strict and available settings, such as QUORUM and ONE. "
+        + "To switch as if it were no product, type :toggle-quorum."),
     KeyBinding(
       "x", .show(.faults), word: "faults", "List what each fault would cost, and apply one."),
     KeyBinding(
