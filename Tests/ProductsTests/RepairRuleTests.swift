@@ -30,7 +30,8 @@ import Testing
   ) throws {
     let start = try ProductFailure.simulation(
       options, overrides: ["workload.rate=0"])
-    let raised = try start.fork(
+    let written = try Self.play(start, ("write user:1", 1))
+    let raised = try written.fork(
       applying: [.set(path: "storage.n", value: factor)], for: .seconds(15))
     #expect(Self.replicas(in: raised) == before && raised.actionWarnings.count == 1)
     #expect(raised.promises.database.freshReads.hazards.contains(.changedSetting))

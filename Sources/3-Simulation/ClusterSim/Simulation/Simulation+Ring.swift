@@ -92,8 +92,7 @@ extension Simulation.State {
     let isRedistributed = previous.storage.replicasPerLocation != storage.replicasPerLocation
     guard isRaised || isRedistributed else { return }
     if isRedistributed { ring.skipsNextRearrangement = true }
-    guard mayHoldData else { return }
-    leaveReplicasEmpty()
+    if mayHoldData { leaveReplicasEmpty() }
     if !storage.antiEntropy {
       warn("new replicas lack all older data until a repair; `set storage.anti_entropy true`")
     }
