@@ -93,6 +93,7 @@ struct RunText {
 
   /// The larger harm to one kind of request, such as `38% stale`.
   func figure(of run: WhatIfs.Run, _ requests: RequestKind) -> Phrase {
+    guard run.outcomes[requests].total > 0 else { return .soft("none sent") }
     let unserved = Harm(.failedOrWaited, of: requests, in: run.outcomes)
     let stale = Harm(.stale, of: requests, in: run.outcomes)
     let harm = stale.count > unserved.count ? stale : unserved
