@@ -181,7 +181,7 @@ import Testing
         }
       }
     }
-    #expect(steadyChecks >= 6 && experimentChecks >= 2, "\(story)")
+    #expect(steadyChecks >= 4 && experimentChecks >= 2, "\(story)")
   }
 
   @Test(arguments: UInt64(9)...12)

@@ -148,10 +148,10 @@ import Testing
     try player.wait(for: "not met yet. Press I")
   }
 
-  @Test func changes_areRefusedBeforeTheLoadHasRisen_andTrafficCantBeLowered() throws {
+  @Test func changes_areRefusedBeforeThePrediction_andTrafficCantBeLowered() throws {
     var player = try Player()
     let price = player.dashboard.simulation.monthlyPrice
-    try player.press("A I Enter A I")
+    try player.press("A I Enter")
     #expect(player.dashboard.simulation.monthlyPrice == price && !player.dashboard.showsDialog)
     try player.wait(for: "Your goal")
     try player.press("(")
