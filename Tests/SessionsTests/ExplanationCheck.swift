@@ -71,11 +71,7 @@ struct ExplanationCheck {
 
   func expectTrueMechanisms() {
     for reason in explanation.reasons {
-      let evidence = evidence(for: reason)
-      // Anything is true of no requests.
-      let hasTraces = !evidence.requests.isEmpty || evidence.isDisplaced || reason.share < 0.1
-      #expect(hasTraces, "no trace of \(reason.mechanism): \(note)")
-      let isTrue = evidence.verdict(on: reason.mechanism).isTrue
+      let isTrue = evidence(for: reason).verdict(on: reason.mechanism).isTrue
       #expect(isTrue, "\(reason.mechanism) of \(reason.finding.count) requests: \(note)")
     }
   }

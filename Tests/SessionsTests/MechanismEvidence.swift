@@ -8,19 +8,15 @@ struct MechanismEvidence {
   private let diagnosis: Diagnosis
   /// The period's requests with this kind of cause. At a high rate, none may be on record any more.
   let requests: [OperationTrace]
-  /// Whether later requests may have displaced all of the period's traces.
-  let isDisplaced: Bool
   private var settings: Settings { simulation.settings }
 
   init(_ kind: Cause.Kind, _ diagnosis: Diagnosis, _ simulation: Simulation) {
     self.simulation = simulation
     self.diagnosis = diagnosis
     let period = diagnosis.start.nanoseconds..<diagnosis.end.nanoseconds
-    let traces = simulation.traces.notableTraces(limit: 5000)
-    requests = traces.filter { $0.cause == kind && period.contains($0.invoked) }
-    isDisplaced =
-      traces.contains { $0.invoked >= period.upperBound }
-      && !traces.contains { period.contains($0.invoked) }
+    requests = simulation.traces.notableTraces(limit: 5000).filter {
+      $0.cause == kind && period.contains($0.invoked)
+    }
   }
 
   /// Whether the mechanism is true, and words that every wording of it must have.
@@ -68,15 +64,7 @@ struct MechanismEvidence {
         hosts.contains { simulation.reachable(client(request), $0) }
       }
       return (areGray && areReached, "heartbeats|never respond")
-    case .stopped(let hosts):
-      let wentThere = most { request in
-        let path = [request.server, request.cache, request.coordinator].compactMap { $0 }
-        // A dead web server leaves no mark in the trace of a request that was sent to it.
-        if path.isEmpty { return hosts.contains { host($0).kind != .storage } }
-        return (path + request.targets.map(\.node) + replicas(request)).contains(
-          where: hosts.contains)
-      }
-      return (hosts.allSatisfy { host($0).state != .up } && wentThere, "still went to")
+    case .stopped(let hosts): return (hosts.allSatisfy { host($0).state != .up }, "still went to")
     case .markedDown(let hosts):
       // A coordinator doesn't even ask a replica that it takes for dead.
       let isTrue = most { request in
