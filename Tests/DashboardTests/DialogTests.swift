@@ -86,15 +86,15 @@ import Testing
   }
 
   @Test func faults_thatCannotWork_areNotOffered() throws {
-    let offered = FaultCatalog.all.map(\.verb)
+    let offered = Verb.allCases
       .filter { Intent.fault($0).isOffered(Scene(Fixture.running, AppState())) }
-    #expect(!offered.contains("move-shard") && !offered.contains("promote"))
-    #expect(offered.contains("kill"))
+    #expect(!offered.contains(.moveShard) && !offered.contains(.promote))
+    #expect(offered.contains(.kill))
     var bench = ReducerBench()
     #expect(bench.press("E").isEmpty)
     #expect(bench.state.message?.text == "Can't move a shard: this cluster has no movable shards.")
     let raft = Scene(try Fixture.cluster(seconds: 1) { $0.storage.engine = .raft }, AppState())
-    #expect(Intent.fault("move-shard").isOffered(raft) && !Intent.fault("promote").isOffered(raft))
+    #expect(Intent.fault(.moveShard).isOffered(raft) && !Intent.fault(.promote).isOffered(raft))
   }
 
   @Test func partition_firstChoice_separatesDataCenters() {

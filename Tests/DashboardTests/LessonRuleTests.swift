@@ -43,7 +43,7 @@ import Testing
     (
       "two-coasts", .asking,
       always + [
-        .fault("kill"), .fault("partition"), .cap, .show(.faults), .show(.improve),
+        .fault(.kill), .fault(.partition), .cap, .show(.faults), .show(.improve),
         .undo,
         .healAll, .seek(-1), .seek(1), .pause, .faster, .increase, .addMachine, .traffic(up: true),
       ]
@@ -52,7 +52,7 @@ import Testing
       "the-slow-captain", .acting,
       always + [.undo, .healAll, .recover, .seek(-1), .live, .messages, .show(.improve)]
     ),
-    ("lying-cache", .acting, always + [.traffic(up: true), .fault("join")]),
+    ("lying-cache", .acting, always + [.traffic(up: true), .fault(.join)]),
   ]
 
   @Test(arguments: cases.indices)

@@ -48,7 +48,7 @@ struct UndoTests {
   @Test(arguments: [
     Action.wipe(host: "n1"), .decommission(node: "n3"), .reshard, .splitShard(shard: nil),
     .moveShard(shard: nil, group: nil), .promote(node: "n2", group: nil),
-    .transfer(node: "n2", group: nil), .tier(verb: "move-name"), .write(key: "user:1", via: nil),
+    .transfer(node: "n2", group: nil), .tier(.moveName), .write(key: "user:1", via: nil),
   ])
   func actionWithoutInverse_rewinds(action: Action) throws {
     let sim = try cluster()
@@ -80,18 +80,18 @@ struct UndoTests {
   @Test func everyChange_hasARecord() throws {
     let sim = try cluster()
     let names = ActionNames(of: sim)
-    for fault in FaultCatalog.all where !["heal", "recover", "read"].contains(fault.verb) {
+    for fault in FaultCatalog.all where ![.heal, .recover, .read].contains(fault.verb) {
       let operand =
         switch fault.target {
-        case .node, .host: fault.verb == "resize" ? " n1 large" : " n1"
+        case .node, .host: fault.verb == .resize ? " n1 large" : " n1"
         case .location: " east"
         case .partition: " halves"
-        case .key: fault.verb == "append" ? " cart milk" : " user:1"
+        case .key: fault.verb == .append ? " cart milk" : " user:1"
         case .newNode: " n9"
         case .noTarget:
-          ["set": " storage.r 1", "add": " web", "ramp": " 100", "drop": " 1"][fault.verb] ?? ""
+          [.set: " storage.r 1", .add: " web", .ramp: " 100", .drop: " 1"][fault.verb] ?? ""
         }
-      let action = try ActionGrammar.parse(fault.verb + operand, names: names)
+      let action = try ActionGrammar.parse(fault.verb.rawValue + operand, names: names)
       #expect(UndoRecord(action, before: sim) != nil, "\(fault.verb)")
     }
   }

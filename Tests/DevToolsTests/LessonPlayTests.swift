@@ -57,7 +57,7 @@ import Testing
       dashboard.simulation.actionLog.dropFirst(before.actionLog.count).first
     )
     .action
-    if words[0] == "K" { #expect(action.verb == (words[1] == "restart" ? "restart" : "kill")) }
+    if words[0] == "K" { #expect(action.verb == (words[1] == "restart" ? .restart : .kill)) }
     if words.starts(with: ["K", "kill", "the", "slow"]) {
       #expect(before.host(try #require(action.host.flatMap(before.hostID))).slowFactor > 1)
     }

@@ -133,7 +133,7 @@ import Testing
     for seed in seeds {
       let swarm = Swarm(seed: seed, preset: .groups(engine).scaling)
       #expect(swarm.outcome.violations == [], "\(engine.rawValue), seed \(seed)")
-      changes += swarm.played.actions.count { ["add", "remove"].contains($0.action.verb) }
+      changes += swarm.played.actions.count { [.add, .remove].contains($0.action.verb) }
     }
     #expect(changes > 3 * seeds.count)
   }

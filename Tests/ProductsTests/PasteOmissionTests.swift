@@ -45,7 +45,7 @@ import Testing
       let other = scenario.assumptions.compactMap {
         $0.doubt?.alternative(to: scenario.configuration)
       }
-      #expect(other.flatMap { $0.actions.map(\.action.verb) } == ["kill"])
+      #expect(other.flatMap { $0.actions.map(\.action.verb) } == [.kill])
     }
   }
 

@@ -85,10 +85,10 @@ import Testing
     ("promote n2", .promote(node: "n2", group: nil)),
     ("promote n2 group 3", .promote(node: "n2", group: 3)),
     ("transfer n3 group 2", .transfer(node: "n3", group: 2)),
-    ("reshard", .reshard), ("release", .release), ("purge-queue", .tier(verb: "purge-queue")),
+    ("reshard", .reshard), ("release", .release), ("purge-queue", .tier(.purgeQueue)),
     ("release 3", .releaseMessage(3)), ("drop 3", .dropMessage(3)),
-    ("burst-queue", .tier(verb: "burst-queue")),
-    ("purge-cdn", .tier(verb: "purge-cdn")), ("move-name", .tier(verb: "move-name")),
+    ("burst-queue", .tier(.burstQueue)),
+    ("purge-cdn", .tier(.purgeCDN)), ("move-name", .tier(.moveName)),
     ("split user:1", .split(key: "user:1", replicas: 8)),
     ("split user:1 4", .split(key: "user:1", replicas: 4)),
     ("set storage.r 1", .set(path: "storage.r", value: "1")),
@@ -114,7 +114,7 @@ import Testing
   @Test func everyVerb_roundTrips() throws {
     let seen = Set(Self.samples.map { $0.text.split(separator: " ").first.map(String.init) ?? "" })
     for record in FaultCatalog.all where !record.isHostFault {
-      #expect(seen.contains(record.verb), "no sample of '\(record.verb)'")
+      #expect(seen.contains(record.verb.rawValue), "no sample of '\(record.verb)'")
     }
     for sample in Self.samples {
       let text = sample.action.text
@@ -202,7 +202,7 @@ import Testing
     func words(_ partial: String) -> [String] {
       ActionGrammar.completions(for: partial, names: names).map(\.text)
     }
-    #expect(words("") == FaultCatalog.all.map(\.verb))
+    #expect(words("") == FaultCatalog.words)
     #expect(
       words("r") == [
         "reshard", "restart", "recover", "reorder", "remove", "resize", "ramp", "read", "release",
@@ -233,7 +233,7 @@ import Testing
   @Test func completions_leadToValidActions() {
     // Keys are not offered: there may be a million.
     for record in FaultCatalog.all where !record.syntax.contains(" KEY") {
-      var line = record.verb
+      var line = record.verb.rawValue
       for _ in 0..<8 {
         guard let next = ActionGrammar.completions(for: line + " ", names: names).first else {
           break
@@ -248,7 +248,7 @@ import Testing
     let seed: UInt64 = 0xac71_0e5e
     var stream = TestStream(seed: seed)
     let words =
-      FaultCatalog.all.map(\.verb) + SettingCatalog.all.map(\.path)
+      FaultCatalog.words + SettingCatalog.all.map(\.path)
       + [
         "n1", "west", "in", "via", "=", "x", "%", "-1", "9999999999999999999", "10s", "é", "\0",
         "nan",

@@ -61,7 +61,7 @@ import Testing
     let story = try #require(try Catalog.builtIn(name)?.story)
     let variant = try #require(story.variant).run
     let added = variant.cluster.actions.filter { !story.run.cluster.actions.contains($0) }
-    #expect(!added.contains { $0.action.verb == "release" })
+    #expect(!added.contains { $0.action.verb == .release })
     for seed in 1...5 as ClosedRange<UInt64> {
       var cluster = variant.cluster
       cluster.seed = seed

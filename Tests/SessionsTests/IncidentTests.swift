@@ -10,10 +10,10 @@ import Testing
 @Suite struct IncidentTests {
   /// The lessons with an incident, and the first night on call with each kind of fault.
   private static let incidents: [String] = {
-    var verbs: Set<String> = []
+    var verbs: Set<Verb?> = []
     let nights = (1...200).filter { number in
       let fault = try! Catalog.onCallShift(UInt64(number))?.configuration.actions.last?.action
-      return verbs.insert(fault?.verb ?? "").inserted && fault?.verb != "kill"
+      return verbs.insert(fault?.verb).inserted && fault?.verb != .kill
     }
     return try! Catalog.lessons().filter { $0.1.lesson?.steps.first?.isUnguided == true }.map(\.0)
       + nights.map { "night-\($0)" }
@@ -27,10 +27,10 @@ import Testing
   private func telltales(_ action: Action) -> [String] {
     let words: [String] =
       switch action.verb {
-      case "slow": ["slow"]
-      case "gray": ["gray", "serves no", "says it is alive"]
-      case "skew": ["skew", "clock"]
-      case "lossy": ["lossy", "packet loss", "loses"]
+      case .slow: ["slow"]
+      case .gray: ["gray", "serves no", "says it is alive"]
+      case .skew: ["skew", "clock"]
+      case .lossy: ["lossy", "packet loss", "loses"]
       default: []
       }
     return words + [action.text.lowercased(), "repair n"]

@@ -48,7 +48,7 @@ import Testing
   @Test func help_inTheMessageView_runsTheKeyAsItWorksThere() throws {
     var live = try LiveDashboard("default", ["workload.rate=20"])
     live.play("+0.5 . ? r Enter")
-    #expect(live.state.top == nil && live.simulation.actionLog.last?.action.verb == "read")
+    #expect(live.state.top == nil && live.simulation.actionLog.last?.action.verb == .read)
   }
 
   @Test func firstMinuteOfTheReadme_cutsNoRowOff() throws {

@@ -44,7 +44,7 @@ import Testing
 
   @Test func healingTooMuch_undoesAGoal_untilItIsUndone() throws {
     var live = try play("pass-it-on", "Enter U")
-    #expect(live.simulation.activeFaultTimelines.map(\.action.verb) == ["kill", "kill"])
+    #expect(live.simulation.activeFaultTimelines.map(\.action.verb) == [.kill, .kill])
     #expect(try runner(live).setback == nil)
     live.play("U +0.1")
     #expect(

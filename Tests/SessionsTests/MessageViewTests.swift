@@ -148,7 +148,7 @@ import Testing
     live.play("S")
     let footer = live.session.shown.line(22) + live.session.shown.line(23)
     for verb in try #require(live.session.activeLesson?.runner.step?.puzzle).allowed {
-      #expect(footer.contains(verb), "no '\(verb)' in\n\(live.text)")
+      #expect(footer.contains(verb.rawValue), "no '\(verb)' in\n\(live.text)")
     }
   }
 

@@ -191,7 +191,7 @@ import Testing
     live.play("+1 4 . +")
     #expect(live.state.speed == 2 && live.simulation.actionLog.isEmpty)
     live.play("Esc 9 . A")
-    #expect(live.simulation.actionLog.map(\.action.verb) == ["join"])
+    #expect(live.simulation.actionLog.map(\.action.verb) == [.join])
     #expect(location(live) == ["Leaderless", "System", "Messages"])
   }
 
@@ -325,7 +325,7 @@ import Testing
       search.play("Enter")
       let verb =
         search.state.top?.kind == .partition
-        ? "partition" : search.simulation.actionLog.last?.action.verb
+        ? .partition : search.simulation.actionLog.last?.action.verb
       #expect(verb == row.worst.action.verb, "\(row.title)")
     }
   }

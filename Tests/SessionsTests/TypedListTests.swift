@@ -51,7 +51,7 @@ import Testing
   func reads_reachTheCacheInTheirOrder(policy: String, misses: Int) throws {
     var scenario = try Catalog.find("belady-anomaly", folder: nil)
       .applying(overrides: ["cache.policy=\(policy)"])
-    scenario.configuration.actions.removeAll { $0.action.verb == "read" }
+    scenario.configuration.actions.removeAll { $0.action.verb == .read }
     var live = try LiveDashboard(scenario)
     live.play("+1")
     live.command("read 1, 2, 3, 4, 1, 2, 5, 1, 2, 3, 4, 5")

@@ -25,7 +25,7 @@ import Testing
     var live = try LiveDashboard("default", ["workload.rate=20"])
     live.play("K C P Enter +1 \(keys) +0.1")
     #expect(live.text.contains("Carried over: partition, n1 down."), "\(live.text)")
-    #expect(live.simulation.activeFaultTimelines.map(\.action.verb) == ["kill", "partition"])
+    #expect(live.simulation.activeFaultTimelines.map(\.action.verb) == [.kill, .partition])
   }
 
   @Test(arguments: [false, true]) func theme_comesBackByTheCommandOnScreen(isAutomatic: Bool) throws

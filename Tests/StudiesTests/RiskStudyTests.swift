@@ -155,7 +155,7 @@ import Testing
   }
 
   @Test func faults_areTriedOnEveryNode_orOnAFewOfEachLocation() throws {
-    let (simulation, gray) = (try Self.cluster(), try #require(FaultCatalog.find("gray")))
+    let (simulation, gray) = (try Self.cluster(), Verb.gray.record)
     #expect(RiskStudy(simulation, [gray]).risks.map(\.target) == (1...8).map { "n\($0)" })
     #expect(
       RiskStudy(simulation, [gray], nodesPerLocation: 2).risks.map(\.target)

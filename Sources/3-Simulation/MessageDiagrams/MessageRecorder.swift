@@ -384,7 +384,7 @@ public final class MessageRecorder {
       let fault = simulation.faults.first { $0.number == number }
       return fault.map { "This ends \($0.action.text)." } ?? "All link faults and outages end."
     }
-    return action.record.map { "\(action.text): \($0.summary)." } ?? "\(action.text)."
+    return "\(action.text): \(action.record.summary)."
   }
 }
 

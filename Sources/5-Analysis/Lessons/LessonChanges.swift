@@ -175,7 +175,7 @@ extension Action {
   func ends(_ fault: FaultTimeline) -> Bool {
     switch self {
     case .heal(let number?): fault.number == number
-    case .heal: fault.action.record?.undo == "heal"
+    case .heal: fault.action.record.undo == .heal
     case .restart(let host), .thaw(let host), .recover(let host): fault.action.host == host
     default: false
     }

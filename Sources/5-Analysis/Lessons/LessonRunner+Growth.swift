@@ -102,7 +102,7 @@ extension LessonRunner {
   /// puzzles and the scaling steps of a lesson restrict actions.
   public func objection(to action: Action, in simulation: Simulation) -> String? {
     if let puzzle = step?.puzzle, stage == .acting, !puzzle.allows(action) {
-      return "This puzzle allows only: \(puzzle.allowed.joined(separator: ", "))."
+      return "This puzzle allows only: \(puzzle.allowed.map(\.rawValue).joined(separator: ", "))."
     }
     guard let growth = step?.growth, !action.isOperation else { return nil }
     if action.isSetting { return "Traffic and settings are locked; scale machines instead." }

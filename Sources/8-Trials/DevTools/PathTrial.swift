@@ -86,7 +86,7 @@ struct PathTrial: Sendable {
     var all = old
     for _ in 0..<10_000 {
       simulation.run(until: simulation.now + .seconds(6 + 6 * stream.unit()))
-      try simulation.inject(.tier(verb: "move-name"))
+      try simulation.inject(.tier(.moveName))
       for part in 0..<6 {
         let before = (oldAnswers.value(simulation)!, dns.flow(simulation)!.entered)
         simulation.run(until: simulation.now + .seconds(1))

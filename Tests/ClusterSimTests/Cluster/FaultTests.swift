@@ -230,14 +230,12 @@ import Testing
       .add(.web), .remove(host: "web1"), .resize(host: "web1", size: .large),
       .ramp(rate: 600, length: .seconds(10)),
     ]
-    actions += TierCatalog.verbs.map { .tier(verb: $0.fault.verb) }
+    actions += TierCatalog.verbs.map { .tier($0.fault.verb) }
     actions += HostFault.allCases.map { .fault($0, host: "n1", amounts: $0.definition.amounts) }
-    let verbs = actions.map { String($0.text.prefix { $0 != " " }) }
-    #expect(verbs.sorted() == FaultCatalog.all.map(\.verb).sorted())
+    for action in actions { #expect(action.text.prefix { $0 != " " } == action.verb.rawValue) }
+    #expect(Set(actions.map(\.verb)) == Set(Verb.allCases))
+    #expect(FaultCatalog.words.sorted() == Verb.allCases.map(\.rawValue).sorted())
     let keys = FaultCatalog.all.compactMap(\.key)
     #expect(keys.sorted() == "ABCDEHKLPSY".sorted())
-    for record in FaultCatalog.all {
-      if let undo = record.undo { #expect(FaultCatalog.find(undo) != nil) }
-    }
   }
 }

@@ -44,7 +44,7 @@ import Testing
     ])
     sim.run(seconds: 5)
     let before = cdn(sim).fetches
-    try sim.inject(.tier(verb: "purge-cdn"))
+    try sim.inject(.tier(.purgeCDN))
     sim.run(seconds: 5)
     #expect(before == 1 && cdn(sim).fetches == 2)
   }

@@ -30,7 +30,7 @@ import Testing
     for _ in 0..<2000 {
       // Run long enough for the stale entry to expire, plus a random part of the next entry's TTL.
       sim.run(seconds: 6 + 6 * stream.unit())
-      try sim.inject(.tier(verb: "move-name"))
+      try sim.inject(.tier(.moveName))
       for part in 0..<6 {
         let before = (dns(sim).flow.entered, dns(sim).staleRoutes)
         sim.run(seconds: 1)

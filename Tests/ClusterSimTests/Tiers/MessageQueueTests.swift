@@ -31,7 +31,7 @@ import Testing
     #expect(plain.stateHash == other.stateHash)
     #expect(
       plain.hostID(named: "queue") == nil && TierCatalog.all.allSatisfy { $0.flow(plain) == nil })
-    #expect(throws: ActionError.self) { try plain.inject(.tier(verb: "purge-queue")) }
+    #expect(throws: ActionError.self) { try plain.inject(.tier(.purgeQueue)) }
   }
 
   /// With exponential service time S, a share e^(-V/S) of jobs outlasts the visibility timeout V:
@@ -112,7 +112,7 @@ import Testing
     sim.run(seconds: 10)
     #expect(queue(sim).flow.waiting == 500 && queue(sim).flow.refused > 5000)
     #expect(addsUp(queue(sim).flow))
-    try sim.inject(.tier(verb: "purge-queue"))
+    try sim.inject(.tier(.purgeQueue))
     #expect(queue(sim).flow.waiting == 0 && queue(sim).flow.lost == 500)
   }
 

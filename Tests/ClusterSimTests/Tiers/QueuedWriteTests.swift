@@ -170,7 +170,7 @@ import Testing
           .remove(host: "edge"), .resize(host: "queue", size: pick(MachineSize.allCases)),
           .kill(host: host), .freeze(host: host), .recover(host: broken), .recover(host: broken),
           .partition(.dataCenter(location: "west")), .outage(location: pick(["east", "west"])),
-          .heal(fault: nil), .heal(fault: nil), .tier(verb: "purge-queue"),
+          .heal(fault: nil), .heal(fault: nil), .tier(.purgeQueue),
         ]))
       sim.run(seconds: 2 * random.unit())
     }

@@ -44,8 +44,7 @@ enum HostEffect: Sendable {
 /// Defines one action that the user can apply to the cluster: its key binding, menu entry, help
 /// text, `:` command and scenario verb.
 public struct FaultDefinition: Sendable {
-  /// First word of the action's text.
-  public let verb: String
+  public let verb: Verb
   /// The keyboard key that triggers the action on the dashboard, if any.
   public var key: Character?
   /// The menu heading that the action is listed under, or nil if it is not in the menu.
@@ -64,8 +63,8 @@ public struct FaultDefinition: Sendable {
   /// them.
   public var choices: [String] = []
   public var defaultChoice = 0
-  /// The first word of the command that ends this fault, or nil if there is none.
-  public var undo: String?
+  /// The action that ends this fault, or nil if there is none.
+  public var undo: Verb?
   /// Whether the action has any effect in a cluster with these settings.
   public var isApplicable: @Sendable (Settings) -> Bool = { _ in true }
   /// The component that the action needs, such as "cache". It completes the message "this cluster
@@ -92,83 +91,83 @@ public struct FaultDefinition: Sendable {
 
   /// The full syntax of the action, as shown in the prompt and the help.
   public var syntax: String {
-    ([verb, target.syntax] + amounts.map(\.form) + [extraSyntax]).filter { !$0.isEmpty }
+    ([verb.rawValue, target.syntax] + amounts.map(\.form) + [extraSyntax]).filter { !$0.isEmpty }
       .joined(separator: " ")
   }
 
   public var isHostFault: Bool { effect != nil }
 }
 
-/// Every fault and change, in menu order. A test compares this list with the cases of `Action`.
+/// Every fault and change, in menu order. A test compares this list with the cases of `Verb`.
 public enum FaultCatalog {
   public static let all = cluster + TierCatalog.verbs.map(\.fault)
 
   private static let cluster: [FaultDefinition] = [
     FaultDefinition(
-      verb: "kill", key: "K", group: .nodes, name: "kill",
-      summary: "the process dies, the disk stays", target: .host, undo: "restart",
+      verb: .kill, key: "K", group: .nodes, name: "kill",
+      summary: "the process dies, the disk stays", target: .host, undo: .restart,
       hostFault: { $0.state == .killed ? "dead" : nil }),
     FaultDefinition(
-      verb: "freeze", group: .nodes, name: "freeze",
-      summary: "the process stalls, as in a long GC pause", target: .host, undo: "thaw",
+      verb: .freeze, group: .nodes, name: "freeze",
+      summary: "the process stalls, as in a long GC pause", target: .host, undo: .thaw,
       hostFault: { $0.state == .frozen ? "frozen" : nil }),
     HostFault.slow.definition,
     HostFault.gray.definition,
     FaultDefinition(
-      verb: "wipe", group: .nodes, name: "wipe the disk",
-      summary: "the process dies and its data is gone", target: .host, undo: "restart"),
+      verb: .wipe, group: .nodes, name: "wipe the disk",
+      summary: "the process dies and its data is gone", target: .host, undo: .restart),
     HostFault.skew.definition,
     FaultDefinition(
-      verb: "partition", key: "P", group: .network, name: "partition",
-      summary: "split the network in two", target: .partition, undo: "heal"),
+      verb: .partition, key: "P", group: .network, name: "partition",
+      summary: "split the network in two", target: .partition, undo: .heal),
     HostFault.lossy.definition,
     HostFault.delay.definition,
     FaultDefinition(
-      verb: "outage", group: .network, name: "data center outage",
-      summary: "all hosts in the data center die", target: .location, undo: "heal"),
+      verb: .outage, group: .network, name: "data center outage",
+      summary: "all hosts in the data center die", target: .location, undo: .heal),
     FaultDefinition(
-      verb: "burst", key: "B", group: .load, name: "burst", summary: "clients send more requests",
+      verb: .burst, key: "B", group: .load, name: "burst", summary: "clients send more requests",
       extraSyntax: "[xFACTOR] [SPAN]", choices: ["x2 10s", "x5 10s", "x10 10s", "x20 10s"],
       defaultChoice: 1, needsTraffic: true),
     FaultDefinition(
-      verb: "hot-key", key: "H", group: .load, name: "hot key",
+      verb: .hotKey, key: "H", group: .load, name: "hot key",
       summary: "most requests go to one key", extraSyntax: "[SHARE%] [SPAN]",
       choices: ["20% 10s", "50% 10s", "90% 10s"], defaultChoice: 1, needsTraffic: true),
     FaultDefinition(
-      verb: "cold-cache", key: "C", group: .load, name: "empty the caches",
+      verb: .coldCache, key: "C", group: .load, name: "empty the caches",
       summary: "every read goes to the database", extraSyntax: "[LOCATION]",
       isApplicable: { $0.cache.enabled }, prerequisite: "cache"),
     FaultDefinition(
-      verb: "split", group: .cluster, name: "replicate a hot key",
+      verb: .split, group: .cluster, name: "replicate a hot key",
       summary: "more nodes share the load of one key", target: .key, extraSyntax: "[COUNT]",
       choices: ["2", "4", "8", "16"], defaultChoice: 2),
     FaultDefinition(
-      verb: "join", key: "A", group: .cluster, name: "add a node",
+      verb: .join, key: "A", group: .cluster, name: "add a node",
       summary: "the new node takes over its share of the keys", target: .newNode,
       extraSyntax: "[in LOCATION] [weight W] [at POSITION]"),
     FaultDefinition(
-      verb: "decommission", key: "D", group: .cluster, name: "remove a node",
+      verb: .decommission, key: "D", group: .cluster, name: "remove a node",
       summary: "the node hands over its keys and leaves", target: .node),
     FaultDefinition(
-      verb: "reshard", group: .cluster, name: "split a range",
+      verb: .reshard, group: .cluster, name: "split a range",
       summary: "move half of the largest range to the node with the fewest keys",
       isApplicable: { $0.storage.engine == .leaderless && $0.ring.scheme == .range },
       prerequisite: "key ranges"),
     FaultDefinition(
-      verb: "transfer", group: .cluster, name: "make leader",
+      verb: .transfer, group: .cluster, name: "make leader",
       summary: "the node becomes leader of its Raft groups", target: .node,
       extraSyntax: "[group NUMBER]",
       isApplicable: { $0.storage.engine == .raft }, prerequisite: "Raft leader"),
     FaultDefinition(
-      verb: "promote", group: .cluster, name: "promote to primary",
+      verb: .promote, group: .cluster, name: "promote to primary",
       summary: "a replica becomes the primary", target: .node, extraSyntax: "[group NUMBER]",
       isApplicable: { $0.storage.engine == .primaryReplica }, prerequisite: "single primary"),
     FaultDefinition(
-      verb: "split-shard", group: .cluster, name: "split a shard",
+      verb: .splitShard, group: .cluster, name: "split a shard",
       summary: "split the busiest shard in two", extraSyntax: "[SHARD]",
       isApplicable: { $0.storage.engine != .leaderless }, prerequisite: "shards"),
     FaultDefinition(
-      verb: "move-shard", key: "E", group: .cluster, name: "move a shard",
+      verb: .moveShard, key: "E", group: .cluster, name: "move a shard",
       summary: "move a busy shard to another replica group",
       extraSyntax: "[SHARD] [group NUMBER]",
       isApplicable: { $0.storage.engine.type.map { $0.maxShardMoves > 0 } ?? false },
@@ -177,61 +176,68 @@ public enum FaultCatalog {
     // The remaining actions are not in the menu. Some have their own keyboard shortcuts. The others
     // are available only in scenario files and at the prompt.
     FaultDefinition(
-      verb: "restart", name: "restart", summary: "a dead host restarts with the data on its disk",
+      verb: .restart, name: "restart", summary: "a dead host restarts with the data on its disk",
       target: .host),
     FaultDefinition(
-      verb: "thaw", name: "thaw", summary: "a frozen host resumes and handles its backlog",
+      verb: .thaw, name: "thaw", summary: "a frozen host resumes and handles its backlog",
       target: .host),
     FaultDefinition(
-      verb: "recover", name: "recover", summary: "clear all faults on the host", target: .host),
+      verb: .recover, name: "recover", summary: "clear all faults on the host", target: .host),
     FaultDefinition(
-      verb: "heal", name: "heal links",
+      verb: .heal, name: "heal links",
       summary: "clear all link faults and outages, or only the one with this NUMBER",
       extraSyntax: "[NUMBER]"),
     HostFault.duplicate.definition,
     HostFault.reorder.definition,
     FaultDefinition(
-      verb: "add", name: "add a machine", summary: "a new machine starts and then takes traffic",
+      verb: .add, name: "add a machine", summary: "a new machine starts and then takes traffic",
       extraSyntax: "KIND [xCOUNT] [in LOCATION]"),
     FaultDefinition(
-      verb: "remove", name: "remove a machine",
+      verb: .remove, name: "remove a machine",
       summary: "the machine finishes its requests and shuts down",
       target: .host),
     FaultDefinition(
-      verb: "resize", name: "resize a machine",
+      verb: .resize, name: "resize a machine",
       summary: "the machine restarts with more or fewer workers",
       target: .host, extraSyntax: "SIZE"),
     FaultDefinition(
-      verb: "ramp", name: "ramp the traffic",
+      verb: .ramp, name: "ramp the traffic",
       summary: "traffic rises or falls steadily to this many requests per second",
       extraSyntax: "RATE [SPAN]"),
     FaultDefinition(
-      verb: "set", name: "set", summary: "change a setting while the cluster runs",
+      verb: .set, name: "set", summary: "change a setting while the cluster runs",
       extraSyntax: "PATH VALUE"),
     FaultDefinition(
-      verb: "read", name: "read",
+      verb: .read, name: "read",
       summary: "send one client read; with `via NODE`, it bypasses the cache", target: .key,
       extraSyntax: "[as NAME] [via NODE] [from NODE...] [holding HOST...]"),
     FaultDefinition(
-      verb: "write", name: "write", summary: "send one client write", target: .key,
+      verb: .write, name: "write", summary: "send one client write", target: .key,
       extraSyntax: "[as NAME] [via NODE] [holding HOST...]"),
     FaultDefinition(
-      verb: "append", name: "append", summary: "read a key, and write back its items plus this one",
+      verb: .append, name: "append", summary: "read a key, and write back its items plus this one",
       target: .key, extraSyntax: "ITEM [as NAME] [via NODE] [holding HOST...]"),
     FaultDefinition(
-      verb: "release", name: "release", summary: "deliver one held message, or all of them",
+      verb: .release, name: "release", summary: "deliver one held message, or all of them",
       extraSyntax: "[NUMBER]"),
     FaultDefinition(
-      verb: "drop", name: "drop", summary: "lose one held message", extraSyntax: "NUMBER"),
+      verb: .drop, name: "drop", summary: "lose one held message", extraSyntax: "NUMBER"),
   ]
 
-  public static func find(_ verb: String) -> FaultDefinition? { all.first { $0.verb == verb } }
+  /// The verbs as they are typed.
+  public static let words = all.map(\.verb.rawValue)
+
+  /// The action whose verb is typed as `word`.
+  public static func find(_ word: String) -> FaultDefinition? { Verb(rawValue: word)?.record }
 
   /// The faults that can be recognized from a host's state alone, such as `kill` or `slow`.
   public static let hostFaults = all.filter { $0.hostFault != nil }
 }
 
+extension Verb {
+  public var record: FaultDefinition { FaultCatalog.all.first { $0.verb == self }! }
+}
+
 extension Action {
-  public var verb: String { String(text.prefix { $0 != " " }) }
-  public var record: FaultDefinition? { FaultCatalog.find(verb) }
+  public var record: FaultDefinition { verb.record }
 }

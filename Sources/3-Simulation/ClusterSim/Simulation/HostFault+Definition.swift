@@ -3,8 +3,8 @@ extension HostFault {
     switch self {
     case .gray:
       FaultDefinition(
-        verb: rawValue, key: "Y", group: .nodes, name: "gray failure",
-        summary: "sends heartbeats but serves no requests", target: .node, undo: "recover",
+        verb: verb, key: "Y", group: .nodes, name: "gray failure",
+        summary: "sends heartbeats but serves no requests", target: .node, undo: .recover,
         effect: .host(
           refusal: { host, _ in
             host.whyUnavailable ?? (host.gray ? "\(host.name) already has a gray failure" : nil)
@@ -12,15 +12,15 @@ extension HostFault {
         hostFault: { $0.state == .up && $0.gray ? "in gray failure" : nil }, cause: .unresponsive)
     case .lossy:
       FaultDefinition(
-        verb: rawValue, key: "L", group: .network, name: "lossy link",
+        verb: verb, key: "L", group: .network, name: "lossy link",
         summary: "some messages never arrive", target: .host, amounts: [.share(0.2)],
-        choices: ["2%", "5%", "20%", "50%", "90%"], defaultChoice: 2, undo: "heal",
+        choices: ["2%", "5%", "20%", "50%", "90%"], defaultChoice: 2, undo: .heal,
         effect: .links { .lossy($0[0]) })
     case .slow:
       FaultDefinition(
-        verb: rawValue, key: "S", group: .nodes, name: "slow", summary: "each request takes longer",
+        verb: verb, key: "S", group: .nodes, name: "slow", summary: "each request takes longer",
         target: .host, amounts: [.factor(10)], choices: ["x2", "x5", "x10", "x30", "x100"],
-        defaultChoice: 2, undo: "recover",
+        defaultChoice: 2, undo: .recover,
         effect: .host(
           refusal: { host, _ in
             host.whyUnavailable
@@ -33,10 +33,10 @@ extension HostFault {
         }, cause: .slow)
     case .skew:
       FaultDefinition(
-        verb: rawValue, group: .nodes, name: "clock skew",
+        verb: verb, group: .nodes, name: "clock skew",
         summary: "the node's writes get wrong timestamps", target: .node,
         amounts: [.offset(.milliseconds(500)), .drift(0)],
-        choices: ["-60s", "-5s", "-500ms", "500ms", "5s"], defaultChoice: 3, undo: "recover",
+        choices: ["-60s", "-5s", "-500ms", "500ms", "5s"], defaultChoice: 3, undo: .recover,
         effect: .host(
           refusal: {
             $0.whyUnavailable
@@ -48,20 +48,20 @@ extension HostFault {
         cause: .clockSkew)
     case .delay:
       FaultDefinition(
-        verb: rawValue, group: .network, name: "slow link", summary: "messages take longer",
+        verb: verb, group: .network, name: "slow link", summary: "messages take longer",
         target: .host, amounts: [.time(.milliseconds(200))],
-        choices: ["10ms", "50ms", "200ms", "1s"], defaultChoice: 2, undo: "heal",
+        choices: ["10ms", "50ms", "200ms", "1s"], defaultChoice: 2, undo: .heal,
         effect: .links { .delay(Int64($0[0])) })
     case .duplicate:
       FaultDefinition(
-        verb: rawValue, name: "duplicating link",
+        verb: verb, name: "duplicating link",
         summary: "some datagrams to and from the host arrive twice", target: .host,
-        amounts: [.share(0.2)], undo: "heal", effect: .links { .duplicate($0[0]) })
+        amounts: [.share(0.2)], undo: .heal, effect: .links { .duplicate($0[0]) })
     case .reorder:
       FaultDefinition(
-        verb: rawValue, name: "reordering link",
+        verb: verb, name: "reordering link",
         summary: "datagrams to and from the host arrive out of order", target: .host,
-        amounts: [.time(.milliseconds(50))], undo: "heal", effect: .links { .reorder(Int64($0[0])) }
+        amounts: [.time(.milliseconds(50))], undo: .heal, effect: .links { .reorder(Int64($0[0])) }
       )
     }
   }

@@ -69,7 +69,8 @@ extension Simulation.State {
     _ host: String, _ amounts: [Amount], _ issued: IssuedAction
   ) throws(ActionError) {
     let id = try world.server(host)
-    guard let record = issued.action.record, let effect = record.effect,
+    let record = issued.action.record
+    guard let effect = record.effect,
       record.amounts.count == amounts.count
     else { throw ActionError("unknown fault '\(issued.action.text)'") }
     for case let problem? in amounts.map(\.problem) { throw ActionError("expected \(problem)") }

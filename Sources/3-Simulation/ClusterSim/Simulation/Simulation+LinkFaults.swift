@@ -205,7 +205,7 @@ extension Simulation.State {
         injected.endedFaults[index].timeline.lostWrites = world.ledger.lost.count
         let fault = injected.endedFaults[index].timeline
         // Recovery describes the replicas and the failure detector, and says nothing about load.
-        guard fault.action.record?.group != .load else { continue }
+        guard fault.action.record.group != .load else { continue }
         let time = world.now - fault.endedAt!
         world.note(
           .membership,

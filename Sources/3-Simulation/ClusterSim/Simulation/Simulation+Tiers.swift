@@ -122,7 +122,7 @@ extension Simulation.State {
   }
 
   /// Applies a tier-specific action, such as `purge-queue`.
-  mutating func actOnTier(_ verb: String, _ issued: IssuedAction) throws(ActionError) {
+  mutating func actOnTier(_ verb: Verb, _ issued: IssuedAction) throws(ActionError) {
     let record = TierCatalog.verbs.first { $0.fault.verb == verb }!
     guard record.act(&self) else {
       throw ActionError("this cluster has no \(record.tier) tier; enable it in the settings")

@@ -32,9 +32,9 @@ struct CDN: ScalableTier {
     .count("fetches", "reads that the CDN forwarded to the origin", \.fetches),
     .count("pushes", "objects pushed to edge servers after a write", \.pushes),
   ]
-  static let verbs = [
-    Verb<Self>(
-      verb: "purge-cdn", name: "purge the CDN",
+  static let actions = [
+    TierAction<Self>(
+      verb: .purgeCDN, name: "purge the CDN",
       summary: "every edge server drops its cached objects"
     ) { cdn, _ in cdn.purge() }
   ]

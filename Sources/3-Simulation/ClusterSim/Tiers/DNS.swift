@@ -16,9 +16,9 @@ struct DNS: Tier {
     .count("asked", "queries that reached the name server", \.queries),
     .count("old_answers", "requests routed with a stale cached DNS record", \.staleRoutes),
   ]
-  static let verbs = [
-    Verb<Self>(
-      verb: "move-name", name: "change the DNS record",
+  static let actions = [
+    TierAction<Self>(
+      verb: .moveName, name: "change the DNS record",
       summary: "make DNS send each location's clients to the next data center in order"
     ) { dns, _ in dns.move() }
   ]

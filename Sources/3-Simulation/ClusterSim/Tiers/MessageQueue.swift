@@ -45,12 +45,12 @@ struct MessageQueue: ScalableTier {
     .count("unsent", "jobs lost because no queue was running", \.unsent),
     .init("age", .milliseconds, "age of the oldest job in the queue", \.age),
   ]
-  static let verbs = [
-    Verb<Self>(
-      verb: "purge-queue", name: "purge the queue", summary: "drop every job in the queue"
+  static let actions = [
+    TierAction<Self>(
+      verb: .purgeQueue, name: "purge the queue", summary: "drop every job in the queue"
     ) { queue, world in queue.drop(&world) },
-    Verb<Self>(
-      verb: "burst-queue", name: "flood the queue", summary: "add 2,000 jobs at once"
+    TierAction<Self>(
+      verb: .burstQueue, name: "flood the queue", summary: "add 2,000 jobs at once"
     ) { queue, world in for _ in 0..<2000 { queue.submit(&world) } },
   ]
 

@@ -17,7 +17,7 @@ protocol Tier: SendableMetatype {
   /// that setting has its default value.
   static var settings: [SettingDefinition] { get }
   static var metrics: [MetricDefinition<Self>] { get }
-  static var verbs: [Verb<Self>] { get }
+  static var actions: [TierAction<Self>] { get }
   /// The names of the tier's hosts, in the order in which `init` adds them.
   static func hostNames(_ configuration: ClusterConfiguration) -> [String]
 
@@ -70,7 +70,7 @@ extension TierOptionSet {
 }
 
 extension Tier {
-  static var verbs: [Verb<Self>] { [] }
+  static var actions: [TierAction<Self>] { [] }
   static func hostNames(_ configuration: ClusterConfiguration) -> [String] { [name] }
   static var isExternal: Bool { false }
   static var isCalledByWebServers: Bool { false }
@@ -181,9 +181,8 @@ public struct Flow: Sendable, Equatable {
 }
 
 /// An action that only this tier supports, as opposed to a fault that can affect any host.
-struct Verb<Owner>: Sendable {
-  /// The command word that the user types to perform the action, such as `purge-queue`.
-  let verb: String
+struct TierAction<Owner>: Sendable {
+  let verb: Verb
   let name: String
   let summary: String
   let act: @Sendable (inout Owner, inout World) -> Void

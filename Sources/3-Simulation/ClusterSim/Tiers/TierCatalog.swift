@@ -82,16 +82,16 @@ public enum TierCatalog {
   }
 
   private static func verbs<T: Tier>(_ type: T.Type, at index: Int) -> [VerbRecord] {
-    type.verbs.map { verb in
+    type.actions.map { action in
       VerbRecord(
         fault: FaultDefinition(
-          verb: verb.verb, group: .path, name: verb.name, summary: verb.summary),
+          verb: action.verb, group: .path, name: action.name, summary: action.summary),
         tier: type.name
       ) { simulation in
         guard var tier = simulation.tiers[index] as? T else { return false }
         simulation.world.currentTier = UInt16(index)
         tier.flow.count(to: simulation.world.now)
-        verb.act(&tier, &simulation.world)
+        action.act(&tier, &simulation.world)
         simulation.tiers[index] = tier
         return true
       }

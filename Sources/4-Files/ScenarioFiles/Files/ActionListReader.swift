@@ -26,8 +26,8 @@ struct ActionListReader {
       var types: [FieldType] = [.text, .nothing]
       if record.takesList { types.append(.list(.text)) }
       if record.target == .partition { types.append(.list(.anyOf([.text, .list(.text)]))) }
-      if record.verb == "set" { types.append(.record(settingFields)) }
-      return Field(record.verb, .anyOf(types), "\(record.summary): \(record.syntax)")
+      if record.verb == .set { types.append(.record(settingFields)) }
+      return Field(record.verb.rawValue, .anyOf(types), "\(record.summary): \(record.syntax)")
     }
     return FieldTable(
       "an action",
@@ -136,7 +136,7 @@ struct ActionListReader {
         "an entry can have only one action, and this one already has '\(part.key)'")
     }
     let record = FaultCatalog.find(part.key)
-    if part.key == "set", let settings = part.value.entries {
+    if record?.verb == .set, let settings = part.value.entries {
       return try settings.map { entry throws(ScenarioError) in
         let text = "set \(entry.key) \(try entry.value.scalar(entry.key))"
         return try parse(text, names) {

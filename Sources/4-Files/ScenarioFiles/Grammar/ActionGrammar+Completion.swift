@@ -25,53 +25,54 @@ extension ActionGrammar {
   private typealias Candidate = (text: String, meaning: String)
 
   private static func candidates(after words: [String], names: ActionNames) -> [Candidate] {
-    guard let verb = words.first else {
-      return FaultCatalog.all.map { ($0.verb, $0.summary) }
+    guard let first = words.first else {
+      return FaultCatalog.all.map { ($0.verb.rawValue, $0.summary) }
     }
-    guard let record = FaultCatalog.find(verb) else { return [] }
+    guard let record = FaultCatalog.find(first) else { return [] }
+    let verb = record.verb
     switch (verb, words.count) {
-    case ("partition", 2...):
+    case (.partition, 2...):
       guard let form = PartitionShape.form(named: words[1]),
         form.takesSeveral || words.count == 2
       else { return [] }
       return targets(form.target, names).filter { !words.contains($0.text) }
-    case ("burst", 1): return [("x5", "default"), ("x2", ""), ("x20", "")]
-    case ("drop", 1): return [("1", "the number of a held message")]
-    case ("ramp", 1): return [("1000", "requests per second")]
-    case ("hot-key", 1): return [("50%", "default"), ("20%", ""), ("90%", "")]
-    case ("burst", 2), ("hot-key", 2), ("ramp", 2): return [("10s", "default"), ("30s", "")]
-    case ("cold-cache", 1): return names.locations.map { ($0, "only this location's cache") }
-    case ("add", 1): return MachineKind.allCases.map { ($0.rawValue, $0.noun) }
-    case ("add", 2): return [("x2", "add two machines"), ("in", "choose a location")]
-    case ("add", 3) where words[2] != "in": return [("in", "choose a location")]
-    case ("add", 3...4) where words.last == "in": return targets(.location, names)
-    case ("remove", 1):
+    case (.burst, 1): return [("x5", "default"), ("x2", ""), ("x20", "")]
+    case (.drop, 1): return [("1", "the number of a held message")]
+    case (.ramp, 1): return [("1000", "requests per second")]
+    case (.hotKey, 1): return [("50%", "default"), ("20%", ""), ("90%", "")]
+    case (.burst, 2), (.hotKey, 2), (.ramp, 2): return [("10s", "default"), ("30s", "")]
+    case (.coldCache, 1): return names.locations.map { ($0, "only this location's cache") }
+    case (.add, 1): return MachineKind.allCases.map { ($0.rawValue, $0.noun) }
+    case (.add, 2): return [("x2", "add two machines"), ("in", "choose a location")]
+    case (.add, 3) where words[2] != "in": return [("in", "choose a location")]
+    case (.add, 3...4) where words.last == "in": return targets(.location, names)
+    case (.remove, 1):
       return MachineKind.allCases.map { ($0.rawValue, "the newest \($0.noun)") }
         + targets(.host, names)
-    case ("resize", 1):
+    case (.resize, 1):
       return SystemTier.allCases.map { ($0.rawValue, "rolling resize of this tier") }
         + targets(.host, names)
-    case ("resize", 2): return MachineSize.allCases.map { ($0.rawValue, "\($0.workers) workers") }
-    case ("join", 2):
+    case (.resize, 2): return MachineSize.allCases.map { ($0.rawValue, "\($0.workers) workers") }
+    case (.join, 2):
       return [
         ("in", "choose a location or zone"), ("weight", "the node's share of the ring"),
         ("at", "the position of its one token"),
       ]
-    case ("join", 3) where words[2] == "in":
+    case (.join, 3) where words[2] == "in":
       return names.locations.map { ($0, "location") } + names.zones.map { ($0, "zone") }
-    case ("join", 4) where words[2] == "in": return [("weight", "the node's share of the ring")]
-    case ("join", 3), ("join", 5):
+    case (.join, 4) where words[2] == "in": return [("weight", "the node's share of the ring")]
+    case (.join, 3), (.join, 5):
       return words.last == "weight"
         ? [("1", "the default"), ("2", "twice the usual share of the ring")] : []
-    case ("transfer", 2), ("promote", 2): return [("group", "choose a replica group")]
-    case ("transfer", 3), ("promote", 3): return [("1", "the first replica group")]
-    case ("set", 1):
+    case (.transfer, 2), (.promote, 2): return [("group", "choose a replica group")]
+    case (.transfer, 3), (.promote, 3): return [("1", "the first replica group")]
+    case (.set, 1):
       return SettingCatalog.all.filter(\.live).map { ($0.standardPath, $0.meaning) }
-    case ("set", 2): return SettingCatalog.find(words[1]).map(values) ?? []
-    case ("split", 2): return [("8", "default number of subkeys"), ("1", "undo the split")]
-    case ("append", 2): return [("milk", "the item to add: any one word")]
-    case ("read", 2...), ("write", 2...), ("append", 3...):
-      return requestWords(after: words.dropFirst(verb == "append" ? 3 : 2), of: verb, names)
+    case (.set, 2): return SettingCatalog.find(words[1]).map(values) ?? []
+    case (.split, 2): return [("8", "default number of subkeys"), ("1", "undo the split")]
+    case (.append, 2): return [("milk", "the item to add: any one word")]
+    case (.read, 2...), (.write, 2...), (.append, 3...):
+      return requestWords(after: words.dropFirst(verb == .append ? 3 : 2), of: verb, names)
     case (_, 1): return targets(record.target, names)
     case (_, let count) where count < 2 + record.amounts.count:
       let defaultValue = record.amounts[count - 2].text
@@ -83,13 +84,13 @@ extension ActionGrammar {
 
   /// What may follow the words that come after a request's key or item.
   private static func requestWords(
-    after words: ArraySlice<String>, of verb: String, _ names: ActionNames
+    after words: ArraySlice<String>, of verb: Verb, _ names: ActionNames
   ) -> [Candidate] {
     var keywords: ArraySlice<Candidate> = [
       ("as", "name the client"), ("via", "choose a node or client location"),
       ("from", "choose the replicas to ask"), ("holding", "hold its messages to some hosts"),
     ]
-    if verb != "read" { keywords.remove(at: 2) }
+    if verb != .read { keywords.remove(at: 2) }
     var (keyword, arguments) = ("", [String]())
     for word in words {
       guard keyword.isEmpty || !arguments.isEmpty,

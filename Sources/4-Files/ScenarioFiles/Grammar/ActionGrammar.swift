@@ -29,12 +29,12 @@ public enum ActionGrammar {
       throw LineError(column: 1, message: "an action must be at most \(textLimit) bytes long")
     }
     var words = Words(text)
-    words.form = FaultCatalog.all.map(\.verb).joined(separator: ", ")
+    words.form = FaultCatalog.words.joined(separator: ", ")
     let verb = try words.next("an action")
     guard let record = FaultCatalog.find(verb.text) else {
       guard let guess = verbGuesses[verb.text] else {
         throw verb.unknown(
-          "action", among: FaultCatalog.all.map(\.verb),
+          "action", among: FaultCatalog.words,
           otherwise: "`clustertop explain actions` lists all actions")
       }
       let advice =
@@ -43,11 +43,11 @@ public enum ActionGrammar {
       throw verb.fail("unknown action '\(verb.text)'; write `\(guess)`" + advice)
     }
     words.form = record.syntax
-    if let names, record.target != .newNode, record.verb != "set" { words.resolveAliases(names) }
+    if let names, record.target != .newNode, record.verb != .set { words.resolveAliases(names) }
     var reader = Reader(
       words: words, names: names, hostNames: names?.hosts ?? hosts, verb: record.verb,
       colon: isInFile ? ":" : "")
-    let action = try reader.action(record)
+    let action = try reader.action()
     try reader.words.finish()
     return action
   }
@@ -59,56 +59,65 @@ extension ActionGrammar {
     var words: Words
     let names: ActionNames?
     let hostNames: [String]
-    let verb: String
+    let verb: Verb
     /// The text to put after the verb when an error message suggests a corrected action: ":" for a
     /// YAML file, or an empty string for the prompt.
     let colon: String
 
-    mutating func action(_ record: FaultDefinition) throws(LineError) -> Action {
-      switch record.verb {
-      case "kill": return .kill(host: try host())
-      case "restart": return .restart(host: try host())
-      case "freeze": return .freeze(host: try host())
-      case "thaw": return .thaw(host: try host())
-      case "recover": return .recover(host: try host())
-      case "decommission": return .decommission(node: try node())
-      case "wipe": return .wipe(host: try host())
-      case "outage":
+    mutating func action() throws(LineError) -> Action {
+      switch verb {
+      case .kill: return .kill(host: try host())
+      case .restart: return .restart(host: try host())
+      case .freeze: return .freeze(host: try host())
+      case .thaw: return .thaw(host: try host())
+      case .recover: return .recover(host: try host())
+      case .decommission: return .decommission(node: try node())
+      case .wipe: return .wipe(host: try host())
+      case .outage:
         return .outage(
           location: try name("a location", among: names.map { $0.locations + $0.zones }))
-      case "reshard": return .reshard
-      case "promote": return .promote(node: try node(), group: try groupNumber())
-      case "split": return .split(key: try key(), replicas: try splitCount())
-      case "partition": return .partition(try shape())
-      case "heal": return .heal(fault: try faultNumber())
-      case "cold-cache": return .coldCache(location: try optionalLocation())
-      case "burst": return .burst(factor: try burstFactor(), length: try length())
-      case "hot-key": return .hotKey(share: try share(or: 0.5), length: try length())
-      case "ramp": return .ramp(rate: try requestRate(), length: try length())
-      case "join": return try join()
-      case "add": return try add()
-      case "remove":
+      case .reshard: return .reshard
+      case .promote: return .promote(node: try node(), group: try groupNumber())
+      case .split: return .split(key: try key(), replicas: try splitCount())
+      case .partition: return .partition(try shape())
+      case .heal: return .heal(fault: try faultNumber())
+      case .coldCache: return .coldCache(location: try optionalLocation())
+      case .burst: return .burst(factor: try burstFactor(), length: try length())
+      case .hotKey: return .hotKey(share: try share(or: 0.5), length: try length())
+      case .ramp: return .ramp(rate: try requestRate(), length: try length())
+      case .join: return try join()
+      case .add: return try add()
+      case .remove:
         return .remove(
           host: try host(or: MachineKind.allCases.map(\.rawValue) + (names?.locations ?? [])))
-      case "resize":
+      case .resize:
         let tiers = SystemTier.allCases.map(\.rawValue) + MachineKind.allCases.map(\.rawValue)
         return .resize(host: try host(or: tiers), size: try choice("size"))
-      case "transfer": return .transfer(node: try node(), group: try groupNumber())
-      case "split-shard": return .splitShard(shard: try shardNumber())
-      case "move-shard":
+      case .transfer: return .transfer(node: try node(), group: try groupNumber())
+      case .splitShard: return .splitShard(shard: try shardNumber())
+      case .moveShard:
         return .moveShard(shard: try shardNumber(), group: try groupNumber())
-      case "set": return try set()
-      case "read", "write", "append": return try request()
-      case "release": return words.peek == nil ? .release : .releaseMessage(try messageNumber())
-      case "drop": return .dropMessage(try messageNumber())
-      case let verb:
-        // Any other verb belongs to a tier of the request path, such as DNS, and takes no arguments.
-        guard let kind = HostFault(rawValue: verb) else { return .tier(verb: verb) }
-        let host = record.target == .node ? try node() : try host()
-        var amounts: [Amount] = []
-        for amount in record.amounts { amounts.append(try self.amount(or: amount)) }
-        return .fault(kind, host: host, amounts: amounts)
+      case .set: return try set()
+      case .read, .write, .append: return try request()
+      case .release: return words.peek == nil ? .release : .releaseMessage(try messageNumber())
+      case .drop: return .dropMessage(try messageNumber())
+      case .gray: return try fault(.gray)
+      case .lossy: return try fault(.lossy)
+      case .slow: return try fault(.slow)
+      case .skew: return try fault(.skew)
+      case .delay: return try fault(.delay)
+      case .duplicate: return try fault(.duplicate)
+      case .reorder: return try fault(.reorder)
+      case .purgeCDN, .moveName, .purgeQueue, .burstQueue: return .tier(verb)
       }
+    }
+
+    private mutating func fault(_ kind: HostFault) throws(LineError) -> Action {
+      let record = kind.definition
+      let host = record.target == .node ? try node() : try host()
+      var amounts: [Amount] = []
+      for amount in record.amounts { amounts.append(try self.amount(or: amount)) }
+      return .fault(kind, host: host, amounts: amounts)
     }
 
     /// Parses an optional amount of the same kind as `fallback`. Returns `fallback` if no amount is
@@ -158,15 +167,15 @@ extension ActionGrammar {
     /// did not mean the cache `c-west`.
     private func wrongKind(_ name: String, _ what: String, _ known: [String]) -> String? {
       guard let names else { return nil }
-      if verb == "outage", names.hosts.contains(name) {
+      if verb == .outage, names.hosts.contains(name) {
         return "'\(name)' is a host, not \(what); write `kill\(colon) \(name)`"
       }
       guard names.locations.contains(name) || names.zones.contains(name) else { return nil }
       let advice =
         switch verb {
-        case "kill": "write `outage\(colon) \(name)` to kill all of its hosts"
-        case "restart", "recover": "write `heal\(colon)` to end an outage"
-        case "partition" where names.locations.contains(name):
+        case .kill: "write `outage\(colon) \(name)` to kill all of its hosts"
+        case .restart, .recover: "write `heal\(colon)` to end an outage"
+        case .partition where names.locations.contains(name):
           "write `partition\(colon) data-center \(name)`"
         default: "name one, such as \(known.first ?? "n1")"
         }
@@ -335,7 +344,7 @@ extension ActionGrammar {
     private mutating func messageNumber() throws(LineError) -> Int {
       let word = try words.next("the number of a held message")
       guard let number = Int(word.text), number > 0 else {
-        let advice = verb == "drop" ? "; to drop a host's packets, write `lossy`" : ""
+        let advice = verb == .drop ? "; to drop a host's packets, write `lossy`" : ""
         throw word.isNot("the number of a held message (1 or higher)" + advice)
       }
       return number
@@ -446,10 +455,10 @@ extension ActionGrammar {
     /// Parses what follows `read`, `write` or `append`.
     private mutating func request() throws(LineError) -> Action {
       let key = try key()
-      let item = verb == "append" ? try self.item() : nil
+      let item = verb == .append ? try self.item() : nil
       var script = RequestScript(client: try client())
       let via = try via()
-      if verb == "read", words.consume("from") {
+      if verb == .read, words.consume("from") {
         repeat {
           try add("a node", among: names?.nodes, to: &script.replicas)
         } while words.peek.map({ $0 != "holding" || hostNames.contains($0) }) == true
@@ -466,7 +475,7 @@ extension ActionGrammar {
         } while words.peek != nil
       }
       if let item { return .append(key: key, item: item, via: via, script: script) }
-      return verb == "read"
+      return verb == .read
         ? .read(key: key, via: via, script: script) : .write(key: key, via: via, script: script)
     }
 

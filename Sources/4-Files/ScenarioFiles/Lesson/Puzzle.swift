@@ -3,7 +3,7 @@ import ClusterSim
 /// What makes a step a puzzle: the learner gets a goal and a few actions, but no instructions.
 public struct Puzzle: Equatable, Sendable {
   /// The verbs of the actions that the learner may use.
-  public let allowed: [String]
+  public let allowed: [Verb]
   /// The longest wait between two actions with which the solution must still work.
   public var longestWait = SimDuration.seconds(30)
   /// The change that should defeat the puzzle.
@@ -18,11 +18,11 @@ public struct Puzzle: Equatable, Sendable {
 
   /// The rules, as the learner reads them.
   public var rules: String {
-    "Fewest actions known: \(par). Allowed: \(allowed.joined(separator: ", "))."
+    "Fewest actions known: \(par). Allowed: \(allowed.map(\.rawValue).joined(separator: ", "))."
   }
 
   public func allows(_ action: Action) -> Bool {
-    allowed.contains(action.verb) || action.endsFault && allowed.contains("heal")
+    allowed.contains(action.verb) || action.endsFault && allowed.contains(.heal)
   }
 }
 
@@ -44,11 +44,11 @@ extension LessonReader {
     let fields = try node.fields(Self.puzzleFields)
     let allowNode = try fields.require("allow")
     let allowed = try allowNode.list(limit: 16).map { item throws(ScenarioError) in
-      let verb = try item.line("an action", limit: 40)
-      guard FaultCatalog.find(verb) != nil else {
-        throw item.unknown("action", verb, among: FaultCatalog.all.map(\.verb))
+      let word = try item.line("an action", limit: 40)
+      guard let verb = Verb(rawValue: word) else {
+        throw item.unknown("action", word, among: FaultCatalog.words)
       }
-      guard verb != "set" else {
+      guard verb != .set else {
         throw item.fail("a puzzle can't allow `set`; put settings in its cluster")
       }
       return verb

@@ -94,7 +94,7 @@ struct FailureKind: Hashable, Sendable {
     case .burst(let factor, _): "Traffic bursts to \(Int(factor))x"
     case .hotKey(let share, _): "One key gets \(NumberFormat.percent(share)) of requests"
     case .coldCache: "The caches are emptied"
-    default: risk.record.name.capitalizedFirst
+    default: risk.action.record.name.capitalizedFirst
     }
   }
 

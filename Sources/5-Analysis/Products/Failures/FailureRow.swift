@@ -49,7 +49,7 @@ public struct FailureRow: Equatable, Sendable {
   /// If the row only counts the failures that clients don't notice, the name of each kind of fault.
   public var foldedTitles: [String] {
     failures.allSatisfy { $0.kind == failures[0].kind } || !subject.isEmpty
-      ? [] : failures.map(\.risk.record.name).uniqued
+      ? [] : failures.map(\.risk.action.record.name).uniqued
   }
   public var lesson: String? { failures[0].lesson }
 

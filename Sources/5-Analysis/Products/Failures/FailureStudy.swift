@@ -38,7 +38,7 @@ public struct FailureStudy {
     (self.risks, self.origin, self.span, self.hasHistory) = (risks, origin, span, hasHistory)
     newRun = hasHistory ? nil : origin
     let all = risks.risks
-    indices = all.indices.filter { all.count == 1 || all[$0].record.group != .cluster }
+    indices = all.indices.filter { all.count == 1 || all[$0].action.record.group != .cluster }
     results = FailureResults(
       scenario, isSampled: all.count > 1 && RiskStudy.sampleSize(for: origin) < .max)
     results.hasDeadNode = origin.storageViews.contains { $0.state == .killed }

@@ -59,10 +59,10 @@ extension RunReport {
   static func fault(_ timeline: FaultTimeline) -> JSONValue {
     let words = timeline.action.text.split(separator: " ").map(String.init)
     let target: String? =
-      switch timeline.action.record?.target {
+      switch timeline.action.record.target {
       case .partition: words.dropFirst().joined(separator: " ")
       case .node, .host, .location: words.dropFirst().first
-      case .key, .newNode, .noTarget, nil: nil
+      case .key, .newNode, .noTarget: nil
       }
     func seconds(_ moment: Instant?, since start: Instant?) -> JSONValue {
       guard let moment, let start else { return .null }
@@ -70,7 +70,7 @@ extension RunReport {
     }
     return .object([
       ("at", .number(timeline.at.seconds)),
-      ("kind", .string(timeline.action.verb)),
+      ("kind", .string(timeline.action.verb.rawValue)),
       ("target", .string(target)),
       ("first_suspicion_s", seconds(timeline.firstSuspicion, since: timeline.at)),
       ("agreement_s", seconds(timeline.agreement, since: timeline.at)),

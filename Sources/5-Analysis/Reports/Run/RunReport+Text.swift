@@ -263,7 +263,7 @@ extension RunReport {
         seconds(timeline.agreement, since: timeline.at),
         MetricUnit.seconds.text(timeline.endedAt?.seconds),
         // Convergence is about the replicas and the failure detector, which load doesn't affect.
-        timeline.action.record?.group == .load
+        timeline.action.record.group == .load
           ? "-" : seconds(timeline.recovered, since: timeline.endedAt),
         "\(timeline.falseSuspicions)",
       ])

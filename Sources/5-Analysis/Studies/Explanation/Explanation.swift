@@ -74,7 +74,7 @@ extension Simulation {
   public var faultEnds: [Instant] {
     let faults = faults.filter { !$0.action.isColdCache }
     return faults.compactMap { fault in
-      guard let end = fault.endedAt, fault.action.record?.group == .load else {
+      guard let end = fault.endedAt, fault.action.record.group == .load else {
         return fault.endedAt
       }
       let isOutlasted = faults.contains { $0.isActive && $0.at < end }

@@ -183,7 +183,7 @@ struct MechanismReader {
     }
     if finding.isMostly(.partitioned) { return .writesBeyondPartition }
     if !finding.faults.isEmpty,
-      finding.faults.allSatisfy({ !$0.isActive && $0.action.record?.group != .load })
+      finding.faults.allSatisfy({ !$0.isActive && $0.action.record.group != .load })
     {
       return .catchingUp
     }

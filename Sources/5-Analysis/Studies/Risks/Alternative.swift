@@ -147,7 +147,7 @@ extension Doubt {
 
   /// Whether the actions have each of the doubt's verbs. `kill|wipe` stands for either.
   public func concerns(_ actions: [Action]) -> Bool {
-    let done = actions.map { $0.verb[...] }
+    let done = actions.map { $0.verb.rawValue[...] }
     return verbs.allSatisfy { $0.split(separator: "|").contains(where: done.contains) }
   }
 }

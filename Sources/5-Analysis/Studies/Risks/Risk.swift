@@ -3,7 +3,6 @@ import ScenarioFiles
 
 /// One failure, and what it would cost.
 public struct Risk: Equatable, Sendable {
-  public let record: FaultDefinition
   /// The target of the fault; empty if the fault has none.
   public let target: String
   public let action: Action

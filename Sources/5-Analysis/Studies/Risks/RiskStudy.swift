@@ -97,9 +97,7 @@ public struct RiskStudy {
 
   /// Creates a study that tests only these actions, in the given order.
   public init(_ simulation: Simulation, actions: [Action], for span: SimDuration = Self.span) {
-    let risks = actions.compactMap { action in
-      action.record.map { Risk(record: $0, target: action.host ?? "", action: action) }
-    }
+    let risks = actions.map { Risk(target: $0.host ?? "", action: $0) }
     self.init(simulation, groups: [risks], for: span, objectives: [])
   }
 
@@ -107,7 +105,7 @@ public struct RiskStudy {
   public init(_ simulation: Simulation, repeating risks: [Risk], for span: SimDuration = Self.span)
   {
     let blank = risks.map {
-      Risk(record: $0.record, target: $0.target, action: $0.action, simultaneous: $0.simultaneous)
+      Risk(target: $0.target, action: $0.action, simultaneous: $0.simultaneous)
     }
     self.init(simulation, groups: [blank], for: span, objectives: [])
   }
@@ -117,10 +115,8 @@ public struct RiskStudy {
     _ simulation: Simulation, simultaneous actions: [Action], for span: SimDuration,
     objectives: [Condition] = []
   ) {
-    let risks = actions.prefix(1).compactMap { action in
-      action.record.map {
-        Risk(record: $0, target: "", action: action, simultaneous: Array(actions.dropFirst()))
-      }
+    let risks = actions.prefix(1).map {
+      Risk(target: "", action: $0, simultaneous: Array(actions.dropFirst()))
     }
     self.init(simulation, groups: [risks], for: span, objectives: objectives)
   }
@@ -239,7 +235,7 @@ public struct RiskStudy {
     let earlier = fork.start.activeFaultTimelines.map(\.number)
     let faults = fork.simulation.activeFaultTimelines.filter {
       // A data center that is down has taken no writes that a heal would have to merge.
-      !$0.action.isOutage && $0.action.record?.group == .network && !earlier.contains($0.number)
+      !$0.action.isOutage && $0.action.record.group == .network && !earlier.contains($0.number)
     }
     guard !faults.isEmpty,
       fork.simulation.hasUnsettledConflicts
@@ -395,7 +391,7 @@ extension Simulation {
   /// When the cluster will have reacted to its latest fault, such as by a failover. Nil if it has.
   /// The cost of a failure that begins earlier would include that of the reaction.
   public var reactionEnd: Instant? {
-    let latest = activeFaultTimelines.last { $0.action.record?.group != .load }
+    let latest = activeFaultTimelines.last { $0.action.record.group != .load }
     return latest.map { ($0.at + settings.reactionTime).nextSecond }.flatMap { $0 > now ? $0 : nil }
   }
 

@@ -36,11 +36,12 @@ struct RiskTargets {
   func risks(of record: FaultDefinition) -> [Risk] {
     let amount = record.choices.isEmpty ? "" : record.choices[record.defaultChoice]
     // A voter stores no data and serves no requests, so no fault can do more to it than `kill`.
-    let skipped = record.verb == "kill" ? [] : simulation.configuration.voters.map(\.name)
+    let skipped = record.verb == .kill ? [] : simulation.configuration.voters.map(\.name)
     return targets(of: record).filter { !skipped.contains($0.words) }.compactMap { target in
-      let text = [record.verb, target.words, amount].filter { !$0.isEmpty }.joined(separator: " ")
+      let text = [record.verb.rawValue, target.words, amount].filter { !$0.isEmpty }
+        .joined(separator: " ")
       return (try? ActionGrammar.parse(text, names: names)).map {
-        Risk(record: record, target: target.name, action: $0)
+        Risk(target: target.name, action: $0)
       }
     }
   }
@@ -49,20 +50,18 @@ struct RiskTargets {
   var deposedPrimaries: [Risk] {
     guard simulation.settings.storage.engine == .primaryReplica else { return [] }
     let primaries = simulation.leaders.map { simulation.host($0).name }
-    return nodes.filter(primaries.contains).compactMap { node in
+    return nodes.filter(primaries.contains).map { node in
       let action = Action.partition(.peers(node: node))
-      return action.record.map { Risk(record: $0, target: node, action: action) }
+      return Risk(target: node, action: action)
     }
   }
 
   /// Each primary, restarted without its data, if its replicas would then copy it.
   var emptyPrimaries: [Risk] {
     guard simulation.settings.replication.keepsEmptyPrimary else { return [] }
-    return deposedPrimaries.compactMap { deposed in
+    return deposedPrimaries.map { deposed in
       let (node, action) = (deposed.target, Action.wipe(host: deposed.target))
-      return action.record.map {
-        Risk(record: $0, target: node, action: action, simultaneous: [.restart(host: node)])
-      }
+      return Risk(target: node, action: action, simultaneous: [.restart(host: node)])
     }
   }
 
@@ -73,7 +72,7 @@ struct RiskTargets {
     switch record.target {
     case .host: return hosts.map { ($0, $0) }
     case .node: return nodes.map { ($0, $0) }
-    case .location: return (locations + (record.verb == "outage" ? zones : [])).map { ($0, $0) }
+    case .location: return (locations + (record.verb == .outage ? zones : [])).map { ($0, $0) }
     case .partition:
       // If there are only two locations, list just one. Isolating either location causes the same
       // network partition.

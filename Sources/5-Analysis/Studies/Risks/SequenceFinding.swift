@@ -31,9 +31,9 @@ public struct SequenceFinding: Equatable, Sendable {
     init(_ actions: [Action]) {
       let verbs = actions.map(\.verb)
       self =
-        if verbs.contains("outage") {
+        if verbs.contains(.outage) {
           .powerFailure
-        } else if verbs.contains("wipe") {
+        } else if verbs.contains(.wipe) {
           .wipe
         } else {
           verbs.isEmpty ? .nothing : .crashesOrPartitions

@@ -317,7 +317,7 @@ struct SystemDiagram {
       (machine.badge, machine.detail) = (.strong("\(truth.glyph)"), truth.word)
     } else if let fault = NodeMark.linkFault(of: host, scene) {
       machine.badge = .strong("≈")
-      machine.detail = fault
+      machine.detail = fault.rawValue
     } else if !scene.hidesCause, scene.situation.isPartitioned,
       !simulation.clientHosts.contains(where: { simulation.reachable($0, host.id) })
     {

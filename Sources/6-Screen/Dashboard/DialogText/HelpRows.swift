@@ -15,8 +15,8 @@ enum HelpRows {
 
   /// The keys that a newcomer needs, each in words that fit on one line.
   static let firstKeys: [(intent: Intent, text: String)] = [
-    (.fault("kill"), "Kill the selected node, or restart it."),
-    (.fault("partition"), "Partition the network."),
+    (.fault(.kill), "Kill the selected node, or restart it."),
+    (.fault(.partition), "Partition the network."),
     (.cap, "Switch between consistency and availability."), (.healAll, "Heal everything."),
     (.seek(-1), "Rewind. An action then starts a second run, which V compares."),
     (.undo, "Undo the last change."), (.show(.why), "Show why requests fail."),
@@ -66,10 +66,10 @@ enum HelpRows {
     case .faster, .slower, .normalSpeed: "speed fast slow"
     case .quit: "exit close"
     case .back: "cancel escape return"
-    case .fault("kill"): "crash break stop fail"
-    case .fault("partition"): "split brain cut disconnect netsplit cap"
-    case .fault("join"), .addMachine: "grow scale out join server"
-    case .fault("decommission"), .removeMachine: "shrink scale in delete server"
+    case .fault(.kill): "crash break stop fail"
+    case .fault(.partition): "split brain cut disconnect netsplit cap"
+    case .fault(.join), .addMachine: "grow scale out join server"
+    case .fault(.decommission), .removeMachine: "shrink scale in delete server"
     case .resize: "grow scale up down resize bigger size"
     case .traffic: "grow load rate users requests"
     case .panel(9): "grow scale architecture build tiers"

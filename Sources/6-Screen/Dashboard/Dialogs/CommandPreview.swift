@@ -41,7 +41,7 @@ struct CommandPreview {
 
   private static func effect(of action: Action, _ text: String, _ settings: Settings) -> String {
     guard case .set(let path, let value) = action, let setting = SettingCatalog.find(path) else {
-      return text + (action.record.map { ": " + $0.summary } ?? "")
+      return text + ": " + action.record.summary
     }
     func shown(_ value: String) -> String {
       Double(value).flatMap(Int.init(exactly:)).map(NumberFormat.count) ?? value

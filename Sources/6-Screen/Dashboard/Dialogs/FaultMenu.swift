@@ -47,11 +47,11 @@ enum FaultMenu {
     /// The host that a fault would hit, if it has one. A dead host can only be restarted or wiped.
     func host(_ entry: FaultDefinition) -> String? {
       guard entry.target == .host || entry.target == .node else { return nil }
-      let isMoot = selected?.state == .killed && !["kill", "wipe"].contains(entry.verb)
+      let isMoot = selected?.state == .killed && ![.kill, .wipe].contains(entry.verb)
       return ((isMoot ? simulation.storageViews.first { $0.state == .up } : nil) ?? selected)?.name
     }
     func restarts(_ entry: FaultDefinition) -> Bool {
-      entry.verb == "kill" && selected?.state == .killed
+      entry.verb == .kill && selected?.state == .killed
     }
     func target(_ entry: FaultDefinition, _ moved: Int) -> String {
       [host(entry), choice(entry, moved)].compactMap { $0 }.joined(separator: " ")
@@ -68,7 +68,7 @@ enum FaultMenu {
         group: entry.group?.rawValue ?? "", key: shortcut(entry, focus: state.focus),
         name: restarts(entry) ? "restart" : entry.name, text: target(entry, 0),
         keywords: ([summary(entry), target(entry, 0)] + effects).joined(separator: " "),
-        id: entry.verb, otherTitles: own.map(\.title))
+        id: entry.verb.rawValue, otherTitles: own.map(\.title))
     }
     // The arrow keys adjust a fault's amount, but only for the selected row.
     let chosen = rows.matching(overlay.filter.text).prefix(overlay.row + 1).last
@@ -81,7 +81,7 @@ enum FaultMenu {
       let entry = entries[index]
       let amount = choice(entry, overlay.amount)
       guard let host = host(entry) else { return reducer.act(entry, with: amount) }
-      let words = restarts(entry) ? ["restart", host] : [entry.verb, host, amount]
+      let words = restarts(entry) ? ["restart", host] : [entry.verb.rawValue, host, amount]
       reducer.run(words.compactMap { $0 }.joined(separator: " "))
     }
     dialog.detail = chosen.map { (rows: 2, text: summary(entries[$0]).capitalizedFirst + ".") }

@@ -96,7 +96,8 @@ enum HelpDialog {
   /// The commands that have no key, and the settings. Enter begins each of them at the prompt.
   private static func commandsAndSettings(_ scene: Scene) -> [Entry] {
     let actions = FaultCatalog.all.filter { $0.key == nil && $0.isApplicable(scene.settings) }
-    let commands = (actions.map { ($0.verb, $0.summary) } + AppReducer.words).map { word, meaning in
+    let commands = (actions.map { ($0.verb.rawValue, $0.summary) } + AppReducer.words).map {
+      word, meaning in
       Entry(row: ListRow(group: "Commands", key: ":", name: "", text: "\(word): \(meaning)")) {
         $0.state.line = LineEntry(.command, word + " ")
       }

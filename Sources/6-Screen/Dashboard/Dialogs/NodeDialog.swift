@@ -24,9 +24,9 @@ struct NodeDialog: Dialog {
   var keys: [ScreenKey] {
     let all = scene.nodes.map(\.id)
     return [
-      onNode(.fault("kill"), host.state == .killed ? "restart" : "kill"),
-      onNode(.fault("slow"), "slow"), onNode(.fault("lossy"), "lossy link"),
-      onNode(.fault("gray"), "gray failure"), onNode(.fault("decommission"), "remove", .helpOnly),
+      onNode(.fault(.kill), host.state == .killed ? "restart" : "kill"),
+      onNode(.fault(.slow), "slow"), onNode(.fault(.lossy), "lossy link"),
+      onNode(.fault(.gray), "gray failure"), onNode(.fault(.decommission), "remove", .helpOnly),
       onNode(.observer, "node's view"),
       ScreenKey("↑ ↓", "another node", .low, refusal: all.count > 1 ? nil : "") { key, reducer in
         let index = (all.firstIndex(of: host.id) ?? 0) + key.step

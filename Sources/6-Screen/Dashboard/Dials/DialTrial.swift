@@ -147,7 +147,7 @@ struct DialTrial {
     guard dial.sufficientRate == nil else { return nil }
     if now.activeFaultTimelines.count > now.lastingFaults.count { return "after the refill" }
     if now.rampTarget != nil { return "at " + NumberFormat.rate(now.settings.workload.rate) }
-    if let load = now.lastingFaults.compactMap(\.action.record).last(where: { $0.group == .load }) {
+    if let load = now.lastingFaults.map(\.action.record).last(where: { $0.group == .load }) {
       return "if the \(load.name) lasts"
     }
     let (seen, measured) = (now.metrics.outcomes.recent(.seconds(2)), run.clients.outcomes)

@@ -24,7 +24,7 @@ extension Simulation {
   }
 
   /// The active faults of hosts and links.
-  var failures: [FaultTimeline] { activeFaultTimelines.filter { $0.action.record?.group != .load } }
+  var failures: [FaultTimeline] { activeFaultTimelines.filter { $0.action.record.group != .load } }
 
   /// What a row calls the crash of an experiment.
   var aCrash: String { failures.isEmpty ? "a crash" : "another crash" }

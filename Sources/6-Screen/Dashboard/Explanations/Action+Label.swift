@@ -14,7 +14,7 @@ extension Action {
     case .heal, .recover, .thaw: return "U"
     case .set(let path, _):
       return ["storage.r", "storage.w", "replication.fencing"].contains(path) ? "a" : ","
-    default: return record?.key.map { "\($0)" } ?? "x"
+    default: return record.key.map { "\($0)" } ?? "x"
     }
   }
 
@@ -61,7 +61,7 @@ extension Action {
     case .set("storage.anti_entropy", let value):
       return .strong("anti-entropy \(value == "true" ? "on" : "off")")
     case .set(let path, let value): return .strong("\(path) = \(value)")
-    case .tier(let verb): return .strong(record?.name ?? verb)
+    case .tier: return .strong(record.name)
     case .outage(let location):
       return .strong("outage in \(simulation.shorteningLocations(location))")
     case .moveShard: return .strong("move a shard")
@@ -86,13 +86,13 @@ extension Action {
     case .splitShard: "shard split"
     case .kill(let host), .freeze(let host): "\(verb) \(host)"
     case .fault(_, let host, _) where degradation != nil:
-      verb + " " + (host.contains(" ") ? "servers" : host)
-    case .fault: record?.name ?? verb
+      "\(verb) " + (host.contains(" ") ? "servers" : host)
+    case .fault: record.name
     case .set(let path, let value):
       // A word such as `sync` tells which setting it belongs to, but a number doesn't.
       (["true": "on", "false": "off"][value] ?? (value.first?.isLetter == true ? nil : value))
         .map { "\(path.split(separator: ".").last!) \($0)" } ?? value
-    default: verb
+    default: verb.rawValue
     }
   }
 

@@ -29,7 +29,7 @@ public struct EngineComparison {
       ? .dataCenter(location: locations[locations.count - 1].name) : .majorityMinority
     // The partition takes the place of any other, and the load is the usual one.
     self.configuration.actions.removeAll {
-      $0.at > .zero || $0.action.isPartition || $0.action.record?.group == .load
+      $0.at > .zero || $0.action.isPartition || $0.action.record.group == .load
     }
     self.configuration.actions += [
       TimedAction(at: Self.partitionTime, action: .partition(shape)),

@@ -14,7 +14,7 @@ extension FaultText {
       case .outage: others.append("outage")
       case .resize: others.append("restart")
       case .coldCache: others.append("cache flush")
-      default: others += [fault.action.record?.name].compactMap { $0 }
+      default: others += [fault.action.record.name].compactMap { $0 }
       }
     }
     func state(of host: String) -> String {

@@ -92,7 +92,7 @@ enum FaultText {
       // If a host with a fault has since been killed, report it as down rather than as slow or in
       // gray failure.
       case .fault(_, let host, _)
-      where action.record?.group == .nodes && simulation.host(named: host)?.state == .killed:
+      where action.record.group == .nodes && simulation.host(named: host)?.state == .killed:
         down.append(host)
       case .fault(_, let host, _) where stopped.contains(host): break
       case .outage(let location): locations.append(simulation.shorteningLocations(location))

@@ -32,7 +32,7 @@ struct ResilienceText {
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     let lossy = faults.last { $0.action.degradation == .lossy && diagnosis.isSlow }
     // And any other fault explains more than a load that no server notices.
-    let other = faults.last { $0.action.record?.group != .load && scene.bottleneck == nil }
+    let other = faults.last { $0.action.record.group != .load && scene.bottleneck == nil }
     return wordings(for: lossy ?? other ?? latest)
   }
 

@@ -37,7 +37,7 @@ extension Simulation {
 
   /// The burst or hot key that this one ended. The run without the new one still has it.
   func load(replacedBy fault: FaultTimeline) -> FaultTimeline? {
-    guard fault.action.record?.group == .load else { return nil }
+    guard fault.action.record.group == .load else { return nil }
     return faults.last {
       $0.number < fault.number && $0.endedAt == fault.at && $0.action.verb == fault.action.verb
     }

@@ -181,7 +181,7 @@ struct FailurePage: Dialog {
       FailureChart(
         cost: cost, rate: results.scenario.configuration.settings.workload.rate,
         past: isProposal ? nil : scene.counterfactuals.past.outcomes
-      ).draw(&$0, label: .soft(row.worst.action.verb))
+      ).draw(&$0, label: .soft(row.worst.action.verb.rawValue))
     }
   }
 

@@ -9,7 +9,7 @@ extension Intent {
       "This cluster has no SQL database. Type :queries to see an example."
     case .show(.details(.shards)) where !ShardText.hasContent(simulation):
       "This cluster has a hash ring, not shards. Press 2 to see it."
-    case .fault("partition") where simulation.storageViews.count(where: { $0.state != .left }) < 2:
+    case .fault(.partition) where simulation.storageViews.count(where: { $0.state != .left }) < 2:
       "A partition needs at least two nodes. Press A to add one."
     case .panel(let digit)
     where PanelCatalog.numbered[digit - 1] == .reachability
@@ -22,7 +22,7 @@ extension Intent {
   /// Whether the intent acts on the cluster at once. A partition only opens its dialog.
   public var changesCluster: Bool {
     switch self {
-    case .fault("partition"): false
+    case .fault(.partition): false
     case .fault, .act, .undo, .healAll, .recover, .cap, .toggleQuorum, .increase, .decrease,
       .addMachine, .removeMachine, .resize, .traffic, .reset:
       true
@@ -34,7 +34,7 @@ extension Intent {
   func isOffered(_ scene: Scene) -> Bool {
     let simulation = scene.simulation
     return switch self {
-    case .fault(let verb): FaultCatalog.find(verb)?.isApplicable(simulation.settings) ?? true
+    case .fault(let verb): verb.record.isApplicable(simulation.settings)
     case .observer: simulation.settings.actsOnGossip
     case .cap: !scene.capChoice.options.isEmpty
     case .panel(let digit) where PanelCatalog.numbered[digit - 1] == .cache:

@@ -29,7 +29,7 @@ public enum Intent: Hashable, Sendable {
   case observer
 
   // Apply a fault or change to the cluster. The string is the action's verb in `FaultCatalog`.
-  case fault(String)
+  case fault(Verb)
   /// Inject an action whose target and amount are already known.
   case act(Action)
   case undo, healAll, recover

@@ -172,7 +172,7 @@ public enum Keymap {
     guard let key = record.key else { return nil }
     let what = "\(record.name.capitalizedFirst): \(record.summary)."
     return KeyBinding(
-      "\(key)", .fault(record.verb), record.verb == "kill" ? what + " K again restarts it." : what)
+      "\(key)", .fault(record.verb), record.verb == .kill ? what + " K again restarts it." : what)
   }
 
   private static let lessons: [KeyBinding] = [

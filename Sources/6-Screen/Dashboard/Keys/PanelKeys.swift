@@ -28,8 +28,8 @@ enum PanelKeys {
   /// takes the place of the panels'.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      ScreenKey(.fault("kill"), ScreenKey.killVerb(scene), .permanent),
-      ScreenKey(.fault("partition"), "partition", .permanent),
+      ScreenKey(.fault(.kill), ScreenKey.killVerb(scene), .permanent),
+      ScreenKey(.fault(.partition), "partition", .permanent),
       ScreenKey(.healAll, "heal", .permanent), ScreenKey(.seek(-1), "rewind", .permanent),
       tradeoff.with(.low), ScreenKey(.messages, "messages"),
       ScreenKey(.show(.faults), "faults", .low),
@@ -47,20 +47,20 @@ enum PanelKeys {
 
   /// The focused panel's own keys, most useful first.
   private static func own(_ scene: Scene) -> [ScreenKey] {
-    func fault(_ verb: String, _ label: String) -> ScreenKey { ScreenKey(.fault(verb), label) }
+    func fault(_ verb: Verb, _ label: String) -> ScreenKey { ScreenKey(.fault(verb), label) }
     let host = select("select", help: "Select a host.")
     let (follow, why) = (ScreenKey(.follow, "follow a key"), ScreenKey(.show(.why), "why"))
-    let kill = fault("kill", ScreenKey.killVerb(scene))
-    let partition = fault("partition", "partition")
+    let kill = fault(.kill, ScreenKey.killVerb(scene))
+    let partition = fault(.partition, "partition")
     switch scene.state.focus {
     case .ring:
       return [
-        select("node", help: "Select a node."), fault("join", "add"),
-        fault("decommission", "remove"), kill, follow,
+        select("node", help: "Select a node."), fault(.join, "add"),
+        fault(.decommission, "remove"), kill, follow,
       ]
     case .nodes:
       return [
-        host, kill, fault("slow", "slow"), fault("gray", "gray failure"), fault("lossy", "lossy"),
+        host, kill, fault(.slow, "slow"), fault(.gray, "gray failure"), fault(.lossy, "lossy"),
         ScreenKey(.recover, "heal it"), ScreenKey(.observer, "observe"),
       ]
     case .quorum where scene.state.isZoomed:
@@ -75,10 +75,10 @@ enum PanelKeys {
       ]
     case .quorum: return [follow, kill]
     case .cache where CachePanel.selectedServer(scene) != nil:
-      return [fault("cold-cache", "flush"), kill, host]
+      return [fault(.coldCache, "flush"), kill, host]
     case .cost: return [ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both runs")]
-    case .reachability: return [host, fault("lossy", "lossy"), partition]
-    case .latency: return [fault("slow", "slow \(scene.selectedName)"), why]
+    case .reachability: return [host, fault(.lossy, "lossy"), partition]
+    case .latency: return [fault(.slow, "slow \(scene.selectedName)"), why]
     default: return []
     }
   }
@@ -88,7 +88,7 @@ enum PanelKeys {
       ScreenKey([.move(.left), .move(.right)], "tier", .high, name: "←→", help: "Select a tier."),
       ScreenKey(.addMachine, "add", .high), ScreenKey(.removeMachine, "remove"),
       ScreenKey([.resize(up: false), .resize(up: true)], "size", .high),
-      ScreenKey(.fault("kill"), "kill", .low),
+      ScreenKey(.fault(.kill), "kill", .low),
       ScreenKey([.traffic(up: false), .traffic(up: true)], "traffic"),
       ScreenKey(.show(.improve), "improve", .high), ScreenKey(.show(.faults), "faults", .low),
       ScreenKey(.undo, "undo", .low), ScreenKey(.back, "back", .high),

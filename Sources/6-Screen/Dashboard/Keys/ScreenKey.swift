@@ -114,7 +114,7 @@ extension ScreenKey {
 
   /// Kills the selected host, or starts it if it is dead.
   static func kill(_ scene: Scene, _ priority: Priority = .normal) -> ScreenKey {
-    ScreenKey(.fault("kill"), "\(killVerb(scene)) \(scene.selectedName)", priority)
+    ScreenKey(.fault(.kill), "\(killVerb(scene)) \(scene.selectedName)", priority)
   }
 
   /// What K would do to the selected host.
@@ -161,11 +161,11 @@ extension ScreenKey {
 
   /// An action that has no key, as it is typed. A click on it begins the command.
   static func command(_ record: FaultDefinition) -> ScreenKey {
-    let name = ":" + record.verb
+    let name = ":\(record.verb)"
     return ScreenKey(
       name: name, [.host, .node].contains(record.target) ? "NODE" : "", .high,
       help: record.summary.asSentence, keys: [.paste(name)],
-      .action { $1.state.line = LineEntry(.command, record.verb + " ") })
+      .action { $1.state.line = LineEntry(.command, "\(record.verb) ") })
   }
 
   static func note(_ name: String, _ text: String) -> ScreenKey {

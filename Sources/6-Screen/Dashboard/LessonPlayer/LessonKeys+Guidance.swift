@@ -93,7 +93,7 @@ extension LessonKeys {
 extension Action {
   /// The key that does this kind of thing outside a lesson.
   fileprivate var usualKey: String {
-    requestedKey == nil ? shortcut : verb == "read" ? "r" : "w"
+    requestedKey == nil ? shortcut : verb == .read ? "r" : "w"
   }
 }
 

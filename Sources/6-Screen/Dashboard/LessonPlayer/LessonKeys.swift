@@ -72,7 +72,7 @@ enum LessonKeys {
       ]
     case .acting:
       return [
-        .kill(scene), ScreenKey(.fault("partition"), "partition"), PanelKeys.tradeoff,
+        .kill(scene), ScreenKey(.fault(.partition), "partition"), PanelKeys.tradeoff,
         ScreenKey(.healAll, "heal"), hint, retry, skip,
       ]
     case .concluding:
@@ -89,11 +89,11 @@ enum LessonKeys {
     guard let step = lesson.step, lesson.stage == .acting else { return [] }
     let heal = ScreenKey(.healAll, "heal", .high)
     if let puzzle = step.puzzle {
-      let rows = puzzle.allowed.compactMap(FaultCatalog.find).compactMap { record -> ScreenKey? in
+      let rows = puzzle.allowed.map(\.record).compactMap { record -> ScreenKey? in
         switch record.verb {
-        case "read", "write", "append", "release", "drop": nil
-        case "heal": heal
-        case "kill": .kill(scene, .high)
+        case .read, .write, .append, .release, .drop: nil
+        case .heal: heal
+        case .kill: .kill(scene, .high)
         case _ where record.key == nil: .command(record)
         default: ScreenKey(.fault(record.verb), record.name, .high)
         }
@@ -110,7 +110,7 @@ enum LessonKeys {
       case .heal, .recover, .thaw: return heal
       default:
         return Key(key).flatMap { Keymap.record(for: $0, focus: scene.state.focus) }
-          .map { ScreenKey([$0], action.record?.name ?? action.verb, .high) }
+          .map { ScreenKey([$0], action.record.name, .high) }
       }
     }
   }

@@ -264,7 +264,7 @@ struct LessonLines {
     case .read, .write, .append: return (".", "read and write")
     default: break
     }
-    let name = action.record?.name ?? words[0]
+    let name = action.record.name
     let others = scene.simulation.otherServers.map { scene.simulation.host($0).name }
     if let host = words.dropFirst().first, others.contains(host) {
       return (action.shortcut, "\(name) \(host)")

@@ -84,7 +84,7 @@ struct MessageKeys {
     let around = [subject, back("back"), ScreenKey.help.with(.normal)]
     guard !view.query.isFocused else { return [move] + around }
     let faults: [ScreenKey] = [
-      .kill(scene, .low), ScreenKey(.fault("partition"), "partition"),
+      .kill(scene, .low), ScreenKey(.fault(.partition), "partition"),
       ScreenKey(.healAll, "heal"), .pause(scene.state.isPaused ? "run" : "pause", .low),
     ]
     guard case .key = view.query.subject else {

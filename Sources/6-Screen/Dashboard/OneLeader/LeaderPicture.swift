@@ -128,7 +128,7 @@ struct LeaderPicture {
       return .bold("\(truth.glyph) \(word)\(role)", .failed)
     }
     let fault = NodeMark.linkFault(of: host, scene) ?? Situation.hostFault(host)?.verb
-    let suffix = Phrase.bold(fault.map { ", " + $0 } ?? "", .stale)
+    let suffix = Phrase.bold(fault.map { ", \($0)" } ?? "", .stale)
     guard let member else { return .soft(outsider(host, truth)) + suffix }
     // Most nodes are plain replicas, so their dot would only hide the marks of the others.
     let isPlain = member.mark.glyph == glyphs.alive

@@ -21,7 +21,7 @@ enum NodeMark {
       return lead
     }
     let leads = !isOneOfMany && scene.leaders.leads[node.id]?.groups ?? 0 > 0
-    let degraded = fault.map { Phrase.bold("≈ " + $0 + (leads ? " ★" : ""), .stale) }
+    let degraded = fault.map { Phrase.bold("≈ \($0)" + (leads ? " ★" : ""), .stale) }
     var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
     switch scene.belief(index) {
     case .alive?:
@@ -86,7 +86,7 @@ enum NodeMark {
           scene.simulation.reachable($0, node.id)
         }
         if isApart { return unreachable }
-        return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ " + $0 } ?? "? silent", .failed)
+        return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ \($0)" } ?? "? silent", .failed)
       }
       return scene.hidesCause && !isUnreachable(scene, index) ? dead : looksDead
     case .left?: return .soft("○ left")
@@ -107,10 +107,10 @@ enum NodeMark {
   }
 
   /// The verb of an active fault on this node's own links, such as `lossy`.
-  static func linkFault(of node: HostView, _ scene: Scene) -> String? {
+  static func linkFault(of node: HostView, _ scene: Scene) -> Verb? {
     guard !scene.hidesCause else { return nil }
     return scene.simulation.activeFaultTimelines.last {
-      $0.action.host == node.name && $0.action.record?.group == .network && !$0.action.isPartition
+      $0.action.host == node.name && $0.action.record.group == .network && !$0.action.isPartition
     }?.action.verb
   }
 

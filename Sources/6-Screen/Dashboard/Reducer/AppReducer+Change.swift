@@ -18,7 +18,7 @@ extension AppReducer {
       return state.limitRefusal(in: simulation)
     }
     let host = state.target(in: simulation)
-    var words = [record.verb]
+    var words = [record.verb.rawValue]
     switch record.target {
     case .host, .node:
       guard let host else {
@@ -27,8 +27,8 @@ extension AppReducer {
       if record.target == .node, host.kind != .storage {
         return say(.note, "\(host.name) is not a database node. Select a database node first.")
       }
-      if record.verb == "kill", host.state == .killed { words = ["restart"] }
-      if record.verb == "lossy", host.state == .killed {
+      if record.verb == .kill, host.state == .killed { words = ["restart"] }
+      if record.verb == .lossy, host.state == .killed {
         say(.note, "\(host.name) is down, so it has no messages to lose.")
         return state.limitRefusal(in: simulation)
       }
@@ -47,7 +47,7 @@ extension AppReducer {
         words += ["at", "\(position)"]
       }
     case .partition: return state.overlays.append(Overlay(.partition))
-    case .noTarget where record.verb == "move-shard":
+    case .noTarget where record.verb == .moveShard:
       if let shard = shardToMove { words.append("\(shard.number)") }
     case .location, .noTarget: break
     }

@@ -42,7 +42,7 @@ extension AppReducer {
 
   /// Every word with which a command can begin, but for the retired ones.
   static let knownWords =
-    FaultCatalog.all.map(\.verb) + words.map(\.word) + Keymap.records.compactMap(\.word)
+    FaultCatalog.words + words.map(\.word) + Keymap.records.compactMap(\.word)
 
   /// Returns the autocomplete suggestions for the text at the prompt. Actions on the cluster are
   /// listed first.

@@ -201,7 +201,7 @@ public struct AppReducer {
     case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .observer:
       performNavigation(intent)
     case .act(let action): inject(action)
-    case .fault(let verb): if let record = FaultCatalog.find(verb) { act(record) }
+    case .fault(let verb): act(verb.record)
     case .undo: undo()
     case .healAll: healAll()
     case .recover: if let host = state.target(in: simulation) { inject(.recover(host: host.name)) }

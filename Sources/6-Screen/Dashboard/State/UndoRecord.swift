@@ -45,7 +45,7 @@ public struct UndoRecord: Equatable, Sendable {
       strategy = .by(faults)
     case .heal(let number):
       let healed = simulation.activeFaultTimelines.filter {
-        number == nil ? $0.action.record?.undo == "heal" : $0.number == number
+        number == nil ? $0.action.record.undo == .heal : $0.number == number
       }
       guard !healed.isEmpty else { return nil }
       strategy = .by(healed.map(\.action))

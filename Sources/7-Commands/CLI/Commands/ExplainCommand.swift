@@ -57,7 +57,7 @@ extension Command {
 enum Explanation {
   static var names: [String] {
     Topic.all.map(\.name) + SettingCatalog.all.map(\.path) + MetricCatalog.all.map(\.name)
-      + FaultCatalog.all.map(\.verb) + Catalog.allNames
+      + FaultCatalog.words + Catalog.allNames
   }
 
   /// Returns every explanation of `name`, since a scenario may share its name with an action.

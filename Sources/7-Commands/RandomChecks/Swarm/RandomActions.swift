@@ -24,7 +24,7 @@ package struct RandomActions {
       // These verbs stand for many different actions each.
       let isBroad =
         record.target == .partition || record.syntax.contains("KIND")
-        || ["set", "remove", "kill"].contains(record.verb)
+        || [.set, .remove, .kill].contains(record.verb)
       guard stream.chance(isBroad ? 2 : 1, 3) else { continue }
       verbs += repeatElement(record, count: stream.pick([1, 2, 6]) * (isBroad ? 3 : 1))
     }
@@ -34,11 +34,11 @@ package struct RandomActions {
   }
 
   /// Makes about half of the actions use one of these verbs, and adds only machines of these kinds.
-  mutating func favor(_ favored: [String], kinds: [MachineKind]) {
+  mutating func favor(_ favored: [Verb], kinds: [MachineKind]) {
     self.kinds = kinds
     let weight = max(1, verbs.count / max(1, favored.count))
     for verb in favored {
-      verbs += repeatElement(FaultCatalog.all.first { $0.verb == verb }!, count: weight)
+      verbs += repeatElement(verb.record, count: weight)
     }
   }
 
@@ -47,7 +47,8 @@ package struct RandomActions {
     let names = ActionNames(of: simulation)
     while true {
       let record = stream.pick(verbs)
-      let text = ([record.verb] + arguments(of: record, simulation, names)).joined(separator: " ")
+      let text = ([record.verb.rawValue] + arguments(of: record, simulation, names)).joined(
+        separator: " ")
       if let action = try? ActionGrammar.parse(text, names: names) { return action }
     }
   }
@@ -87,7 +88,7 @@ package struct RandomActions {
     case "KIND" where kinds != nil: return stream.pick(kinds!).rawValue
     // The prompt's completions also offer new names, kinds of machines and whole tiers.
     case "NODE", "HOST", "KIND":
-      return stream.pick(ActionGrammar.completions(for: record.verb + " ", names: names)).text
+      return stream.pick(ActionGrammar.completions(for: "\(record.verb) ", names: names)).text
     case "LOCATION": return stream.pick(names.locations + names.zones)
     case "KEY":
       lastKey = simulation.keyName(UInt32(stream.below(simulation.settings.workload.keys)))
@@ -95,7 +96,7 @@ package struct RandomActions {
     case "NAME": return stream.pick(["alice", "bob"])
     case "HOST..." where stream.chance(1, 3): return RequestScript.HeldReplicas.others.rawValue
     case "NUMBER"
-    where ["release", "drop"].contains(record.verb) && simulation.heldMessageCount > 0:
+    where [.release, .drop].contains(record.verb) && simulation.heldMessageCount > 0:
       return "\(stream.pick(simulation.heldMessageNumbers))"
     case "NODE...", "HOST...":
       let caches = placeholder == "HOST..." && stream.chance(1, 4) ? simulation.cacheServers : []

@@ -48,7 +48,7 @@ extension Swarm {
         (try? simulation.state.atomically(IssuedAction(action: action, source: .you)) {
           state throws(ActionError) in
           try state.setMembers(
-            hosts, removing: leaving, by: action.verb == "remove" ? .scale : .rebalance)
+            hosts, removing: leaving, by: action.verb == .remove ? .scale : .rebalance)
         }) != nil
       else { fallthrough }
       simulation.state.runDeferred()
@@ -111,7 +111,7 @@ extension Swarm {
 extension Action {
   /// Whether the action begins or ends a fault, or only chooses a leader.
   fileprivate var isFaultOrRepair: Bool {
-    record?.undo != nil || [.nodes, .network, .load].contains(record?.group)
-      || FaultCatalog.all.contains { $0.undo == verb } || ["promote", "transfer"].contains(verb)
+    record.undo != nil || [.nodes, .network, .load].contains(record.group)
+      || FaultCatalog.all.contains { $0.undo == verb } || [.promote, .transfer].contains(verb)
   }
 }

@@ -13,12 +13,12 @@ package struct SwarmPreset: Sendable {
   private let engine: Settings.Engine
   /// Each setting with the values to draw from.
   private var choices: [(path: String, values: [String])]
-  private var faults = [
-    "kill", "restart", "freeze", "thaw", "slow", "gray", "partition", "lossy", "delay", "heal",
-    "join", "decommission",
+  private var faults: [Verb] = [
+    .kill, .restart, .freeze, .thaw, .slow, .gray, .partition, .lossy, .delay, .heal,
+    .join, .decommission,
   ]
   /// The actions that make up about half of all, whatever the seed.
-  private var changes: [String] = []
+  private var changes: [Verb] = []
   private var hasMembers = false
   /// The number of nodes, or nil to draw it.
   private var nodeCount: Int?
@@ -45,7 +45,7 @@ package struct SwarmPreset: Sendable {
       ("raft.pre_vote", ["true", "false"]), ("raft.snapshot_after", ["10", "100", "1024"]),
       ("network.transport", ["tcp", "udp"]), ("network.loss", ["0%", "0%", "1%"]),
     ]
-    preset.faults += ["duplicate", "reorder", "transfer", "skew"]
+    preset.faults += [.duplicate, .reorder, .transfer, .skew]
     preset.guarantee = .linearizability
     return movesShards ? preset.movingShards : preset
   }
@@ -67,19 +67,19 @@ package struct SwarmPreset: Sendable {
         ("replication.reads", ["primary", "primary", "any"]),
         ("replication.fail_back", ["true", "false"]),
       ]
-      preset.faults.append("promote")
+      preset.faults.append(.promote)
     }
     switch harm {
     case .datagrams:
       preset.choices += [("network.transport", ["udp"]), ("network.loss", ["0%", "1%", "5%"])]
-      preset.changes = ["duplicate", "reorder"]
+      preset.changes = [.duplicate, .reorder]
     case .unsynced:
       preset.choices += [
         ("storage.fsync", ["false"]), ("storage.sync_interval", ["100ms", "1s", "10s"]),
       ]
-      preset.changes = ["kill"]
-    case .wiped: preset.changes = ["wipe"]
-    case .clocks: preset.changes = ["skew"]
+      preset.changes = [.kill]
+    case .wiped: preset.changes = [.wipe]
+    case .clocks: preset.changes = [.skew]
     case nil: break
     }
     return preset
@@ -92,7 +92,7 @@ package struct SwarmPreset: Sendable {
       ("storage.shards", ["1"]), ("storage.n", ["3"]), ("replication.fencing", ["true"]),
       ("replication.mode", ["majority", "majority", "sync"]),
     ]
-    (preset.changes, preset.hasMembers) = (["kill", "restart"], true)
+    (preset.changes, preset.hasMembers) = ([.kill, .restart], true)
     preset.nodeCount = 3
     preset.guarantee = .durability
     return preset
@@ -117,23 +117,23 @@ package struct SwarmPreset: Sendable {
     if preset.engine == .leaderless || preset.engine == .multiPrimary {
       preset.choices.append(("storage.versions", ["last-write-wins", "last-write-wins", "vector"]))
     }
-    preset.faults.removeAll(where: ["join", "decommission"].contains)
-    preset.faults += ["promote", "duplicate"]
-    preset.changes = ["wipe", "wipe", "restart", "restart", "delay", "partition"]
+    preset.faults.removeAll { $0 == .join || $0 == .decommission }
+    preset.faults += [.promote, .duplicate]
+    preset.changes = [.wipe, .wipe, .restart, .restart, .delay, .partition]
     preset.nodeCount = 3
     return preset
   }
 
   package var movingShards: SwarmPreset {
     var preset = self
-    preset.changes += ["move-shard", "move-shard", "move-shard", "split-shard"]
+    preset.changes += [.moveShard, .moveShard, .moveShard, .splitShard]
     return preset
   }
 
   package var scaling: SwarmPreset {
     var preset = self
     preset.choices += [("storage.n", ["1", "2", "3"]), ("storage.shards", ["1", "1", "3"])]
-    preset.changes += ["add", "remove"]
+    preset.changes += [.add, .remove]
     return preset
   }
 

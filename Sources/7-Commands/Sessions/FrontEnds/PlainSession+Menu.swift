@@ -15,7 +15,7 @@ extension PlainSession {
   func act(_ line: String) throws(Failure) {
     let verb = line.split(whereSeparator: \.isWhitespace).first.map(String.init) ?? ""
     guard FaultCatalog.find(verb) != nil else {
-      let known = PlainCommand.allCases.map(\.rawValue) + FaultCatalog.all.map(\.verb)
+      let known = PlainCommand.allCases.map(\.rawValue) + FaultCatalog.words
       let problem = Nearest.message("command", Sanitized.line(verb), among: known)
       return try printLines([PlainText.sentence(problem) + " Type help."])
     }
@@ -40,7 +40,7 @@ extension PlainSession {
   }
 
   func openFaults() throws(Failure) {
-    list = .actions(FaultCatalog.all.map(\.verb))
+    list = .actions(FaultCatalog.words)
     try printMenu(
       FaultCatalog.all.map { record in
         "\(record.verb)\(record.key.map { " (key \($0))" } ?? ""): \(record.summary)."

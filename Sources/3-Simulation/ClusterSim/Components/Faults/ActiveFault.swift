@@ -36,7 +36,7 @@ struct ActiveFault {
   init(timeline: FaultTimeline, effect: Effect) {
     self.timeline = timeline
     self.effect = effect
-    degradation = timeline.action.record?.cause
+    degradation = timeline.action.record.cause
   }
 
   /// Puts a newly added host on the same side of the network partition as the host `other`.

@@ -57,7 +57,7 @@ public enum Action: Hashable, Sendable {
   /// machine in that tier is resized.
   case resize(host: String, size: MachineSize)
   /// An action that only a certain tier offers, such as `purge-queue`.
-  case tier(verb: String)
+  case tier(Verb)
   /// Changes `workload.rate` linearly until it reaches `rate`, and then leaves it there.
   case ramp(rate: Double, length: SimDuration)
   // Changes a setting.
@@ -82,7 +82,7 @@ public enum Action: Hashable, Sendable {
     case .wipe(let host): "wipe \(host)"
     case .fault(let kind, let host, let amounts):
       // Omit the clock drift from the action's text if the drift is zero, which is the normal case.
-      ([kind.rawValue, host] + amounts.filter { $0 != .drift(0) }.map(\.text)).joined(
+      ([kind.verb.rawValue, host] + amounts.filter { $0 != .drift(0) }.map(\.text)).joined(
         separator: " ")
     case .outage(let location): "outage \(location)"
     case .recover(let host): "recover \(host)"
@@ -108,7 +108,7 @@ public enum Action: Hashable, Sendable {
         + (location.map { " in \($0)" } ?? "")
     case .remove(let host): "remove \(host)"
     case .resize(let host, let size): "resize \(host) \(size.rawValue)"
-    case .tier(let verb): verb
+    case .tier(let verb): verb.rawValue
     case .ramp(let rate, let length): "ramp \(Amount.short(rate)) \(length.description)"
     case .set(let path, let value): "set \(path) \(value)"
     case .read(let key, let via, let script): "read \(key)" + script.text(via: via)

@@ -1,8 +1,20 @@
-/// A fault that leaves its host running, the gravest first. The raw value is the action's verb.
+/// A fault that leaves its host running, the gravest first.
 ///
-/// A new case needs its words, its `definition`, and a place in `FaultCatalog`.
-public enum HostFault: String, CaseIterable, Sendable {
+/// A new case needs its verb, its words, its `definition`, and a place in `FaultCatalog`.
+public enum HostFault: CaseIterable, Sendable {
   case gray, lossy, slow, skew, delay, duplicate, reorder
+
+  public var verb: Verb {
+    switch self {
+    case .gray: .gray
+    case .lossy: .lossy
+    case .slow: .slow
+    case .skew: .skew
+    case .delay: .delay
+    case .duplicate: .duplicate
+    case .reorder: .reorder
+    }
+  }
 
   /// The ways to name one fault. The examples are those of `skew n1 500ms`.
   public struct Words {
@@ -19,7 +31,7 @@ public enum HostFault: String, CaseIterable, Sendable {
   /// The word that follows a host's name in a list of faults.
   public var adjective: String {
     switch self {
-    case .gray, .lossy, .slow: rawValue
+    case .gray, .lossy, .slow: verb.rawValue
     case .skew: "skewed"
     case .delay: "delayed"
     case .duplicate: "duplicating"

@@ -56,7 +56,7 @@ extension Fork {
     let startsTimers = simulation.injected.activeFaults.contains {
       $0.timeline.number >= start.injected.nextFault
         && ($0.isDetectable
-          || !settings.actsOnGossip && $0.timeline.action.record?.group == .network)
+          || !settings.actsOnGossip && $0.timeline.action.record.group == .network)
     }
     let elapsed = SimDuration.seconds((simulation.now - start.now).seconds.rounded(.down))
     // Check for recovery only at whole seconds, because the check is expensive.

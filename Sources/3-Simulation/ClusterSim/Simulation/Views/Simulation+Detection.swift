@@ -27,7 +27,7 @@ extension Simulation {
   /// Whether anything is meant to detect this fault, if it began now. Nothing watches a failover
   /// voter, Raft watches only its leaders, and a failure of all nodes leaves nobody to watch.
   public func watches(_ action: Action) -> Bool {
-    guard [.nodes, .network].contains(action.record?.group) else { return false }
+    guard [.nodes, .network].contains(action.record.group) else { return false }
     let watchers = (storageNodes.filter(world.isMember) + world.voterHosts).map {
       world.hosts[$0.index]
     }
