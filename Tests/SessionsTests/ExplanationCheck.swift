@@ -8,6 +8,7 @@ import Testing
 struct ExplanationCheck {
   private let simulation: Simulation
   private let explanation: Explanation
+  private let traces: TraceRing
   private let screen: CellGrid
   private let note: Comment
   private var diagnosis: Diagnosis { explanation.diagnosis }
@@ -24,6 +25,22 @@ struct ExplanationCheck {
     simulation = dashboard.simulation
     explanation = dashboard.explanation
     note = "\(keys)\n\(screen.text)"
+    traces = try Self.allTraces(of: simulation)
+  }
+
+  /// Repeats the run with room for every trace. The dashboard keeps only the latest, and a burst
+  /// displaces those before their requests end.
+  private static func allTraces(of simulation: Simulation) throws -> TraceRing {
+    var configuration = simulation.configuration
+    configuration.settings.observe.traces = 1_000_000
+    var run = try Simulation(configuration)
+    for timed in simulation.actionLog {
+      run.run(until: timed.at)
+      try run.inject(timed.action)
+    }
+    run.run(until: simulation.now)
+    #expect(run.traces.count == simulation.traces.count)
+    return run.traces
   }
 
   var whatIfs: WhatIfs? { explanation.whatIfs }
@@ -66,12 +83,14 @@ struct ExplanationCheck {
   }
 
   func evidence(for reason: Explanation.Reason) -> MechanismEvidence {
-    MechanismEvidence(reason.finding.kind, diagnosis, simulation)
+    MechanismEvidence(reason.finding.kind, diagnosis, simulation, traces)
   }
 
   func expectTrueMechanisms() {
     for reason in explanation.reasons {
-      let isTrue = evidence(for: reason).verdict(on: reason.mechanism).isTrue
+      let evidence = evidence(for: reason)
+      #expect(!evidence.requests.isEmpty, "no trace of \(reason.mechanism): \(note)")
+      let isTrue = evidence.verdict(on: reason.mechanism).isTrue
       #expect(isTrue, "\(reason.mechanism) of \(reason.finding.count) requests: \(note)")
     }
   }

@@ -6,15 +6,18 @@ import Studies
 struct MechanismEvidence {
   private let simulation: Simulation
   private let diagnosis: Diagnosis
-  /// The period's requests with this kind of cause. At a high rate, none may be on record any more.
+  private let traces: TraceRing
+  /// The period's requests with this kind of cause.
   let requests: [OperationTrace]
   private var settings: Settings { simulation.settings }
 
-  init(_ kind: Cause.Kind, _ diagnosis: Diagnosis, _ simulation: Simulation) {
+  /// - Parameter traces: those of all requests of the run.
+  init(_ kind: Cause.Kind, _ diagnosis: Diagnosis, _ simulation: Simulation, _ traces: TraceRing) {
     self.simulation = simulation
     self.diagnosis = diagnosis
+    self.traces = traces
     let period = diagnosis.start.nanoseconds..<diagnosis.end.nanoseconds
-    requests = simulation.traces.notableTraces(limit: 5000).filter {
+    requests = traces.notableTraces(limit: .max).filter {
       $0.cause == kind && period.contains($0.invoked)
     }
   }
@@ -64,7 +67,14 @@ struct MechanismEvidence {
         hosts.contains { simulation.reachable(client(request), $0) }
       }
       return (areGray && areReached, "heartbeats|never respond")
-    case .stopped(let hosts): return (hosts.allSatisfy { host($0).state != .up }, "still went to")
+    case .stopped(let hosts):
+      let wentThere = most { request in
+        // A trace doesn't say which node a cache asked, only whether any took the request.
+        let isUntakenMiss = request.cacheHit == false && request.coordinator == nil
+        return destinations(request).contains(where: hosts.contains)
+          || isUntakenMiss && hosts.contains { host($0).kind == .storage }
+      }
+      return (hosts.allSatisfy { host($0).state != .up } && wentThere, "still went to")
     case .markedDown(let hosts):
       // A coordinator doesn't even ask a replica that it takes for dead.
       let isTrue = most { request in
@@ -169,7 +179,7 @@ struct MechanismEvidence {
   private func most(_ isTrue: (OperationTrace) -> Bool) -> Bool { most(of: requests, isTrue) }
 
   private func most(of requests: [OperationTrace], _ isTrue: (OperationTrace) -> Bool) -> Bool {
-    2 * requests.count(where: isTrue) >= requests.count
+    !requests.isEmpty && 2 * requests.count(where: isTrue) >= requests.count
   }
 
   private func tookLong(_ request: OperationTrace) -> Bool {
@@ -182,6 +192,12 @@ struct MechanismEvidence {
 
   private func client(_ request: OperationTrace) -> NodeID {
     simulation.clientHosts[Int(request.location)]
+  }
+
+  /// The hosts that the request was sent to, in any attempt.
+  private func destinations(_ request: OperationTrace) -> [NodeID] {
+    [request.server, request.cache, request.coordinator].compactMap { $0 }
+      + request.targets.map(\.node) + traces.steps(of: request).compactMap(\.to)
   }
 
   private func replicas(_ request: OperationTrace) -> [NodeID] {
