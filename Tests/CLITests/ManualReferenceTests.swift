@@ -187,7 +187,7 @@ struct ManualReferenceTests {
     "choices": table(
       ["name", "`a` switches between", "settings"],
       Product.all.map { product in
-        let choice = product.choice(sites: 2)
+        let choice = product.choice()
         if case .lacking(let reason) = choice { return [code(product.id), reason, ""] }
         let settings = choice.options.map { option in
           option.settings.map { code("\($0)=\($1)") }.joined(separator: " ")

@@ -22,7 +22,7 @@ import Testing
     try cluster.apply(nodes: stream.pick(["a=3", "a=5", "a=2,b=1", "a=1,b=2", "a=2,b=2,c=1"]))
     var configuration = try cluster.scenario().applying(overrides: ["workload.rate=150"])
       .configuration
-    let reads = try #require(Product.find(product)).choice(sites: 2).options[stream.below(2)]
+    let reads = try #require(Product.find(product)).choice().options[stream.below(2)]
     for (path, value) in reads.settings { try configuration.settings.set(path, to: value) }
     var simulation = try Simulation(configuration)
     simulation.run(until: .second(2))

@@ -29,15 +29,27 @@ import Testing
     let lacking = Product.all.map(\.id).filter { !Self.choosing.contains($0) }
     #expect(lacking == ["kafka", "couchdb", "multi-primary"])
     for product in Product.all {
-      #expect(product.choice(sites: 2).options.isEmpty == lacking.contains(product.id))
+      #expect(product.choice().options.isEmpty == lacking.contains(product.id))
     }
+  }
+
+  /// Three replicas on eight nodes leave some keys in one data center, where LOCAL_QUORUM would fail.
+  @Test(arguments: ["", "product: cassandra"])
+  func switch_withoutAFault_failsNoRequest(product: String) throws {
+    let file = "\(product)\nstorage: {read_level: quorum, write_level: quorum}"
+    var dashboard = try HeadlessDashboard(
+      Scenario.read(Array(file.utf8), file: "test.yaml"), size: Size(width: 80, height: 24))
+    dashboard.press(.character("a"))
+    dashboard.advance(.seconds(3))
+    #expect(dashboard.simulation.settings.storage.readLevel == .one)
+    #expect(dashboard.simulation.metrics.outcomes.recent(.seconds(2)).unserved == 0)
   }
 
   /// The partition outlasts every product's failover timer.
   @Test(arguments: choosing, [true, false])
   func minority_isRejected_orReadsStaleData(id: String, isStrict: Bool) throws {
     var configuration = try Self.scenario(id).configuration
-    let options = try #require(Product.find(id)).choice(sites: 2).options
+    let options = try #require(Product.find(id)).choice().options
     for (path, value) in isStrict ? [] : options[1].settings {
       try configuration.settings.set(path, to: value)
     }

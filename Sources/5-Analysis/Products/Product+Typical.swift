@@ -10,7 +10,7 @@ extension Product {
     fileprivate let shards: String?
     fileprivate let ping: String?
     fileprivate let choice: CAPChoice
-    /// The choice in one data center, if it is another.
+    /// The choice without replicas in each of several data centers, if it is another.
     fileprivate var oneSiteChoice: CAPChoice?
 
     init(layout: YAMLNode, choice: YAMLNode) throws(ScenarioError) {
@@ -40,9 +40,9 @@ extension Product {
     }
   }
 
-  /// What the product lets its users choose under a partition, in this many data centers.
-  public func choice(sites: Int) -> CAPChoice {
-    (sites == 1 ? typical.oneSiteChoice : nil) ?? typical.choice
+  /// What the product lets its users choose under a partition.
+  public func choice(hasLocalReplicas: Bool = true) -> CAPChoice {
+    (hasLocalReplicas ? nil : typical.oneSiteChoice) ?? typical.choice
   }
 
   /// A small cluster with clients on both sides of a partition, which starts with the strict choice.

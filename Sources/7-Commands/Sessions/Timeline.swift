@@ -80,7 +80,7 @@ struct Timeline {
     // A cluster that was opened again with another engine is no longer its product.
     let choice = product.flatMap(Product.find).flatMap {
       $0.engine == simulation.settings.storage.engine
-        ? $0.choice(sites: simulation.locationNames.count) : nil
+        ? $0.choice(hasLocalReplicas: simulation.hasLocalReplicas) : nil
     }
     counterfactuals = Counterfactuals(choice: choice)
     edge = (simulation.now, simulation.eventsProcessed)

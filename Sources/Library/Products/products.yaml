@@ -18,8 +18,8 @@
 #   layout     the cluster that its name opens, as the options of `new`: nodes, replicas, shards, between
 #   choice     what `a` switches between, each as `its name; path=value ...`, or else why it has no choice:
 #                strict      rejects what may be stale. The cluster that its name opens starts with this
-#                available   serves it, with a `note` on what that stands for. `one_site` replaces it in one
-#                            data center
+#                available   serves it, with a `note` on what that stands for. `one_site` replaces it unless
+#                            every key has replicas in each of several data centers
 #   sources    where its defaults and rules are documented, and which ones
 #   known      how we know that it behaves like the model. The first entry whose source covers all
 #              that has happened since the cluster was healthy counts; without one, a verdict is generic:

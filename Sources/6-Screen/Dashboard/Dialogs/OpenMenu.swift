@@ -140,7 +140,7 @@ enum OpenMenu {
         } ?? [])
     }
     for product in Product.Kind.allCases.flatMap(\.products) {
-      let options = product.choice(sites: 2).options.map(\.name)
+      let options = product.choice().options.map(\.name)
       add(
         "Databases, and their choice in a partition", product.title,
         options.isEmpty ? "none" : options.joined(separator: " or "), .open(product.id),

@@ -20,7 +20,7 @@ enum RaftDial {
     let values = Settings.RaftReads.allCases.compactMap { reads -> Dial.Value? in
       let (label, about) = describe(reads)
       let action = Action.set(path: "raft.reads", value: reads.rawValue)
-      let own = product?.choice(sites: 1).option(madeBy: [action])
+      let own = product?.choice().option(madeBy: [action])
       guard product == nil || own != nil || reads == present else { return nil }
       return Dial.Value(own?.name ?? label, setting: [("raft.reads", reads.rawValue)], about: about)
     }

@@ -49,20 +49,24 @@ extension Settings {
     }
   }
 
-  /// A local consistency level fails where the ring gives a key no replica.
-  private func localityObstacles(nodes: [String], in locations: [String]) -> [Obstacle] {
-    let levels = [
-      ("storage.read_level", storage.readLevel), ("storage.write_level", storage.writeLevel),
-    ]
-    func mayBeSkipped(_ location: String) -> Bool {
+  /// A data center in which the ring may give a key no replica.
+  func skippedLocation(nodes: [String], in locations: [String]) -> String? {
+    locations.first { location in
       guard nodes.count(where: { $0 != location }) >= storage.n else { return false }
       guard storage.replicasPerLocation.isEmpty else {
         return !storage.replicasPerLocation.contains { $0.location == location && $0.value > 0 }
       }
       return ring.spread != .location || storage.n < locations.count
     }
+  }
+
+  /// A local consistency level fails where the ring gives a key no replica.
+  private func localityObstacles(nodes: [String], in locations: [String]) -> [Obstacle] {
+    let levels = [
+      ("storage.read_level", storage.readLevel), ("storage.write_level", storage.writeLevel),
+    ]
     guard let (path, level) = levels.first(where: \.1.isLocal),
-      let location = locations.first(where: mayBeSkipped)
+      let location = skippedLocation(nodes: nodes, in: locations)
     else { return [] }
     return [
       (

@@ -8,6 +8,16 @@ extension Settings.Storage {
   }
 }
 
+extension Simulation {
+  /// Whether the ring spans several data centers, and gives every key a replica in each. Otherwise a
+  /// local quorum is no more available than a global one.
+  public var hasLocalReplicas: Bool {
+    let nodes = storageViews.filter { $0.state != .left }.map { locationNames[$0.location] }
+    let locations = locationNames.filter(nodes.contains)
+    return locations.count > 1 && settings.skippedLocation(nodes: nodes, in: locations) == nil
+  }
+}
+
 /// What a cluster can choose under a partition: to reject the requests of a side that may lack the
 /// latest write, or to serve them.
 public enum CAPChoice: Equatable, Sendable {
@@ -93,8 +103,8 @@ extension CAPChoice {
         max(storage.r, storage.w) > 1 ? sizes(storage.r, storage.w) : sizes(majority, majority)
       self = .between(strict: strict, available: sizes(1, 1))
     case .leaderless:
-      let isSpread = simulation.locationNames.count > 1
-      self = .between(strict: level(.quorum), available: level(isSpread ? .localQuorum : .one))
+      let available = level(simulation.hasLocalReplicas ? .localQuorum : .one)
+      self = .between(strict: level(.quorum), available: available)
     case .primaryReplica:
       self = .between(
         strict: Option("fencing on", [("replication.fencing", "true")]),
