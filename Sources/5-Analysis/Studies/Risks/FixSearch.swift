@@ -235,9 +235,7 @@ extension Risk {
   private func why(requestsFailed finding: Diagnosis.Finding, _ cost: Cost, _ cluster: Simulation)
     -> String
   {
-    if finding.kind == .overloaded {
-      return "the cluster lacks the capacity, which `clustertop improve` can size"
-    }
+    if finding.kind == .overloaded { return finding.summary }
     let target = action.host.flatMap { cluster.hostID(named: $0) }.map(cluster.host)
     guard cost.recoveryTime == nil || cost.endShare > 0 else {
       return [.unresponsive, .unreachable].contains(finding.kind)
