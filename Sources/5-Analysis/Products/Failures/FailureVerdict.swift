@@ -84,7 +84,7 @@ extension FailureVerdict {
       let which = fatal.count == nodes.count ? "even one node" : name
       (conclusion, tone) = ("You can't lose \(which).", .bad)
     } else if isGeneric {
-      conclusion = "Losing a node was not checked in this situation."
+      conclusion = "The verdicts are generic in this situation."
       tone = .unknown
     } else {
       let which = results.hasDeadNode ? "one more node" : "any one node"
