@@ -12,8 +12,8 @@ public struct GrowthStage: Equatable, Sendable {
   public let load: [TimedAction]
   /// The interval at which `load` repeats; nil if it is applied once.
   public let period: SimDuration?
-  /// How long the learner must watch the system under the new load before changing it. The
-  /// learner's prediction is scored at the end of this time.
+  /// How long the unchanged system runs under the new load. The learner's prediction is scored at the
+  /// end of this time, and an earlier change skips ahead to it.
   public let watchDuration: SimDuration
   /// The most that the whole system may cost, in dollars per month.
   public let budget: Int
@@ -66,7 +66,7 @@ extension LessonReader {
         "par", .integer(1...1_000_000_000), "the monthly cost that the solution doesn't exceed"),
       Field("every", .duration, "the interval at which the `load` actions repeat"),
       Field(
-        "watch", .duration, "how long the learner watches before changing anything",
+        "watch", .duration, "how long the load runs before the prediction is graded",
         isRequired: true),
       Field(
         "budget", .integer(1...1_000_000_000), "the maximum monthly cost of the system",

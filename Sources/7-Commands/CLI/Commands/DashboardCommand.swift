@@ -30,7 +30,7 @@ extension Option {
   static let film = Option(
     "film", value: "FILE", "record the screen to FILE in asciinema format")
   static let record = Option(
-    "record", value: "FILE", "save the session to FILE on exit, for `clustertop replay`")
+    "record", value: "FILE", "save the session to FILE, for `clustertop replay`")
 }
 
 extension Command {
