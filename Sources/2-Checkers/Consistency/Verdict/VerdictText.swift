@@ -38,15 +38,16 @@ public enum VerdictText {
 
   private static func linearizableNote(_ verdict: Verdict, _ keys: Int) -> String {
     let unknown = max(0, verdict.keysUnknown.count - verdict.keysWithSiblings)
+    let all = counted(keys, "key")
     var parts: [String] = []
     if verdict.keysViolated > 0 {
-      parts.append("violated on \(verdict.keysViolated) of \(keys) keys")
+      parts.append("violated on \(verdict.keysViolated) of \(all)")
     }
-    if unknown > 0 { parts.append("\(unknown) of \(keys) keys had too many states to check") }
+    if unknown > 0 { parts.append("\(unknown) of \(all) had too many states to check") }
     if verdict.keysWithSiblings > 0 {
-      parts.append("reads returned siblings on \(verdict.keysWithSiblings) of \(keys) keys")
+      parts.append("reads returned siblings on \(verdict.keysWithSiblings) of \(all)")
     }
-    if parts.isEmpty { parts.append(counted(keys, "key")) }
+    if parts.isEmpty { parts.append(all) }
     return parts.joined(separator: "; ")
   }
 
@@ -72,7 +73,7 @@ public enum VerdictText {
       ? count == 1 ? "what this operation" : "what these \(count) operations"
       : "what these operations and those before them"
     var text =
-      "\(name(violation.key)) is not linearizable (\(violation.outOf) operations in total). "
+      "\(name(violation.key)) is not linearizable (\(counted(violation.outOf, "operation")) in total). "
       + "No sequential order explains \(these) returned:\n"
     for row in OverlapChart.rows(violation.operations) { text += "  \(row)\n" }
     for note in violation.notes { text += "  \(note)\n" }
