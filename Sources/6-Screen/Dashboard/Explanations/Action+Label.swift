@@ -60,7 +60,8 @@ extension Action {
       return .strong("fencing \(value == "true" ? "on" : "off")")
     case .set("storage.anti_entropy", let value):
       return .strong("anti-entropy \(value == "true" ? "on" : "off")")
-    case .set(let path, let value): return .strong("\(path) = \(value)")
+    case .set(let path, let value):
+      return .strong("\(path) = \(value.hasSuffix(".0") ? value.dropLast(2) : value[...])")
     case .tier: return .strong(record.name)
     case .outage(let location):
       return .strong("outage in \(simulation.shorteningLocations(location))")
