@@ -103,7 +103,7 @@ enum QuorumPanel: Panel {
     let cells = zip(replicas, counts).map { replica, count in
       scene.coloredName(replica.id, width: 8) + (count.columns < 2 ? "  " : " ") + count
     }
-    let lines = ["lacks newer writes: ", "newer writes: "].map { .soft($0) + cells.joined("  ") }
+    let lines = ["lacks newer writes: ", "lacks writes: "].map { .soft($0) + cells.joined("  ") }
     return lines.first { $0.columns <= width }.map { [$0] } ?? []
   }
 
