@@ -143,7 +143,7 @@ public enum FaultCatalog {
       choices: ["2", "4", "8", "16"], defaultChoice: 2),
     FaultDefinition(
       verb: .join, key: "A", group: .cluster, name: "add a node",
-      summary: "the new node takes over its share of the keys", target: .newNode,
+      summary: "the new node is sent its share of the data", target: .newNode,
       extraSyntax: "[in LOCATION] [weight W] [at POSITION]"),
     FaultDefinition(
       verb: .decommission, key: "D", group: .cluster, name: "remove a node",
