@@ -175,9 +175,9 @@ enum StatusLine {
       return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"
     case .healing, .healed:
       let names = scene.simulation.shortLocationNames
-      guard names.count == 2, case .partition? = scene.simulation.lastEndedFault?.action else {
-        return ""
-      }
+      guard case .partition(let shape)? = scene.simulation.lastEndedFault?.action,
+        shape.separatesLocations(of: scene.simulation)
+      else { return "" }
       return .bold(names[0], .location(0)) + .bold(" ━ ", .fresh) + .bold(names[1], .location(1))
         + " healed"
     case .healthy, .faulty: return ""

@@ -27,6 +27,11 @@ extension PartitionShape {
     }
   }
 
+  /// Whether the two sides are the cluster's two data centers.
+  func separatesLocations(of simulation: Simulation) -> Bool {
+    Set(sideNames(simulation)) == Set(simulation.locationNames)
+  }
+
   /// Names the sides that all active partitions together leave, such as `n1 ╱ n2 n3 ╱ n4 n5`. Nil
   /// if some messages still pass between them, or if there are too many nodes to name.
   static func sides(of simulation: Simulation) -> Phrase? {
