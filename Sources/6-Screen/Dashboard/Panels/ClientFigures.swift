@@ -95,6 +95,10 @@ struct ClientFigures {
       words.insert(contentsOf: both, at: 0)
     } else if kind == .stale, harms[0].count > 0, diagnosis.staleReads.map(\.kind) == [.cache] {
       words.insert(.soft(" of reads (cache)"), at: 0)
+    } else if kind == .failed, harms[0].count == 0, diagnosis.outcomes.stalled > 0 {
+      // Requests that wait for a long timeout fail only after they have left the window.
+      let earlier = scene.simulation.metrics.outcomes.total.failed
+      if earlier > 0 { words.insert(.soft(", \(NumberFormat.count(earlier)) earlier"), at: 0) }
     }
     return words.map { (first, $0) }
   }
