@@ -98,3 +98,18 @@ public struct FailureResults: Equatable, Sendable {
       + row.allEvidence.compactMap(\.placementCaveat).uniqued
   }
 }
+
+extension FailureResults {
+  /// What the verdicts rest on, the strongest first. Each names its failures, because the crash of one
+  /// host can be measured while that of another is only documented.
+  public var bases: [String] {
+    let shown = rows.flatMap(\.failures)
+    let sentences = Basis.allCases.reversed().flatMap { basis in
+      shown.compactMap(\.evidence).filter { $0.basis == basis }.map(\.sentence)
+    }
+    return sentences.uniqued.map { sentence in
+      let covered = shown.filter { $0.evidence?.sentence == sentence }.map(\.risk.text)
+      return "\(sentence) Applies to \(covered.listed(first: 3))."
+    }
+  }
+}

@@ -45,7 +45,7 @@ public struct FailureRow: Equatable, Sendable {
   public var worst: Risk { failures[0].risk }
   /// The weakest evidence for any of the failures.
   public var evidence: Evidence? { allEvidence.min { $0.basis < $1.basis } }
-  public var allEvidence: [Evidence] { failures.compactMap(\.evidence) }
+  var allEvidence: [Evidence] { failures.compactMap(\.evidence) }
   /// If the row only counts the failures that clients don't notice, the name of each kind of fault.
   public var foldedTitles: [String] {
     failures.allSatisfy { $0.kind == failures[0].kind } || !subject.isEmpty

@@ -17,12 +17,7 @@ enum AssumptionPage {
         results.conditions(of: row).map { "\(row.title): \(row.worst.cost?.effect ?? ""), \($0)." }
       })
     section("What was assumed", results.scenario.currentAssumptions.map(\.text))
-    let evidence = results.rows.flatMap(\.allEvidence)
-    section(
-      "What the verdicts rest on",
-      Basis.allCases.reversed().flatMap { basis in
-        evidence.filter { $0.basis == basis }.map(\.sentence)
-      }.uniqued)
+    section("What the verdicts rest on", results.bases)
   }
 }
 
