@@ -22,7 +22,7 @@ extension FailureResults {
     if failures.contains(where: { $0.risk.cost?.overwritesAnyway == true }) {
       return ["Some writes overwrite each other even without a failure. Those are not counted."]
     }
-    return failures.contains { $0.risk.cost?.mayMissLoss == true }
+    return rows.contains { $0.worst.cost?.mayMissLoss == true }
       ? ["Some failures can lose writes that one run misses."] : []
   }
 
