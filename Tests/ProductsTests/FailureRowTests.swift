@@ -100,6 +100,19 @@ import Testing
     }
   }
 
+  /// The dashboard pauses a study for every frame, and a command never does.
+  @Test func lastingOutage_isTheSame_whereverItsStudyPauses() throws {
+    var run = try Simulation(ProductFailure.scenario("--kind etcd --nodes 3").configuration)
+    run.run(until: .second(3))
+    let outage = try ProductFailure.actions("kill n1,kill n2")
+    let costs = [1, Int.max].map { events in
+      var study = RiskStudy(run, simultaneous: outage, for: RiskStudy.span)
+      while study.advance(events: events) {}
+      return study.risks[0].cost?.seconds
+    }
+    #expect(costs[0] != nil && costs[0] == costs[1])
+  }
+
   @Test func faultThatEndsByItself_recoversFromItsEnd() throws {
     let scenario = try Catalog.find("default", folder: nil)
     let risk = try ProductFailure.study(scenario, of: "burst x5 10s").results.risks[0]

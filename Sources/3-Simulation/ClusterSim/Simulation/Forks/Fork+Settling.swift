@@ -50,6 +50,8 @@ extension Fork {
   ///
   /// - Parameter normalShares: The `disruptedShares` of a fork without this one's actions.
   public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
+    // The last call may have stopped between two events of one instant, before stalls were counted.
+    guard run(until: simulation.now, events: events) else { return false }
     let settings = start.settings
     // A fault may not affect clients until a failure detector notices it. So if this fork added a
     // detectable fault, keep simulating until all timeouts have had time to expire.
