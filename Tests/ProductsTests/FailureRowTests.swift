@@ -113,6 +113,17 @@ import Testing
     #expect(costs[0] != nil && costs[0] == costs[1])
   }
 
+  /// No follower stands for election before its timeout, however few requests wait for over a second.
+  @Test func leadersDeath_recoversNoSoonerThanTheElectionTimeout() throws {
+    let scenario = try ProductFailure.scenario(
+      "--kind etcd --nodes 3", overrides: ["workload.rate=400"])
+    let risks = try ["kill n1", "kill n2", "kill n3"].map {
+      try ProductFailure.study(scenario, of: $0).results.risks[0]
+    }
+    let times = risks.compactMap { if case .after(let time)? = $0.recovery { time } else { nil } }
+    #expect(try #require(times.max()) >= scenario.configuration.settings.raft.electionMin)
+  }
+
   @Test func faultThatEndsByItself_recoversFromItsEnd() throws {
     let scenario = try Catalog.find("default", folder: nil)
     let risk = try ProductFailure.study(scenario, of: "burst x5 10s").results.risks[0]

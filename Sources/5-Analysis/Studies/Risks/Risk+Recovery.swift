@@ -30,7 +30,11 @@ extension Risk {
     guard cost.harms.allSatisfy({ $0.end == nil }) else { return .partly }
     // After a peak, a smaller share can go on failing for a while.
     let tail = cost.harms[0].isPeak ? cost.recoveryTime : nil
-    return (cost.harms.map(\.until) + [tail]).compactMap { $0 }.max().map(recovery(at:))
+    // A harm is dated by when its requests were sent, and one that waited was answered later.
+    let ends = cost.harms.map { harm in
+      harm.until.map { harm.kind == .waited ? $0 + Outcomes.stallAfter : $0 }
+    }
+    return (ends + [tail]).compactMap { $0 }.max().map(recovery(at:))
   }
 
   private func recovery(at time: SimDuration) -> Recovery {
