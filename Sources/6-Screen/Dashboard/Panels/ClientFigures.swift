@@ -98,7 +98,7 @@ struct ClientFigures {
     } else if kind == .failed, harms[0].count == 0, diagnosis.outcomes.stalled > 0 {
       // Requests that wait for a long timeout fail only after they have left the window.
       let earlier = scene.simulation.metrics.outcomes.total.failed
-      if earlier > 0 { words.insert(.soft(", \(NumberFormat.count(earlier)) earlier"), at: 0) }
+      if earlier > 0 { words.insert(.soft(" (\(NumberFormat.count(earlier)) earlier)"), at: 0) }
     }
     return words.map { (first, $0) }
   }
