@@ -12,7 +12,8 @@ import Testing
 @Suite struct SwarmTests {
   @Test func randomCases_pass_andCheckEveryGuarantee() {
     var checked: [Guarantee] = []
-    let seeds = Depth.seeds(of: 40)
+    // Fewer cases may happen to promise no linearizability, so the quick depth runs them all too.
+    let seeds = UInt64(1)...40
     for seed in seeds {
       let outcome = Swarm(seed: seed).outcome
       #expect(outcome.violations == [], "Trials swarm \(seed)")
