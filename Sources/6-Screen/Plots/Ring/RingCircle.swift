@@ -197,16 +197,20 @@ public struct RingCircle {
   ) -> Rect? {
     let own = isDense ? [] : cells.inks.compactMap { $0.value.arc == arc ? $0.key : nil }
     let turns = model.arcs[arc].end - (atToken ? 0 : model.arcs[arc].share / 2)
-    // On a dense ring, the replicas' arcs lie at one angle, and only their ranks keep them in order.
-    let angle = rank.map { turns + (isDense ? Double($0) / (2 * outer) : 0) }
-    let nearby = angle.map { frames(touching: Array(cells.inks.keys), near: $0, width: width) }
-    return (frames(touching: own, near: turns, width: width) + (nearby ?? [])).first { frame in
+    func isFree(_ frame: Rect) -> Bool {
       Rect(dial.size).intersection(frame) == frame
         && (frame.x..<frame.maxX).allSatisfy {
           cells.inks[Point($0, frame.y)] == nil && dial.radius(of: Point($0, frame.y)) > outer - 1
         }
         && taken.allSatisfy { $0.inset(x: -1, y: 0).intersection(frame).isEmpty }
     }
+    if let frame = frames(touching: own, near: turns, width: width).first(where: isFree) {
+      return frame
+    }
+    guard let rank else { return nil }
+    // On a dense ring, the replicas' arcs lie at one angle, and only their ranks keep them in order.
+    let angle = turns + (isDense ? Double(rank) / (2 * outer) : 0)
+    return frames(touching: Array(cells.inks.keys), near: angle, width: width).first(where: isFree)
   }
 
   /// The positions at which a label touches one of an arc's cells, those nearest to an angle
