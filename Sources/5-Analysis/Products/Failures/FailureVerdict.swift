@@ -84,7 +84,7 @@ extension FailureVerdict {
       let which = fatal.count == nodes.count ? "even one node" : name
       (conclusion, tone) = ("You can't lose \(which).", .bad)
     } else if isGeneric {
-      conclusion = "The verdicts are generic in this situation."
+      conclusion = "Losing a node was simulated with a generic model."
       tone = .unknown
     } else {
       let which = results.hasDeadNode ? "one more node" : "any one node"
