@@ -100,7 +100,7 @@ public struct FailureResults: Equatable, Sendable {
 }
 
 extension FailureResults {
-  /// What the verdicts rest on, the strongest first. Each names its failures, because the crash of one
+  /// The evidence for the verdicts, the strongest first. Each names its failures, because the crash of one
   /// host can be measured while that of another is only documented.
   public var bases: [String] {
     let shown = rows.flatMap(\.failures)

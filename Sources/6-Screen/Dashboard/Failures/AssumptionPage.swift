@@ -17,7 +17,7 @@ enum AssumptionPage {
         results.conditions(of: row).map { "\(row.title): \(row.worst.cost?.effect ?? ""), \($0)." }
       })
     section("What was assumed", results.scenario.currentAssumptions.map(\.text))
-    section("What the verdicts rest on", results.bases)
+    section("Evidence for the verdicts", results.bases)
   }
 }
 
