@@ -48,7 +48,8 @@ struct RunText {
     let actions = subject.actions.uniqued
     let ofEachHost = actions.uniqued(by: \.host)
     let named = ofEachHost.count > 1 ? [ActionRows.combined(ofEachHost)] : actions
-    let nouns = named.map { $0.noun(scene.simulation) }.uniqued
+    let option = choice.option(madeBy: actions)
+    let nouns = option.map { [$0.name] } ?? named.map { $0.noun(scene.simulation) }.uniqued
     var noun = first.isSetting ? nouns.joined(separator: " ") : nouns.listed
     if first.isBurst, nouns.count > 1 { noun = counted(nouns.count, "burst") }
     return noun + (hasTwin ? " (\(NumberFormat.clock(wholeSeconds: subject.at)))" : "")
