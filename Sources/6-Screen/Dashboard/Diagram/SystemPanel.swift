@@ -101,7 +101,7 @@ enum SystemPanel: Panel {
   private static func notes(_ scene: Scene) -> [Phrase] {
     guard scene.state.focus == id else { return [.soft("bars: how busy")] }
     let legends = [
-      "bars: how busy in the last 3s; dotted boxes can be added",
+      "bars: how busy; dotted boxes can be added",
       "bars: how busy; dotted: can be added",
       "dotted: can be added",
     ].map(Phrase.soft)
