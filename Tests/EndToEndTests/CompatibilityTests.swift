@@ -4,7 +4,7 @@ import Testing
 struct CompatibilityTests {
   private static let versions = [
     "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293", "ee93e32",
-    "64bf942", "494774f", "c1ad173",
+    "64bf942", "494774f", "c1ad173", "97b8ea4",
   ]
 
   /// Runs lines of `bash` in the folder of a version's files.
@@ -52,6 +52,7 @@ struct CompatibilityTests {
       ("64bf942/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("494774f/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("c1ad173/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("97b8ea4/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -247,6 +248,7 @@ struct CompatibilityTests {
     ("ee93e32", "three-slots", " min, done\n"), ("64bf942", "a-million-people", " steps done\n"),
     ("494774f", "a-million-people", " steps done\n"),
     ("c1ad173", "a-million-people", " steps done\n"),
+    ("97b8ea4", "a-million-people", " 2 of 4 steps done\n"),
   ])
   func progress_ofACourse_isWhole(version: String, lesson: String, progress: String) {
     let outcome = Self.shell(
@@ -354,6 +356,35 @@ struct CompatibilityTests {
   func clusters_ofFormat10_areWhole(name: String, parts: [String]) {
     let outcome = Self.shell(
       "c1ad173", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  @Test(
+    arguments: ["etcd-serializable", "patroni-settings"].map { "run scenarios/\($0).yaml --for 2s" }
+      + ["verify-lessons ./lesson.yaml", "cache trace.txt"])
+  func storedFiles_ofFormat11_stillSucceed(command: String) {
+    let outcome = Self.shell("97b8ea4", "\"$CT\" \(command)")
+    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("recordings/cassandra-choice", "d10413ed35b632b2"), ("recordings/typed", "b273f70afab529f9"),
+    ("recordings/etcd-choice", "1f998e42f509419d"),
+    ("state/recording-etcd-0m16s", "bb98effaa11937dc"),
+  ])
+  func recordings_ofFormat11_reachTheirState(file: String, hash: String) {
+    let outcome = Self.shell("97b8ea4", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""state_hash": "\#(hash)""#), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("etcd-serializable", ["reads: any"]),
+    ("patroni-settings", ["lease: 15s", "contradicted: true"]),
+  ])
+  func clusters_ofFormat11_areWhole(name: String, parts: [String]) {
+    let outcome = Self.shell(
+      "97b8ea4", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
   }
 
