@@ -74,11 +74,12 @@ final class ElectionTopic: MessageTopic {
     guard let node = replicaNode(on: host, simulation) else {
       return voters(simulation).contains(host) ? HostLabel(host, "voter") : nil
     }
+    let words = simulation.settings.replication.decider
     guard node.role == .primary else {
       return node.election == nil
-        ? HostLabel(host, "replica") : HostLabel(host, "candidate", .stale)
+        ? HostLabel(host, words.replicaWord) : HostLabel(host, "candidate", .stale)
     }
-    let role = node.isFenced ? "fenced" : node.isReady ? simulation.leaderWord : "promoted"
+    let role = node.isFenced ? words.steppedDownWord : node.isReady ? words.leaderWord : "promoted"
     return HostLabel(host, role, node.isFenced ? .failed : node.isReady ? .fresh : .stale)
   }
 

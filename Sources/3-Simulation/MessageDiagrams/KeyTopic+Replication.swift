@@ -244,7 +244,7 @@ extension KeyTopic {
     if server.role != .primary { return "\(name) is not the primary." }
     if !server.isServing, simulation.settings.replication.fencing {
       return
-        "\(name) has lost touch with the majority, so it has fenced itself (replication.fencing)."
+        "\(name) has lost touch with the majority, so it has stepped down (replication.fencing)."
     }
     return "\(name) may not serve this, because it can't reach enough replicas."
   }

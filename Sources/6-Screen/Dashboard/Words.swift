@@ -59,19 +59,21 @@ enum Words {
     Mark(glyph: glyphs.joining, word: "sync \(Int(share * 100))%", style: Style(.soft))
   }
 
-  static func server(_ server: ReplicaServerView, _ glyphs: Glyphs, leader: String) -> Mark {
+  static func server(_ server: ReplicaServerView, _ glyphs: Glyphs, _ settings: Settings) -> Mark {
+    let words = settings.replication.decider
     if !server.isRunning { return Mark(glyph: glyphs.dead, word: "down", style: Style(.failed)) }
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     if server.role == .primary, !server.isBlank, server.counts {
-      if server.isServing { return Mark(glyph: "★", word: leader, style: .strong) }
+      if server.isServing { return Mark(glyph: "★", word: words.leaderWord, style: .strong) }
       return Mark(
-        glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting", style: .strong)
+        glyph: glyphs.warning, word: server.isReady ? words.steppedDownWord : "starting",
+        style: .strong)
     }
     if server.isBlank { return Mark(glyph: glyphs.left, word: "empty", style: Style(.soft)) }
     if !server.counts { return Mark(glyph: glyphs.joining, word: "learner", style: .soft) }
     if server.isDivergent {
       return Mark(glyph: glyphs.dead, word: "diverged", style: Style(.failed, .bold))
     }
-    return Mark(glyph: glyphs.alive, word: "replica", style: Style(.text))
+    return Mark(glyph: glyphs.alive, word: words.replicaWord, style: Style(.text))
   }
 }

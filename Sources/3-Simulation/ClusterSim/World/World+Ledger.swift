@@ -171,13 +171,11 @@ extension World {
     for notice in ledger.takeNotices() {
       switch notice {
       case .inNoLog(let group, let writes):
-        note(
-          .storage,
-          "group \(group + 1): \(counted(writes, "acknowledged write")) lost (not in any log)")
+        note(inGroup: group, "\(counted(writes, "acknowledged write")) lost (not in any log)")
       case .missingFromLog(let group, let writes):
         note(
-          .storage,
-          "group \(group + 1) continues without \(counted(writes, "earlier acknowledged write"))")
+          inGroup: group,
+          "the log continues without \(counted(writes, "earlier acknowledged write"))")
       case .overflow(let record):
         if record == .items { items.isExact = false }
         note(.storage, "warning: \(record.warning)")

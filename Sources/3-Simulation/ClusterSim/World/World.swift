@@ -163,6 +163,16 @@ package struct World {
     log.append(LogEntry(at: now, kind: kind, text: text, milestone: milestone))
   }
 
+  /// Logs an event of a replica group, which is counted from 0. A lone group needs no name.
+  mutating func note(inGroup group: Int, _ text: String) {
+    note(.storage, label(ofGroup: group) + text)
+  }
+
+  func label(ofGroup group: Int) -> String {
+    let isAlone = group == 0 && sharded?.directory.shards.contains { $0.group > 0 } != true
+    return isAlone ? "" : settings.name(ofGroup: group + 1) + ": "
+  }
+
   /// Logs an action. Call this once the action is known to be valid.
   mutating func note(_ issued: IssuedAction) { note(issued.source, issued.action.text) }
 

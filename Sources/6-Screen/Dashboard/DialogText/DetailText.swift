@@ -11,7 +11,8 @@ enum DetailText {
     case .key(let name): return overlay.text("Key \(name)") { key(name, scene, &$0) }
     case .group(let index):
       let write = simulation.raftGroups.isEmpty ? ReplicaText.lines : RaftText.lines
-      return overlay.text("Group \(index + 1)") { write(index, scene, &$0) }
+      let title = scene.settings.name(ofGroup: index + 1).capitalizedFirst
+      return overlay.text(title) { write(index, scene, &$0) }
     case .topology: return overlay.text("Data centers and links") { TopologyText.lines(scene, &$0) }
     case .shards: return overlay.text("Shards and queries") { ShardText.lines(scene, &$0) }
     case .faults: return overlay.text("Fault timelines") { faults(scene, &$0) }

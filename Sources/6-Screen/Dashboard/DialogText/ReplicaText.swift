@@ -26,7 +26,7 @@ enum ReplicaText {
             ? "no replica (semi-sync has fallen back to async)" : waits(scene.settings.replication))
     }
     let logs = servers.map { server -> LineWriter.Log in
-      let mark = Words.server(server, .ascii, leader: scene.leaders.word)
+      let mark = Words.server(server, .ascii, scene.settings)
       let cells = [
         scene.name(server.host), mark.word, "\(server.timeline)", "\(server.last)",
         "\(server.applied)",

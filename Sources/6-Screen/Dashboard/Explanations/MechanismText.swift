@@ -110,7 +110,10 @@ struct MechanismText {
     switch succession {
     case .unstable: return ["elections keep replacing the \(leader)"]
     case .electing: return ["no new leader has been elected"]
-    case .fenced(let primary): return ["\(name(primary)) hears from no majority, and is fenced"]
+    case .fenced(let primary):
+      return ["lost its majority and stepped down", "stepped down"].map {
+        "\(name(primary)) \($0), and nobody has taken over"
+      }
     case .starting(let primary): return ["the promoted \(name(primary)) is not ready"]
     case .unreplicated: return ["there is no replica to take over"]
     case .tooFewVotes(let votes): return needs("a failover", votes)

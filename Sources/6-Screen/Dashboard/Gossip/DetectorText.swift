@@ -50,7 +50,7 @@ struct DetectorText {
     case .heartbeats:
       let last = threshold(canFailOver ? "failover" : "marked failed", replication.lease, .failed)
       return replication.fencing && replication.stepDown < replication.lease
-        ? [threshold("fenced", replication.stepDown, .stale), last] : [last]
+        ? [threshold("steps down", replication.stepDown, .stale), last] : [last]
     case .gossip:
       // Phi and Lifeguard give each node its own thresholds. The labels stay with one node.
       let index =
@@ -111,7 +111,7 @@ struct DetectorText {
     if let holder = leaseHolderDespitePartition {
       return [.soft("\(holder) still renews its lease, so no failover")]
     }
-    // "Fenced at 10s" would read like an event.
+    // "Failover at 10s" would read like an event.
     let word = scene.settings.actsOnGossip ? "at" : "after"
     let marks = all.map { "\($0.name) \(word) \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")

@@ -172,7 +172,7 @@ enum ClusterPanel: Panel {
     let server = scene.simulation.replicaGroups.joined().first {
       $0.host == node.id && $0.role == .primary && $0.isReady && !$0.isServing
     }
-    return server.map { Words.server($0, .braille, leader: scene.leaders.word).phrase }
+    return server.map { Words.server($0, .braille, scene.settings).phrase }
   }
 
   /// What can't be seen in the outcomes of requests. While a question is open, it could be the answer.

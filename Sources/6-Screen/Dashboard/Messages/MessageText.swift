@@ -55,7 +55,8 @@ public enum MessageText {
     case .key(let key): "key \(key.count > 20 ? key.prefix(19) + "…" : key)"
     case .gossip(let node): "gossip about \(simulation.host(node).name)"
     case .election(let group):
-      simulation.electingGroups == 1 ? "election" : "election in group \(group + 1)"
+      simulation.electingGroups == 1
+        ? "election" : "election in " + simulation.settings.name(ofGroup: group + 1)
     }
   }
 

@@ -32,7 +32,7 @@ enum LeadershipView {
 
   /// The columns beside the lines, for the names of the nodes and the groups.
   private static func margins(_ scene: Scene) -> (left: Int, right: Int) {
-    scene.leaders.groups == 1 ? (6, 1) : (11, 5)
+    scene.leaders.groups == 1 ? (6, 1) : (scene.settings.name(ofGroup: 10).columns + 3, 5)
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
@@ -60,7 +60,9 @@ enum LeadershipView {
     let step = rows.count * 2 <= height ? 2 : 1
     for (index, row) in rows.enumerated() {
       let y = 1 + index * step
-      canvas.phrase(2, y, isSingleGroup ? scene.label(NodeID(UInt16(row))) : .soft("group \(row)"))
+      let name =
+        isSingleGroup ? scene.label(NodeID(UInt16(row))) : .soft(scene.settings.name(ofGroup: row))
+      canvas.phrase(2, y, name)
       let (left, right) = margins(scene)
       let width = canvas.width - left - right
       guard width > 4 else { continue }
@@ -172,29 +174,13 @@ enum LeadershipView {
     guard let end = ends.filter({ (fault.at..<scene.now).contains($0.at) }).min(by: <) else {
       return nil
     }
-    let stopped = ends.flatMap { groups[$0.group]! }.filter {
-      $0.until == nil && $0.fencedAt != nil
-    }
-    // With full coverage, every shard stops while one has no primary, and that one matters.
-    let fenced = scene.settings.replication.fullCoverage ? [] : stopped
-    if scene.leaders.groups > 1, let led = fenced.min(by: { $0.group < $1.group }) {
-      return [
-        "group \(led.group): \(scene.name(led.host)) is fenced", "group \(led.group): fenced",
-      ]
-    }
     let length = NumberFormat.duration(scene.now - end.at)
-    // A fenced primary can still serve reads.
-    let isFenced = groups[end.group]!.contains { $0.until == nil && $0.fencedAt != nil }
-    let text = (isFenced ? "fenced" : "no " + scene.leaders.word) + " for " + length
-    // The time counts from the fencing, which can be long before the crash.
-    if !isFenced, let last = groups[end.group]!.last, last.fencedAt != nil {
-      return ["\(scene.name(last.host)) was fenced \(length) ago", "fenced \(length) ago"]
-    }
+    let text = "no \(scene.leaders.word) for \(length)"
     guard scene.leaders.groups > 1 else { return [text] }
     let brief =
       "none for "
       + (scene.now - end.at < .seconds(1) ? length : "\(scene.wholeSeconds(since: end.at))s")
-    return [text, brief].map { "group \(end.group): " + $0 }
+    return [text, brief].map { scene.settings.name(ofGroup: end.group) + ": " + $0 }
   }
 
   /// Names the longest time that passed between two leaders of a group after a fault, or in which one was

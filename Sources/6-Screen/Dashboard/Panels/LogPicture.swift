@@ -49,11 +49,10 @@ struct LogPicture: ReplicationPicture {
       (servers[index].timeline, servers[index].role == .primary ? 1 : 0, servers[index].last)
     }
     let leading = servers.indices.max { rank($0) < rank($1) } ?? 0
-    let leader = simulation.settings.replication.decider.leaderWord
     logs = servers.map { server in
       let shared = max(0, Int(servers[leading].last) - server.lagEntries)
       return Log(
-        host: server.host, role: Words.server(server, .braille, leader: leader),
+        host: server.host, role: Words.server(server, .braille, simulation.settings),
         last: Int(server.last),
         common: server.isDivergent ? min(shared, Int(server.last)) : Int(server.last),
         isRunning: server.isRunning)

@@ -42,7 +42,7 @@ struct GroupMember {
         let isFenced = isPrimary && $0.isReady && !$0.isServing
         return GroupMember(
           host: $0.host,
-          mark: mark(Words.server($0, glyphs, leader: scene.leaders.word), of: $0.host),
+          mark: mark(Words.server($0, glyphs, scene.settings), of: $0.host),
           leads: isPrimary && $0.isServing, isPrimary: isPrimary,
           entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
       }

@@ -162,7 +162,8 @@ struct RingCaption {
     var what = model.current.form == .ring ? "of the ring" : "of the keys"
     if model.current.form == .shards {
       does = marks.hasLeaders ? " leads" : " is in"
-      what = "\(model.arcs.count(where: marks.isSelected)) of \(counted(model.arcs.count, "shard"))"
+      what =
+        "\(model.arcs.count(where: marks.isSelected)) of \(counted(model.arcs.count, scene.settings.shardWord))"
     }
     return RingCaption([name + does, .soft(what)], [name + .strong("\(does) \(what)."), replica])
   }

@@ -188,7 +188,7 @@ struct RingFigure {
       }
     let owner = arc.owner.map { (mark == .down ? "✗" : "") + scene.short(marks.name($0), 8) }
     if let shard = model.target.ranges[arc.range].shard {
-      let number = "s\(shard.index + 1)"
+      let number = "\(scene.settings.shardWord.prefix(1))\(shard.index + 1)"
       guard let owner else { return [Phrase((mark == .down ? "✗" : "") + number, style)] }
       let leader = Phrase(mark == .down ? owner : "★" + owner, style)
       return circle.outer < 26 ? [leader] : [.soft(number + " ") + leader, leader]

@@ -116,10 +116,11 @@ enum RingPanel: Panel {
       return ("Replication", isPrimary ? ["1 shard, " + mode, mode] : [mode])
     }
     guard marks.model.target.form != .shards else {
-      let shards = counted(marks.model.arcs.count, "shard")
+      let shards = counted(marks.model.arcs.count, scene.settings.shardWord)
       let note = "\(shards) by \(scene.settings.storage.sharding.rawValue)"
       return (
-        "Shards", [note + (marks.hasLeaders ? ", ★ \(scene.leaders.word)" : ""), note, shards]
+        scene.settings.shardWord.capitalizedFirst + "s",
+        [note + (marks.hasLeaders ? ", ★ \(scene.leaders.word)" : ""), note, shards]
       )
     }
     let tiles = ["one tile per key, labeled with its owner", "key → owner"]

@@ -123,14 +123,14 @@ extension GroupEngine {
       let server = servers.server(of: group, on: host)!
       (servers[server].isJoining, servers[server].followsSince) = (false, nil)
       servers.recordActivation(of: server, at: world.now)
-      noteChange("group \(group + 1): \(world.name(host)) was added", &servers, &world)
+      noteChange(world.label(ofGroup: group) + "\(world.name(host)) was added", &servers, &world)
     }
     let isComplete = servers.missingHosts(of: group).isEmpty
     for server in servers.present(group)
     where !servers.isWanted(server) && (isComplete || !servers[server].counts) {
       guard remove(server, &servers, &world) else { continue }
       let name = world.name(servers[server].host)
-      noteChange("group \(group + 1): \(name) was removed", &servers, &world)
+      noteChange(world.label(ofGroup: group) + "\(name) was removed", &servers, &world)
     }
   }
 

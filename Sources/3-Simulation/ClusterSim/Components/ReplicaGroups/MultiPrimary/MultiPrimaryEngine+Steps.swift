@@ -115,8 +115,7 @@ extension MultiPrimaryEngine {
       store(item.entry, key: item.key, at: server, servers, &world)
     }
     if !deferred.isEmpty { act(server, &servers, &world) { node, _ in node.relay(deferred) } }
-    world.note(
-      .storage, "\(world.name(host)) installed a snapshot of group \(message.logGroup + 1)")
+    world.note(inGroup: message.logGroup, "\(world.name(host)) installed a snapshot")
   }
 
   // MARK: Requests

@@ -26,8 +26,8 @@ extension PrimaryReplicaEngine {
     tellVoters(ofPromoted: server, in: group, at: world.now)
     let event = from == host ? "resumes its role" : "is promoted"
     world.note(
-      .storage,
-      "\(world.name(host)) \(event) in group \(group + 1)"
+      inGroup: group,
+      "\(world.name(host)) \(event)"
         + (missing > 0 ? "; its log is missing \(counted(missing, "acknowledged write"))" : ""))
     correctVoters(of: server, &servers, &world)
     correctShards(of: server, &servers, &world)
@@ -51,7 +51,7 @@ extension PrimaryReplicaEngine {
     servers.beginLeadership(
       of: server, term: nodes[server].disk.timeline.number, at: world.now)
     if let index = failover(of: server, servers) { failovers[index].readyAt = world.now }
-    world.note(.storage, "\(world.name(host)) accepts requests for group \(group + 1)")
+    world.note(inGroup: group, "\(world.name(host)) accepts requests")
     announce(server, &servers, &world)
     world.topologyChanged()
   }
@@ -134,8 +134,7 @@ extension PrimaryReplicaEngine {
     }
     guard all else { return }
     failovers[index].redirectedAt = world.now
-    world.note(
-      .storage, "group \(group + 1): all reachable nodes now route to \(world.name(host))")
+    world.note(inGroup: group, "all reachable nodes now route to \(world.name(host))")
   }
 
   // MARK: Manual promotion

@@ -188,7 +188,7 @@ extension PrimaryReplicaEngine {
         electionBegan[group] = world.now
         // Without automatic failover, this is only how a restarted primary takes up its role.
         guard world.settings.replication.failsOverByItself else { break }
-        world.note(.storage, "\(world.name(host)) starts an election in group \(group + 1)")
+        world.note(inGroup: group, "\(world.name(host)) starts an election")
       }
     case .electionCanceled(let heard):
       if heard { electionBegan[group] = nil }
@@ -199,16 +199,15 @@ extension PrimaryReplicaEngine {
       primaryChanges += 1
       servers.endLeaderships(of: [server], at: world.now)
       servers.dropPending(of: [server])
-      world.note(.storage, "\(world.name(host)) is no longer the primary of group \(group + 1)")
+      let role = world.settings.replication.decider.leaderWord
+      world.note(inGroup: group, "\(world.name(host)) is no longer the \(role)")
       world.topologyChanged()
     case .fellBack:
       fallbacks += 1
       world.note(
-        .storage,
-        "no replica of group \(group + 1) acknowledged in time: \(world.name(host)) falls back to async"
-      )
+        inGroup: group, "no replica acknowledged in time: \(world.name(host)) falls back to async")
     case .semiSyncResumed:
-      world.note(.storage, "a replica of group \(group + 1) has caught up: semi-sync resumes")
+      world.note(inGroup: group, "a replica has caught up: semi-sync resumes")
     }
   }
 
@@ -328,12 +327,10 @@ extension PrimaryReplicaEngine {
     }
     servers.syncDisk(of: host, &world)
     world.note(
-      .storage,
+      inGroup: message.logGroup,
       rewinds
-        ? "\(world.name(host)) rewound its log and caught up in group \(message.logGroup + 1)"
-        : "\(world.name(host)) installed a snapshot of group \(message.logGroup + 1) "
-          + "(\(counted(payload.keys.count, "key")))"
-    )
+        ? "\(world.name(host)) rewound its log and caught up"
+        : "\(world.name(host)) installed a snapshot (\(counted(payload.keys.count, "key")))")
     reportLostEntries(of: message.logGroup, .failover, servers, &world)
   }
 }

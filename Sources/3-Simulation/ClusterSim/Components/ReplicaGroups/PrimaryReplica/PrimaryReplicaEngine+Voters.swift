@@ -225,7 +225,7 @@ extension PrimaryReplicaEngine {
     guard slots != node.syncSet else { return }
     let names = servers.present(group).filter { slots.contains(slot(of: $0)) }
       .map { world.name(servers[$0].host) }
-    world.note(.storage, "group \(group + 1): the in-sync set is \(names.joined(separator: " "))")
+    world.note(inGroup: group, "the in-sync set is \(names.joined(separator: " "))")
     act(primary, &servers, &world) { node, now, effects in
       node.syncSet = slots
       node.advance(now, &effects)
@@ -249,9 +249,7 @@ extension PrimaryReplicaEngine {
     {
       if isBlank, hasData {
         world.note(
-          .storage,
-          "group \(group + 1): \(world.name(host)) is back without data, and its replicas will copy it"
-        )
+          inGroup: group, "\(world.name(host)) is back without data, and its replicas will copy it")
       }
       promoteByVote(primary, syncSet: voterState!.inSync[group], &servers, &world)
       return
@@ -275,7 +273,7 @@ extension PrimaryReplicaEngine {
     guard let best, seesEveryMajorityWrite(best, present, servers, world) else { return }
     if electionBegan[group] == nil {
       electionBegan[group] = now
-      world.note(.storage, "group \(group + 1): the voters declare \(world.name(host)) failed")
+      world.note(inGroup: group, "the voters declare \(world.name(host)) failed")
     }
     guard silence >= settings.lease + settings.canvass else { return }
     promoteByVote(best, syncSet: SlotSet(inSync.map(slot(of:))), &servers, &world)
@@ -338,8 +336,7 @@ extension PrimaryReplicaEngine {
       let reason =
         lacksCoverage ? "a shard has no primary" : "it can't reach a majority of the voters"
       let name = world.name(servers[server].host)
-      world.note(
-        .storage, isFenced ? "\(name) stops serving: \(reason)" : "\(name) is no longer fenced")
+      world.note(.storage, isFenced ? "\(name) stops serving: \(reason)" : "\(name) serves again")
       primaryChanges += 1
       world.topologyChanged()
     }

@@ -69,14 +69,13 @@ extension RaftEngine {
       elections += 1
       servers.beginLeadership(of: server, term: Int(nodes[server].term), at: world.now)
       world.note(
-        .storage,
-        "\(world.name(host)) leads group \(group + 1), term \(nodes[server].term)")
+        inGroup: group, "\(world.name(host)) leads in term \(nodes[server].term)")
       guard diskLoss != nil else { return }
       rebaseVersions(server, &servers, &world)
       correctShards(of: server, &servers, &world)
     case .steppedDown:
       servers.endLeaderships(of: [server], at: world.now)
-      world.note(.storage, "\(world.name(host)) steps down in group \(group + 1)")
+      world.note(inGroup: group, "\(world.name(host)) steps down")
     }
   }
 

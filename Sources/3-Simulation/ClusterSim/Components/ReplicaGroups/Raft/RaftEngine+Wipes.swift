@@ -62,8 +62,8 @@ extension RaftEngine {
     servers.dropPending(of: [server])
     servers.moves.forget([server])
     world.note(
-      .storage,
-      "\(world.name(host)) discards its replica of group \(group + 1): "
+      inGroup: group,
+      "\(world.name(host)) discards its replica: "
         + "the leader lacks committed entries")
   }
 
