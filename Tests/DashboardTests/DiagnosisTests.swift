@@ -54,29 +54,31 @@ import Testing
     let scene = try Self.scene("default", [], [(4, Self.west)], until: 6)
     #expect(scene.diagnosis.mainFailures.map(\.kind) == [.noQuorum])
     #expect(scene.diagnosis.mainStaleReads.map(\.kind) == [.cache])
-    #expect(scene.diagnosis.tradeoff == .cp)
+    #expect(scene.capLabel(with: scene.settings) == .cp)
     #expect(Headline(scene).phrase().text.hasPrefix("Partitioned."))
     #expect(Self.why(scene).contains("invalidations can't cross the partition"))
   }
 
   @Test(arguments: [
-    (["storage.r=1", "storage.w=1"], Diagnosis.Tradeoff.ap), (["storage.quorum=sloppy"], .ap),
-    (["storage.r=1", "storage.w=2"], .neither), (["storage.r=1", "storage.w=3"], .cp),
-    (["storage.engine=raft"], .cp),
-    (["storage.engine=primary-replica", "replication.reads=any"], .neither),
+    (["storage.r=1", "storage.w=1"], CAPLabel?.some(.ap)), (["storage.quorum=sloppy"], nil),
+    (["storage.r=1", "storage.w=2"], nil), (["storage.r=1", "storage.w=3"], .cp),
+    (["storage.r=3", "storage.w=1"], nil), (["storage.engine=raft"], .cp),
+    (["storage.read_level=local_quorum", "storage.write_level=local_quorum"], nil),
+    (["storage.engine=raft", "raft.reads=any"], nil), (["storage.engine=multi-primary"], .ap),
+    (["storage.engine=primary-replica", "replication.mode=async"], nil),
+    (["storage.engine=primary-replica", "replication.mode=majority"], .cp),
+    (["storage.engine=primary-replica", "replication.fencing=false"], .ap),
   ])
-  func tradeoff_followsWhatTheDatabaseDid(settings: [String], tradeoff: Diagnosis.Tradeoff) throws {
-    let scene = try Self.scene(
-      "default", settings + ["cache.enabled=false", "workload.rate=300"], [(2, Self.west)],
-      until: 10)
-    #expect(scene.diagnosis.tradeoff == tradeoff)
+  func label_followsFromTheSettings(settings: [String], label: CAPLabel?) throws {
+    let scene = try Self.scene("default", settings, [(2, Self.west)], until: 4)
+    #expect(scene.capLabel(with: scene.settings) == label)
   }
 
   @Test func lostQuorumWithoutAPartition_hasNoTradeoff_andNamesTheDeadNodes() throws {
     let kills = ["n1", "n2"].map { (2, Action.kill(host: $0)) }
     let scene = try Self.scene(
       "default", ["storage.n=8", "storage.r=7", "storage.w=7"], kills, until: 7)
-    #expect(scene.diagnosis.tradeoff == nil)
+    #expect(scene.capLabel(with: scene.settings) == nil)
     #expect(Headline(scene).phrase().text.hasPrefix("n1 and n2 are down."))
   }
 

@@ -25,13 +25,17 @@ extension Product {
         self.choice = .lacking(reason: try line(choice))
         return
       }
-      func option(_ node: YAMLNode, note: String? = nil) throws(ScenarioError) -> CAPChoice.Option {
+      func option(_ node: YAMLNode, note: String? = nil, isCP: Bool = false) throws(ScenarioError)
+        -> CAPChoice.Option
+      {
         let parts = try line(node).split(separator: "; ").map(String.init)
         guard parts.count == 2 else { throw node.fail("expected a name, '; ' and settings") }
-        return .init(parts[0], ConsistencyChoice(parts[0], parts[1]).settings, note: note)
+        return .init(
+          parts[0], ConsistencyChoice(parts[0], parts[1]).settings, note: note, isCP: isCP)
       }
-      let sets = try choice.fields("a choice", known: ["strict", "available", "one_site", "note"])
-      let strict = try option(sets.require("strict"))
+      let sets = try choice.fields(
+        "a choice", known: ["strict", "available", "one_site", "note", "cp"])
+      let strict = try option(sets.require("strict"), isCP: sets["cp"].map(line) == "strict")
       let available = try option(sets.require("available"), note: sets["note"].map(line))
       self.choice = .between(strict: strict, available: available)
       if let node = sets["one_site"] {

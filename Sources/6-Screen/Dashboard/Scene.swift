@@ -78,6 +78,10 @@ public final class Scene {
   private(set) lazy var promises = simulation.promises
   /// What `a` switches between.
   private(set) lazy var capChoice = counterfactuals.choice(in: simulation)
+  /// CP or AP, during a partition.
+  func capLabel(with settings: Settings) -> CAPLabel? {
+    diagnosis.isPartitioned ? counterfactuals.label(with: settings, in: simulation) : nil
+  }
   var needsOneReplica: Bool { promises.r == 1 && promises.w == 1 }
   /// Whom the followed key's writes wait for, and who elects its leader.
   private(set) lazy var rules =

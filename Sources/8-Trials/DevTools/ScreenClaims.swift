@@ -219,11 +219,6 @@ struct ScreenClaims {
       {
         return "CP beside the database's stale reads"
       }
-      // With a column for each, reads may fail while writes are ok.
-      if isCP, bar.contains("100% ok"), !bar.contains(/% (fail|wait)/) {
-        return "CP without a failure"
-      }
-      if isAP, percent("fail") + percent("wait") > 15 { return "AP beside failed requests" }
     }
     return Set(bars).count < bars.count ? "two bars are the same" : nil
   }

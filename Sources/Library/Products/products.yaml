@@ -20,6 +20,7 @@
 #                strict      rejects what may be stale. The cluster that its name opens starts with this
 #                available   serves it, with a `note` on what that stands for. `one_site` replaces it unless
 #                            every key has replicas in each of several data centers
+#                cp          `strict`, if the real product is then linearizable and loses no write. Only that is labeled CP
 #   sources    where its defaults and rules are documented, and which ones
 #   known      how we know that it behaves like the model. The first entry whose source covers all
 #              that has happened since the cluster was healthy counts; without one, a verdict is generic:
@@ -770,6 +771,7 @@ etcd:
   choice:
     strict: linearizable reads; raft.reads=index
     available: serializable reads; raft.reads=any
+    cp: strict
   sources:
     - https://etcd.io/docs/latest/tuning/
   known:

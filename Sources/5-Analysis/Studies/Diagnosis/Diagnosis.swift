@@ -287,3 +287,7 @@ extension [CauseCount] {
     return sums.sorted { $0.count > $1.count }
   }
 }
+
+extension Diagnosis {
+  public var isPartitioned: Bool { faults.contains { $0.isActive && $0.action.isPartition } }
+}

@@ -84,7 +84,7 @@ public struct WhatIfStudy {
   private mutating func add(
     _ variant: WhatIfs.Variant, _ simulation: Simulation, extraLosses: Int = 0
   ) {
-    var run = WhatIfs.Run(variant, simulation, Diagnosis(simulation, slices: round!.result.period))
+    var run = WhatIfs.Run(variant, Diagnosis(simulation, slices: round!.result.period))
     run.extraLosses = extraLosses
     run.pastShares = Diagnosis(simulation, slices: round!.result.record).shares
     round!.result.runs.append(run)

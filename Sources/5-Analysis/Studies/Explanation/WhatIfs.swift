@@ -27,9 +27,6 @@ public struct WhatIfs {
     /// How many more acknowledged writes it has destroyed than the real run. Only the opposite trade-off
     /// keeps pace with the real run, so this is 0 for the others.
     public internal(set) var extraLosses = 0
-    /// The CP or AP that its requests suggest. `WhatIfs.tradeoff(of:)` says whether that holds.
-    var apparentTradeoff: Diagnosis.Tradeoff?
-    var isNeverCP = false
     /// The cause of its stale reads outside the database, if it has any.
     public internal(set) var staleSource: Cause.Kind?
     /// Each cause's share of the requests of `WhatIfs.record`, or of their reads if it is of stale ones.
@@ -48,7 +45,6 @@ public struct WhatIfs {
   /// those with only one, and the run without any fault.
   public internal(set) var runs: [Run]
   let lastChange: Instant?
-  let doubts: TradeoffDoubts
 
   public var real: Run { runs[0] }
   public var oppositeTradeoff: Run? { runs.first { $0.variant == .oppositeTradeoff } }
@@ -61,9 +57,8 @@ public struct WhatIfs {
     record = max(0, simulation.metrics.outcomes.expiring)..<diagnosis.window.upperBound
     harms = diagnosis.harms.isEmpty ? [] : diagnosis.reportedHarms
     isNoisy = simulation.isNoisy(in: diagnosis.window)
-    runs = [Run(.real, simulation, diagnosis)]
+    runs = [Run(.real, diagnosis)]
     lastChange = simulation.lastChange
-    doubts = TradeoffDoubts(simulation, diagnosis)
   }
 
   /// The runs that deserve a place beside the real one and the opposite trade-off, of which the first
@@ -105,10 +100,8 @@ extension Outcomes {
 }
 
 extension WhatIfs.Run {
-  init(_ variant: WhatIfs.Variant, _ simulation: Simulation, _ diagnosis: Diagnosis) {
+  init(_ variant: WhatIfs.Variant, _ diagnosis: Diagnosis) {
     self.init(variant: variant, outcomes: diagnosis.outcomes)
-    apparentTradeoff = diagnosis.tradeoff
-    isNeverCP = apparentTradeoff == .cp && simulation.isNeverCP
     staleSource = diagnosis.staleReads.first { !$0.kind.isStaleInDatabase }?.kind
   }
 

@@ -21,7 +21,8 @@ struct WhatIfTable {
       Phrase.strong("Runs") + .soft(whatIfs.isNoisy ? " (noisy)" : "") + .soft(", sent " + period)
     // The opposite trade-off began with the latest action, so it says nothing about the past.
     let runs = whatIfs.runs.filter { past == nil || $0.variant != .oppositeTradeoff }
-    let names = [heading] + runs.map { "  " + name(of: $0, isLabeled: past == nil) }
+    let names =
+      [heading] + runs.map { "  " + ($0.variant == .real ? "the real run" : text.name(of: $0)) }
     let columns = past.map { [column(of: $0, runs)] } ?? harmColumns(runs)
     let widths = columns.map { 2 + $0.map(\.columns).max()! }
     let nameWidth = min(names.map(\.columns).max()! + 1, width - widths.reduce(0, +))
@@ -32,12 +33,6 @@ struct WhatIfTable {
         ? [name.leftAligned(nameWidth) + figures]
         : [name, Phrase().leftAligned(nameWidth) + figures]
     }
-  }
-
-  private func name(of run: WhatIfs.Run, isLabeled: Bool) -> Phrase {
-    let isNeither = isLabeled && whatIfs.tradeoff(of: run) == .neither
-    return (run.variant == .real ? "the real run" : text.name(of: run))
-      + .soft(isNeither ? " (neither CP nor AP)" : "")
   }
 
   private func harmColumns(_ runs: [WhatIfs.Run]) -> [[Phrase]] {

@@ -104,11 +104,16 @@ struct RunText {
       "\(harm.figure) \(kind == .failedOrWaited ? "fail/wait" : kind.briefVerb)", kind.style)
   }
 
-  /// Says whether the database gave up consistency or availability, and what that means. Stale reads from
-  /// a cache don't count. A run that gives up both has no label.
+  /// CP or AP for the runs that `a` switches between, if their settings are either, and what that means.
   func label(of run: WhatIfs.Run) -> (word: Phrase, meaning: String) {
-    switch whatIfs.tradeoff(of: run) {
-    case nil, .neither?: return ("", "")
+    let settings: Settings? =
+      switch run.variant {
+      case .real: scene.settings
+      case .oppositeTradeoff: choice.opposite(of: scene.settings)?.applied(to: scene.settings)
+      case .without, .only, .noFault: nil
+      }
+    switch settings.flatMap(scene.capLabel) {
+    case nil: return ("", "")
     case .cp?:
       if let source = run.staleSource?.source {
         let scope = run.outcomes.staleShare ?? 0 >= Diagnosis.freshThreshold ? "DB is " : ""

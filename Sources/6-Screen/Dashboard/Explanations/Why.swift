@@ -39,9 +39,7 @@ struct Why {
     let clauses = MechanismText(scene).clauses(reason.mechanism)
     var titled = clauses.map { title + Phrase(": \($0).") }
     let kind = reason.finding.kind
-    if kind.isStale, !kind.isStaleInDatabase, let runs = scene.explanation.comparison,
-      runs.tradeoff(of: runs.real) == .cp
-    {
+    if kind.isStale, !kind.isStaleInDatabase, scene.capLabel(with: scene.settings) == .cp {
       let contrast = Phrase(
         "The database is CP, but the \(kind.source) in front of it serves stale reads")
       titled = clauses.map { contrast + Phrase(": \($0).") } + [contrast + "."] + titled

@@ -47,9 +47,7 @@ enum CostPanel: Panel {
       let title = costs.isEmpty ? "Diagnosis" : "What it cost"
       return drawTitle(title, notes: [legend, planned.next, why, undo], scene, &canvas)
     }
-    let isTradeoff = rows.runs.contains {
-      $0.variant == .oppositeTradeoff || !text.label(of: $0).word.isEmpty
-    }
+    let isTradeoff = rows.runs.contains { $0.variant == .oppositeTradeoff }
     let date =
       text.isDated
       ? " at "

@@ -28,10 +28,14 @@ public enum CAPChoice: Equatable, Sendable {
     public let actions: [Action]
     /// What it stands for in the real database, or what the simulation leaves out.
     public let note: String?
+    /// Whether the real database is CP with it. The model can't tell, since it lacks some anomalies.
+    let isCP: Bool
 
-    public init(_ name: String, _ settings: [(path: String, value: String)], note: String? = nil) {
-      self.name = name
-      self.note = note
+    public init(
+      _ name: String, _ settings: [(path: String, value: String)], note: String? = nil,
+      isCP: Bool = false
+    ) {
+      (self.name, self.note, self.isCP) = (name, note, isCP)
       actions = settings.map { .set(path: $0.path, value: $0.value) }
     }
 
@@ -39,7 +43,11 @@ public enum CAPChoice: Equatable, Sendable {
       actions.compactMap { if case .set(let path, let value) = $0 { (path, value) } else { nil } }
     }
 
-    fileprivate func holds(in present: Settings) -> Bool {
+    public func applied(to present: Settings) -> Settings {
+      settings.reduce(into: present) { try? $0.set($1.path, to: $1.value) }
+    }
+
+    func holds(in present: Settings) -> Bool {
       settings.allSatisfy { SettingCatalog.find($0.path)!.text(in: present) == $0.value }
     }
   }

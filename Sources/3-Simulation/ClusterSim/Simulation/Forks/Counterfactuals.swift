@@ -63,6 +63,14 @@ public struct Counterfactuals {
     givenChoice ?? CAPChoice(of: simulation)
   }
 
+  /// The label of the cluster under these settings. A product has one only where its choice says so.
+  public func label(with settings: Settings, in simulation: Simulation) -> CAPLabel? {
+    let label = CAPLabel(settings, of: simulation.configuration)
+    guard let givenChoice else { return label }
+    let isCP = givenChoice.options.contains { $0.isCP && $0.holds(in: settings) }
+    return isCP && label == .cp ? .cp : nil
+  }
+
   /// The applied actions, oldest first, with their costs.
   public var costs: [ActionCost] { entries.map(\.cost) }
 
