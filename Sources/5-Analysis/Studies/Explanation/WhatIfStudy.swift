@@ -24,7 +24,7 @@ public struct WhatIfStudy {
     /// By this time, each request of the period has finished or stalled.
     let end: Instant
     /// The run with the opposite trade-off, until it has been measured.
-    var opposite: (fork: Fork, extraLosses: Int)?
+    var opposite: Fork?
     var experiments: [RecentActions.Experiment]
   }
 
@@ -50,11 +50,10 @@ public struct WhatIfStudy {
       return beginRound(simulation, counterfactuals, isWatched: isWatched)
     }
     if round!.opposite != nil {
-      guard round!.opposite!.fork.run(until: max(end, round!.opposite!.fork.simulation.now)) else {
+      guard round!.opposite!.run(until: max(end, round!.opposite!.simulation.now)) else {
         return true
       }
-      let (fork, extraLosses) = round!.opposite.take()!
-      add(.oppositeTradeoff, fork.simulation, extraLosses: extraLosses)
+      add(.oppositeTradeoff, round!.opposite.take()!.simulation)
     } else if let (variant, omitted) = round!.experiments.first {
       guard advanceFork(omitting: omitted, until: end, simulation, earlier) else { return true }
       round!.experiments.removeFirst()
@@ -81,11 +80,8 @@ public struct WhatIfStudy {
     return forks[omitted]!.run(until: end)
   }
 
-  private mutating func add(
-    _ variant: WhatIfs.Variant, _ simulation: Simulation, extraLosses: Int = 0
-  ) {
+  private mutating func add(_ variant: WhatIfs.Variant, _ simulation: Simulation) {
     var run = WhatIfs.Run(variant, Diagnosis(simulation, slices: round!.result.period))
-    run.extraLosses = extraLosses
     run.pastShares = Diagnosis(simulation, slices: round!.result.record).shares
     round!.result.runs.append(run)
   }
@@ -123,9 +119,7 @@ public struct WhatIfStudy {
     let opposite = diagnosis.isPartitioned ? counterfactuals.oppositeCAPRun(simulation) : nil
     round = Round(
       result: result, end: diagnosis.end + Outcomes.stallAfter,
-      opposite: opposite.map {
-        (Fork($0), max(0, $0.lostWrites.destroyed - simulation.lostWrites.destroyed))
-      }, experiments: recent.experiments)
+      opposite: opposite.map { Fork($0) }, experiments: recent.experiments)
     return true
   }
 

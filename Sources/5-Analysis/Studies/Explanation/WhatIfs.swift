@@ -24,9 +24,6 @@ public struct WhatIfs {
   public struct Run {
     public let variant: Variant
     public let outcomes: Outcomes
-    /// How many more acknowledged writes it has destroyed than the real run. Only the opposite trade-off
-    /// keeps pace with the real run, so this is 0 for the others.
-    public internal(set) var extraLosses = 0
     /// The cause of its stale reads outside the database, if it has any.
     public internal(set) var staleSource: Cause.Kind?
     /// Each cause's share of the requests of `WhatIfs.record`, or of their reads if it is of stale ones.
@@ -111,10 +108,9 @@ extension WhatIfs.Run {
 
   /// Whether clients fare otherwise than in another run, and not by chance.
   public func differs(from other: Self) -> Bool {
-    extraLosses != other.extraLosses
-      || [Harm.Kind.failedOrWaited, .stale].contains {
-        outcomes.differs(from: other.outcomes, in: $0.count)
-      }
+    [Harm.Kind.failedOrWaited, .stale].contains {
+      outcomes.differs(from: other.outcomes, in: $0.count)
+    }
   }
 }
 

@@ -21,6 +21,12 @@ struct RunText {
   /// Whether the real run has the stricter of the two settings of `a`.
   var isRealStricter: Bool { choice.isStrict(in: scene.settings) }
 
+  /// Whether the latest action was `a`. The other run then never switched, and switching back won't
+  /// give what it has.
+  var hasJustSwitched: Bool {
+    scene.counterfactuals.costs.last.flatMap { choice.option(madeBy: $0.actions) } != nil
+  }
+
   /// Names one of the two runs of `a` by its settings, such as `R=1 W=1`.
   func settings(of run: WhatIfs.Run) -> String {
     let other = run.variant == .real ? nil : choice.opposite(of: scene.settings)
@@ -85,9 +91,6 @@ struct RunText {
     let least = parts.isEmpty ? Diagnosis.failingThreshold : Diagnosis.freshThreshold
     if stale.share >= least || comparesStale && stale.count > 0 {
       parts.append(Phrase(stale.figure + " stale", Harm.Kind.stale.style))
-    }
-    if run.extraLosses > 0 {
-      parts.append(.bold("loses " + counted(run.extraLosses, "more write"), .failed))
     }
     return parts.isEmpty ? .soft("100% ok") : parts.joined(", ")
   }

@@ -35,7 +35,9 @@ enum RunBars {
       let isLabeled = labelWidth > 0 && (isOfPair || !label.word.isEmpty)
       let prefix = isLabeled ? label.word.leftAligned(labelWidth + 2) : ""
       names.append(prefix + (isOfPair ? Phrase(text.settings(of: run)) : text.name(of: run)))
-      let mark = !isOfPair ? "" : run.variant == .real ? inForce : other
+      let mark =
+        !isOfPair
+        ? "" : run.variant == .real ? inForce : text.hasJustSwitched ? .soft("before") : other
       let isExplained = canvas.width >= 120 && !label.meaning.isEmpty
       notes.append(
         isExplained
