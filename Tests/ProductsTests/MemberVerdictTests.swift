@@ -115,7 +115,7 @@ import Testing
     simulation.run(until: .second(5))
     try simulation.inject(.kill(host: "db1"))
     simulation.run(until: .second(45))
-    #expect(simulation.leaderships.last.flatMap(simulation.failoverObstacle) == obstacle)
+    #expect(simulation.leaderships.last.flatMap({ simulation.failoverObstacle(of: $0) }) == obstacle)
   }
 
   /// Patroni's limit is 1 MB, and Redis Cluster's is 11 node timeouts plus 10s.

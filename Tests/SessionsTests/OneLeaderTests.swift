@@ -104,7 +104,8 @@ import Testing
     let isRaft = simulation.settings.storage.engine == .raft
     let slack = isRaft ? simulation.settings.raft.electionMax * 2 : .milliseconds(1500)
     switch watch.outlook {
-    case .ifSilent, .manual, .blocked: #expect(successor == nil, "\(watch.outlook): \(note)")
+    case .ifSilent, .manual, .blocked, .blockedIfDead:
+      #expect(successor == nil, "\(watch.outlook): \(note)")
     case .underWay: #expect(try #require(successor, note).from - now <= slack, note)
     case .due(let left):
       let delay = try #require(successor, note).from - now - left
@@ -115,5 +116,19 @@ import Testing
       let own = simulation.leaderships.last { $0.host == watch.leader }
       #expect(own?.servedUntil != nil, note)
     }
+  }
+
+  @Test(arguments: products, 0..<Depth.seeds(quick: 8, thorough: 32))
+  func promisedFailover_happensWhenTheLeaderIsKilled(product: String, seed: Int) throws {
+    var simulation = try Self.cluster(product, seed: seed)
+    let (watch, now) = (FailoverWatch(ofGroup: 0, simulation), simulation.now)
+    guard watch.silence == nil, let leader = watch.leader.map(simulation.host), leader.state == .up
+    else { return }
+    try simulation.inject(.kill(host: leader.name))
+    simulation.run(until: now + .seconds(60))
+    let isPromised = if case .ifSilent = watch.outlook { true } else { false }
+    #expect(
+      simulation.leaderships.contains { $0.from > now } == isPromised,
+      "\(watch.outlook): \(simulation.actionLog.map(\.action.text)) at \(now)")
   }
 }

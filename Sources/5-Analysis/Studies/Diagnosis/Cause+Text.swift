@@ -185,7 +185,7 @@ extension Diagnosis.Finding {
     let leaderships = simulation.leaderships
     return leaderships.lazy.filter { led in
       led.until != nil && leaderships.last { $0.group == led.group } == led
-    }.compactMap(simulation.failoverObstacle).first
+    }.compactMap { simulation.failoverObstacle(of: $0) }.first
   }
 
   /// The `promote` that lost the writes that these reads missed, if nothing else could lose any.

@@ -36,7 +36,7 @@ public enum Succession: Hashable, Sendable {
   private init(ofGroup group: Int, after last: Leadership?, _ simulation: Simulation) {
     let servers = simulation.replicaGroups[group]
     let isAutomatic = simulation.settings.replication.failsOverByItself
-    let obstacle = isAutomatic ? last.flatMap(simulation.failoverObstacle) : nil
+    let obstacle = isAutomatic ? last.flatMap { simulation.failoverObstacle(of: $0) } : nil
     let running = servers.filter(\.isRunning)
     if let promoted = running.first(where: { $0.role == .primary && !$0.isReady }) {
       self = .starting(promoted.host)

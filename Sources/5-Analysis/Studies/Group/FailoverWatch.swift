@@ -10,6 +10,8 @@ public struct FailoverWatch {
     case underWay
     case manual
     case blocked(FailoverObstacle)
+    /// The leader is heard, but its death would leave too few votes to replace it.
+    case blockedIfDead
   }
 
   /// The latest leader, which may be down or have stepped down. Nil before the first election.
@@ -42,6 +44,10 @@ public struct FailoverWatch {
         outlook = .blocked(.noReplica)
       } else if successors.isEmpty, !votes.suffice(for: host.id) || host.state != .up {
         outlook = .blocked(.noMajority)
+      } else if silence == nil,
+        !successors.contains(where: { votes.suffice(for: $0, without: host.id) })
+      {
+        outlook = .blockedIfDead
       }
       return
     }
@@ -55,6 +61,8 @@ public struct FailoverWatch {
       outlook = .manual
     } else if let obstacle = simulation.failoverObstacle(of: leadership) {
       outlook = .blocked(obstacle)
+    } else if silence == nil, simulation.failoverObstacle(of: leadership, ifItDies: true) != nil {
+      outlook = .blockedIfDead
     }
   }
 

@@ -38,7 +38,9 @@ public struct GroupVotes {
   public func reached(by host: NodeID) -> Int { count { simulation.areConnected(host, $0) } }
 
   /// Whether a host has the votes to lead, or needs none.
-  public func suffice(for host: NodeID) -> Bool { voters.isEmpty || reached(by: host) >= needed }
+  public func suffice(for host: NodeID, without absent: NodeID? = nil) -> Bool {
+    voters.isEmpty || count { $0 != absent && simulation.areConnected(host, $0) } >= needed
+  }
 
   /// The sides into which partitions divide the nodes and the voters. Nil if some links join two sides,
   /// as those of a bridge do.

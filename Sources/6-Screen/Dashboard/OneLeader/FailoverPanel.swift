@@ -21,7 +21,7 @@ enum FailoverPanel {
         silence.seconds / (silence + left).seconds, .staleArea, &canvas, 1, 2, width: bar)
       x += max(0, bar) + 1
     }
-    canvas.phrase(x, 2, .longest(outlook(watch, noun), within: canvas.width - x - 1))
+    canvas.phrase(x, 2, .longest(outlook(watch, noun, scene), within: canvas.width - x - 1))
     let below = canvas.bounds.inset(left: 1, top: canvas.height >= 7 ? 4 : 3, right: 1)
     guard below.height > 0 else { return }
     canvas.lines(
@@ -47,7 +47,7 @@ enum FailoverPanel {
     return [name + ", silent for " + time + Phrase(", " + fate), name + Phrase(" " + fate)]
   }
 
-  private static func outlook(_ watch: FailoverWatch, _ noun: String) -> [Phrase] {
+  private static func outlook(_ watch: FailoverWatch, _ noun: String, _ scene: Scene) -> [Phrase] {
     switch watch.outlook {
     case .ifSilent(let range):
       let time = [range.lowerBound, range.upperBound].map {
@@ -64,6 +64,7 @@ enum FailoverPanel {
       return [text + "; :promote makes one.", text + "."].map {
         watch.silence == nil ? .soft($0) : .bold($0, .failed)
       }
+    case .blockedIfDead: return [.soft("No \(noun) if \(scene.name(watch.leader!)) dies.")]
     case .blocked(let obstacle):
       let brief =
         switch obstacle {

@@ -197,7 +197,7 @@ extension Swarm {
         }
       } else if simulation.settings.replication.failsOverByItself {
         let last = simulation.leaderships.last { $0.group == group + 1 }
-        guard last.flatMap(simulation.failoverObstacle) != nil else { continue }
+        guard last.flatMap({ simulation.failoverObstacle(of: $0) }) != nil else { continue }
       }
       let best = candidates.max { engine.nodes[$0].logStatus.isBefore(engine.nodes[$1].logStatus) }
       guard let best else { continue }

@@ -254,12 +254,14 @@ extension Simulation {
   }
 
   /// What keeps a primary's group from replacing it, or nil if a failover is only a matter of time.
-  public func failoverObstacle(of leadership: Leadership) -> FailoverObstacle? {
+  public func failoverObstacle(of leadership: Leadership, ifItDies: Bool = false)
+    -> FailoverObstacle?
+  {
     guard let engine = groups.primaryReplica,
       groups.servers.groups.indices.contains(leadership.group - 1),
       let server = groups.servers.server(of: leadership.group - 1, on: leadership.host)
     else { return nil }
-    return engine.failoverObstacle(replacing: server, groups.servers, world)
+    return engine.failoverObstacle(replacing: server, ifItDies: ifItDies, groups.servers, world)
   }
 }
 

@@ -31,11 +31,22 @@ extension FailoverObstacle {
 }
 
 extension PrimaryReplicaEngine {
-  func failoverObstacle(replacing primary: Int, _ servers: GroupServers, _ world: World)
-    -> FailoverObstacle?
-  {
+  /// The hosts of which a majority decides who is the group's primary.
+  func deciders(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
+    guard voterState == nil else { return voters(of: group, servers, world) }
+    let abstaining = nodes[leading(group, servers)].exceptions.nonVoting
+    return servers.present(group).map { servers[$0] }
+      .filter { $0.counts && !abstaining.contains($0.slot) }.map(\.host)
+  }
+
+  /// - Parameter ifItDies: Whether to take the primary's host for dead, along with any vote that it has.
+  func failoverObstacle(
+    replacing primary: Int, ifItDies: Bool = false, _ servers: GroupServers, _ world: World
+  ) -> FailoverObstacle? {
     let (group, settings) = (servers[primary].group, world.settings.replication)
-    func isUp(_ host: NodeID) -> Bool { world.hosts[host.index].state == .up }
+    func isUp(_ host: NodeID) -> Bool {
+      world.hosts[host.index].state == .up && !(ifItDies && host == servers[primary].host)
+    }
     let members = servers.present(group).filter { servers[$0].counts }
     let replicas = members.filter {
       $0 != primary && isUp(servers[$0].host) && !nodes[$0].disk.isBlank
@@ -44,8 +55,7 @@ extension PrimaryReplicaEngine {
     let electors = members.filter {
       !nodes[primary].exceptions.nonVoting.contains(servers[$0].slot)
     }
-    let voters =
-      voterState == nil ? electors.map { servers[$0].host } : voters(of: group, servers, world)
+    let voters = deciders(of: group, servers, world)
     var electable = replicas.filter { replica in
       voterState == nil && !settings.fencing
         || 2 * voters.count { isUp($0) && world.reachable($0, servers[replica].host) }
