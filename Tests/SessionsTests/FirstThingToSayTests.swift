@@ -39,7 +39,7 @@ import Testing
     var screen = try ScriptedScreen(product: product, nodes: "a=2,b=1")
     let gossip = ["Gossip", "observer", "declared dead", "seen as alive", "suspect"]
     screen.expect(
-      "+1 P Enter +1 3 Enter Enter",
+      "+1 ':partition data-center b' Enter +1 3 Enter Enter",
       says: ["Links to other nodes", "n2    connected", "n3    partitioned"],
       not: gossip)
     let matrix = screen.text(after: "Esc 7")

@@ -39,7 +39,7 @@ import Testing
 
   @Test func everyPartitionedNode_hasItsMark() throws {
     var screen = try ScriptedScreen(small: Catalog.find("federation", folder: nil))
-    let text = screen.text(after: "+6 Down K +7 P Enter +3")
+    let text = screen.text(after: "+6 Down K +7 P Down Enter +3")
     #expect(text.matches(of: /n[6-9] (?:(?!n\d).)*✂/).count == 4, "\(text)")
   }
 

@@ -165,11 +165,18 @@ public struct UserCluster: Equatable, Sendable {
 
   public var voterCount: Int { voters.reduce(0) { $0 + $1.nodes } }
 
-  /// Distributes `count` failover voters over the data centers, round-robin.
+  /// Distributes `count` failover voters like the nodes: each goes to the data center that has the
+  /// fewest for its nodes, or else to the largest.
   public func spreadVoters(_ count: Int) -> [Location] {
-    locations.enumerated().map { index, location in
-      Location(location.name, (count + locations.count - 1 - index) / locations.count)
-    }.filter { $0.nodes > 0 }
+    let sites = locations.filter { $0.nodes > 0 }
+    var voters = sites.map { Location($0.name, 0) }
+    func rank(_ site: Int) -> (Double, Int) {
+      (Double(voters[site].nodes) / Double(sites[site].nodes), -sites[site].nodes)
+    }
+    for _ in 0..<count {
+      if let site = sites.indices.min(by: { rank($0) < rank($1) }) { voters[site].nodes += 1 }
+    }
+    return voters.filter { $0.nodes > 0 }
   }
 
   /// The names of the locations that have only voters, and therefore no clients.

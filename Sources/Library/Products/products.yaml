@@ -279,7 +279,7 @@ postgresql:
     sync: one standby, if any is left; replication.mode=sync replication.max_in_sync=2
     strict: one standby, always; replication.mode=sync replication.max_in_sync=2 replication.min_in_sync=2
   layout:
-    nodes: east=2,west=1
+    nodes: east=1,west=2
   choice:
     strict: read the primary; replication.reads=primary
     available: read any replica; replication.reads=any
@@ -421,7 +421,7 @@ mongodb:
     majority: a majority of members; replication.mode=majority
     1: the primary; replication.mode=async
   layout:
-    nodes: east=2,west=1
+    nodes: east=1,west=2
   choice:
     strict: read primary; replication.reads=primary
     available: read nearest; replication.reads=any
@@ -498,8 +498,8 @@ kafka:
     1: the leader; replication.mode=async replication.high_watermark=true
     0: nobody (runs as 1); replication.mode=async replication.high_watermark=true
   layout:
-    nodes: zone-a=1,zone-b=1,zone-c=1
-    between: 2ms
+    nodes: east=1,west=2
+    shards: n1+n2+n3
   choice: Kafka has no such switch. acks trades durability, not the freshness of reads.
   sources:
     - https://github.com/apache/kafka (ReplicationConfigs, KRaftConfigs, ProducerConfig)
@@ -561,7 +561,7 @@ redis:
   writes:
     async: the master; replication.mode=async
   layout:
-    nodes: east=2,west=1
+    nodes: east=1,west=2
   choice:
     strict: read the master; replication.reads=primary
     available: read any replica; replication.reads=any
@@ -645,8 +645,9 @@ redis-cluster:
   writes:
     async: the master; replication.mode=async
   layout:
-    nodes: east=3,west=3
-    shards: n1+n4,n2+n5,n3+n6
+    nodes: zone-a=2,zone-b=2,zone-c=2
+    shards: n1+n4,n3+n6,n5+n2
+    between: 2ms
   choice:
     strict: read the masters; replication.reads=primary
     available: READONLY replicas; replication.reads=any
@@ -767,7 +768,7 @@ etcd:
     linearizable: the leader and a majority; raft.reads=index
     serializable: any member, even a stale one; raft.reads=any
   layout:
-    nodes: east=2,west=1
+    nodes: east=1,west=2
   choice:
     strict: linearizable reads; raft.reads=index
     available: serializable reads; raft.reads=any
@@ -918,6 +919,7 @@ cockroachdb:
     stale: any replica, even a stale one; raft.reads=any
   layout:
     nodes: zone-a=1,zone-b=1,zone-c=1
+    shards: n1+n2+n3
     between: 2ms
   choice:
     strict: plain SELECT; raft.reads=index

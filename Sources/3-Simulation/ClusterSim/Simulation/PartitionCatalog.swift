@@ -123,10 +123,9 @@ public enum PartitionShape: Hashable, Sendable {
       )
     case .dataCenter(let location):
       let other = locations.count == 2 ? locations.first { $0 != location } : nil
-      let capitalized = location.capitalizedFirst
       return (
-        "\(other ?? "the rest") ╱ \(location)",
-        "\(capitalized) and \(other ?? "the rest") can't reach each other.",
+        (other == nil ? ["the rest", location] : locations).joined(separator: " ╱ "),
+        "\(location.capitalizedFirst) and \(other ?? "the rest") can't reach each other.",
         other == nil ? [location, "the rest"] : locations
       )
     case .nodes(let names):

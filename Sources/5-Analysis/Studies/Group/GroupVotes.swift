@@ -66,6 +66,23 @@ extension Simulation {
     return promises.rules(ofGroup: group).votingMembers
   }
 
+  /// The partition that leaves a leader on the small side, with clients. That side is its data center if
+  /// the others can replace it. Nil unless the group, which is counted from 0, fails over by itself.
+  public func partition(deposing leader: NodeID, ofGroup group: Int) -> PartitionShape? {
+    let members = members(ofGroup: group)
+    guard settings.storage.engine == .raft || settings.replication.failsOverByItself,
+      members.count > 1
+    else { return nil }
+    let (site, voters) = (host(leader).location, GroupVotes(ofGroup: group, self).voters)
+    let deciders = voters.isEmpty ? members : voters
+    func isElsewhere(_ id: NodeID) -> Bool { host(id).location != site }
+    let isReplaced =
+      2 * deciders.count(where: isElsewhere) > deciders.count
+      && members.contains(where: isElsewhere)
+    return isReplaced && configuration.locations.dropFirst(site).first?.weight != 0
+      ? .dataCenter(location: locationNames[site]) : .peers(node: host(leader).name)
+  }
+
   /// Whether messages pass between two hosts in both directions.
   public func areConnected(_ one: NodeID, _ other: NodeID) -> Bool {
     one == other || reachable(one, other) && reachable(other, one)

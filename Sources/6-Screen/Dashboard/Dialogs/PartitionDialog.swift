@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// Offers the ways to partition the network, each with a picture of which nodes stay connected.
 struct PartitionDialog: Dialog {
@@ -59,11 +60,15 @@ struct PartitionDialog: Dialog {
     var first: [PartitionShape] = [
       .dataCenter(location: last), .majorityMinority, .halves, .isolate(node: chosen), .oneWay,
     ]
-    // Without a second data center, only the leader's absence makes clients notice a partition.
-    if simulation.locationNames.count == 1, scene.leaders.groups == 1,
-      let leader = scene.leaders.leader(ofKey: scene.state.followedKey, simulation)
-    {
-      first.insert(.isolate(node: scene.name(leader)), at: 0)
+    if let leader = scene.leaders.leader(ofKey: scene.state.followedKey, simulation) {
+      if scene.lesson == nil,
+        let shape = simulation.partition(deposing: leader, ofGroup: scene.followedGroup)
+      {
+        first.insert(shape, at: 0)
+      } else if simulation.locationNames.count == 1, scene.leaders.groups == 1 {
+        // Without a second data center, only the leader's absence makes clients notice a partition.
+        first.insert(.isolate(node: scene.name(leader)), at: 0)
+      }
     }
     func senders(_ shape: PartitionShape) -> [NodeSet] {
       (try? simulation.blockedLinks(of: shape))?.map(\.from) ?? []
