@@ -31,11 +31,10 @@ import Testing
     var screen = try isSmall ? ScriptedScreen(small: "split-brain") : .init(builtIn: "split-brain")
     for keys in ["+16", "+8"] {
       let text = screen.text(after: keys)
-      let figures = text.matches(of: /([\d,]+)\+? (?:more |writes? )?lost|lost \d+ →/).map(\.1)
-      // After a heal, the headline repeats the figure.
-      let copies = text.contains("Healed. ") || text.contains(" diverged. ") ? 2 : 1
+      let figures = text.matches(of: /([\d,]+)\+? (?:more |writes? )?lost(?! \d)/).map(\.1)
+      // The headline repeats the figure of panel 1.
       let count = Substring("\(screen.simulation.lostWrites.count)")
-      #expect(figures == Array(repeating: count, count: copies), "\(text)")
+      #expect(figures == [count, count], "\(text)")
     }
   }
 

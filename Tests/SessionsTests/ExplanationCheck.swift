@@ -116,6 +116,10 @@ struct ExplanationCheck {
     // A cluster without faults and with little harm has the list of faults to try instead.
     let isCalm = simulation.faults.isEmpty && !diagnosis.affectsClients
     guard explanation.isCurrent, !diagnosis.harms.isEmpty, !isCalm else { return }
+    // Writes that are being put at risk come before any harm to requests.
+    guard !rows[0].contains("still acknowledges writes") else {
+      return #expect(rows[0].hasPrefix(" Why ") && simulation.writesAtRisk.total > 0, note)
+    }
     let reason = explanation.mainReasons[0]
     let words = try Regex(
       evidence(for: reason).verdict(on: reason.mechanism).words + "|in front of it")

@@ -54,7 +54,7 @@ import Testing
   @Test func strandedWrites_countFromTheFailoverOn() throws {
     var screen = try ScriptedScreen(
       product: "postgresql", nodes: "a=3", "replication.rejoin_diverged=true")
-    screen.expect("+2 ':partition peers n1' Enter +5", says: [" 0 writes lost"])
+    screen.expect("+2 ':partition peers n1' Enter +5", says: ["writes at risk", " 0 lost"])
     screen.expect("+35 w", says: ["stranded on n1", "if it resyncs"])
     let lost = screen.simulation.lostWrites.count
     screen.expect("Esc U +5", says: [" \(NumberFormat.count(lost)) writes lost"])

@@ -80,11 +80,14 @@ public struct Product: Equatable, Sendable {
 
   public static func == (one: Product, two: Product) -> Bool { one.id == two.id }
 
-  /// The name with that of the failover manager, if the model has one: `PostgreSQL (Patroni)`.
-  public var fullName: String {
+  /// The program that manages failovers, if it is not the database itself.
+  public var failoverManager: String? {
     let meaning = setting("storage.engine")?.meaning ?? ""
-    return meaning.hasPrefix("with ") ? "\(name) (\(meaning.dropFirst(5)))" : name
+    return meaning.hasPrefix("with ") ? String(meaning.dropFirst(5)) : nil
   }
+
+  /// The name with that of the failover manager: `PostgreSQL (Patroni)`.
+  public var fullName: String { failoverManager.map { "\(name) (\($0))" } ?? name }
 
   public var isFullyReplicated: Bool { replicasSource == nil }
   public var replicasFrom: String { replicasSource ?? "each node stores all keys" }

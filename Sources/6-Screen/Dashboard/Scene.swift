@@ -2,6 +2,7 @@ import ClusterSim
 import Lessons
 import Plots
 import Predictions
+import Products
 import ScenarioFiles
 import Studies
 
@@ -71,6 +72,9 @@ public final class Scene {
   private let whatIfs: WhatIfs?
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var votes = GroupVotes(ofGroup: followedGroup, simulation)
+  private(set) lazy var writesAtRisk = hidesCause ? [] : simulation.writesAtRisk
+  var countAtRisk: Int { writesAtRisk.reduce(0) { $0 + $1.count } }
+  private(set) lazy var product = status.product.flatMap { Product(named: $0, settings) }
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)

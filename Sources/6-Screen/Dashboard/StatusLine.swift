@@ -131,8 +131,11 @@ enum StatusLine {
       return machines.contains { $0.phase == .down } ? .bold(text, .failed) : Phrase(text)
     }
     let text = words(scene.up, of: scene.present, "node")
-    let nodes = scene.up == scene.present ? Phrase(text) : Phrase.bold(text, .failed)
+    var nodes = scene.up == scene.present ? Phrase(text) : Phrase.bold(text, .failed)
     guard !scene.hidesCause else { return nodes }
+    if case let diverged = scene.divergedNodes.count, diverged > 0, !isBrief {
+      nodes += .bold(", \(diverged) diverged", .failed)
+    }
     // Check the other servers too. A dead server can keep requests from reaching the storage nodes,
     // even if all of those nodes are up.
     let dead = scene.simulation.otherServers.map { scene.simulation.host($0) }

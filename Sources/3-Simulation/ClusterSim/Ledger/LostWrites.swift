@@ -59,7 +59,7 @@ public struct LostWrite: Sendable, Equatable {
   public let winner: UInt64?
   public let winnerCoordinator: NodeID?
   /// The replica group of the write's key, counted from 0, or nil if the engine has no groups.
-  var group: Int?
+  public internal(set) var group: Int?
   /// The node that still has the write, although its group has continued without it.
   public internal(set) var strandedOn: NodeID?
 }

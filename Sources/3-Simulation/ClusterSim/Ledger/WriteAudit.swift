@@ -66,8 +66,8 @@ struct WriteAudit {
     return (oldest.count, lost)
   }
 
-  func missing(from log: ReplicationLog, _ retries: RetriedWrites) -> [LoggedWrite] {
-    writes.filter { log.place(of: $0, retries) == nil }
+  func missing(fromAll logs: [ReplicationLog], _ retries: RetriedWrites) -> [LoggedWrite] {
+    writes.filter { write in logs.allSatisfy { $0.place(of: write, retries) == nil } }
   }
 
   /// The writes that were left behind by a group's shards, which took along the continuing log.

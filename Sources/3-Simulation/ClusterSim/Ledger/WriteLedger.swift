@@ -334,7 +334,14 @@ package struct WriteLedger {
 
   /// The number of the group's acknowledged writes that this log lacks, although another has them.
   func countMissing(from log: ReplicationLog, inGroup group: Int) -> Int {
-    audits[group].missing(from: log, retries).count { $0.at <= lost.cutoff }
+    audits[group].missing(fromAll: [log], retries).count { $0.at <= lost.cutoff }
+  }
+
+  /// The group's acknowledged writes that none of these logs has, and that don't count as lost yet.
+  func writes(beyond logs: [ReplicationLog], inGroup group: Int) -> [LoggedWrite] {
+    audits[group].missing(fromAll: logs, retries).filter {
+      !lost.isStranded($0.value) && !lost.isPermanent($0.value)
+    }
   }
 
   mutating func groupAdded() { audits.append(WriteAudit()) }

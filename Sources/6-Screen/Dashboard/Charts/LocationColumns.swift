@@ -26,6 +26,8 @@ struct LocationColumns {
   }
 
   let columns: [Column]
+  /// Whether each node has two rows. If not, the last one of a wide box may still have them.
+  let isTall: Bool
 
   /// - Parameters:
   ///   - counts: The number of nodes in each location.
@@ -44,6 +46,7 @@ struct LocationColumns {
     let step = 2 * rows + (isWide ? 0 : 1) <= room ? 2 : 1
     // In a wide box, a node uses the row below it too.
     let height = isWide ? step : 1
+    isTall = height > 1
     let inside = max(counts.count > 1 ? 2 : 1, (rows - 1) * step + height)
     let spare = max(0, room - inside)
     let (top, line) = (area.y + max(min(1, spare), (spare - 2) / 2), min(2, spare / 2))
@@ -56,7 +59,7 @@ struct LocationColumns {
       let nodes = (0..<min(count, rows * across)).map {
         Rect(
           x: box.x + 1 + $0 / rows * cell, y: box.y + 1 + $0 % rows * step, width: cell,
-          height: height)
+          height: isWide && $0 == count - 1 ? min(2, inside - $0 % rows * step) : height)
       }
       return Column(clients: clients, box: box, nodes: nodes, hidden: count - nodes.count)
     }

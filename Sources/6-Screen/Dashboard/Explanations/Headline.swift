@@ -36,20 +36,30 @@ struct Headline {
       (results + (isSecondSmall ? brief : [])).map { loss + " " + $0 }
         + (isFirstSmall ? [loss] : [])
     }
+    // What happens to acknowledged writes matters more than the fault's name or a second harm.
+    let lossFirst = loss.map { loss in
+      stating(names, brief.map { loss + " " + $0 }) + (results + brief).map { loss + " " + $0 }
+        + [loss]
+    }
     let wordings =
-      stating(names, (withLoss ?? []) + results)
+      stating(names, withLoss ?? []) + (lossFirst ?? []) + stating(names, results)
       + stating(names, isSecondSmall || !state.counts.isEmpty ? brief : [])
       + stating(state.counts, results) + results
       + (isSecondSmall || harms[0].kind != harms[1].kind ? brief + bare : bare)
     return wordings.first { $0.columns <= width } ?? wordings.last!
   }
 
-  /// The price of the faults that have just ended, such as `14 writes lost.` Nil if there is none.
+  /// What the present incident does to acknowledged writes, such as `14 writes lost.` Nil if it does nothing.
   private var loss: Phrase? {
-    guard scene.situation.isRepaired, case let count = scene.writesLostInIncident, count > 0
-    else { return nil }
-    let figure = NumberFormat.count(count) + (simulation.mayHaveLostMoreWrites ? "+" : "")
-    return .bold("\(figure) \(plural(count, "write")) lost.", .failed)
+    let (atRisk, lost) = (scene.countAtRisk, scene.hidesCause ? 0 : scene.writesLostInIncident)
+    let figure = NumberFormat.count(lost) + (simulation.mayHaveLostMoreWrites ? "+" : "")
+    let conflicts = scene.conflictsAfterHeal
+    let parts: [(count: Int, words: Phrase)] = [
+      (atRisk, .bold(counted(atRisk, "write") + " at risk.", .stale)),
+      (lost, .bold("\(figure) \(plural(lost, "write")) lost.", .failed)),
+      (conflicts, .bold(counted(conflicts, "key") + " in conflict.", .stale)),
+    ].filter { $0.0 > 0 }
+    return parts.isEmpty ? nil : parts.map(\.words).joined(" ")
   }
 
   private var harms: [Harm] {

@@ -37,13 +37,7 @@ struct HeadlineState {
   }
 
   private var activeFaults: [String] {
-    // A deposed primary that no client reaches does no harm, and one whose successor isn't ready
-    // has no rival.
-    let isSplitBrain =
-      scene.settings.storage.engine == .primaryReplica
-      && !scene.leaders.groupLeaders.allSatisfy { $0 == nil }
-      && scene.leaders.nodes(claims: true).contains { simulation.host($0).servedPerSecond > 0 }
-    let partitioned = isSplitBrain ? "Split brain" : "Partitioned"
+    let partitioned = simulation.hasSplitBrain ? "Split brain" : "Partitioned"
     let others = faults.filter { !$0.action.isPartition }
     guard !others.isEmpty else { return [partitioned] }
     let brief = FaultText.brief(faults)

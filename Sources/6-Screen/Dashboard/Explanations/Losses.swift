@@ -33,8 +33,14 @@ extension Scene {
   /// from a partition.
   var writesLostInIncident: Int {
     let lost = incidentLoss
-    let isHeal = situation.isRepaired && simulation.lastEndedFault?.action.isPartition == true
-    return isHeal || lost.writes > lost.conflicts ? lost.writes : 0
+    return isAfterHeal || lost.writes > lost.conflicts ? lost.writes : 0
+  }
+
+  /// The keys with several versions, which a database with version vectors keeps instead of losing one.
+  var conflictsAfterHeal: Int { isAfterHeal ? simulation.keysWithSiblings() : 0 }
+
+  private var isAfterHeal: Bool {
+    situation.isRepaired && simulation.lastEndedFault?.action.isPartition == true
   }
 
   private var incidentLoss: Loss {

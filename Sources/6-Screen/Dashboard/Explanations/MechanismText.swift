@@ -97,10 +97,12 @@ struct MechanismText {
         "with R=\(r) W=\(w), a read can miss the latest write", "R=\(r) W=\(w) need not overlap",
       ]
     case .staleReplica(let hazard):
-      return [String(hazard.reason.dropLast()).lowercasedFirst, Self.briefSummaries[.replica]!]
+      return [String(hazard.reason.dropLast()).lowercasedFirst, PromiseText.labels(hazard)[0]]
     case .deposedLeader: return ["two nodes act as \(leader), and one lacks some writes"]
     case .catchingUp: return ["replicas still lack the writes that they missed"]
     case .general(.lostWrite): return ["the serving replicas lack an acknowledged write"]
+    case .general(.tooFewInSync) where settings.replication.decider == .controllers:
+      return ["min.insync.replicas is \(settings.replication.minInSync), and fewer are in sync"]
     case .general(.noLeader): return ["requests reached no working \(leader)"]
     case .general(let kind): return [kind.summary] + (Self.briefSummaries[kind].map { [$0] } ?? [])
     }

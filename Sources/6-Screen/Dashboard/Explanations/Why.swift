@@ -18,10 +18,14 @@ struct Why {
     let isSilent = scene.hidesCause || scene.isMeasuring
     reasons = isSilent ? [] : scene.explanation.mainReasons
     guard !isSilent else { return }
-    let others = [backlog, lostWrites].map { $0.map { Phrase($0) } }
-    wordings = (reasons.map(wordings(of:)) + [Self.failedQueries(scene)] + others).filter {
-      !$0.isEmpty
-    }
+    func phrases(_ lines: [String]...) -> [[Phrase]] { lines.map { $0.map { Phrase($0) } } }
+    // Where panel 6 is about writes, their loss comes first, and accounts for the reads that miss them.
+    let isAboutWrites = scene.writeComparison != nil && !lostWrites.isEmpty
+    let causes = reasons.filter { !isAboutWrites || $0.finding.kind != .lostWrite }
+    wordings =
+      (phrases(writesAtRisk, isAboutWrites ? lostWrites : []) + causes.map(wordings(of:))
+      + [Self.failedQueries(scene)] + phrases(backlog, isAboutWrites ? [] : lostWrites))
+      .filter { !$0.isEmpty }
     if wordings.isEmpty, case let resilience = ResilienceText(scene).wordings, !resilience.isEmpty {
       wordings = [resilience.map { Phrase($0) }]
     }
@@ -74,10 +78,33 @@ struct Why {
     guard scene.hasLostWork else { return [] }
     if let transfers = Self.lostTransfers(simulation) { return transfers }
     guard simulation.lostItemText.isEmpty else { return simulation.lostItemText }
-    let latest = simulation.lostWrites.latest
-    return (latest.last { $0.cause != .conflict } ?? latest.last).map {
-      [$0.cause.summary(scene.settings)]
-    } ?? []
+    let newest = simulation.lostWrites.newest
+    guard let write = newest.last(where: { $0.cause != .conflict }) ?? newest.last else {
+      return []
+    }
+    guard write.cause == .failover, let group = write.group,
+      let successor = simulation.latestLeadership(ofGroup: group + 1),
+      let former = simulation.leaderships.last(where: {
+        $0.group == successor.group && $0.from <= write.acknowledged
+      }), former.host != successor.host
+    else { return [write.cause.summary(scene.settings)] }
+    let loss =
+      "\(scene.name(successor.host)) took over without the last writes of \(scene.name(former.host))"
+    let areMissed = reasons.contains { $0.finding.kind == .lostWrite }
+    return (areMissed ? [loss + ", so reads miss them."] : []) + [loss + "."]
+  }
+
+  /// Names a serving node that has added to the writes at risk in the last second.
+  private var writesAtRisk: [String] {
+    guard let risk = scene.writesAtRisk.first(where: { scene.now - $0.latest < .seconds(1) }),
+      simulation.replicaGroups.joined().contains(where: { $0.host == risk.holder && $0.isServing }),
+      let name = risk.holder.map(scene.name)
+    else { return [] }
+    let lack = risk.isShared ? "majority" : scene.settings.replication.decider.replicaWord
+    return [
+      "\(name) reaches no \(lack), but still acknowledges writes.",
+      "\(name) still acknowledges writes.",
+    ]
   }
 
   /// Explains the transfers that the bank lost in a crash, if nothing else was lost.

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Products
 import Studies
 
 /// Panel 2 of a cluster with one leader: each data center's clients, their wires, and a box with its nodes.
@@ -46,16 +47,31 @@ struct LeaderPicture {
     latest = scene.simulation.latestLeadership(ofGroup: scene.followedGroup + 1)
   }
 
+  /// What follows the panel's title: the program that manages failovers, or that there is one partition.
+  var subtitle: String {
+    if scene.settings.replication.decider == .controllers { return ", one partition" }
+    return scene.product?.failoverManager.map { ", with " + $0 } ?? ""
+  }
+
   /// The mode of replication and what it guarantees now.
   func caption(width: Int) -> Phrase {
-    if members.count(where: \.leads) > 1, scene.settings.storage.engine == .primaryReplica {
-      return .bold("✗ split brain", .failed)
+    if simulation.hasSplitBrain { return .bold("✗ split brain", .failed) }
+    let (replication, servers) = (scene.settings.replication, simulation.replicaGroups.joined())
+    let level = scene.product?.writeLevels.first {
+      $0.settings.first?.value == replication.mode.rawValue
     }
-    let hasFallenBack = simulation.replicaGroups.joined().contains(where: \.hasFallenBack)
     let mode =
       scene.settings.storage.engine == .raft
-      ? "Raft" : scene.settings.replication.mode.rawValue + (hasFallenBack ? ", now async" : "")
-    return .soft(mode + ": ") + QuorumPanel.guarantee(scene, width: width - mode.columns - 2)
+      ? "Raft"
+      : (level?.name ?? replication.mode.rawValue)
+        + (servers.contains(where: \.hasFallenBack) ? ", now async" : "")
+    guard replication.decider == .controllers, !servers.isEmpty else {
+      return .soft(mode + ": ") + QuorumPanel.guarantee(scene, width: width - mode.columns - 2)
+    }
+    let count = servers.count(where: \.isInSync)
+    let inSync = Phrase.bold("\(count) in sync", count < replication.minInSync ? .failed : .text)
+    let state = inSync + .soft(", min.insync.replicas=\(replication.minInSync)")
+    return .longest([.soft(mode + ", ") + state, state], within: width)
   }
 
   func draw(_ canvas: inout Canvas) {
@@ -96,7 +112,14 @@ struct LeaderPicture {
       + .bold(isApart && isCut == false ? "✂ " : "", .failed)
       + role(of: host, member, canvas.glyphs)
     let x = canvas.phrase(1, 0, start, end: canvas.width)
-    let isTall = canvas.height > 1
+    let isTall = boxes.layout.isTall
+    let writes = writesOnly(on: host.id)
+    guard writes.isEmpty || canvas.height > 1 else {
+      canvas.phrase(x + 1, 0, .longest(writes, within: canvas.width - x - 1))
+      return
+    }
+    let left = scene.nameWidth + 2
+    canvas.phrase(left, 1, .longest(writes, within: canvas.width - left))
     var end = canvas.width
     if host.state == .up, host.kind == .storage, canvas.width >= (isTall ? 30 : 48) {
       let rate = Phrase.soft(NumberFormat.compact(Int(host.servedPerSecond.rounded())) + " ops/s")
@@ -106,18 +129,33 @@ struct LeaderPicture {
     guard let member, !member.leads, !member.isPrimary else { return }
     let notes =
       scene.divergedNodes.contains(host.id) ? [Phrase.soft("until wiped")] : member.lagWords
-    guard isTall else {
+    guard isTall, writes.isEmpty else {
       // Lags stand in one column if all have room there.
       let column = max(x + 1, end >= 30 ? scene.nameWidth + 11 : 0)
       canvas.phrase(column, 0, .longest(notes, within: end - column))
       return
     }
     guard member.lag != .unknown else { return }
-    let left = scene.nameWidth + 2
     let bar = end - left >= 24 ? min(24, end - left - 18) : 0
     member.drawLagBar(&canvas, left, 1, width: bar)
     let column = left + (bar > 0 ? bar + 1 : 0)
     canvas.phrase(column, 1, .longest(notes, within: end - column))
+  }
+
+  /// The writes at risk that a node took, or else the lost ones that it keeps. From long to short.
+  private func writesOnly(on host: NodeID) -> [Phrase] {
+    if let risk = scene.writesAtRisk.first(where: { $0.holder == host }) {
+      let only = counted(risk.count, "write is", "writes are") + " only here"
+      let writes = counted(risk.count, "write") + " at risk"
+      return [risk.isShared ? writes : only, writes, NumberFormat.count(risk.count) + " at risk"]
+        .map { .bold($0, .stale) }
+    }
+    let lost = simulation.lostWrites.stranded.count { $0.strandedOn == host }
+    let texts = [
+      counted(lost, "lost write is", "lost writes are") + " here", counted(lost, "lost write"),
+      NumberFormat.count(lost) + " lost",
+    ]
+    return lost == 0 ? [] : texts.map { .bold($0, .failed) }
   }
 
   private func role(of host: HostView, _ member: GroupMember?, _ glyphs: Glyphs) -> Phrase {

@@ -18,6 +18,12 @@ enum VotesPanel {
     if end + verdicts.count < canvas.height { canvas.lines(2, end + 1, verdicts) }
   }
 
+  /// What the voters are called, if none of them is a node.
+  private static func voterNoun(_ scene: Scene) -> String? {
+    scene.votes.voters.contains { scene.simulation.host($0).kind == .storage }
+      ? nil : Product(named: scene.status.product, scene.settings)?.voters?.name ?? "voter"
+  }
+
   /// Who votes, unless that is just the nodes.
   private static func voters(_ scene: Scene) -> [String] {
     let voters = scene.votes.voters
@@ -42,9 +48,13 @@ enum VotesPanel {
     var counts: [(names: [Phrase], votes: Int)]
     if let sides = votes.sides, sides.count == 1 {
       let fraction = Phrase.strong("\(votes.running)") + Phrase(" of \(votes.voters.count)")
+      let noun = voterNoun(scene).map { " " + plural(votes.voters.count, $0) } ?? ""
+      let wordings = [noun + " up", votes.running == 1 ? " is up" : " are up"].dropFirst(
+        noun.isEmpty ? 1 : 0)
       return [
-        fraction + Phrase(votes.running == 1 ? " is up  " : " are up  ")
-          + verdict(votes.running, votes)
+        .longest(
+          wordings.map { fraction + Phrase($0 + "  ") + verdict(votes.running, votes) },
+          within: width)
       ]
     } else if let sides = votes.sides, sides.count <= rows {
       counts = sides.map { (Self.names(of: $0.hosts, scene), $0.votes) }

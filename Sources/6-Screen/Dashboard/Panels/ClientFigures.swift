@@ -25,9 +25,7 @@ struct ClientFigures {
       row(Self.swatch(.staleArea) + .soft(" stale"), .stale),
     ]
     let totals = Phrase.longest(
-      [(false, "   "), (false, "  "), (true, "   ")].map {
-        (lost(isBrief: $0) + [latency("p99", 0.99)]).joined($1)
-      },
+      [(false, "   "), (false, "  "), (true, "   ")].map { self.totals(isBrief: $0).joined($1) },
       within: Self.width)
     // A lesson's picture of the cluster has the medians, over a longer time.
     let hasMedian = scene.lesson?.instrument != .cluster || quoted("p50") != nil
@@ -38,6 +36,18 @@ struct ClientFigures {
     }
     let rest = canvas.height > 3 ? [row(label, .waited), totals] + median : [sharedRow(label)]
     canvas.lines(0, 0, shares + rest)
+  }
+
+  /// The lost writes, with the p99 latency or else the writes at risk.
+  private func totals(isBrief: Bool) -> [Phrase] {
+    atRisk(isBrief: isBrief).map { [$0] + lost(isBrief: true) }
+      ?? lost(isBrief: isBrief) + [latency("p99", 0.99)]
+  }
+
+  private func atRisk(isBrief: Bool) -> Phrase? {
+    guard case let count = scene.countAtRisk, count > 0 else { return nil }
+    return .bold(NumberFormat.count(count), .stale)
+      + .soft((isBrief ? "" : " " + plural(count, "write")) + " at risk")
   }
 
   /// Nil unless requests wait, or the chart has some that did.
@@ -63,10 +73,12 @@ struct ClientFigures {
   private func sharedRow(_ label: Phrase) -> Phrase {
     let all = wordings(.waited)
     let isOfAll = diagnosis.outcomes.harms(.waited).count == 1 && !isOnlyBacklog
-    let (bare, lost) = (label + " " + all[0].figure, lost(isBrief: true))
+    let bare = label + " " + all[0].figure
+    let lost = atRisk(isBrief: true).map { [$0] } ?? lost(isBrief: true)
     let rows =
-      (isOfAll ? [[bare] + lost + [latency("p99", 0.99)]] : [])
+      (isOfAll ? [[bare] + totals(isBrief: true)] : [])
       + all.map { [label + " " + $0.figure + $0.words] + lost } + (isOfAll ? [[bare] + lost] : [])
+      + (scene.countAtRisk > 0 ? [lost] : [])
     let alone = all.map { label + " " + $0.figure + $0.words }
     return .longest(rows.map { $0.joined("  ") } + alone, within: Self.width)
   }

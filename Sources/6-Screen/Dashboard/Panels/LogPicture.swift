@@ -98,7 +98,7 @@ struct LogPicture: ReplicationPicture {
     case .inSyncSet: rule = "A write waits for the in-sync replicas."
     }
     guard !scene.hidesFigures else { return [.strong(rule)] }
-    if scene.leaders.isSplit {
+    if scene.simulation.hasSplitBrain {
       return [.strong(rule), .bold("Split brain: two primaries.", .failed)]
     }
     let atRisk = point - replicated

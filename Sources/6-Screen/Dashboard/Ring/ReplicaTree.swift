@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import Plots
+import Studies
 
 /// Draws a database of one shard: the node that takes the writes, and below it each replica with
 /// its lag. Without exactly one leader, all replicas hang from a box that says so.
@@ -59,7 +60,8 @@ struct ReplicaTree {
       let word = scene.leaders.word
       let lack = members.contains(where: \.isPrimary) ? "✗ no writable \(word)" : "✗ no \(word)"
       let isDeposed = members.contains(where: \.leads) && scene.leaders.isSplit
-      let problem = isSplit ? "✗ split brain" : isDeposed ? "✗ only a deposed \(word)" : lack
+      let two = scene.simulation.hasSplitBrain ? "split brain" : "two " + scene.settings.leadersWord
+      let problem = isSplit ? "✗ " + two : isDeposed ? "✗ only a deposed \(word)" : lack
       part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }
   }

@@ -50,6 +50,7 @@ extension PrimaryReplicaEngine {
         hasFallenBack: runs && node.role == .primary && !node.waitsForReplicas,
         timeline: node.disk.log.lastTimeline.number, last: node.last, applied: node.applied,
         lagEntries: lag.entries, lag: lag.age, isDivergent: isDivergent,
+        isInSync: voterState?.inSync[group].contains(server.slot) ?? false,
         isBlank: node.disk.isBlank, counts: server.counts,
         snapshotProgress: servers.snapshotProgress(group, to: server.host))
     }

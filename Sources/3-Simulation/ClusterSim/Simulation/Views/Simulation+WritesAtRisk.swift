@@ -1,0 +1,52 @@
+/// The acknowledged writes of a replica group that are not yet lost, and that no node on the majority's
+/// side of a partition has. It is a count, not a forecast: a heal before the failover saves them all.
+public struct WritesAtRisk: Equatable, Sendable {
+  public let count: Int
+  /// When the latest was acknowledged.
+  public let latest: Instant
+  /// The node that took them, if it is still in the group.
+  public let holder: NodeID?
+  /// Whether a replica on its side has some of them too.
+  public let isShared: Bool
+}
+
+extension Simulation {
+  /// One entry for each group that has writes at risk. Without automatic failover, none has.
+  public var writesAtRisk: [WritesAtRisk] {
+    guard let engine = groups.primaryReplica, settings.replication.failsOverByItself,
+      !world.network.rules.isEmpty
+    else { return [] }
+    return groups.servers.groups.indices.compactMap { group in
+      let majority = state.serversWithMajority(inGroup: group)
+      let apart = groups.servers.present(group).filter { !majority.contains($0) }
+      guard !majority.isEmpty, !apart.isEmpty else { return nil }
+      let writes = world.ledger.writes(
+        beyond: majority.map { engine.nodes[$0].disk.log }, inGroup: group)
+      guard let oldest = writes.first, let newest = writes.last else { return nil }
+      let holders = apart.filter { server in
+        [oldest, newest].contains { world.ledger.has($0, engine.nodes[server].disk.log) }
+      }
+      let holder = holders.first { engine.nodes[$0].disk.wasPrimary } ?? holders.first
+      return WritesAtRisk(
+        count: writes.count, latest: Instant(nanoseconds: newest.at),
+        holder: holder.map { groups.servers[$0].host }, isShared: holders.count > 1)
+    }
+  }
+
+  /// Whether a deposed primary that still serves has acknowledged writes since another took over.
+  public var hasSplitBrain: Bool {
+    let deposed = lostWrites.stranded.last { $0.cause == .splitBrain }
+    return deposed?.group.map { replicaGroups[$0].count { $0.isServing } > 1 } ?? false
+  }
+}
+
+extension Simulation.State {
+  /// A group's servers whose links reach a majority of those who choose its primary, dead or alive.
+  func serversWithMajority(inGroup group: Int) -> [Int] {
+    guard let engine = groups.primaryReplica else { return [] }
+    let deciders = engine.deciders(of: group, groups.servers, world)
+    return groups.servers.present(group).filter { server in
+      2 * deciders.count { world.reachable($0, groups.servers[server].host) } > deciders.count
+    }
+  }
+}
