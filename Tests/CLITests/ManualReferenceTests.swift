@@ -186,15 +186,23 @@ struct ManualReferenceTests {
     "dials": dials,
     "choices": table(
       ["name", "`a` switches between", "settings"],
-      Product.all.map { product in
-        let choice = product.choice()
-        if case .lacking(let reason) = choice { return [code(product.id), reason, ""] }
-        let settings = choice.options.map { option in
-          option.settings.map { code("\($0)=\($1)") }.joined(separator: " ")
+      Product.all.flatMap { product in
+        let (choices, start) = (
+          product.choices(), try! product.typicalCluster.simulation().settings
+        )
+        let all = [choices.aboutWrites, choices.usual == choices.aboutWrites ? nil : choices.usual]
+        return all.compactMap { $0 }.map { choice in
+          if case .lacking(let reason) = choice { return [code(product.id), reason, ""] }
+          let options = choice.isStrict(in: start) ? choice.options : choice.options.reversed()
+          let settings = options.map { option in
+            option.settings.map { code("\($0)=\($1)") }.joined(separator: " ")
+          }
+          let names =
+            (choice.isAboutWrites ? "Writes: " : "")
+            + options.map(\.name).joined(separator: ", and ")
+          let note = choice.options[1].note.map { " " + $0 } ?? ""
+          return [code(product.id), names + "." + note, settings.joined(separator: ", or ")]
         }
-        let names = choice.options.map(\.name).joined(separator: ", and ") + "."
-        let note = choice.options[1].note.map { " " + $0 } ?? ""
-        return [code(product.id), names + note, settings.joined(separator: ", or ")]
       }),
     "lesson-template": "```text\n\(LessonDraft.text(name: "mine"))```",
     "keys": sections(

@@ -135,7 +135,9 @@ import Testing
       try run.inject(.kill(host: "leader"))
       run.run(for: 12)
       return lost(slack: 3)
-    } else if let match = name.wholeMatch(of: /a (\d+)s partition loses/) {
+    } else if let match = name.wholeMatch(
+      of: /(?:a|\w+ isolated) (\d+)s (?:split in halves )?loses/)
+    {
       let hasPrimary = start.settings.storage.engine == .primaryReplica
       try run.inject(.partition(hasPrimary ? .peers(node: "leader") : .halves))
       run.run(for: Double(match.1)!)
@@ -249,11 +251,11 @@ import Testing
   @Test func versions_measureTheQuorumsThatAKeySet() throws {
     let small = ["storage.r", "storage.w"].map { (1.0, Action.set(path: $0, value: "1")) }
     let weak = try Self.figures("storage.versions", Fixture.cluster(seconds: 2, actions: small))
-    let lost = try #require(weak.rows["a 5s partition loses"])
+    let lost = try #require(weak.rows["a 5s split in halves loses"])
     #expect(lost[0].value ?? 0 > 3 && lost[1].text == "nothing")
     let cluster = try Fixture.cluster(seconds: 2) { $0.workload.rate = 100 }
     let (rows, dial, study) = try Self.figures("storage.versions", cluster)
-    #expect(rows["a 5s partition loses"]?[0].text == "nothing")
+    #expect(rows["a 5s split in halves loses"]?[0].text == "nothing")
     #expect(dial.captions(study.figures(of: dial, in: cluster)).isEmpty)
   }
 
@@ -282,7 +284,8 @@ import Testing
       "replication.mode", Self.product("postgresql"), product: "postgresql")
     #expect(dial.grid?.columns == ["async", "sync", "strict"])
     let (lost, stalls) = (
-      try #require(rows["a 40s partition loses"]), try #require(rows["stall if a replica dies"])
+      try #require(rows["primary isolated 40s loses"]),
+      try #require(rows["stall if a replica dies"])
     )
     #expect(lost[0].value ?? 0 > 100 && lost[1].text == "nothing")
     #expect(stalls[0].value == 0 && stalls[1].value ?? 0 > 1)

@@ -44,7 +44,10 @@ import Testing
       .noLeader(.tooFewVotes(.init(needed: 2, count: 3, voters: both + [NodeID(2)]))),
       "a failover needs 2 of the votes of {n1, n2 and n3}"
     ),
-    (.noLeader(.fenced(one[0])), "{n1} hears from no majority, and is fenced"),
+    (
+      .noLeader(.fenced(one[0])),
+      "{n1} lost its majority and stepped down, and nobody has taken over"
+    ),
     (.noLeader(.unstable), "elections keep replacing the {primary}"),
     (.noLeader(.unreplicated), "there is no replica to take over"),
     (

@@ -143,7 +143,9 @@ struct MechanismEvidence {
       return (recent >= 3, "keep replacing")
     case .electing: return (isVacant, "elected")
     case .fenced(let node):
-      return (simulation.leaderships.contains { $0.host == node && $0.fencedAt != nil }, "fenced")
+      return (
+        simulation.leaderships.contains { $0.host == node && $0.fencedAt != nil }, "stepped down"
+      )
     case .starting(let node):
       let isPromoted = simulation.replicaGroups.joined().contains {
         $0.host == node && $0.role == .primary && !$0.isServing

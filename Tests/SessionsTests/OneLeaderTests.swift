@@ -22,7 +22,7 @@ import Testing
     try cluster.apply(nodes: stream.pick(["a=3", "a=5", "a=2,b=1", "a=1,b=2", "a=2,b=2,c=1"]))
     var configuration = try cluster.scenario().applying(overrides: ["workload.rate=150"])
       .configuration
-    let reads = try #require(Product.find(product)).choice().options[stream.below(2)]
+    let reads = try #require(Product.find(product)).choices().usual.options[stream.below(2)]
     for (path, value) in reads.settings { try configuration.settings.set(path, to: value) }
     var simulation = try Simulation(configuration)
     simulation.run(until: .second(2))
@@ -45,7 +45,8 @@ import Testing
     for product in Product.all {
       let simulation = try Simulation(product.typicalCluster.scenario().configuration)
       let isShown = LeaderPicture.nodeRows(simulation) != nil
-      #expect(isShown == Self.products.contains(product.id), "\(product.id)")
+      #expect(
+        isShown == (Self.products + ["kafka", "cockroachdb"]).contains(product.id), "\(product.id)")
     }
   }
 

@@ -8,13 +8,21 @@ import Testing
 
 /// A product's name opens a cluster on which `P` and `a` show its own choice.
 @Suite struct ProductChoiceTests {
+  /// `PartitionWritesTests` has the choices about writes.
   private static let choosing = [
     "cassandra", "scylladb", "riak", "postgresql", "postgresql-plain", "mysql", "mongodb", "redis",
-    "redis-cluster", "etcd", "consul", "cockroachdb",
+    "etcd", "consul",
   ]
 
   private static func scenario(_ name: String) throws -> Scenario {
     try NamedCluster.find(name, folder: nil).applying(overrides: ["workload.rate=200"])
+  }
+
+  /// A product's cluster whose last data center has neither the leader nor a majority.
+  private static func scenario(withLeaderSafe name: String) throws -> Scenario {
+    var cluster = try #require(Product.find(name)).typicalCluster
+    if cluster.locations.map(\.nodes) == [1, 2] { try cluster.apply(nodes: "east=2,west=1") }
+    return try cluster.scenario().applying(overrides: ["workload.rate=200"])
   }
 
   @Test(arguments: NamedCluster.names + Product.all.flatMap(\.aliases))
@@ -26,11 +34,8 @@ import Testing
   }
 
   @Test func onlyThreeProducts_lackAChoice() {
-    let lacking = Product.all.map(\.id).filter { !Self.choosing.contains($0) }
-    #expect(lacking == ["kafka", "couchdb", "multi-primary"])
-    for product in Product.all {
-      #expect(product.choice().options.isEmpty == lacking.contains(product.id))
-    }
+    let lacking = Product.all.filter { $0.choices().usual.options.isEmpty }
+    #expect(lacking.map(\.id) == ["cockroachdb", "couchdb", "multi-primary"])
   }
 
   /// Three replicas on eight nodes leave some keys in one data center, where LOCAL_QUORUM would fail.
@@ -48,8 +53,8 @@ import Testing
   /// The partition outlasts every product's failover timer.
   @Test(arguments: choosing, [true, false])
   func minority_isRejected_orReadsStaleData(id: String, isStrict: Bool) throws {
-    var configuration = try Self.scenario(id).configuration
-    let options = try #require(Product.find(id)).choice().options
+    var configuration = try Self.scenario(withLeaderSafe: id).configuration
+    let options = try #require(Product.find(id)).choices().usual.options
     for (path, value) in isStrict ? [] : options[1].settings {
       try configuration.settings.set(path, to: value)
     }
@@ -81,9 +86,11 @@ import Testing
   }
 
   @Test(arguments: choosing) func otherBar_predictsWhatTheKeyDoes(id: String) throws {
-    var dashboard = try HeadlessDashboard(Self.scenario(id), size: Size(width: 80, height: 24))
+    var dashboard = try HeadlessDashboard(
+      Self.scenario(withLeaderSafe: id), size: Size(width: 80, height: 24))
+    let minority = dashboard.simulation.locationNames.last!
     // By then, the keys that are read most are stale, so the share rises only slowly.
-    for keys in ["+2 P Enter +25", "+12"] {
+    for keys in ["+2 ':partition data-center \(minority)' Enter +25", "+12"] {
       let bar = try #require(ExplanationCheck(&dashboard, after: keys).whatIfs?.oppositeTradeoff)
       let start = dashboard.now.seconds
       _ = try ExplanationCheck(&dashboard, after: "a +22")
@@ -105,7 +112,7 @@ import Testing
     ("cassandra", "3", "storage.write_level", ["quorum", "one", "quorum"]),
     ("riak", "3", "storage.quorum", ["strict", "sloppy", "strict"]),
     ("postgresql", "3", "replication.fencing", ["true", "true", "true"]),
-    ("kafka", "3", "replication.fencing", ["false", "false", "false"]),
+    ("kafka", "3", "replication.mode", ["async", "sync", "async"]),
     ("etcd", "3", "raft.reads", ["any", "index", "any"]),
   ])
   func key_goesToTheStrictSettings_andThenBackAndForth(
@@ -137,7 +144,8 @@ import Testing
     ("postgres", ["replication.reads=any"]), ("redis", []), ("multi-primary", []),
   ])
   func staleWarning_isWhereReadsAreStale(name: String, changes: [String]) throws {
-    let configuration = try Self.scenario(name).applying(overrides: changes).configuration
+    let configuration = try Self.scenario(withLeaderSafe: name).applying(overrides: changes)
+      .configuration
     var simulation = try Simulation(configuration)
     simulation.run(until: .second(2))
     try simulation.inject(.partition(.dataCenter(location: configuration.locations.last!.name)))

@@ -59,6 +59,13 @@ extension Product {
     }
   }
 
+  /// What the product calls these reads, or nil if it has none like them.
+  public func name(ofReads kind: Settings.RaftReads) -> String? {
+    let setting = (path: "raft.reads", value: kind.rawValue)
+    return choices().usual.option(madeBy: [.set(path: setting.path, value: setting.value)])?.name
+      ?? reads.first { $0.settings.contains { $0 == setting } }.map { $0.id + " reads" }
+  }
+
   /// The product's distinct levels for writes, with all the settings that switch to each from another.
   public var writeLevels: [(name: String, settings: [(path: String, value: String)])] {
     func mode(_ level: ConsistencyChoice) -> String? { level.settings.first?.value }

@@ -2,29 +2,26 @@ import ClusterSim
 import ScenarioFiles
 
 extension Product {
-  /// The fields `layout` and `choice` of a product.
+  /// The fields `layout`, `choice` and `write_choice` of a product.
   struct TypicalCluster: Sendable {
     /// The answers to the questions of `new`, in the syntax of its options.
     fileprivate let nodes: String
     fileprivate let replicas: String?
     fileprivate let shards: String?
     fileprivate let ping: String?
-    fileprivate let choice: CAPChoice
+    fileprivate var choice: CAPChoice?
     /// The choice without replicas in each of several data centers, if it is another.
     fileprivate var oneSiteChoice: CAPChoice?
+    fileprivate var writeChoice: CAPChoice?
 
-    init(layout: YAMLNode, choice: YAMLNode) throws(ScenarioError) {
+    init(_ product: YAMLFields) throws(ScenarioError) {
       func line(_ node: YAMLNode) throws(ScenarioError) -> String { try node.line(limit: 200) }
-      let answers = try layout.fields(
+      let answers = try product.require("layout").fields(
         "a layout", known: ["nodes", "replicas", "shards", "between"])
       nodes = try line(answers.require("nodes"))
       replicas = try answers["replicas"].map(line)
       shards = try answers["shards"].map(line)
       ping = try answers["between"].map(line)
-      guard case .mapping = choice.content else {
-        self.choice = .lacking(reason: try line(choice))
-        return
-      }
       func option(_ node: YAMLNode, note: String? = nil, isCP: Bool = false) throws(ScenarioError)
         -> CAPChoice.Option
       {
@@ -32,6 +29,17 @@ extension Product {
         guard parts.count == 2 else { throw node.fail("expected a name, '; ' and settings") }
         return .init(
           parts[0], ConsistencyChoice(parts[0], parts[1]).settings, note: note, isCP: isCP)
+      }
+      if let sets = try product["write_choice"]?.fields("a choice", known: ["strict", "available"])
+      {
+        writeChoice = try .between(
+          strict: option(sets.require("strict")), available: option(sets.require("available")))
+        if product["choice"] == nil { return }
+      }
+      let choice = try product.require("choice")
+      guard case .mapping = choice.content else {
+        self.choice = .lacking(reason: try line(choice))
+        return
       }
       let sets = try choice.fields(
         "a choice", known: ["strict", "available", "one_site", "note", "cp"])
@@ -45,11 +53,12 @@ extension Product {
   }
 
   /// What the product lets its users choose under a partition.
-  public func choice(hasLocalReplicas: Bool = true) -> CAPChoice {
-    (hasLocalReplicas ? nil : typical.oneSiteChoice) ?? typical.choice
+  public func choices(hasLocalReplicas: Bool = true) -> ProductChoices {
+    let usual = (hasLocalReplicas ? nil : typical.oneSiteChoice) ?? typical.choice
+    return ProductChoices(usual: usual ?? typical.writeChoice!, aboutWrites: typical.writeChoice)
   }
 
-  /// A small cluster with clients on both sides of a partition, which starts with the strict choice.
+  /// A small cluster with clients on both sides of a partition, which starts with the strict `choice`.
   public var typicalCluster: UserCluster {
     var cluster = UserCluster()
     cluster.name = id
@@ -59,7 +68,7 @@ extension Product {
     if let replicas = typical.replicas { try! cluster.apply(replicas: replicas) }
     if let shards = typical.shards { try! cluster.apply(shards: shards) }
     if let ping = typical.ping { try! cluster.apply(ping: ping) }
-    if let strict = typical.choice.options.first {
+    if let strict = typical.choice?.options.first {
       cluster.overrides += strict.settings.map { .init(path: $0, value: $1, meaning: strict.name) }
     }
     return cluster

@@ -155,7 +155,8 @@ public struct Product: Equatable, Sendable {
       "a product",
       known: [
         "name", "kind", "aliases", "nodes", "replicas", "racks", "voters", "timeout", "reads",
-        "writes", "layout", "choice", "sources", "known", "differs", "settings", "assumes", "terms",
+        "writes", "layout", "choice", "write_choice", "sources", "known", "differs", "settings",
+        "assumes", "terms",
         "tunable",
       ])
     func line(_ node: YAMLNode) throws(ScenarioError) -> String {
@@ -230,8 +231,7 @@ public struct Product: Equatable, Sendable {
     }
     self.terms = terms
     tunable = try fields["tunable"].map(line)?[...].words.map(String.init) ?? []
-    typical = try TypicalCluster(
-      layout: fields.require("layout"), choice: fields.require("choice"))
+    typical = try TypicalCluster(fields)
     reads = try levels("reads", .read, engine)
     writes = try levels("writes", .write, engine)
   }

@@ -29,7 +29,8 @@ public enum PlainText {
           + "\(NumberFormat.wholePercent(scene.usable[index])) percent of keys available.")
     }
     lines.append(sentence(QuorumPanel.summary(scene).text).capitalizedFirst)
-    return lines + Why(scene).lines().map { "Why: " + $0.text } + whatIfs(scene)
+    return lines + Why(scene).lines().map { "Why: " + $0.text }
+      + (WriteBars(scene).map { $0.sentences + $0.price.prefix(1).map(\.text) } ?? whatIfs(scene))
   }
 
   /// One sentence for each what-if run that panel 6 would show.

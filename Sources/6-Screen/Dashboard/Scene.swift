@@ -70,10 +70,16 @@ public final class Scene {
     simulation, table: lesson?.quotedRequests(in: simulation))
   public private(set) lazy var explanation = Explanation(simulation, diagnosis, whatIfs: whatIfs)
   private let whatIfs: WhatIfs?
+  private let measuredWrites: WriteComparison?
+  /// The totals of a partition that tests a choice about writes.
+  private(set) lazy var writeComparison: WriteComparison? =
+    counterfactuals.comparedPartition(in: simulation).flatMap {
+      measuredWrites ?? simulation.writes(sentDuring: $0).map { WriteComparison(real: $0) }
+    }
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var votes = GroupVotes(ofGroup: followedGroup, simulation)
   private(set) lazy var writesAtRisk = hidesCause ? [] : simulation.writesAtRisk
-  var countAtRisk: Int { writesAtRisk.reduce(0) { $0 + $1.count } }
+  var countAtRisk: Int { writesAtRisk.total }
   private(set) lazy var product = status.product.flatMap { Product(named: $0, settings) }
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
@@ -121,7 +127,8 @@ public final class Scene {
   public init(
     _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
     lesson: LessonRunner? = nil, counterfactuals: Counterfactuals = Counterfactuals(),
-    whatIfs: WhatIfs? = nil, objectives: [Condition] = [], cache: DrawCache? = nil
+    whatIfs: WhatIfs? = nil, writes: WriteComparison? = nil, objectives: [Condition] = [],
+    cache: DrawCache? = nil
   ) {
     cache?.update(simulation, state, status, inLesson: lesson != nil)
     self.simulation = simulation
@@ -130,6 +137,7 @@ public final class Scene {
     self.lesson = lesson
     self.counterfactuals = counterfactuals
     self.whatIfs = whatIfs
+    measuredWrites = writes
     self.objectives = objectives
     self.cache = cache
     pictures = cache?.pictures ?? PictureCache()

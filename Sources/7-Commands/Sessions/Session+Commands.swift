@@ -25,6 +25,7 @@ extension Session {
     case .revert(let record): undoByRewinding(record)
     case .switchFork:
       workspace.awaitedJob = timeline.startSeekingOtherFork() ? ForkSwitchJob() : nil
+    case .replayPartition: workspace.awaitedJob = ReplayJob()
     case .compareForks where timeline.savedForks.isEmpty: workspace.awaitedJob = CAPComparisonJob()
     case .compareForks: workspace.awaitedJob = ForkComparisonJob(forks: timeline.forksToCompare())
     case .preview(let actions, let span):

@@ -83,12 +83,34 @@ extension Session {
     say(.done, "Switched runs. v switches back, V compares them.")
   }
 
+  /// Switches to the replay of the partition, which must have caught up.
+  func switchToReplay() {
+    guard var replay = workspace.replay.take() else { return }
+    let skipped = replay.skipped.map { $0.label(timeline.simulation) }
+    replay.trade(with: &workspace.timeline)
+    timeline.savedForks[0].undo = state.undo
+    workspace.dropStaleMeasurements()
+    workspace.replay = replay
+    draftRecording()
+    let simulation = timeline.simulation
+    let name = timeline.counterfactuals.choice(in: simulation).name(in: simulation.settings)
+    let refused =
+      skipped.isEmpty ? "" : " It refused and skipped: \(skipped.joined(separator: ", "))."
+    say(.done, "Replayed with \(name).\(refused) a goes back, V compares the runs.")
+    state.limitMessage(from: simulation.now)
+  }
+
   /// Compares the real run with one fork, from the latest fault
   /// onward. After a partition, that fork makes the opposite CAP trade-off if any settings can.
   /// Otherwise it runs without the fault. Call this only after the background forks have caught up
   /// with the real run.
   func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
+    if let replay = workspace.replay, let branchPoint = replay.branchPoint {
+      let runs = [simulation, replay.timeline.simulation]
+      state.overlays = [.forks(runs.map { ForkSummary($0, since: branchPoint) })]
+      return
+    }
     guard let (fault, baseline) = counterfactuals.latestFaultBaseline else { return }
     let isPartition = simulation.activeFaultTimelines.last?.action.isPartition == true
     let opposite = isPartition ? counterfactuals.oppositeCAPRun(simulation, minAge: .zero) : nil

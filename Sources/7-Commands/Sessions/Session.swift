@@ -74,6 +74,7 @@ package class Session {
     status.destination = timeline.destination
     status.hasOtherFork = !timeline.savedForks.isEmpty
     status.hasAlternativeFork = timeline.counterfactuals.latestFaultBaseline != nil
+    status.canReplay = activeLesson == nil && timeline.canReplayPartition
     status.openClusters = openClusters
     status.trail = leftWorkspaces.trail(to: workspace)
     status.about = workspace.about

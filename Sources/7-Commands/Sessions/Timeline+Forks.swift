@@ -21,10 +21,23 @@ extension Timeline {
   /// Switches to the saved fork of the run, and swaps `undo` for that fork's undo history.
   mutating func switchFork(_ undo: inout [UndoRecord]) {
     guard let other = savedForks.popLast() else { return }
-    let this = SavedFork(timeline: self, undo: undo, branchPoint: other.branchPoint)
+    let this = SavedFork(
+      timeline: self, undo: undo, branchPoint: other.branchPoint, isReplay: other.isReplay)
     self = other.timeline
     savedForks = [this]
     undo = other.undo
+  }
+
+  /// The partition whose writes panel 6 compares.
+  var comparedPartition: FaultTimeline? { counterfactuals.comparedPartition(in: simulation) }
+
+  /// Whether that partition can be replayed: the user made it, and hasn't rewound since.
+  var canReplayPartition: Bool {
+    guard !isBehind, let partition = comparedPartition else { return false }
+    return log.reversed().contains {
+      $0.done.at == partition.at && $0.done.action == partition.action
+    }
+      && !savedForks.contains { !$0.isReplay && $0.branchPoint.at > partition.at }
   }
 
   /// The minimum time that two forks run before they are compared. After a shorter time they would

@@ -42,6 +42,8 @@ struct Timeline {
     var timeline: Timeline
     var undo: [UndoRecord] = []
     let branchPoint: BranchPoint
+    /// Whether the two runs come from `a`, and not from the user's own rewind.
+    let isReplay: Bool
   }
   var savedForks: [SavedFork] = []
 
@@ -78,11 +80,11 @@ struct Timeline {
     self.simulation = simulation
     self.product = product
     // A cluster that was opened again with another engine is no longer its product.
-    let choice = product.flatMap(Product.find).flatMap {
+    let choices = product.flatMap(Product.find).flatMap {
       $0.engine == simulation.settings.storage.engine
-        ? $0.choice(hasLocalReplicas: simulation.hasLocalReplicas) : nil
+        ? $0.choices(hasLocalReplicas: simulation.hasLocalReplicas) : nil
     }
-    counterfactuals = Counterfactuals(choice: choice)
+    counterfactuals = Counterfactuals(product: choices)
     edge = (simulation.now, simulation.eventsProcessed)
     if let recording {
       log = recording.entries
@@ -399,12 +401,28 @@ extension Timeline {
     return true
   }
 
+  /// A what-if run that has this run's actions before `time`, and none from then on. It stands at a
+  /// checkpoint, from which it has yet to advance to that time.
+  func branching(at time: Instant) -> Timeline {
+    var other = self
+    let kept = log.prefix { $0.done.at < time }
+    other.restore { $0.position <= kept.count && $0.simulation.now < time }
+    other.truncate()
+    (other.log, other.savedForks, other.branch) = (Array(kept), [], Branch())
+    return other
+  }
+
   /// Saves the original timeline as a fork that the user can switch back to.
-  mutating func saveFork(_ original: Timeline) {
+  ///
+  /// - Parameter replayedFrom: Where this run left the original, if it is a replay of its partition.
+  mutating func saveFork(_ original: Timeline, replayedFrom: BranchPoint? = nil) {
     branch = Branch()
     var original = original
     (original.savedForks, original.whatIfStudy) = ([], WhatIfStudy())
-    let branchPoint = BranchPoint(simulation)
-    savedForks = [SavedFork(timeline: original, branchPoint: branchPoint)]
+    savedForks = [
+      SavedFork(
+        timeline: original, branchPoint: replayedFrom ?? BranchPoint(simulation),
+        isReplay: replayedFrom != nil)
+    ]
   }
 }

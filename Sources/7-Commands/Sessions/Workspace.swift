@@ -27,6 +27,7 @@ final class Workspace {
   /// The job that the user is waiting for.
   var awaitedJob: (any Job)?
   var drawCache = DrawCache()
+  var replay: PartitionReplay?
   /// The jobs of the panels and of the open pages. They wait while another workspace is shown.
   var scheduler = Scheduler()
   /// The point of the run up to which `drawCache` has measured.
@@ -115,7 +116,7 @@ final class Workspace {
   func dropStaleMeasurements() {
     let now = timeline.moment
     if !now.follows(measured) {
-      drawCache = DrawCache()
+      (drawCache, replay) = (DrawCache(), nil)
       scheduler.restart(MessageJob.self)
     }
     measured = now

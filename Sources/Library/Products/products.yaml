@@ -21,6 +21,8 @@
 #                available   serves it, with a `note` on what that stands for. `one_site` replaces it unless
 #                            every key has replicas in each of several data centers
 #                cp          `strict`, if the real product is then linearizable and loses no write. Only that is labeled CP
+#   write_choice  `strict` and `available` likewise, for a partition that takes a primary's majority away. It
+#              always applies if there is no `choice`. An option's first setting says whether a cluster has it
 #   sources    where its defaults and rules are documented, and which ones
 #   known      how we know that it behaves like the model. The first entry whose source covers all
 #              that has happened since the cluster was healthy counts; without one, a verdict is generic:
@@ -284,6 +286,9 @@ postgresql:
     strict: read the primary; replication.reads=primary
     available: read any replica; replication.reads=any
     note: Clients connect with target_session_attrs=any, not primary.
+  write_choice:
+    strict: synchronous_mode; replication.mode=sync replication.max_in_sync=2
+    available: asynchronous; replication.mode=async
   sources:
     - https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
   known:
@@ -425,6 +430,9 @@ mongodb:
   choice:
     strict: read primary; replication.reads=primary
     available: read nearest; replication.reads=any
+  write_choice:
+    strict: w:majority; replication.mode=majority
+    available: w:1; replication.mode=async
   sources:
     - https://www.mongodb.com/docs/manual/core/replica-set-elections/
     - https://mongodb.com/docs/manual/reference/mongodb-defaults/
@@ -500,7 +508,9 @@ kafka:
   layout:
     nodes: east=1,west=2
     shards: n1+n2+n3
-  choice: Kafka has no such switch. acks trades durability, not the freshness of reads.
+  write_choice:
+    strict: acks=all; replication.mode=sync
+    available: acks=1; replication.mode=async replication.high_watermark=true
   sources:
     - https://github.com/apache/kafka (ReplicationConfigs, KRaftConfigs, ProducerConfig)
     - https://github.com/apache/kafka/blob/trunk/docs/design/design.md (what consumers see)
@@ -566,6 +576,9 @@ redis:
     strict: read the master; replication.reads=primary
     available: read any replica; replication.reads=any
     note: This assumes replica-serve-stale-data yes, the default.
+  write_choice:
+    strict: min-replicas-to-write 1; replication.min_replicas=1 replication.in_sync_timeout=10s
+    available: the default; replication.min_replicas=0
   sources:
     - https://github.com/redis/redis/blob/unstable/sentinel.conf
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
@@ -648,10 +661,9 @@ redis-cluster:
     nodes: zone-a=2,zone-b=2,zone-c=2
     shards: n1+n4,n3+n6,n5+n2
     between: 2ms
-  choice:
-    strict: read the masters; replication.reads=primary
-    available: READONLY replicas; replication.reads=any
-    note: This assumes cluster-allow-reads-when-down yes, which is not the default.
+  write_choice:
+    strict: min-replicas-to-write 1; replication.min_replicas=1 replication.in_sync_timeout=10s
+    available: the default; replication.min_replicas=0
   sources:
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
@@ -921,10 +933,7 @@ cockroachdb:
     nodes: zone-a=1,zone-b=1,zone-c=1
     shards: n1+n2+n3
     between: 2ms
-  choice:
-    strict: plain SELECT; raft.reads=index
-    available: bounded staleness; raft.reads=any
-    note: Real reads stop once the bound of with_max_staleness passes; these go on.
+  choice: CockroachDB has no such switch. A write always needs a majority of its range.
   sources:
     - https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go
     - https://github.com/cockroachdb/cockroach/pull/104042 (pre-vote)

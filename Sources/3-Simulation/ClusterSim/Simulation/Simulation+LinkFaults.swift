@@ -5,7 +5,13 @@ extension Simulation.State {
     let links = try blockedLinks(of: shape)
     world.note(issued)
     world.divergentWrites.beginPartition(injected.nextFault, at: world.now.nanoseconds)
+    let (number, backed) = (injected.nextFault, primariesWithMajority)
     applyLinkFault(links, .blocked, issued.action)
+    injected.activeFaults[injected.activeFaults.count - 1].timeline.takesMajority =
+      primariesWithMajority != backed
+    let atRisk = writesAtRisk.total
+    world.metrics.partitionWrites.begin(
+      number, at: world.now, lost: world.ledger.lost.count, atRisk: atRisk)
     let members = world.storageNodes.filter(world.isMember)
     injected.activeFaults[injected.activeFaults.count - 1].timeline.sides =
       links.prefix(1).flatMap { [$0.from, $0.to] }.map { members.filter($0.contains) }
@@ -162,6 +168,7 @@ extension Simulation.State {
     case .links:
       world.network.heal(fault: number)
       world.divergentWrites.heal(world.network)
+      world.metrics.partitionWrites.end(number, at: world.now)
     case .degraded(let host, let end): end(&world.hosts[host.index], world.now.nanoseconds)
     case .load:
       if case .burst = fault.timeline.action { clients.burst = 1 }

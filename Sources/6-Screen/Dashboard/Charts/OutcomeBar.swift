@@ -72,13 +72,42 @@ enum OutcomeBar {
 
   /// Draws a bar of all requests, without words. It is lower than its row, so that two bars don't touch.
   static func fill(_ outcomes: Outcomes, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int) {
+    fill(counts(of: outcomes), &canvas, x, y, width: width)
+  }
+
+  /// Draws such a bar of writes. Those that are at risk or lost take the place of stale reads.
+  static func fill(_ totals: WriteTotals, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int) {
+    let counts = [totals.kept, totals.atRisk + totals.lost, totals.failed, totals.waiting]
+    fill(counts, &canvas, x, y, width: width)
+  }
+
+  private static let columns = [OutcomeColumn.fresh, .stale, .failed, .waiting]
+
+  /// Late and waiting requests are one share, as in the headline.
+  private static func counts(of outcomes: Outcomes) -> [Int] {
+    columns.map { $0 == .waiting ? outcomes.waited : outcomes.count($0) }
+  }
+
+  private static func fill(_ counts: [Int], _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int)
+  {
     let block: Unicode.Scalar = canvas.glyphs.isASCII ? "#" : "▆"
-    for segment in segments(of: outcomes, kind: .read, x, width: width) {
+    for (column, cells) in zip(columns, cells(of: counts, x, width: width)) {
       let (scalar, style) =
-        segment.column == .waiting
+        column == .waiting
         ? (StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
-        : (block, Style(segment.column.area.role, shade: 10))
-      for column in segment.cells { canvas.put(column, y, scalar, style) }
+        : (block, Style(column.area.role, shade: 10))
+      for cell in cells { canvas.put(cell, y, scalar, style) }
+    }
+  }
+
+  private static func cells(of counts: [Int], _ x: Int, width: Int) -> [Range<Int>] {
+    let total = Double(max(1, counts.reduce(0, +)))
+    var (sum, from) = (0, x)
+    return counts.map { count in
+      sum += count
+      let end = x + Int((Double(sum) / total * Double(width)).rounded())
+      defer { from = end }
+      return from..<end
     }
   }
 
@@ -86,19 +115,13 @@ enum OutcomeBar {
   private static func segments(of outcomes: Outcomes, kind: RequestKind, _ x: Int, width: Int)
     -> [Segment]
   {
-    var (sum, from) = (0, x)
-    // Late and waiting requests are one share, as in the headline.
     let waited =
       outcomes.count(.late) == 0 ? "waiting" : outcomes.count(.waiting) == 0 ? "late" : "waited"
-    let total = Double(max(1, outcomes.total))
-    return [OutcomeColumn.fresh, .stale, .failed, .waiting].map { column in
-      let count = column == .waiting ? outcomes.waited : outcomes.count(column)
-      sum += count
-      let end = x + Int((Double(sum) / total * Double(width)).rounded())
-      defer { from = end }
-      return Segment(
+    let counts = counts(of: outcomes)
+    return zip(columns, zip(counts, cells(of: counts, x, width: width))).map { column, part in
+      Segment(
         column: column, word: column == .waiting ? waited : column.word(for: kind),
-        cells: from..<end, share: Double(count) / total)
+        cells: part.1, share: Double(part.0) / Double(max(1, outcomes.total)))
     }
   }
 

@@ -33,10 +33,15 @@ enum Definitions {
     ),
     (
       "CP, AP",
-      "the database's choice during a partition. "
-        + "CP: reads are fresh, but some requests fail. "
-        + "AP: nearly every request succeeds, but some reads are stale. "
+      "what the settings choose for a partition; many are neither. "
+        + "CP: reads are fresh and no acknowledged write is lost, so some requests fail. "
+        + "AP: every side takes reads and writes, so some reads are stale. "
         + "CAP's own C is linearizability, which is more: w and Tab show whether that holds."
+    ),
+    (
+      "at risk",
+      "an acknowledged write that no node on the majority's side of a partition has. "
+        + "A failover loses it, and an earlier heal saves it."
     ),
     (
       "lost write",

@@ -140,7 +140,8 @@ enum OpenMenu {
         } ?? [])
     }
     for product in Product.Kind.allCases.flatMap(\.products) {
-      let options = product.choice().options.map(\.name)
+      let choices = product.choices()
+      let options = (choices.aboutWrites ?? choices.usual).options.map(\.name)
       add(
         "Databases, and their choice in a partition", product.title,
         options.isEmpty ? "none" : options.joined(separator: " or "), .open(product.id),

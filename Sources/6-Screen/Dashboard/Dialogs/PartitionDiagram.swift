@@ -22,6 +22,10 @@ struct PartitionDiagram {
     self.blockCount = blocks.count
     left = nodes.filter { blocks.count > 2 || blocks[0].from.contains($0.id) }
     right = nodes.filter { blocks[0].to.contains($0.id) }
+    // The title names two data centers in their own order.
+    if case .dataCenter(let name) = shape, simulation.locationNames.dropLast() == [name] {
+      swap(&left, &right)
+    }
     bridge = nodes.first { !blocks[0].from.contains($0.id) && !blocks[0].to.contains($0.id) }
   }
 

@@ -69,8 +69,9 @@ struct DialGrid {
       for (x, column) in shownColumns.enumerated() {
         let cells = stride(from: column, to: view.figures.count, by: grid.columns.count)
         let figure = cells.compactMap { view.figures[$0].dropFirst(line).first }.first
-        canvas.textRight(
-          left + (x + 1) * width - 1, y, figure?.text ?? view.placeholder,
+        let text = figure?.text ?? view.placeholder
+        canvas.text(
+          max(rows[line].name.columns + 1, left + (x + 1) * width - 1 - text.columns), y, text,
           view.style(figure, of: cursor.quotient * grid.columns.count + column))
       }
     }

@@ -1,6 +1,7 @@
 import ClusterSim
 import Formatting
 import Products
+import Studies
 
 /// The dial of a primary and its replicas: what a write waits for, and where reads go.
 struct PrimaryDial {
@@ -148,8 +149,7 @@ struct PrimaryDial {
     var settings = simulation.settings
     settings.replication.mode = .async
     let length = SimDuration.round(atLeast: settings.reactionTime.seconds)
-    let isSecond = simulation.failures.contains { $0.action.isPartition }
-    let name = isSecond ? "a 2nd partition" : "a \(length) partition"
+    let name = "\(simulation.settings.leaderWord) isolated \(length)"
     let row = Dial.Row("\(name) loses", .incidents(noun: "writes"), at: .belowColumn) { run in
       guard let primary = run.victim else { return .unknown }
       guard run.takeover(from: primary) != nil else { return Figure("no failover") }

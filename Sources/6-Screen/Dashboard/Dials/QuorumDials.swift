@@ -134,7 +134,7 @@ enum QuorumDials {
       // A conflict loses its write only when the replicas converge.
       until: { $0.seconds >= 10 && !$0.end.hasUnsettledConflicts },
       rows: [
-        loss(isPartitioned ? "a heal in 5s loses" : "a 5s partition loses"),
+        loss(isPartitioned ? "a heal in 5s loses" : "a 5s split in halves loses"),
         siblings("siblings around the heal"),
       ])
     let values = Settings.Versions.allCases.map { versions in

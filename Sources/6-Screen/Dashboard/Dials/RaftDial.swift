@@ -19,17 +19,14 @@ enum RaftDial {
     let present = simulation.settings.raft.reads
     let values = Settings.RaftReads.allCases.compactMap { reads -> Dial.Value? in
       let (label, about) = describe(reads)
-      let action = Action.set(path: "raft.reads", value: reads.rawValue)
-      let own = product?.choice().option(madeBy: [action])
+      let own = product?.name(ofReads: reads)
       guard product == nil || own != nil || reads == present else { return nil }
-      return Dial.Value(own?.name ?? label, setting: [("raft.reads", reads.rawValue)], about: about)
+      return Dial.Value(own ?? label, setting: [("raft.reads", reads.rawValue)], about: about)
     }
     let messages = Dial.Row("messages/s", .count) {
       .rate($0.end.messageCounts.sent - $0.start.messageCounts.sent, seconds: $0.seconds)
     }
-    let isSecond = simulation.failures.contains { $0.action.isPartition }
-    let name = isSecond ? "in a 2nd partition" : "in a partition"
-    let stale = Dial.Row(name, .incidents(noun: "stale")) { run in
+    let stale = Dial.Row("leader isolated", .incidents(noun: "stale")) { run in
       let count = run.clients.staleFromQuorum
       guard count == 0 else {
         return Figure("\(NumberFormat.count(count)) stale", value: Double(count), role: .stale)

@@ -155,6 +155,7 @@ public enum Keymap {
     KeyBinding(
       "a", .cap, word: "cap",
       "Switch between the database's strict and available settings, such as QUORUM and ONE. "
+        + "A choice about writes replays the partition. "
         + "To switch as if it were no product, type :toggle-quorum."),
     KeyBinding(
       "x", .show(.faults), word: "faults", "List what each fault would cost, and apply one."),

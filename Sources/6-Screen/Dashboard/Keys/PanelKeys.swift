@@ -31,7 +31,7 @@ enum PanelKeys {
       ScreenKey(.fault(.kill), ScreenKey.killVerb(scene), .permanent),
       ScreenKey(.fault(.partition), "partition", .permanent),
       ScreenKey(.healAll, "heal", .permanent), ScreenKey(.seek(-1), "rewind", .permanent),
-      tradeoff.with(.low), ScreenKey(.messages, "messages"),
+      tradeoff(in: scene).with(.low), ScreenKey(.messages, "messages"),
       ScreenKey(.show(.faults), "faults", .low),
       ScreenKey(.lessons, "lessons", .high),
       scene.zoomsOnEnter ? enter(scene) : ScreenKey(.panel(2), "panels", .high, name: "2-6"),
@@ -40,6 +40,11 @@ enum PanelKeys {
   }
 
   static var tradeoff: ScreenKey { ScreenKey(.cap, "CP/AP") }
+
+  /// Hardly any product's settings are CP or AP.
+  static func tradeoff(in scene: Scene) -> ScreenKey {
+    scene.status.product == nil ? tradeoff : ScreenKey(.cap, "trade-off")
+  }
 
   static func select(_ label: String, help: String) -> ScreenKey {
     ScreenKey([.move(.up), .move(.down)], label, name: "↑↓", help: help)

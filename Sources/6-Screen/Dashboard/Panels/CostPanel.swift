@@ -27,12 +27,12 @@ enum CostPanel: Panel {
       scene, rows: height, width: canvas.width - whyColumn(canvas) - 1,
       isZoomed ? .zoomed : canvas.height < 6 ? .small : .large)
     let isCalm = rows.costs.isEmpty && scene.disruptions.isEmpty && !scene.diagnosis.affectsClients
-    guard rows.count > 0, !isCalm || scene.hasLostWork else {
+    guard rows.count > 0, !isCalm || scene.hasLostWork || rows.writes != nil else {
       return planned.isEmpty ? drawSuggestions(scene, &canvas) : draw(planned, scene, &canvas)
     }
     var costs = rows.costs
     if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
-      rows.runs.isEmpty,
+      rows.runs.isEmpty, rows.writes == nil,
       canvas.height >= 6, !isZoomed
     {
       costs = drawRecovery(costs, scene, &canvas, hasMessage: message != nil)
@@ -41,6 +41,9 @@ enum CostPanel: Panel {
     }
     let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
     let why: Phrase = rows.why.isEmpty ? "" : .key("w") + .soft(" why")
+    guard rows.writes == nil else {
+      return drawTitle("CAP trade-off", notes: [planned.next, why, undo], scene, &canvas)
+    }
     guard let text = rows.text, rows.runs.count > 1 else {
       let legend: Phrase =
         costs.contains(where: \.hasPair) ? .soft("without the action → with it") : ""
@@ -69,10 +72,21 @@ enum CostPanel: Panel {
     _ rows: CostRows, _ scene: Scene, _ canvas: inout Canvas, height: Int, showsTimes: Bool
   ) {
     drawWhy(rows.why, &canvas, 1)
-    let spare = height - rows.count - (rows.hasKeys ? 1 : 0)
+    var spare = height - rows.count - (rows.hasKeys ? 1 : 0)
     var y = 1 + rows.why.count
+    if let price = rows.price {
+      canvas.phrase(1, y, .strong("Price  ") + price)
+      y += 1
+    }
+    if let writes = rows.writes {
+      let gap = y <= 2 && spare > 0 ? 1 : 0
+      y += gap + (rows.hasWritesHeading ? 1 : 0)
+      writes.draw(&canvas, y, hasHeading: rows.hasWritesHeading)
+      y += writes.rows.count + (spare > gap ? 1 : 0)
+      spare -= min(spare, gap + 1)
+    }
     if let text = rows.text, !rows.runs.isEmpty {
-      let gap = rows.why.count == 1 && spare > 0 ? 1 : 0
+      let gap = y == 2 && spare > 0 ? 1 : 0
       y += gap + (rows.hasHeadings ? 1 : 0)
       RunBars.draw(rows.runs, text, byKind: rows.hasHeadings, &canvas, y)
       y += rows.runs.count + (spare > gap ? 1 : 0)

@@ -19,11 +19,18 @@ struct CostRows {
   /// Whether the bars have a row of headings, and so a column for reads and one for writes.
   private(set) var hasHeadings = false
   let text: RunText?
+  /// The totals of a partition's writes, which take the place of the bars outside the zoom.
+  private(set) var writes: WriteBars?
+  private(set) var hasWritesHeading = false
+  private(set) var price: Phrase?
 
-  var count: Int { why.count + (hasHeadings ? 1 : 0) + runs.count + costs.count }
+  var count: Int {
+    why.count + [price != nil, hasWritesHeading, hasHeadings].count { $0 }
+      + (writes?.rows.count ?? 0) + runs.count + costs.count
+  }
 
   private enum Claim {
-    case why, keys, headings
+    case why, keys, headings, price, writes, writesHeading
     case run(WhatIfs.Variant)
     case cost(ActionRows.Row)
   }
@@ -33,7 +40,9 @@ struct CostRows {
     let comparison = scene.isInLesson ? nil : scene.explanation.comparison
     text = comparison.map { RunText($0, scene) }
     // Below Why, a comparison needs two rows.
-    let bars = rows < 3 ? [] : text.map { Self.variants($0, extent, scene).map(Claim.run) } ?? []
+    writes = rows < 2 ? nil : WriteBars(scene)
+    let hasBars = rows >= 3 && (writes == nil || extent == .zoomed)
+    let bars = !hasBars ? [] : text.map { Self.variants($0, extent, scene).map(Claim.run) } ?? []
     let isHarmed = !reasons.reasons.isEmpty && !scene.diagnosis.harms.isEmpty
     let actions = extent == .small && isHarmed ? [] : Self.actions(scene, rows: rows, extent)
     let causes = Array(repeating: Claim.why, count: reasons.reasons.count)
@@ -41,7 +50,7 @@ struct CostRows {
     let movesReads = text.map { $0.whatIfs.hasTradeoff && $0.choice.movesOnlyReads } ?? false
     let headings: [Claim] = movesReads && !bars.isEmpty ? [.headings] : []
     // Room goes to these claims in order.
-    let claims: [[Claim]] =
+    var claims: [[Claim]] =
       isHarmed
       ? [
         [.why], Array(bars.prefix(2)), headings, Array(causes.dropFirst()),
@@ -53,6 +62,11 @@ struct CostRows {
         extent == .small ? [.keys] : [], Array((causes + remarks).dropFirst()),
         Array(actions.dropFirst()), [.keys],
       ]
+    if let writes {
+      // After the heal, the price stands where Why did.
+      let lead = writes.price.isEmpty ? (reasons.count > 0 ? claims.removeFirst() : []) : [.price]
+      claims.insert(writes.rows.map { _ in .writes } + lead + [.writesHeading], at: 0)
+    }
     var whyRows = 0
     var variants: Set<WhatIfs.Variant> = []
     for claim in claims.joined().prefix(max(0, rows)) {
@@ -60,6 +74,9 @@ struct CostRows {
       case .why: whyRows += 1
       case .keys: hasKeys = true
       case .headings: hasHeadings = true
+      case .price: price = .longest(writes!.price, within: width - 2)
+      case .writes: break
+      case .writesHeading: hasWritesHeading = true
       case .run(let variant): variants.insert(variant)
       case .cost(let row): costs.append(row)
       }

@@ -69,7 +69,7 @@ enum RecoveryView {
     var keys: [(key: Character, does: String)] = []
     let wasPartition = scene.simulation.lastEndedFault?.action.isPartition == true
     if wasPartition, Intent.cap.isOffered(scene) {
-      keys.append(("a", PanelKeys.tradeoff.label + ", then partition again"))
+      keys.append(("a", PanelKeys.tradeoff(in: scene).label + ", then partition again"))
     }
     keys += [
       ("K", "kill \(scene.selectedName)"), ("x", "what would hurt most?"), ("t", "learn CAP"),

@@ -14,7 +14,7 @@ import Studies
 ///         serializable reads   ██████▚▚▚▚ 38% stale   █████╱╱╱╱╱ 50% wait   a switch
 enum RunBars {
   private static let minBar = 8
-  private static let inForce = Phrase.strong("◀ now")
+  static let inForce = Phrase.strong("◀ now")
   private static let other = Phrase.key("a") + .soft(" switch")
 
   /// Rounds up, so that the bars keep their length while the figures change.

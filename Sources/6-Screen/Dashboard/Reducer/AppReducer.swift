@@ -205,6 +205,7 @@ public struct AppReducer {
     case .undo: undo()
     case .healAll: healAll()
     case .recover: if let host = state.target(in: simulation) { inject(.recover(host: host.name)) }
+    case .cap where context.status.canReplay: commands.append(.replayPartition)
     case .cap: makeOpposite(scene.capChoice)
     case .toggleQuorum: makeOpposite(CAPChoice(of: simulation))
     case .increase: changeQuorum(1)

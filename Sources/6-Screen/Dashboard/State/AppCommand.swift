@@ -26,6 +26,8 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// Switch to the run's other fork. That fork was saved when the user rewound the run and then
   /// took an action.
   case switchFork
+  /// Go to the run that had the other option of the choice about writes since just before the partition.
+  case replayPartition
   /// Run the two forks to the same time, and then show their comparison.
   case compareForks
   /// Simulate the cluster for the given duration twice, with and without the action. Then show the
@@ -83,7 +85,8 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// time) that is in progress must finish before the command runs.
   public var dependsOnCurrentTime: Bool {
     switch self {
-    case .inject, .revert, .switchFork, .compareForks, .preview, .step, .runToMessage,
+    case .inject, .revert, .switchFork, .replayPartition, .compareForks, .preview, .step,
+      .runToMessage,
       .runToResponse, .finishRequest, .lesson:
       true
     default: false

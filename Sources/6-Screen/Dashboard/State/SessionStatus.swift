@@ -12,6 +12,8 @@ public struct SessionStatus: Equatable, Sendable {
   public var hasOtherFork = false
   /// Whether a fork with the opposite CAP trade-off is running.
   public var hasAlternativeFork = false
+  /// Whether `a` replays the partition with the other setting, rather than switch from now on.
+  public var canReplay = false
 
   /// The clusters that are open, this one among them, and the lessons that wait to be resumed.
   public var openClusters: [OpenCluster] = []

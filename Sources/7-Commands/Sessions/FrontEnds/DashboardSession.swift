@@ -264,6 +264,7 @@ package final class DashboardSession: Session {
     if let failure = saveFailure.take() { state.message = failure }
     workspace.dropStaleMeasurements()
     workspace.updateMessageViewForFrame()
+    workspace.updateReplayForFrame()
     var status = status
     status.speedReached = speedReached
     status.isWaiting = isWaiting && activeLesson != nil
@@ -276,7 +277,8 @@ package final class DashboardSession: Session {
       let scene = Scene(
         timeline.simulation, state, status: status, lesson: activeLesson?.runner,
         counterfactuals: timeline.counterfactuals, whatIfs: timeline.whatIfStudy.whatIfs,
-        objectives: timeline.objectives, cache: workspace.drawCache)
+        writes: workspace.replay?.comparison, objectives: timeline.objectives,
+        cache: workspace.drawCache)
       Screen.draw(scene, lessons: menu.entries(progress), &canvas)
     }
     terminal.present(canvas)

@@ -152,6 +152,7 @@ package struct HeadlessDashboard {
     Explanation(simulation, Diagnosis(simulation), whatIfs: shared.timeline.whatIfStudy.whatIfs)
   }
 
+  package var writeComparison: WriteComparison? { shared.workspace.replay?.comparison }
   package var costs: [ActionCost] { shared.timeline.counterfactuals.costs }
   package var state: AppState { shared.state }
   package var lesson: LessonRunner? { shared.activeLesson?.runner }

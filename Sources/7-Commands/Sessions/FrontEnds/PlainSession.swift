@@ -155,13 +155,16 @@ extension PlainSession {
         timeline.advanceCounterfactuals() || timeline.advanceWhatIfs(isWatched: true)
       {}
     }
+    workspace.dropStaleMeasurements()
+    while StopSignal.pending == nil, WriteComparisonJob(self).advance(self) == .worked {}
     return PlainText.status(scene())
   }
 
   private func scene() -> Scene {
     Scene(
       timeline.simulation, state, status: status, lesson: activeLesson?.runner,
-      whatIfs: timeline.whatIfStudy.whatIfs, objectives: timeline.objectives,
+      counterfactuals: timeline.counterfactuals, whatIfs: timeline.whatIfStudy.whatIfs,
+      writes: workspace.replay?.comparison, objectives: timeline.objectives,
       cache: workspace.drawCache)
   }
 

@@ -14,6 +14,22 @@ struct ForkSwitchJob: Job {
   }
 }
 
+/// Lets the replay of a partition catch up, and then switches to it.
+struct ReplayJob: Job {
+  func advance(_ session: Session) -> JobProgress {
+    guard !session.workspace.advanceReplay() else { return .worked }
+    session.switchToReplay()
+    return .finished
+  }
+
+  func status(_ session: Session) -> String? {
+    session.workspace.replay.map {
+      let times = [$0.timeline, session.timeline].map { StepText.clock($0.simulation.now) }
+      return "Replaying the partition: \(times[0]) of \(times[1])"
+    }
+  }
+}
+
 /// Runs both forks up to the time at which they are compared, and then shows them.
 struct ForkComparisonJob: Job {
   var forks: [Timeline]
@@ -38,6 +54,7 @@ struct ForkComparisonJob: Job {
 /// opposite CAP trade-off.
 struct CAPComparisonJob: Job {
   func advance(_ session: Session) -> JobProgress {
+    guard !session.workspace.advanceReplay() else { return .worked }
     guard session.timeline.counterfactuals.isBehind else {
       session.compareCAPSettings()
       return .finished

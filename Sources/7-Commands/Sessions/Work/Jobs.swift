@@ -49,6 +49,24 @@ struct RunAnalysisJob: BackgroundJob {
   }
 }
 
+/// Keeps the other row of a partition's write totals up to date.
+struct WriteComparisonJob: BackgroundJob {
+  static func owner(in state: AppState) -> PageID? { .dashboard }
+
+  init(_ session: Session) {}
+
+  func advance(_ session: Session) -> JobProgress {
+    let workspace = session.workspace
+    guard
+      workspace.replay != nil
+        || workspace.timeline.comparedPartition != nil && workspace.timeline.simulation.canFork,
+      workspace.advanceReplay() || workspace.replay?.measurePrice() == true
+    else { return .idle }
+    workspace.drawCache.forksAdvanced()
+    return .worked
+  }
+}
+
 /// Parses the built-in files while the dashboard is idle, so that the first `t` or `O` is quick.
 struct PreloadJob: BackgroundJob {
   static func owner(in state: AppState) -> PageID? { .dashboard }

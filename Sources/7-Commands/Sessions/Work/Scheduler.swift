@@ -52,7 +52,8 @@ struct Scheduler {
     [
       MessageJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
       LessonEndJob.self,
-      FailureJob.self, ImprovementJob.self, EngineJob.self, RunAnalysisJob.self, PreloadJob.self,
+      FailureJob.self, ImprovementJob.self, EngineJob.self, WriteComparisonJob.self,
+      RunAnalysisJob.self, PreloadJob.self,
     ]
   }
 

@@ -124,6 +124,8 @@ public struct FaultTimeline: Sendable {
   public let action: Action
   /// The members on the two sides of a partition when it began. Empty for any other fault.
   public internal(set) var sides: [[NodeID]] = []
+  /// Whether this is a partition that took a primary's majority away when it began.
+  var takesMajority = false
   public let at: Instant
   public internal(set) var endedAt: Instant?
   /// When a live node first suspected a host that this fault had made unreachable.

@@ -36,6 +36,7 @@ public struct Metrics: Sendable {
   /// Recent client outcomes, in fixed time slices.
   public private(set) var outcomes: OutcomeRecord
   public internal(set) var caches = CacheRecord()
+  var partitionWrites = PartitionWrites()
   /// The number of samples taken so far.
   public private(set) var samples = 0
 
@@ -178,6 +179,7 @@ public struct Metrics: Sendable {
 
   mutating func began(_ operation: Operation, servable: Bool) {
     disruptions?.began(operation)
+    partitionWrites.count(operation) { $0.sent += 1 }
     outcomes.began(Int(operation.location), at: operation.invoked)
     count(operation) { metrics in
       metrics.begun += 1
@@ -194,6 +196,7 @@ public struct Metrics: Sendable {
     if fromCache { servedByCaches += 1 }
     if operation.isStalled { countStall(-1, of: operation) }
     disruptions?.succeeded(operation, at: now)
+    partitionWrites.count(operation) { $0.acknowledged += 1 }
     if operation.invoked < steadyStart { startedEarlier.record(operation.kind, ok: true) }
     count(operation) { metrics in
       metrics.ok += 1
@@ -235,6 +238,7 @@ public struct Metrics: Sendable {
       metrics.failures[Int(reason.rawValue)] += 1
       if !isRead { metrics.failedWrites += 1 }
     }
+    partitionWrites.count(operation) { $0.failed += 1 }
     if !isRead { windows[Int(operation.location)].failedWrites += 1 }
     windows[Int(operation.location)].ended += 1
     disruptions?.attemptFailed(operation, at: now)

@@ -551,7 +551,7 @@ extension SettingCatalog {
     flag(
       "replication.high_watermark", \.replication.highWatermark,
       "an asynchronous write can be read only once all in-sync replicas, and at least "
-        + "min_in_sync, have it, as in Kafka", live: false),
+        + "min_in_sync, have it, as in Kafka"),
     choice(
       "replication.failover", \.replication.failover,
       "how a failed primary is replaced. manual: with the `promote` action; "

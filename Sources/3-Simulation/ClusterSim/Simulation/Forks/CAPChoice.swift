@@ -47,8 +47,16 @@ public enum CAPChoice: Equatable, Sendable {
       settings.reduce(into: present) { try? $0.set($1.path, to: $1.value) }
     }
 
-    func holds(in present: Settings) -> Bool {
-      settings.allSatisfy { SettingCatalog.find($0.path)!.text(in: present) == $0.value }
+    /// Whether it decides what a primary needs to acknowledge a write.
+    fileprivate var isAboutWrites: Bool {
+      ["replication.mode", "replication.min_replicas"].contains(settings[0].path)
+    }
+
+    /// In an option about writes, the first setting selects it, and any others only refine it.
+    public func holds(in present: Settings) -> Bool {
+      settings.prefix(isAboutWrites ? 1 : .max).allSatisfy {
+        SettingCatalog.find($0.path)!.text(in: present) == $0.value
+      }
     }
   }
 
@@ -71,6 +79,7 @@ public enum CAPChoice: Equatable, Sendable {
   /// The name of the option in force. Other settings are named by their values, as in `ONE/QUORUM`.
   public func name(in settings: Settings) -> String {
     if let option = options.first(where: { $0.holds(in: settings) }) { return option.name }
+    if isAboutWrites { return "as configured" }
     let storage = settings.storage
     if storage.usesNumericQuorum { return "R=\(storage.r) W=\(storage.w)" }
     let values = options.flatMap(\.settings).map {
@@ -84,6 +93,15 @@ public enum CAPChoice: Equatable, Sendable {
   public func option(madeBy actions: [Action]) -> Option? {
     options.first { $0.actions == actions }
   }
+
+  /// Whether an action changes a setting of this choice.
+  public func isChanged(by action: Action) -> Bool {
+    guard case .set(let path, _) = action else { return false }
+    let own = options.flatMap(\.settings).map(\.path)
+    return SettingCatalog.find(path).map { own.contains($0.path) } ?? false
+  }
+
+  public var isAboutWrites: Bool { options.first?.isAboutWrites == true }
 
   /// Whether writes fare alike under both options.
   public var movesOnlyReads: Bool {

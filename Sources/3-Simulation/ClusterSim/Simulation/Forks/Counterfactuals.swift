@@ -53,21 +53,27 @@ public struct Counterfactuals {
   fileprivate static let forksNeeded = 6
   private static let maxEntries = 64
 
-  private let givenChoice: CAPChoice?
+  private let product: ProductChoices?
 
-  /// - Parameter choice: The choice of the product that the cluster stands for, if there is one.
-  public init(choice: CAPChoice? = nil) { givenChoice = choice }
+  /// - Parameter product: The choices of the product that the cluster stands for, if there is one.
+  public init(product: ProductChoices? = nil) { self.product = product }
 
-  /// The choice whose other option `oppositeCAPRun` has.
+  /// What `a` switches between now.
   public func choice(in simulation: Simulation) -> CAPChoice {
-    givenChoice ?? CAPChoice(of: simulation)
+    product?.choice(in: simulation) ?? CAPChoice(of: simulation)
+  }
+
+  /// The partition whose writes are compared with those of a whole run with the other option. That run
+  /// takes the place of `oppositeCAPRun`.
+  public func comparedPartition(in simulation: Simulation) -> FaultTimeline? {
+    product?.comparedPartition(in: simulation)
   }
 
   /// The label of the cluster under these settings. A product has one only where its choice says so.
   public func label(with settings: Settings, in simulation: Simulation) -> CAPLabel? {
     let label = CAPLabel(settings, of: simulation.configuration)
-    guard let givenChoice else { return label }
-    let isCP = givenChoice.options.contains { $0.isCP && $0.holds(in: settings) }
+    guard let product else { return label }
+    let isCP = product.usual.options.contains { $0.isCP && $0.holds(in: settings) }
     return isCP && label == .cp ? .cp : nil
   }
 
@@ -162,7 +168,9 @@ public struct Counterfactuals {
     let running = entries.count { $0.baseline != nil }
     let fits = before.hasRoom(forForks: max(Self.forksNeeded, running + 2))
     let opposite = choice(in: after).opposite(of: after.settings)?.actions ?? []
-    let isNeeded = !opposite.isEmpty && !after.injected.activeFaults.isEmpty
+    let isNeeded =
+      !opposite.isEmpty && !after.injected.activeFaults.isEmpty
+      && comparedPartition(in: after) == nil
     oppositeCAPFork = fits && isNeeded ? fork(applying: earlier + [action] + opposite) : nil
     guard !joinsLast else { return entries[entries.count - 1].cost.actions.append(action) }
     var cost = ActionCost(actions: [action], at: now, isCompared: fits)

@@ -10,14 +10,35 @@ public struct WritesAtRisk: Equatable, Sendable {
   public let isShared: Bool
 }
 
+extension [WritesAtRisk] {
+  public var total: Int { reduce(0) { $0 + $1.count } }
+}
+
 extension Simulation {
   /// One entry for each group that has writes at risk. Without automatic failover, none has.
-  public var writesAtRisk: [WritesAtRisk] {
-    guard let engine = groups.primaryReplica, settings.replication.failsOverByItself,
+  public var writesAtRisk: [WritesAtRisk] { state.writesAtRisk }
+
+  /// Nil if the partition is not among the latest.
+  public func writes(sentDuring partition: FaultTimeline) -> WriteTotals? {
+    var totals = metrics.partitionWrites.totals(of: partition.number, lost: lostWrites.count)
+    totals?.atRisk = writesAtRisk.total
+    return totals
+  }
+
+  /// Whether a deposed primary that still serves has acknowledged writes since another took over.
+  public var hasSplitBrain: Bool {
+    let deposed = lostWrites.stranded.last { $0.cause == .splitBrain }
+    return deposed?.group.map { replicaGroups[$0].count { $0.isServing } > 1 } ?? false
+  }
+}
+
+extension Simulation.State {
+  var writesAtRisk: [WritesAtRisk] {
+    guard let engine = groups.primaryReplica, world.settings.replication.failsOverByItself,
       !world.network.rules.isEmpty
     else { return [] }
     return groups.servers.groups.indices.compactMap { group in
-      let majority = state.serversWithMajority(inGroup: group)
+      let majority = serversWithMajority(inGroup: group)
       let apart = groups.servers.present(group).filter { !majority.contains($0) }
       guard !majority.isEmpty, !apart.isEmpty else { return nil }
       let writes = world.ledger.writes(
@@ -33,14 +54,14 @@ extension Simulation {
     }
   }
 
-  /// Whether a deposed primary that still serves has acknowledged writes since another took over.
-  public var hasSplitBrain: Bool {
-    let deposed = lostWrites.stranded.last { $0.cause == .splitBrain }
-    return deposed?.group.map { replicaGroups[$0].count { $0.isServing } > 1 } ?? false
+  /// The servers that are the running primary of their group, on the majority's side.
+  var primariesWithMajority: [Int] {
+    guard let engine = groups.primaryReplica else { return [] }
+    return groups.servers.groups.indices.flatMap(serversWithMajority).filter {
+      engine.nodes[$0].role == .primary && world.hosts[groups.servers[$0].host.index].isRunning
+    }
   }
-}
 
-extension Simulation.State {
   /// A group's servers whose links reach a majority of those who choose its primary, dead or alive.
   func serversWithMajority(inGroup group: Int) -> [Int] {
     guard let engine = groups.primaryReplica else { return [] }

@@ -1,0 +1,118 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Studies
+
+/// All writes of a partition, under each option of a product's choice about writes:
+///
+///                        all writes during the partition
+///     asynchronous       ▚▚▚▚▚▚▚▚▚·········  712 at risk    705 not served   ◀ now
+///     synchronous_mode   ··················    0 at risk  1,417 not served   a replay
+struct WriteBars {
+  struct Row {
+    let name: String
+    /// Nil while the run is being measured.
+    let totals: WriteTotals?
+    let mark: Phrase
+  }
+
+  private static let minBar = 8
+
+  /// The option with which the cluster began comes first.
+  let rows: [Row]
+  /// What the stricter option costs, from long to short. Empty until the heal.
+  private(set) var price: [Phrase] = []
+  private let isHealed: Bool
+
+  init?(_ scene: Scene) {
+    guard let comparison = scene.writeComparison, !scene.isInLesson else { return nil }
+    let (choice, simulation) = (scene.capChoice, scene.simulation)
+    let other = choice.opposite(of: scene.settings)!
+    // Any other `a` would not give what the row has.
+    let key: Phrase = scene.status.canReplay ? .key("a") + .soft(" replay") : ""
+    let both = [
+      Row(name: choice.name(in: scene.settings), totals: comparison.real, mark: RunBars.inForce),
+      Row(name: other.name, totals: comparison.other, mark: key),
+    ].prefix(simulation.canFork ? 2 : 1)
+    rows = other.holds(in: simulation.configuration.settings) ? both.reversed() : Array(both)
+    isHealed = scene.counterfactuals.comparedPartition(in: simulation)?.isActive == false
+    guard isHealed, let measured = comparison.price else { return }
+    let (strict, available) = (
+      NumberFormat.duration(measured.strict), NumberFormat.duration(measured.available)
+    )
+    let contrast = strict == available ? "as without it" : "not " + available
+    price = [("normally takes", " on average"), ("normally takes", ""), ("takes", "")].map {
+      Phrase("With \(choice.options[0].name), a write \($0) ") + .strong(strict)
+        + Phrase("\($1), \(contrast).")
+    }
+  }
+
+  private struct Figure {
+    let word: String
+    let count: KeyPath<WriteTotals, Int>
+    var style = Style.text
+  }
+
+  /// The columns of figures, from many to few.
+  private var layouts: [[Figure]] {
+    let all = rows.compactMap(\.totals)
+    let hasLoss = all.contains { $0.lost > 0 }
+    let hasRisk = all.contains { $0.atRisk > 0 } || !hasLoss && !isHealed
+    let harms =
+      (hasRisk ? [Figure(word: "at risk", count: \.atRisk, style: Style(.stale, .bold))] : [])
+      + (hasLoss || !hasRisk
+        ? [Figure(word: "lost", count: \.lost, style: Style(.failed, .bold))] : [])
+    let (kept, unserved) = (
+      Figure(word: "kept", count: \.kept), Figure(word: "not served", count: \.unserved)
+    )
+    let parts = [Figure(word: "failed", count: \.failed), Figure(word: "wait", count: \.waiting)]
+    return [[kept] + harms + parts, harms + [unserved], harms]
+  }
+
+  /// Each row's figures, in columns that leave room for four digits.
+  private func lines(_ figures: [Figure]) -> [Phrase] {
+    let widths = figures.map { figure in
+      rows.reduce(5) { max($0, NumberFormat.count($1.totals?[keyPath: figure.count] ?? 0).columns) }
+    }
+    return rows.map { row in
+      guard let totals = row.totals else { return .soft("measuring") }
+      return zip(figures, widths).map { figure, width in
+        let count = totals[keyPath: figure.count]
+        return Phrase(
+          "\(NumberFormat.count(count)) \(figure.word)", count > 0 ? figure.style : .soft
+        )
+        .rightAligned(width + 1 + figure.word.columns)
+      }.joined("  ")
+    }
+  }
+
+  /// One sentence for each row.
+  var sentences: [String] {
+    zip(rows, lines(layouts[0])).map { row, line in
+      let figures = line.text.split(separator: "  ").map { $0.drop { $0 == " " } }
+      return "Writes during the partition, with \(row.name): \(figures.joined(separator: ", "))."
+    }
+  }
+
+  /// - Parameter hasHeading: Whether the row above `y` is free for one.
+  func draw(_ canvas: inout Canvas, _ y: Int, hasHeading: Bool) {
+    let x = 1 + rows.map(\.name.columns).max()! + 2
+    let markWidth = "a replay".columns
+    let room = canvas.width - 1 - x - markWidth - 2
+    func width(_ lines: [Phrase]) -> Int { lines.map(\.columns).max()! }
+    let choices = layouts.map(lines)
+    let figures =
+      zip(choices, [3 * Self.minBar, 0]).first { width($0) + $1 <= room }?.0 ?? choices[2]
+    // The figures matter more than a bar that is too short to read.
+    let spare = room - width(figures) - 1
+    let bar = spare >= Self.minBar ? min(spare, 80) : 0
+    let start = x + (bar > 0 ? bar + 1 : 0)
+    if hasHeading { canvas.text(x, y - 1, "all writes during the partition", .soft) }
+    for (y, (row, figure)) in zip(y..., zip(rows, figures)) {
+      canvas.text(1, y, row.name, .text)
+      if let totals = row.totals { OutcomeBar.fill(totals, &canvas, x, y, width: bar) }
+      canvas.phrase(row.totals == nil ? x : start, y, figure)
+      canvas.phrase(start + width(figures) + 2, y, row.mark)
+    }
+  }
+}
