@@ -61,6 +61,18 @@ struct HarmSeries {
     return own
   }
 
+  /// A period, continued for as long as the kind of request that fares worse in it keeps its share. That
+  /// share is the one which is reported first.
+  func continued(_ range: Range<Int>) -> Range<Int> {
+    guard kind.isOutage, let worse = sum(range).worseKind(in: count),
+      case let own = of(worse).period,
+      own.overlaps(range), own.upperBound > range.upperBound + Self.second,
+      own.upperBound < slices.count,
+      !of(worse).differ(range, range.upperBound..<own.upperBound)
+    else { return range }
+    return range.lowerBound..<own.upperBound
+  }
+
   /// `worstInterval`, which includes the last slice if the harm has only paused.
   private var period: Range<Int> {
     let range = worstInterval

@@ -93,7 +93,8 @@ extension WorstHarm {
     let isBrief =
       recoveryTime != .zero && [nil, .slow].contains(frequent?.kind) && outage.isClear(in: all)
       && outage.rise(in: all) > (frequent?.rise(in: all) ?? 0) / 100
-    guard let series = isBrief ? outage : frequent, case var period = series.worstPeriod,
+    guard let series = isBrief ? outage : frequent,
+      case var period = series.continued(series.worstPeriod),
       !period.isEmpty
     else { return nil }
     let (last, second) = (series.end(after: period), HarmSeries.second)

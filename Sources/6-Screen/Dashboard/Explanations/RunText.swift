@@ -95,16 +95,21 @@ struct RunText {
     return parts.isEmpty ? .soft("100% ok") : parts.joined(", ")
   }
 
-  /// The larger harm to one kind of request, such as `38% stale`.
-  func figure(of run: WhatIfs.Run, _ requests: RequestKind) -> Phrase {
-    guard run.outcomes[requests].total > 0 else { return .soft("none sent") }
-    let unserved = Harm(.failedOrWaited, of: requests, in: run.outcomes)
-    let stale = Harm(.stale, of: requests, in: run.outcomes)
-    let harm = stale.count > unserved.count ? stale : unserved
-    guard harm.count > 0 else { return .soft("100% ok") }
-    let kind = harm.kind == .stale ? .stale : Harm.Kind.describing(run.outcomes[requests])
-    return Phrase(
-      "\(harm.figure) \(kind == .failedOrWaited ? "fail/wait" : kind.briefVerb)", kind.style)
+  /// The harms to one kind of request, such as `26% fail, 24% stale`, with their numbers and without.
+  func figures(of run: WhatIfs.Run, _ requests: RequestKind) -> (full: Phrase, brief: Phrase) {
+    let outcomes = run.outcomes
+    var harms = outcomes.harms(to: requests)
+    if harms.isEmpty {
+      let all = [Harm.Kind.describing(outcomes[requests]), .stale].map {
+        Harm($0, of: requests, in: outcomes)
+      }
+      harms = all.filter { $0.count > 0 }.max { $0.count < $1.count }.map { [$0] } ?? []
+    }
+    let full =
+      harms.isEmpty
+      ? .soft(outcomes[requests].total > 0 ? "100% ok" : "none sent")
+      : harms.map { Phrase("\($0.figure) \($0.kind.briefestVerb)", $0.kind.style) }.joined(", ")
+    return (full, harms.count > 1 ? harms.withoutNumbers : full)
   }
 
   /// CP or AP for the runs that `a` switches between, if their settings are either, and what that means.
@@ -136,23 +141,5 @@ struct RunText {
     }
     return
       "\(NumberFormat.clock(ends[0]))-\(NumberFormat.clock(ends[1]).split(separator: ":").last!)"
-  }
-}
-
-extension Harm.Kind {
-  /// Whether the harmed ones among these requests failed, waited, or both.
-  static func describing(_ outcomes: Outcomes) -> Self {
-    outcomes.waited == 0 ? .failed : outcomes.failed == 0 ? .waited : .failedOrWaited
-  }
-
-  /// The `verb` after a bare share, as in `32% stale`.
-  var briefVerb: String { self == .stale ? "stale" : verb }
-
-  var style: Style {
-    switch self {
-    case .failed, .failedOrWaited: Style(.failed, .bold)
-    case .stale: Style(.stale, .bold)
-    case .waited, .slow: .strong
-    }
   }
 }

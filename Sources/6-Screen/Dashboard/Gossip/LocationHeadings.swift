@@ -51,15 +51,18 @@ struct LocationHeadings {
     let outcomes = scene.diagnosis.byLocation[location]
     guard !harms.isEmpty, outcomes.total > 0 else { return nil }
     let name = name(location)
-    let shares = wordings(harms[location], outcomes).map { .soft(" clients ") + $0 }
+    let words = wordings(harms[location], outcomes)
+    let shares = words.map { .soft(" clients ") + $0 }
     // The name gives way to the words, without which the share would seem to be the nodes'.
     let letters = max(2, width - shares.last!.columns - 1)
     let initials = Phrase.bold(name.text.prefix(letters) + "…", .location(location))
-    let all = shares.map { name + $0 } + [initials + shares.last!]
+    let all =
+      shares.map { name + $0 } + [initials + shares.last!]
+      + (harms[location].count > 1 ? [name + .soft(": ") + words.last!] : [])
     return all.first { $0.columns <= width } ?? all.last
   }
 
-  /// From long to short. The shortest has the largest harm, as a share of all requests that it can hit.
+  /// From long to short. The shortest share is of all requests that its harm can hit.
   private func wordings(_ harms: [Harm], _ outcomes: Outcomes) -> [Phrase] {
     let present = harms.filter { $0.share >= Diagnosis.failingThreshold }
     guard let largest = present.first else { return [.soft("ok")] }
@@ -68,11 +71,12 @@ struct LocationHeadings {
       let share = isOfAll || !isBrief ? harm.share : outcomes.share(harm.kind.count)
       let subject =
         isOfAll || isBrief ? "\(NumberFormat.wholePercent(share))%" : harm.countedSubject
-      let verb = isBrief && harm.kind == .failedOrWaited ? "fail/wait" : harm.kind.briefVerb
+      let verb = isBrief ? harm.kind.briefestVerb : harm.kind.briefVerb
       return Phrase("\(subject) \(verb)", harm.kind.style)
     }
     return [
-      present.map { clause($0) }.joined(", "), clause(largest), clause(largest, isBrief: true),
+      present.map { clause($0) }.joined(", "),
+      present.count > 1 ? present.withoutNumbers : clause(largest, isBrief: true),
     ]
   }
 }

@@ -36,18 +36,13 @@ struct Wires {
     // The latest measurement says nothing about a fault that has begun or ended since.
     let outcomes = scene.isMeasuring ? Outcomes() : scene.diagnosis.byLocation[location]
     return groups.map { kinds in
-      let harms = kinds.compactMap { largestHarm(to: $0, in: outcomes) }
+      let harms = kinds.flatMap(outcomes.harms(to:))
       let isMeasured = kinds.contains { outcomes[$0].total > 0 }
       let role = harms.max { $0.count < $1.count }.map(role) ?? (isMeasured ? .fresh : .soft)
       return Wire(
         location: location, kinds: kinds, route: routes[kinds[0] == .read ? 0 : 1], role: role,
         words: words(for: kinds, harms, outcomes))
     }
-  }
-
-  private static func largestHarm(to kind: RequestKind, in outcomes: Outcomes) -> Harm? {
-    [Harm.Kind.describing(outcomes[kind]), .stale].map { Harm($0, of: kind, in: outcomes) }
-      .filter { $0.share >= $0.kind.threshold }.max { $0.count < $1.count }
   }
 
   private static func role(of harm: Harm) -> Role {
@@ -61,7 +56,7 @@ struct Wires {
     guard let first = harms.first else { return [.soft(subject)] }
     func wordings(_ harm: Harm, _ subject: String) -> [Phrase] {
       let verb = harm.kind.briefVerb
-      let brief = harm.kind == .failedOrWaited ? "fail/wait" : verb
+      let brief = harm.kind.briefestVerb
       let texts =
         harm.share == 1 && harm.kind != .stale
         ? ["\(subject) \(verb)", "\(subject) \(brief)"]
@@ -74,8 +69,7 @@ struct Wires {
     let all = wordings(Harm(.describing(outcomes), of: nil, in: outcomes), subject)
     guard !isAlike else { return all }
     let each = harms.map { wordings($0, $0.requests!.plural) }
-    let largest = harms[0].count < harms[1].count ? each[1] : each[0]
-    return [each.map { $0[0] }.joined(", "), each.map { $0[1] }.joined(", ")] + largest
+    return [each.map { $0[0] }.joined(", "), each.map { $0[1] }.joined(", "), harms.withoutNumbers]
   }
 
   // MARK: Where they run

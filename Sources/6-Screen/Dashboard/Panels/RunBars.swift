@@ -72,11 +72,15 @@ enum RunBars {
   private static func drawByKind(
     _ runs: [WhatIfs.Run], _ text: RunText, _ canvas: inout Canvas, _ area: Rect
   ) -> Int {
-    let figures = RequestKind.allCases.map { kind in runs.map { text.figure(of: $0, kind) } }
-    let width = column(figures.flatMap(\.self), least: 10)
-    let bar = max(0, min(area.width / 2 - width - 1, 30))
+    let all = RequestKind.allCases.map { kind in runs.map { text.figures(of: $0, kind) } }
+    func widths(_ figures: [[Phrase]]) -> [Int] { figures.map { column($0, least: 10) } }
+    var figures = all.map { $0.map(\.full) }
+    if widths(figures).reduce(0, +) + 2 * (minBar + 1) > area.width {
+      figures = all.map { $0.map(\.brief) }
+    }
+    let bar = max(0, min((area.width - widths(figures).reduce(0, +)) / 2 - 1, 30))
     var x = area.x
-    for (kind, figures) in zip(RequestKind.allCases, figures) {
+    for (kind, (figures, width)) in zip(RequestKind.allCases, zip(figures, widths(figures))) {
       canvas.text(x, area.y - 1, kind.plural, .soft)
       for (y, run) in zip(area.y..., runs) {
         OutcomeBar.fill(run.outcomes[kind], &canvas, x, y, width: bar)
