@@ -45,8 +45,26 @@ public struct WhatIfs {
 
   public var real: Run { runs[0] }
   public var oppositeTradeoff: Run? { runs.first { $0.variant == .oppositeTradeoff } }
-  /// Whether clients would fare otherwise with the opposite trade-off.
-  public var hasTradeoff: Bool { oppositeTradeoff?.differs(from: real) ?? false }
+  /// Whether the partition harms clients, and they would fare otherwise with the opposite trade-off.
+  public var hasTradeoff: Bool { !hasOtherCause && oppositeTradeoff?.differs(from: real) ?? false }
+
+  /// Whether the harm has another cause than a partition, since a run without that doesn't halve it. If only
+  /// the run without any fault does, each of them would do the harm.
+  public var hasOtherCause: Bool {
+    var (isTried, hasOtherCure, needsAll) = (false, false, false)
+    for run in runs {
+      let isCure = run.halves(harms, of: real)
+      switch run.variant {
+      case .without(let subject) where subject.actions[0].isPartition:
+        if isCure { return false }
+        isTried = true
+      case .without(let subject): hasOtherCure = hasOtherCure || isCure && subject.isActiveFault
+      case .noFault: needsAll = isCure
+      default: break
+      }
+    }
+    return hasOtherCure || isTried && !needsAll
+  }
 
   /// Has only the real run.
   init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
@@ -70,13 +88,7 @@ public struct WhatIfs {
   /// While a fault is active, the runs without a setting or an ended fault are not considered.
   static func quoted(_ runs: [Run], for harms: [Harm]) -> [Run] {
     let real = runs[0].outcomes
-    func halves(_ run: Run) -> Bool {
-      harms.contains { harm in
-        let count = (harm.kind == .stale ? Harm.Kind.stale : .failedOrWaited).count
-        let (own, real) = (run.outcomes.of(harm.requests), real.of(harm.requests))
-        return 2 * own.share(count) <= real.share(count) && own.differs(from: real, in: count)
-      }
-    }
+    func halves(_ run: Run) -> Bool { run.halves(harms, of: runs[0]) }
     func share(_ run: Run) -> Double { run.outcomes.share(\.harmed) }
     func helps(_ run: Run) -> Bool {
       share(run) < share(runs[0]) && run.outcomes.differs(from: real, in: \.harmed)
@@ -100,6 +112,15 @@ extension WhatIfs.Run {
   init(_ variant: WhatIfs.Variant, _ diagnosis: Diagnosis) {
     self.init(variant: variant, outcomes: diagnosis.outcomes)
     staleSource = diagnosis.staleReads.first { !$0.kind.isStaleInDatabase }?.kind
+  }
+
+  /// Whether it has at most half as much of one of the real run's harms.
+  fileprivate func halves(_ harms: [Harm], of real: Self) -> Bool {
+    harms.contains { harm in
+      let count = (harm.kind == .stale ? Harm.Kind.stale : .failedOrWaited).count
+      let (own, real) = (outcomes.of(harm.requests), real.outcomes.of(harm.requests))
+      return 2 * own.share(count) <= real.share(count) && own.differs(from: real, in: count)
+    }
   }
 
   fileprivate var omitsActiveFault: Bool {

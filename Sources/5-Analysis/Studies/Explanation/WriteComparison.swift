@@ -7,6 +7,9 @@ public struct WriteComparison: Equatable, Sendable {
   public var other: WriteTotals?
   public var price: WritePrice?
 
+  /// Whether either run has writes at risk, or has lost some.
+  public var harmsWrites: Bool { [real, other ?? real].contains { $0.atRisk + $0.lost > 0 } }
+
   public init(real: WriteTotals, other: WriteTotals? = nil, price: WritePrice? = nil) {
     (self.real, self.other, self.price) = (real, other, price)
   }

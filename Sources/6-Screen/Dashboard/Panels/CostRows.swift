@@ -40,7 +40,8 @@ struct CostRows {
     let comparison = scene.isInLesson ? nil : scene.explanation.comparison
     text = comparison.map { RunText($0, scene) }
     // Below Why, a comparison needs two rows.
-    writes = rows < 2 ? nil : WriteBars(scene)
+    let isBeside = comparison?.hasOtherCause == true && scene.writeComparison?.harmsWrites != true
+    writes = rows < 2 || isBeside ? nil : WriteBars(scene)
     let hasBars = rows >= 3 && (writes == nil || extent == .zoomed)
     let bars = !hasBars ? [] : text.map { Self.variants($0, extent, scene).map(Claim.run) } ?? []
     let isHarmed = !reasons.reasons.isEmpty && !scene.diagnosis.harms.isEmpty
