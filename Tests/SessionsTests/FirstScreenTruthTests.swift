@@ -127,7 +127,7 @@ import Testing
 
   /// A replica that is down or isolated has only the writes that it acknowledged before.
   @Test(arguments: [("kill", 4), ("kill", 2000), ("partition: isolate", 200)])
-  func writesBehind_isTheHistorysCount_orIsMarkedAsALowerBound(fault: String, rate: Int) throws {
+  func writesBehind_isTheHistorysCount_lessTheConcurrentWrites(fault: String, rate: Int) throws {
     let plain = try Self.cluster("", seed: 1, actions: [])
     let victim = plain.host(plain.replicas(ofKey: plain.keyName(0))[0]).name
     let action = "{at: 2s, \(fault)\(fault == "kill" ? ":" : "") \(victim)}"
@@ -140,15 +140,14 @@ import Testing
     for second in [4.0, 10] {
       simulation.run(until: .zero + .seconds(second))
       let text = try Self.rows(of: .quorum, simulation, cache: cache).joined()
-      let shown = try #require(text.firstMatch(of: try Regex("\(victim) +([\\d,]+)(\\+?)")))
+      let shown = try #require(text.firstMatch(of: try Regex("\(victim) +([\\d,]+)")))
       let count = Int(shown[1].substring!.filter(\.isNumber))!
       let missed = history.requests("writes", in: 1..<second).count { write in
         !write.hasFailed && write.began + write.latency! <= second
           && !write.path!.asked.contains { $0.node == victim && $0.answer == .acknowledged }
       }
-      let isLowerBound = shown[2].substring == "+"
-      #expect(isLowerBound == (rate > 4) && count > 0, "\(text)")
-      #expect(isLowerBound ? count <= missed : count == missed, "\(text), not \(missed)")
+      #expect(count > 0, "\(text)")
+      #expect(rate > 4 ? count <= missed : count == missed, "\(text), not \(missed)")
     }
   }
 

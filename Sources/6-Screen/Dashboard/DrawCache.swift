@@ -108,7 +108,7 @@ public final class DrawCache {
 /// data changes.
 final class PictureCache {
   let ringModel = Memo()
-  var writesBehind = WritesBehind.Counter()
+  var writesBehind = WritesBehind()
   enum Part: Hashable {
     case panel(PanelID)
     /// The dividing lines between the panels.

@@ -16,9 +16,6 @@ package struct AcknowledgedWrites {
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
-    /// How many writes to the key were acknowledged without advancing its version, up to the next
-    /// advance. The count wraps around.
-    var unrecorded: UInt16 = 0
     /// The time in nanoseconds at which this write was overtaken, or `.max` if it never was. It is
     /// overtaken if another write starts after this one was acknowledged, gets an older timestamp,
     /// and is also acknowledged. Clients expect the later write to win, but last-write-wins keeps
@@ -77,9 +74,7 @@ package struct AcknowledgedWrites {
     counts.grow(toInclude: index, with: 0)
     advances.grow(
       toInclude: counts.count * Self.kept - 1, with: Advance(write: .none, at: 0, ordinal: 0))
-    let unrecorded = latest(key)?.unrecorded ?? 0
     guard frontier(key) < version else {
-      if counts[index] > 0 { advances[slot(index, counts[index] - 1)].unrecorded &+= 1 }
       let (since, _) = staleness(of: version, frontier: frontier(key), key: key)
       guard since < invoked else { return .discarded }
       let latest = slot(index, counts[index] - 1)
@@ -98,7 +93,7 @@ package struct AcknowledgedWrites {
     }
     counts[index] += 1
     advances[slot(index, counts[index] - 1)] = Advance(
-      write: write, at: now, ordinal: counts[index], unrecorded: unrecorded)
+      write: write, at: now, ordinal: counts[index])
     return .latest
   }
 

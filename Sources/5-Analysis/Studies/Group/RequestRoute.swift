@@ -6,6 +6,8 @@ public struct RequestRoute: Equatable {
 
   /// The data center of the server that should answer.
   public let end: Int
+  /// That server, unless any replica there may answer.
+  public private(set) var leader: NodeID?
   public private(set) var obstacle: Obstacle?
 
   /// Returns nil if the requests have no one end: before the first election, with several groups, or if
@@ -43,6 +45,7 @@ public struct RequestRoute: Equatable {
       let leadership = newest ?? simulation.latestLeadership(ofGroup: 1)
     else { return nil }
     end = simulation.host(leadership.host).location
+    leader = leadership.host
     guard newest == nil else { return }
     obstacle = isInReach(leadership.host) ? .noLeader : .partition
   }

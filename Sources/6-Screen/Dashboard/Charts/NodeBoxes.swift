@@ -38,6 +38,11 @@ struct NodeBoxes {
     return (start < end ? between.first : between.last).map(middle)
   }
 
+  /// Where a host is drawn, if it has room.
+  func frame(of id: NodeID) -> Rect? {
+    zip(shown.joined(), layout.columns.flatMap(\.nodes)).first { $0.0.id == id }?.1
+  }
+
   func isCut(_ one: Int, _ other: Int) -> Bool { firstCut(from: one, to: other) != nil }
 
   private func middle(after location: Int) -> Int {

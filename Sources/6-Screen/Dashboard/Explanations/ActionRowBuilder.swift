@@ -126,7 +126,6 @@ struct ActionRowBuilder {
   private mutating func describe(_ cost: ActionCost) {
     let wording = CostWording(cost, simulation)
     row.costs = wording.parts + cost.sideEffects.map { Phrase("sets " + $0) }
-    row.lostWrites = wording.lostWrites
     row.hasPair = cost.isCompared && !wording.parts.isEmpty
     row.isFree = row.costs.isEmpty && wording.isSettled
     if row.costs.isEmpty, !wording.isSettled, !simulation.isQuiet {

@@ -16,8 +16,6 @@ struct ActionRows {
     var short: String
     /// What the action cost clients, and the settings that it changed on the side.
     var costs: [Phrase] = []
-    /// Those of `costs` that count lost writes.
-    var lostWrites: [Phrase] = []
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
@@ -27,6 +25,8 @@ struct ActionRows {
     var hasPair = false
     /// Whether the action was measured, and nothing changed for clients.
     var isFree = false
+
+    var hasDetails: Bool { !costs.isEmpty || effect != nil || remark != nil }
 
     /// Whether the row has more to say than that the action cost nothing.
     var saysSomething: Bool { !isFree || effect != nil }

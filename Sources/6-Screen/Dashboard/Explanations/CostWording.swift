@@ -95,7 +95,7 @@ struct CostWording {
   }
 
   /// A loss can show long after its write, so the losses have a period of their own.
-  var lostWrites: [Phrase] {
+  private var lostWrites: [Phrase] {
     // The baseline of a kill that was planned anyway has yet to lose its writes.
     let isEarly = simulation.faults(begunBy: cost).contains {
       simulation.plannedTime(of: $0) != nil

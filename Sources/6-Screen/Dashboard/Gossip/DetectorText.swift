@@ -121,7 +121,7 @@ struct DetectorText {
     // Masters that hear each other have a long bar too, if they are too few.
     let ofMinority =
       scene.settings.replication.decider == .masters && scene.situation.isPartitioned
-      ? ["━ time without a majority of masters  ┊ " + timer, "━ no majority, " + timer] : []
+      ? ["━ time without a majority of masters  ┊ " + timer] : []
     return (ofMinority + means + [full, short]).map(Phrase.soft)
   }
 

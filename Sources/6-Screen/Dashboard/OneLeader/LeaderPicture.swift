@@ -105,11 +105,9 @@ struct LeaderPicture {
   private func draw(_ host: HostView, _ boxes: NodeBoxes, _ canvas: inout Canvas) {
     if host.id == scene.selectedHost?.id { canvas.pointer(0, 0) }
     let member = members.first { $0.host == host.id }
-    let isApart = latest.map { !simulation.areConnected($0.host, host.id) } ?? false
-    let isCut = latest.map { boxes.isCut(host.location, simulation.host($0.host).location) }
     let start =
       scene.label(host, width: scene.nameWidth).leftAligned(scene.nameWidth + 1)
-      + .bold(isApart && isCut == false ? "✂ " : "", .failed)
+      + .bold(hasScissors(host, boxes) ? "✂ " : "", .failed)
       + role(of: host, member, canvas.glyphs)
     let x = canvas.phrase(1, 0, start, end: canvas.width)
     let isTall = boxes.layout.isTall
@@ -140,6 +138,17 @@ struct LeaderPicture {
     member.drawLagBar(&canvas, left, 1, width: bar)
     let column = left + (bar > 0 ? bar + 1 : 0)
     canvas.phrase(column, 1, .longest(notes, within: end - column))
+  }
+
+  /// Whether a node is apart from the largest side, without a cut between their boxes. If some links join
+  /// the sides, it is compared with the leader.
+  private func hasScissors(_ host: HostView, _ boxes: NodeBoxes) -> Bool {
+    guard
+      let largest = scene.votes.sides?.max(by: { $0.hosts.count < $1.hosts.count })?.hosts.first
+        ?? latest?.host
+    else { return false }
+    return !simulation.areConnected(largest, host.id)
+      && !boxes.isCut(host.location, simulation.host(largest).location)
   }
 
   /// The writes at risk that a node took, or else the lost ones that it keeps. From long to short.

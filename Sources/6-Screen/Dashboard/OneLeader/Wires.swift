@@ -117,12 +117,23 @@ struct Wires {
       let end =
         cut.map { $0 + (goal < wire.location ? 1 : -1) }
         ?? (route.end == wire.location ? x : entry?.x ?? box.x + 2)
-      let corners = [Point(x, top - 1), Point(x, bend), Point(end, bend)]
-      lines.add(corners + (cut == nil ? [Point(end, box.y)] : []), style)
+      var corners = [Point(x, top - 1), Point(x, bend), Point(end, bend)]
+      var head: Unicode.Scalar = "▼"
+      if cut == nil {
+        // The wire goes to its leader's column, or down the box's edge to its row.
+        let node = route.leader.flatMap(boxes.frame)
+        if let node, node.x > box.x + 1 {
+          corners[2].x = node.x + 1
+        } else if let node, node.y > box.y + 1 {
+          (corners[2].x, head) = (box.x, "▶")
+        }
+        corners.append(Point(corners[2].x, head == "▶" ? node!.y : box.y))
+      }
+      lines.add(corners, style)
+      if head == "▶" { lines.add([Point(box.x + 1, box.y), Point(box.x, box.y)], style) }
       let isStopped = route.obstacle != nil
       lines.end(
-        at: Point(end, cut == nil ? box.y : bend), isStopped ? "✗" : "▼",
-        isStopped ? Style(.failed, .bold) : style)
+        at: corners.last!, isStopped ? "✗" : head, isStopped ? Style(.failed, .bold) : style)
     }
     lines.draw(&canvas)
   }

@@ -64,8 +64,7 @@ enum CachePanel: Panel {
     if LeadershipView.isShown(scene.simulation) {
       drawTitle(
         scene.settings.leadersWord.capitalizedFirst, note: .soft("last 30s"), scene, &canvas)
-      guard scene.state.isZoomed else { return LeadershipView.draw(scene, &canvas) }
-      return LeadershipView.drawZoom(scene, &canvas)
+      return LeadershipView.draw(scene, &canvas)
     }
     if let table = CacheTable(scene) { return table.draw(&canvas) }
     let title = "Cache hit ratio"

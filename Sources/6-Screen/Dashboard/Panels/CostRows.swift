@@ -100,13 +100,10 @@ struct CostRows {
   }
 
   private static func actions(_ scene: Scene, rows: Int, _ extent: Extent) -> [Claim] {
-    let all = ActionRows.rows(scene, limit: extent == .small ? 1 : max(12, rows))
+    let all = ActionRows.rows(scene, limit: extent == .small ? 2 : max(12, rows))
     guard extent != .zoomed else { return all.map(Claim.cost) }
-    // Beside the total in panel 1, the lost writes of two runs would be three figures for one fact.
-    return all.filter(\.saysSomething).map { action in
-      var row = action
-      row.costs.removeAll(where: action.lostWrites.contains)
-      return .cost(row)
-    }
+    // A repair has no cost of its own, so the fault that it ended takes its place.
+    return all.filter { $0.isFree || $0.hasDetails }.prefix(extent == .small ? 1 : .max)
+      .filter(\.saysSomething).map(Claim.cost)
   }
 }

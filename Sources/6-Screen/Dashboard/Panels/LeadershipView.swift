@@ -18,18 +18,6 @@ enum LeadershipView {
       ? Set(scene.simulation.leaderships.map(\.host)).count : scene.leaders.groups
   }
 
-  /// Draws the view above what clients got in the same 30s.
-  static func drawZoom(_ scene: Scene, _ canvas: inout Canvas) {
-    let sentence = Phrase.strong("Who was \(scene.leaders.word) in the last 30s")
-    let wanted = rows(scene) + 2
-    ZoomFrame.draw(scene, sentences: [sentence], pictureRows: wanted + 4, &canvas) { part in
-      let (leaders, chart) = part.bounds.splitTop(wanted)
-      part.inside(leaders) { draw(scene, &$0) }
-      let (left, right) = margins(scene)
-      part.inside(chart.inset(left: left, right: right)) { ClientsPanel.drawInZoom(scene, &$0) }
-    }
-  }
-
   /// The columns beside the lines, for the names of the nodes and the groups.
   private static func margins(_ scene: Scene) -> (left: Int, right: Int) {
     scene.leaders.groups == 1 ? (6, 1) : (scene.settings.name(ofGroup: 10).columns + 3, 5)

@@ -234,13 +234,16 @@ enum NodesPanel: Panel {
     }
     guard outbound.blocked + inbound.blocked == 0 else {
       let isPartial = max(outbound.blocked, inbound.blocked) < outbound.pairs
-      // Without the word, a line would claim that the two locations are apart.
-      if isPartial, canvas.width < "partly".columns { return }
+      // Some links still work, so the scissors belong beside the nodes that are apart.
+      guard !isPartial else {
+        guard canvas.width >= "partly".columns else { return }
+        centered(middle, .bold("partly", .failed))
+        return centered(middle + 1, .bold("apart", .failed))
+      }
       for y in 0..<canvas.height { centered(y, Phrase("┊", Style(.failed))) }
       // For a one-way partition, draw an arrow in the direction that messages can still travel.
       centered(
         middle, .bold(outbound.blocked == 0 ? "→" : inbound.blocked == 0 ? "←" : "✂", .failed))
-      if isPartial { centered(middle + 1, .bold("partly", .failed)) }
       return
     }
     guard canvas.width >= 3 else { return }

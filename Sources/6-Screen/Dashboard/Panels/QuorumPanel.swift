@@ -103,8 +103,8 @@ enum QuorumPanel: Panel {
     let cells = zip(replicas, counts).map { replica, count in
       scene.coloredName(replica.id, width: 8) + (count.columns < 2 ? "  " : " ") + count
     }
-    let lines = ["lacks newer writes: ", "lacks writes: "].map { .soft($0) + cells.joined("  ") }
-    return lines.first { $0.columns <= width }.map { [$0] } ?? []
+    let line = Phrase.soft("lacks newer writes: ") + cells.joined("  ")
+    return line.columns <= width ? [line] : []
   }
 
   /// Returns a hint that names the keyboard shortcuts for changing N, R and W.

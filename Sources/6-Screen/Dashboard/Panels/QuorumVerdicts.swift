@@ -136,7 +136,7 @@ extension Scene {
     return sides.contains { side in sides.contains { $0.intersection(side).isEmpty } }
   }
 
-  /// How far each of these replicas of the followed key is behind, such as `47` or `1,200+`. Nil if that
+  /// How far each of these replicas of the followed key is behind, such as `47`. Nil if that
   /// can't be counted, or would hide that two sides drift apart: the one that wrote last has a 0.
   func writesBehind(on replicas: [HostView]) -> [Phrase]? {
     if situation.isPartitioned, bothSidesWrite { return nil }
@@ -145,8 +145,8 @@ extension Scene {
     }
     guard counts.count == replicas.count else { return nil }
     return counts.map {
-      let text = NumberFormat.count($0.count) + ($0.isLowerBound ? "+" : "")
-      return $0.count == 0 ? .soft(text) : .bold(text, .stale)
+      let text = NumberFormat.count($0)
+      return $0 == 0 ? .soft(text) : .bold(text, .stale)
     }
   }
 }

@@ -96,5 +96,7 @@ extension Scene {
   var zoomsOnEnter: Bool {
     lesson == nil && !state.isZoomed
       && [.ring, .nodes, .quorum, .cache, .cost].contains(state.focus)
+      // A lone group's leaders fit in their row.
+      && !(state.focus == .cache && LeadershipView.isShown(simulation) && leaders.groups == 1)
   }
 }
