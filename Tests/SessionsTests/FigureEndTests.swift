@@ -75,7 +75,8 @@ import Testing
     let values = try lastValues(live)
     #expect(values.count >= 2, "\(live.text)")
     for (name, value) in values {
-      let host = try #require(run.hostID(named: name), "\(name)\n\(live.text)")
+      let host = try #require(
+        name == "cache" ? run.cacheServers.first : run.hostID(named: name), "\(name)\n\(live.text)")
       // A dead node believes nothing.
       guard run.host(host).state == .up else { continue }
       let value = value.replacing(/\ t=.*/, with: "")

@@ -55,7 +55,7 @@ extension KeyTopic {
     let receiver = simulation.speaker(to)
     var row = request(toWrite: isWrite ? message.entry.value : nil, simulation)
     row.explanation =
-      "\(simulation.opening(from)) asks \(receiver) to "
+      "\(simulation.speaker(from)) asks \(receiver) to "
       + (isWrite ? "write \(text(message.entry.value, simulation))." : "read \(name).")
     guard let number else { return MessageDraft(row) }
     switch simulation.world.hosts[to.index].kind {
@@ -242,13 +242,13 @@ extension KeyTopic {
     case .notEnoughReplicas: return "\(name) knows of no server that can take the request."
     case .overloaded:
       let full = trace.flatMap { requests[$0.number]?.fullQueue } ?? host
-      return "\(simulation.opening(full)) rejects the request, because its queue is full."
+      return "\(simulation.speaker(full)) rejects the request, because its queue is full."
     case .noCoordinator:
       guard simulation.settings.client.routing == .direct, simulation.electingGroups > 0 else {
-        return "\(simulation.opening(host)) has marked every node that it may use as down."
+        return "\(simulation.speaker(host)) has marked every node that it may use as down."
       }
       let role = simulation.leaderWord
-      return "\(simulation.opening(host)) finds no \(role) of \(self.name) to connect to."
+      return "\(simulation.speaker(host)) finds no \(role) of \(self.name) to connect to."
     case .noWebServer: return "\(name) has no healthy web server."
     }
   }
@@ -373,7 +373,7 @@ extension KeyTopic {
       var row = MessageRow(
         failure.label,
         because: failure == .noAnswer
-          ? "\(simulation.opening(client)) gives up after \(waited.rounded) without a response."
+          ? "\(simulation.speaker(client)) gives up after \(waited.rounded) without a response."
           : failureReason(failure, at: client, trace, simulation))
       row.operations = [number]
       end(number, &row, version: .none, simulation)
@@ -395,7 +395,7 @@ extension KeyTopic {
       let value = text(message.entry, simulation)
       return MessageRow(
         "fill \(value)",
-        because: "\(simulation.opening(from)) caches the \(value) that it read, without knowing "
+        because: "\(simulation.speaker(from)) caches the \(value) that it read, without knowing "
           + "whether the key has been written since.")
     default:
       return MessageRow(

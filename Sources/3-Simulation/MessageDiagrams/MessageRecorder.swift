@@ -313,7 +313,7 @@ public final class MessageRecorder {
       (row.heldNumber, row.purpose, row.tone) = (held.number, .step, .plain)
       row.explanation =
         from == to
-        ? "\(simulation.opening(from)) does this only when message \(held.number) is released."
+        ? "\(simulation.speaker(from)) does this only when message \(held.number) is released."
         : "Message \(held.number) to \(simulation.speaker(to)) stays under way until it is released."
       heldRows.add(row, held)
     } else {
@@ -348,16 +348,16 @@ public final class MessageRecorder {
     let event: String? =
       switch row.event {
       case .message(let from, let to):
-        "\(simulation.opening(from))'s message reaches \(simulation.speaker(to))."
+        "\(simulation.speaker(from))'s message reaches \(simulation.speaker(to))."
       case .local(let host):
-        states.isEmpty ? "\(simulation.opening(host)) handles this itself." : nil
+        states.isEmpty ? "\(simulation.speaker(host)) handles this itself." : nil
       case .action, .note: row.label + "."
       }
     return ([event].compactMap { $0 } + states).joined(separator: " ")
   }
 
   private func explanation(of fate: MessageRow.Fate, from: NodeID, to: NodeID) -> String {
-    let (sender, receiver) = (simulation.opening(from), simulation.speaker(to))
+    let (sender, receiver) = (simulation.speaker(from), simulation.speaker(to))
     let reason =
       switch fate {
       case .blocked: "The partition keeps this message from \(receiver)."

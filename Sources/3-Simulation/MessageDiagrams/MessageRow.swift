@@ -56,7 +56,15 @@ public struct MessageRow: Sendable {
   public internal(set) var shortLabel: String?
   public internal(set) var tone = Tone.plain
   /// A sentence or two about why this happened, from what the host knew at the time.
-  public internal(set) var explanation = ""
+  public internal(set) var explanation: String {
+    // A host's name keeps its case, but one that is called `the west cache` takes a capital.
+    get {
+      reason.split(separator: ". ").map { $0.hasPrefix("the ") ? "T" + $0.dropFirst() : String($0) }
+        .joined(separator: ". ")
+    }
+    set { reason = newValue }
+  }
+  private var reason = ""
   /// The states that hosts have after this row, if the row changed them or depended on them.
   public internal(set) var states: [HostLabel] = []
   public internal(set) var detail: RowDetail?
@@ -105,7 +113,7 @@ public struct MessageRow: Sendable {
     self.label = label
     self.tone = tone
     self.purpose = purpose
-    explanation = because
+    reason = because
   }
 
   /// A request to write a value to a key, or to read the key if `write` is nil.

@@ -85,9 +85,18 @@ enum Prominence: Equatable {
 extension Simulation {
   /// A host's name in a sentence. All clients of a location share one host.
   func speaker(_ host: NodeID) -> String {
-    guard world.hosts[host.index].kind == .clients else { return world.name(host) }
-    return world.clients.count == 1
-      ? "the client" : "the \(world.locations[Int(world.hosts[host.index].location)].name) client"
+    role(of: host).map { "the " + $0 } ?? world.name(host)
+  }
+
+  /// What a data center's clients or its only cache are called, such as `west cache`. Nil for a host that
+  /// goes by its name.
+  public func role(of id: NodeID) -> String? {
+    let (kind, location) = (world.hosts[id.index].kind, world.hosts[id.index].location)
+    let isOnlyCache =
+      kind == .cache && world.hosts.count { $0.kind == .cache && $0.location == location } == 1
+    guard kind == .clients || isOnlyCache else { return nil }
+    let place = world.clients.count == 1 ? "" : world.locations[Int(location)].name + " "
+    return place + (isOnlyCache ? "cache" : "client")
   }
 
   var leaderWord: String {
@@ -102,13 +111,6 @@ extension Simulation {
   /// Up to four hosts by name, as in `n1, n2 and n3`, or else their number.
   func speakers(_ hosts: [NodeID]) -> String {
     hosts.count > 4 ? counted(hosts.count, "node") : hosts.map(speaker).listed
-  }
-
-  /// Begins a sentence with a host. Only "the client" takes a capital, because names keep their
-  /// case.
-  func opening(_ host: NodeID) -> String {
-    let name = speaker(host)
-    return world.hosts[host.index].kind == .clients ? "T" + name.dropFirst() : name
   }
 }
 

@@ -148,7 +148,9 @@ struct PartyNames {
     switch host.kind {
     case .clients where hasOneLocation: return "client"
     case .clients: return location.columns + 7 < width ? "\(location) client" : location
-    case .cache where host.name.columns >= width: return "cache"
+    case .cache:
+      let name = simulation.role(of: host.id) ?? host.name
+      return name.columns < width ? name : "cache"
     case .tier where host.name.columns >= width:
       let number = host.name.drop { !$0.isNumber }
       return String(host.name.prefix(max(3, width - 1 - number.count)) + number)
