@@ -119,7 +119,9 @@ import Testing
         for lesson in [false, true] {
           let layout = Layout(
             Size(width: width, height: height), focus: .nodes, isZoomed: false, withLesson: lesson)
-          let area = layout.visibleTiles.reduce(0) { $0 + $1.frame.width * $1.frame.height }
+          let area = (layout.visibleTiles.map(\.frame) + [layout.example]).reduce(0) {
+            $0 + $1.width * $1.height
+          }
           let whole = layout.area.width * layout.area.height
           #expect(layout.visibleTiles.isEmpty || area == whole, "\(width)x\(height)")
           #expect(whole + layout.lesson.width * layout.lesson.height == width * (height - 2))

@@ -58,7 +58,7 @@ import Testing
     screen.expect("+35 w", says: ["stranded on n1", "if it resyncs"])
     let lost = screen.simulation.lostWrites.count
     screen.expect("Esc U +5", says: [" \(NumberFormat.count(lost)) writes lost"])
-    screen.expect("w", says: ["lost since the start"], not: ["stranded on n1"])
+    screen.expect("w", says: ["lost since the start"], not: ["if it resyncs"])
   }
 
   @Test func faultMenu_offersToRestartADeadHost() throws {

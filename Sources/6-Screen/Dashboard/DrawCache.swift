@@ -113,6 +113,7 @@ final class PictureCache {
     case panel(PanelID)
     /// The dividing lines between the panels.
     case borders
+    case example
     case footer
   }
 

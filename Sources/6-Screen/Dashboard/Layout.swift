@@ -53,6 +53,8 @@ struct Layout: Equatable {
   /// screen, or if the system diagram needs the full width.
   let lesson: Rect
   private(set) var visibleTiles: [Tile] = []
+  /// The room for one request, below the cost panel. Only a tall dashboard has it.
+  private(set) var example = Rect.zero
 
   init(_ size: Size, _ state: AppState, _ simulation: Simulation, _ lesson: LessonRunner?) {
     self.init(
@@ -107,10 +109,16 @@ struct Layout: Equatable {
     } else if focus == .path, area.height >= 14 {
       tiles = Self.system(area, costRows: area.height >= 34 ? 6 : 3)
     } else if hasRoom {
-      tiles = withLesson ? Self.besideLesson(area, focus, content) : Self.dashboard(area, content)
+      let rows = Rows(area, content, mayHaveExample: !withLesson)
+      tiles =
+        withLesson ? Self.besideLesson(area, focus, content) : Self.dashboard(area, rows, content)
       tiles.removeAll { $0.frame.isEmpty }
-      // If the layout has no place for the focused panel, that panel takes the whole area.
-      if focus != .lesson, !tiles.contains(where: { $0.panel == focus }) { tiles = [(focus, area)] }
+      if focus != .lesson, !tiles.contains(where: { $0.panel == focus }) {
+        // If the layout has no place for the focused panel, that panel takes the whole area.
+        tiles = [(focus, area)]
+      } else if rows.example > 0, let cost = tiles.firstIndex(where: { $0.panel == .cost }) {
+        (tiles[cost].frame, example) = tiles[cost].frame.splitBottom(rows.example)
+      }
     } else if ![.clients, .nodes, .lesson].contains(focus) {
       // The small screen stands in for those three, and no other may get keys without being seen.
       tiles = [(focus, area)]
@@ -136,23 +144,51 @@ struct Layout: Equatable {
     return tiles.filter { !$0.frame.isEmpty }
   }
 
+  /// How the dashboard shares its height. The instruments get the rest.
+  private struct Rows {
+    var (clients, cost, example) = (6, 7, 9)
+
+    init(_ area: Rect, _ content: Content, mayHaveExample: Bool) {
+      // Beyond their most rows, the instruments would have empty ones.
+      let (least, most) = content.nodeRows.map { (16, max(19, 15 + 2 * $0)) } ?? (20, 21)
+      var spare = area.height - clients - least - cost - example
+      func take(_ wanted: Int) -> Int {
+        defer { spare -= min(spare, wanted) }
+        return min(spare, wanted)
+      }
+      if mayHaveExample, spare >= 0 {
+        example += take(1)
+        clients += take(1)
+        _ = take(1)
+        cost += take(1)
+        example += take(1)
+        clients += take(2)
+        _ = take(most - least - 1)
+        cost += take(1)
+        example += take(min(3, spare / 3))
+        clients += spare
+        return
+      }
+      (clients, cost) =
+        switch area.height {
+        case ..<21: (4, 3)
+        case ..<26: (4, 5)
+        case ..<32: (6, 6)
+        case ..<37: (7, 6)
+        default: (9, 8)
+        }
+      spare = max(0, area.height - clients - cost - max(21, area.width / 8))
+      clients += spare / 3
+      cost += spare - spare / 3
+      example = 0
+    }
+  }
+
   /// Lays out the dashboard in three rows. The clients panel is at the top, and the cost panel is
   /// at the bottom. The middle row holds the ring, gossip, quorum and cache panels.
-  private static func dashboard(_ area: Rect, _ content: Content) -> Tiles {
-    var (top, bottom) =
-      switch area.height {
-      case ..<21: (4, 3)
-      case ..<26: (4, 5)
-      case ..<32: (6, 6)
-      case ..<37: (7, 6)
-      default: (9, 8)
-      }
-    // The hash ring panel's useful height is limited by its width. Give any spare rows to the
-    // panels above and below it.
-    let spare = max(0, area.height - top - bottom - max(21, area.width / 8))
-    top += spare / 3
-    bottom += spare - spare / 3
-    let (clients, rest) = area.splitTop(content.hasClients ? top : 0)
+  private static func dashboard(_ area: Rect, _ rows: Rows, _ content: Content) -> Tiles {
+    let bottom = rows.cost + rows.example
+    let (clients, rest) = area.splitTop(content.hasClients ? rows.clients : 0)
     let (middle, below) = rest.splitBottom(bottom)
     let (instruments, side) = middle.splitRight(
       area.width >= 170 && (content.hasWebTier || content.hasMatrix) ? area.width / 4 : 0)
@@ -171,7 +207,7 @@ struct Layout: Equatable {
   /// Places the picture across the screen, the failover and the votes below it, and then panel 5. That
   /// shrinks to its title before a box hides its third node.
   private static func oneLeader(_ area: Rect, nodeRows: Int, _ content: Content) -> Tiles {
-    let middleRows = area.height >= 20 ? 8 : area.height >= 16 ? 5 : 3
+    let middleRows = min(7, max(3, area.height - 12))
     let spare = area.height - middleRows - LeaderPicture.frameRows - max(2, min(3, nodeRows))
     let (upper, cache) = area.splitBottom(max(1, min(spare, content.hasHitRatios ? 4 : 2)))
     let (picture, middle) = upper.splitBottom(middleRows)
@@ -231,7 +267,9 @@ struct Layout: Equatable {
       let (chart, quorum) = upper.splitBottom(15)
       return [(.clients, chart), (.quorum, quorum), (.cost, cost)]
     }
-    guard content.instrument != nil else { return dashboard(area, content) }
+    guard content.instrument != nil else {
+      return dashboard(area, Rows(area, content, mayHaveExample: false), content)
+    }
     return [(.clients, clients), (taught, rest)]
   }
 }

@@ -28,6 +28,7 @@ final class Workspace {
   var awaitedJob: (any Job)?
   var drawCache = DrawCache()
   var replay: PartitionReplay?
+  var example = ExampleSearch()
   /// The jobs of the panels and of the open pages. They wait while another workspace is shown.
   var scheduler = Scheduler()
   /// The point of the run up to which `drawCache` has measured.
@@ -116,7 +117,7 @@ final class Workspace {
   func dropStaleMeasurements() {
     let now = timeline.moment
     if !now.follows(measured) {
-      (drawCache, replay) = (DrawCache(), nil)
+      (drawCache, replay, example) = (DrawCache(), nil, ExampleSearch())
       scheduler.restart(MessageJob.self)
     }
     measured = now

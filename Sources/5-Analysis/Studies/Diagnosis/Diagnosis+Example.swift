@@ -18,33 +18,56 @@ extension Diagnosis {
   /// - Parameter includesLosses: Whether the run's lost writes are part of the present story.
   public func example(in simulation: Simulation, includesLosses: Bool) -> Example? {
     let traces = simulation.traces.notableTraces(limit: 5000)
-    func unserved(isWaiting: Bool) -> Example? {
-      let finding = mainFailures.first ?? failures.first
-      let isWrites = outcomes.worseKind.map { $0 == .write }
-      return best(
-        of: traces.filter { $0.failure != nil || $0.isStalled }, finding,
-        preferring: [
-          { $0.isStalled || $0.ended >= start.nanoseconds }, { $0.isStalled == isWaiting },
-          { $0.cause == finding?.kind }, { $0.isRead != isWrites }, { isDiagnosed($0) },
-          // The fewer hops and attempts, the shorter the picture.
-          { $0.attempt == 0 }, { !$0.isThroughCache },
-        ])
-    }
+    let failure = mainFailures.first ?? failures.first
     switch harms.max(by: { $0.share < $1.share })?.kind {
-    case .stale?:
-      return best(
-        of: traces.filter(\.isStale), staleReads.first,
-        preferring: [
-          { $0.cause == staleReads.first?.kind }, { isDiagnosed($0) },
-          { $0.isCacheHit == ($0.cause == .cache) },
-          // The missed write should be close to the read, but not overlap it.
-          { $0.staleBy < 2_000_000_000 }, { $0.staleBy > Outcomes.grace.nanoseconds },
-        ])
-    case .failed?: return unserved(isWaiting: false)
-    case _ where stalledCount > 0: return unserved(isWaiting: true)
-    case _ where outcomes.failed > 0: return unserved(isWaiting: false)
+    case .stale?: return stale(of: traces, staleReads.first)
+    case .failed?: return unserved(of: traces, failure, isWaiting: false)
+    case _ where stalledCount > 0: return unserved(of: traces, failure, isWaiting: true)
+    case _ where outcomes.failed > 0: return unserved(of: traces, failure, isWaiting: false)
     default: return includesLosses ? Self.lostWrite(in: simulation) : nil
     }
+  }
+
+  /// A request of the diagnosed period that this cause has harmed, to this key if there is one.
+  public func example(of finding: Finding, preferring key: String, in simulation: Simulation)
+    -> Example?
+  {
+    let traces = simulation.traces.notableTraces(limit: 5000).filter {
+      $0.cause == finding.kind && ($0.isStalled || $0.ended >= start.nanoseconds)
+    }
+    func isPreferred(_ trace: OperationTrace) -> Bool { simulation.keyName(trace.key) == key }
+    return finding.kind.isStale
+      ? stale(of: traces, finding, isPreferred)
+      : unserved(of: traces, finding, isWaiting: false, isPreferred)
+  }
+
+  private func unserved(
+    of traces: [OperationTrace], _ finding: Finding?, isWaiting: Bool,
+    _ isPreferred: @escaping (OperationTrace) -> Bool = { _ in true }
+  ) -> Example? {
+    let isWrites = outcomes.worseKind.map { $0 == .write }
+    return best(
+      of: traces.filter { $0.failure != nil || $0.isStalled }, finding,
+      preferring: [
+        { $0.isStalled || $0.ended >= start.nanoseconds }, { $0.isStalled == isWaiting },
+        { $0.cause == finding?.kind }, { $0.isRead != isWrites }, isPreferred, { isDiagnosed($0) },
+        // The fewer hops and attempts, the shorter the picture.
+        { $0.attempt == 0 }, { !$0.isThroughCache },
+      ])
+  }
+
+  private func stale(
+    of traces: [OperationTrace], _ finding: Finding?,
+    _ isPreferred: @escaping (OperationTrace) -> Bool = { _ in true }
+  ) -> Example? {
+    best(
+      of: traces.filter(\.isStale), finding,
+      preferring: [
+        { $0.cause == finding?.kind }, { isDiagnosed($0) },
+        { $0.isCacheHit == ($0.cause == .cache) }, isPreferred,
+        // The missed write should be close to the read, but not overlap it.
+        { $0.staleBy < 2_000_000_000 }, { $0.staleBy > Outcomes.grace.nanoseconds },
+      ])
   }
 
   private func isDiagnosed(_ trace: OperationTrace) -> Bool {
@@ -68,7 +91,7 @@ extension Diagnosis {
   }
 
   /// The latest write that was lost to the most frequent cause.
-  private static func lostWrite(in simulation: Simulation) -> Example? {
+  public static func lostWrite(in simulation: Simulation) -> Example? {
     let lost = simulation.lostWrites
     guard let write = lost.newest.last(where: { $0.cause == lost.causes.first }) ?? lost.newest.last
     else { return nil }

@@ -6,12 +6,20 @@ import Studies
 /// Words what happens to the requests, with one line for each large cause. If there is none, it says why
 /// the faults do no harm.
 struct Why {
+  /// What a line is about, if requests can show it.
+  enum Subject: Equatable {
+    case writesAtRisk, lostWrites
+    case cause(Diagnosis.Finding.Key)
+  }
+
   private let scene: Scene
   private var diagnosis: Diagnosis { scene.diagnosis }
   private var simulation: Simulation { scene.simulation }
   let reasons: [Explanation.Reason]
   /// Each line's wordings, from long to short.
   private var wordings: [[Phrase]] = []
+  /// The first that is named.
+  private(set) var subject: Subject?
 
   init(_ scene: Scene) {
     self.scene = scene
@@ -26,6 +34,10 @@ struct Why {
       (phrases(writesAtRisk, isAboutWrites ? lostWrites : []) + causes.map(wordings(of:))
       + [Self.failedQueries(scene)] + phrases(backlog, isAboutWrites ? [] : lostWrites))
       .filter { !$0.isEmpty }
+    let lost: Subject? = lostWrites.isEmpty ? nil : .lostWrites
+    subject =
+      !writesAtRisk.isEmpty
+      ? .writesAtRisk : isAboutWrites ? lost : causes.first.map { .cause($0.finding.key) } ?? lost
     if wordings.isEmpty, case let resilience = ResilienceText(scene).wordings, !resilience.isEmpty {
       wordings = [resilience.map { Phrase($0) }]
     }

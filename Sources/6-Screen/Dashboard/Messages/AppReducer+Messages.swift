@@ -57,6 +57,9 @@ extension AppReducer {
   /// Opens the view as `.` does: on an example of what the headline reports, if it reports any harm.
   mutating func openLikelyMessages() {
     if let query = context.lesson?.messageQuery(in: simulation) { return openMessages(query) }
+    if let example = context.status.example, !layout.example.isEmpty {
+      return openMessages(example.query, pauses: true)
+    }
     let scene = scene
     // Without traffic, the harm to an earlier request is not what a later fault did.
     let isAboutFault =
@@ -71,8 +74,7 @@ extension AppReducer {
         MessageQuery(.key(simulation.keyName(trace.key)), in: simulation)
       case .lostWrite(let write) where simulation.isQuiet:
         MessageQuery(keyOf: write, in: simulation)
-      case .request(let trace): MessageQuery(trace, in: simulation).showing(example.faults)
-      case .lostWrite(let write): MessageQuery(write, in: simulation).showing(example.faults)
+      default: example.query(in: simulation)
       }
     openMessages(query, pauses: true)
   }

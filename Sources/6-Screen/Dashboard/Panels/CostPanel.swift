@@ -160,34 +160,8 @@ enum CostPanel: Panel {
     }
     let isBuilding = scene.state.focus == .path
     drawTitle(isBuilding ? "Grow it" : "Break something", notes: [], scene, &canvas)
-    let isWide = canvas.width >= 100
-    var suggestions = [
-      ("K", "kill \(scene.selectedName)", "Will clients notice?"),
-      (
-        "P", "partition the network",
-        isWide ? "CAP: do you keep consistency or availability?" : "Consistency or availability?"
-      ),
-      ("x", "list all faults", "What would hurt most?"),
-      ("t", "learn CAP", "Short lessons: predict, break, measure"),
-    ]
-    if canvas.height >= 6 { suggestions.insert(("A", "add a node", "Which keys move?"), at: 2) }
-    if scene.present < 2 { suggestions.removeAll { $0.0 == "P" } }
-    if isBuilding {
-      suggestions = [
-        (")", "increase the traffic", "Which tier saturates first?"),
-        ("A", "add a machine", "Does it help, and what does it cost?"),
-        ("I", "rank improvements", "What would help most?"),
-        (">", "use larger machines", "Scale up, or scale out?"),
-      ]
-    }
-    let first = canvas.height >= 8 ? 2 : 1
-    for (row, suggestion) in suggestions.enumerated() where first + row < canvas.height {
-      canvas.phrase(
-        1, first + row,
-        .key(suggestion.0) + .strong("  " + (suggestion.1 + "  ").leftAligned(25))
-          + .soft(suggestion.2),
-        end: canvas.width - 1)
-    }
+    Suggestions.draw(
+      isBuilding ? Suggestions.growth : Suggestions.faults(scene, canvas.bounds.size), &canvas)
   }
 
   static func drawMessage(_ message: Message, _ canvas: inout Canvas, _ y: Int) {

@@ -53,7 +53,7 @@ struct Scheduler {
       MessageJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
       LessonEndJob.self,
       FailureJob.self, ImprovementJob.self, EngineJob.self, WriteComparisonJob.self,
-      RunAnalysisJob.self, PreloadJob.self,
+      ExampleJob.self, RunAnalysisJob.self, PreloadJob.self,
     ]
   }
 

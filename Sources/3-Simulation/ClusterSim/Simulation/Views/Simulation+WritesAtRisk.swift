@@ -18,6 +18,18 @@ extension Simulation {
   /// One entry for each group that has writes at risk. Without automatic failover, none has.
   public var writesAtRisk: [WritesAtRisk] { state.writesAtRisk }
 
+  /// One of the writes at risk that were sent in the last two seconds, to this key if there is one.
+  public func writeAtRisk(preferring key: String) -> OperationTrace? {
+    let values = Set(
+      groups.servers.groups.indices.flatMap(state.writesAtRisk(inGroup:)).map(\.value))
+    var found: [OperationTrace] = []
+    traces.visit(since: (now - .seconds(2)).nanoseconds) {
+      if !$0.isRead, $0.outcome == .ok, values.contains($0.value) { found.append($0) }
+    }
+    // The oldest has had the most time to be replicated.
+    return found.last { keyName($0.key) == key } ?? found.last
+  }
+
   /// Nil if the partition is not among the latest.
   public func writes(sentDuring partition: FaultTimeline) -> WriteTotals? {
     var totals = metrics.partitionWrites.totals(of: partition.number, lost: lostWrites.count)
@@ -34,16 +46,12 @@ extension Simulation {
 
 extension Simulation.State {
   var writesAtRisk: [WritesAtRisk] {
-    guard let engine = groups.primaryReplica, world.settings.replication.failsOverByItself,
-      !world.network.rules.isEmpty
-    else { return [] }
+    guard let engine = groups.primaryReplica else { return [] }
     return groups.servers.groups.indices.compactMap { group in
+      let writes = writesAtRisk(inGroup: group)
+      guard let oldest = writes.first, let newest = writes.last else { return nil }
       let majority = serversWithMajority(inGroup: group)
       let apart = groups.servers.present(group).filter { !majority.contains($0) }
-      guard !majority.isEmpty, !apart.isEmpty else { return nil }
-      let writes = world.ledger.writes(
-        beyond: majority.map { engine.nodes[$0].disk.log }, inGroup: group)
-      guard let oldest = writes.first, let newest = writes.last else { return nil }
       let holders = apart.filter { server in
         [oldest, newest].contains { world.ledger.has($0, engine.nodes[server].disk.log) }
       }
@@ -52,6 +60,17 @@ extension Simulation.State {
         count: writes.count, latest: Instant(nanoseconds: newest.at),
         holder: holder.map { groups.servers[$0].host }, isShared: holders.count > 1)
     }
+  }
+
+  fileprivate func writesAtRisk(inGroup group: Int) -> [LoggedWrite] {
+    guard let engine = groups.primaryReplica, world.settings.replication.failsOverByItself,
+      !world.network.rules.isEmpty
+    else { return [] }
+    let majority = serversWithMajority(inGroup: group)
+    guard !majority.isEmpty, !groups.servers.present(group).allSatisfy(majority.contains) else {
+      return []
+    }
+    return world.ledger.writes(beyond: majority.map { engine.nodes[$0].disk.log }, inGroup: group)
   }
 
   /// The servers that are the running primary of their group, on the majority's side.

@@ -1,0 +1,51 @@
+import CellUI
+import Formatting
+
+/// The lists of what to try, which fill the room that has no harm to explain.
+enum Suggestions {
+  typealias Row = (key: String, does: String, question: String)
+
+  static func faults(_ scene: Scene, _ size: Size) -> [Row] {
+    let choice =
+      size.width >= 100
+      ? "CAP: do you keep consistency or availability?" : "Consistency or availability?"
+    let rows: [Row?] = [
+      scene.present < 2 ? nil : ("P", "partition the network", choice),
+      ("K", "kill \(scene.selectedName)", "Will clients notice?"),
+      size.height < 6 ? nil : ("A", "add a node", "Which keys move?"),
+      ("x", "list all faults", "What would hurt most?"),
+      ("t", "learn CAP", "Short lessons: predict, break, measure"),
+    ]
+    return rows.compactMap(\.self)
+  }
+
+  static var growth: [Row] {
+    [
+      (")", "increase the traffic", "Which tier saturates first?"),
+      ("A", "add a machine", "Does it help, and what does it cost?"),
+      ("I", "rank improvements", "What would help most?"),
+      (">", "use larger machines", "Scale up, or scale out?"),
+    ]
+  }
+
+  /// Fills the room of the example while there is none.
+  static func drawViews(_ canvas: inout Canvas) {
+    canvas.title(nil, "Look closer")
+    draw(
+      [
+        (".", "show the messages", "Whom does a request wait for?"),
+        ("O", "open another database", "Which ones lose writes in a partition?"),
+        ("9", "see the whole system", "How busy is each machine?"),
+        ("[", "rewind a second", "What if you had done something else?"),
+        (",", "list the settings", "What else can be changed?"),
+      ], &canvas)
+  }
+
+  /// Draws the rows below a title.
+  static func draw(_ rows: [Row], _ canvas: inout Canvas) {
+    for (y, row) in zip((canvas.height >= 8 ? 2 : 1)..<max(2, canvas.height), rows) {
+      let does = Phrase.strong("  " + (row.does + "  ").leftAligned(25))
+      canvas.phrase(1, y, .key(row.key) + does + .soft(row.question), end: canvas.width - 1)
+    }
+  }
+}
