@@ -2,36 +2,21 @@
 import argparse
 import concurrent.futures
 import itertools
-import json
 import os
 import random
 import signal
-import subprocess
 import sys
-import tempfile
 import threading
 import time
 
+from cluster import inject, parse, repair, start_cluster
 from hosts import Network, retry
-from products import PRODUCTS
+from isolation import run_inside, run_isolated
 from record import read_lines
 
 WRITE_INTERVAL = 0.05
 # A shorter gap between two acknowledged writes is scheduling noise, not a pause.
 MIN_PAUSE = 0.7
-
-
-def parse(line):
-    options, failure, observer = (part.strip() for part in line.split("|"))
-    words = options.split()
-    return {**{name[2:]: value for name, value in zip(words[::2], words[1::2])},
-            "failure": failure.split(), "observer": observer}
-
-
-def add_hosts(network, prefix, counts):
-    pairs = [pair.split("=") for pair in counts.split(",") if pair]
-    locations = [location for location, count in pairs for _ in range(int(count))]
-    return [network.add(f"{prefix}{number}", location) for number, location in enumerate(locations, 1)]
 
 
 def start_client(host, product, index):
@@ -69,9 +54,7 @@ def recovery(times, failed_at):
 def run_trial(line, phase, folder):
     """`phase`, from 0 to 1, is the point of the product's longest periodic timer at which it fails."""
     row, network = parse(line), Network(folder)
-    nodes = add_hosts(network, "n", row["nodes"])
-    product = PRODUCTS[row["kind"]](row, nodes, add_hosts(network, "v", row.get("voters", "")))
-    product.start()
+    product = start_cluster(row, network)
     verb, *targets = row["failure"]
     # A partitioned primary can only lose writes if a client on its side keeps writing.
     locations = [row["observer"]] + (targets if verb == "partition" else [])
@@ -84,20 +67,7 @@ def run_trial(line, phase, folder):
     time.sleep(product.period * phase)
 
     failed_at = time.monotonic()
-    failed = [host for host in network.hosts if host.name in targets or host.location in targets]
-    if verb in ("partition", "lossy", "peers"):
-        network.partition(failed, spared=clients if verb == "peers" else ())
-    for host in failed:
-        if verb in ("kill", "outage"):
-            host.kill()
-        elif verb == "empty":
-            host.kill()
-            for _, process in host.services:
-                process.wait()
-            host.wipe()
-            host.restart()
-        elif verb == "freeze":
-            host.signal(signal.SIGSTOP)
+    failed = inject(row["failure"], network, clients)
     time.sleep(product.watch)
     end = time.monotonic()
     for client in clients:
@@ -109,10 +79,7 @@ def run_trial(line, phase, folder):
         host.signal(signal.SIGCONT)
     if stays_down:
         # Writes that are only unreachable are not lost, so they are counted after a repair.
-        network.heal()
-        for host in network.hosts:
-            if not host.is_up:
-                host.restart()
+        repair(network)
     elif verb not in ("kill", "outage", "empty"):
         network.heal()
         time.sleep(15)
@@ -125,36 +92,9 @@ def run_trial(line, phase, folder):
     return {"row": line, "recovered_s": recovered, "lost_writes": len(lost)}
 
 
-def run_isolated(line, phase):
-    """Runs one trial in namespaces of its own. Its servers and files vanish when it ends."""
-    with tempfile.TemporaryDirectory(prefix="clustertop-trial-") as folder:
-        done = subprocess.run(
-            ["unshare", "--net", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc",
-             sys.executable, __file__, "--trial", line, str(phase), folder], capture_output=True, text=True)
-    if done.returncode:
-        print(f"failed to run: {line}\n{done.stderr}", file=sys.stderr, flush=True)
-        return None
-    return done.stdout
-
-
-def run_inside(line, phase, folder):
-    for target in (folder, "/dev/shm"):
-        subprocess.run(["mount", "-t", "tmpfs", "trial", target], check=True)
-    # initdb refuses a user that has no name.
-    with open(f"{folder}/passwd", "w") as file:
-        file.writelines(f"host{uid}:x:{uid}:{uid}::/:/bin/sh\n" for uid in range(40011, 40040))
-    subprocess.run(["mount", "--bind", f"{folder}/passwd", "/etc/passwd"], check=True)
-    try:
-        print(json.dumps(run_trial(line, float(phase), folder)), flush=True)
-    except Exception:
-        subprocess.run(f"tail -n 6 {folder}/*/log | cut -c 1-300 >&2", shell=True)
-        raise
-    os._exit(0)
-
-
 def main():
     if sys.argv[1:2] == ["--trial"]:
-        run_inside(*sys.argv[2:])
+        run_inside(run_trial)
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("match", nargs="*", help="run only the rows that contain one of these texts")
     parser.add_argument("--runs", type=int, default=5, help="trials per row")
