@@ -78,8 +78,10 @@ class RedisConnection:
         return line[1:]
 
 
-def start_redis(host, *options):
-    host.start("redis-server", "--bind", host.address, "--protected-mode", "no", "--appendonly", "yes", *options)
+def start_redis(host, row, *options):
+    host.start("redis-server", "--bind", host.address, "--protected-mode", "no",
+               "--appendonly", row.get("appendonly", "yes"),
+               "--min-replicas-to-write", row.get("min-replicas", 0), *options)
 
 
 def replicates(host):
@@ -91,10 +93,9 @@ class Sentinel(Product):
 
     def start(self):
         primary = self.nodes[0]
-        common = "--min-replicas-to-write", self.row.get("min-replicas", 0)
-        start_redis(primary, *common)
+        start_redis(primary, self.row)
         for node in self.nodes[1:]:
-            start_redis(node, *common, "--replicaof", primary.address, 6379,
+            start_redis(node, self.row, "--replicaof", primary.address, 6379,
                         "--replica-priority", 0 if self.is_listed(node, "never-promote") else 100)
         retry(lambda: all(map(replicates, self.nodes[1:])))
         self.sentinels = self.voters or self.nodes
@@ -138,7 +139,7 @@ class RedisCluster(Product):
 
     def start(self):
         for node in self.nodes:
-            start_redis(node, "--cluster-enabled", "yes")
+            start_redis(node, self.row, "--cluster-enabled", "yes")
         links = {node: retry(lambda: RedisConnection(node.address)) for node in self.nodes}
         for epoch, (group, slots) in enumerate(zip(self.groups, self.slots), 1):
             retry(lambda: links[group[0]].call("CLUSTER", "ADDSLOTSRANGE", slots[0], slots[-1]))
@@ -226,6 +227,20 @@ class Etcd(Product):
         return {int(base64.b64decode(pair["key"])) for pair in found["kvs"]}
 
 
+def execute(connection, statement, timeout):
+    """Returns the cursor of a PostgreSQL statement, or closes the socket after `timeout` seconds and raises."""
+    # The kernel of a frozen server still acknowledges packets, so no TCP timeout would end the wait.
+    with socket.socket(fileno=os.dup(connection.fileno())) as link:
+        watchdog = threading.Timer(timeout, link.shutdown, [socket.SHUT_RDWR])
+        watchdog.start()
+        try:
+            cursor = connection.cursor()
+            cursor.execute(statement)
+            return cursor
+        finally:
+            watchdog.cancel()
+
+
 class Patroni(Product):
     watch = 75
     period = 10
@@ -239,7 +254,8 @@ class Patroni(Product):
                 "restapi": {"listen": f"{node.address}:8008", "connect_address": f"{node.address}:8008"},
                 "etcd3": {"hosts": [f"{host.address}:2379" for host in self.voters]},
                 "bootstrap": {
-                    "dcs": {"synchronous_mode": mode != "async", "synchronous_mode_strict": mode == "strict"},
+                    "dcs": {"synchronous_mode": mode != "async", "synchronous_mode_strict": mode == "strict",
+                            "postgresql": {"parameters": {"max_connections": self.row.get("connections", 100)}}},
                     "initdb": ["no-sync"]},
                 "postgresql": {
                     "listen": f"{node.address}:5432", "connect_address": f"{node.address}:5432",
@@ -282,14 +298,7 @@ class Patroni(Product):
         return cursor.fetchall()
 
     def write(self, connection, shard, number):
-        # The kernel of a frozen server still acknowledges packets, so no TCP timeout would end the wait.
-        with socket.socket(fileno=os.dup(connection.fileno())) as link:
-            watchdog = threading.Timer(1, link.shutdown, [socket.SHUT_RDWR])
-            watchdog.start()
-            try:
-                connection.cursor().execute(f"insert into keys values ({number})")
-            finally:
-                watchdog.cancel()
+        execute(connection, f"insert into keys values ({number})", timeout=1)
 
     def stored(self):
         return {number for number, in self.query("select number from keys")}
