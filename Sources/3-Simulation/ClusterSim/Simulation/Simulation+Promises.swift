@@ -32,12 +32,12 @@ extension Simulation.State {
     for node in world.storageNodes where world.isMember(node) {
       nodes[Int(world.hosts[node.index].location)] += 1
     }
+    let sizes = groups.servers.groups.indices.map { groups.servers.present($0).count }
     return ReplicationTerms(
       settings, nodes: nodes, locationNames: world.locationNames,
       groups: groups.servers.groups.indices.map(groups.servers.hosts(ofGroup:)),
       of: world.configuration, placementRevision: world.placementRevision,
-      largestGroup: groups.servers.groups.indices.map { groups.servers.present($0).count }.max()
-        ?? 0)
+      largestGroup: sizes.max() ?? 0, movesKeys: world.pendingPlacement != nil)
   }
 
   func incidents(of action: Action) -> [PromiseRecord.Incident] {

@@ -151,7 +151,7 @@ struct PromiseRecord: Sendable {
       let repairsQuorum =
         alwaysOverlap(.read, .read)
         && terms.allSatisfy { $0.storage.blockingReadRepair && $0.storage.clientTimestamps }
-      let hasOneReplica = terms.allSatisfy { $0.storage.n == 1 }
+      let hasOneReplica = terms.allSatisfy { $0.storage.n == 1 && !$0.isReplicated }
       return guarantee == .linearizability && !repairsQuorum && !hasOneReplica
         && ever(on: .leaderless) { $0.storage.writeBackQuorum == nil }
     }

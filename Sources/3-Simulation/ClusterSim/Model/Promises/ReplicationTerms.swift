@@ -50,9 +50,11 @@ struct ReplicationTerms: Equatable, Sendable {
   ///   - nodes: The number of database nodes in each of `locationNames`.
   ///   - groups: The hosts of each replica group, whose properties `configuration` has.
   ///   - largestGroup: The most servers that any replica group has at the moment.
+  ///   - movesKeys: Whether keys are on their way to other nodes of a ring.
   init(
     _ settings: Settings, nodes: [Int], locationNames: [String], groups: [[NodeID]],
-    of configuration: ClusterConfiguration, placementRevision: Int = 0, largestGroup: Int = 0
+    of configuration: ClusterConfiguration, placementRevision: Int = 0, largestGroup: Int = 0,
+    movesKeys: Bool = false
   ) {
     let (storage, tiers) = (settings.storage, settings.tiers)
     (self.storage, replication, raftReads) = (storage, settings.replication, settings.raft.reads)
@@ -63,7 +65,7 @@ struct ReplicationTerms: Equatable, Sendable {
     self.groups = (storage.engine == .leaderless ? [] : groups).enumerated().map { group, hosts in
       hosts.map { Member($0, configuration.properties(of: $0, inGroup: group), settings) }
     }
-    isReplicated = max(n, largestGroup) > 1
+    isReplicated = max(n, largestGroup) > 1 || movesKeys
     let wanted = settings.replicaCounts(in: locationNames)
     if nodes.count(where: { $0 > 0 }) <= 1
       || !storage.readLevel.isLocationAware && !storage.writeLevel.isLocationAware
