@@ -2,6 +2,15 @@ import Testing
 
 /// Tests that `clustertop new` turns a few answers into a scenario that runs.
 struct NewTests {
+  @Test func master_namesTheLeader() {
+    let outcome = Program.shell(
+      """
+      "$CT" new --kind redis --nodes 2 > c.yaml
+      printf 'kill master\\nrun 1s\\n' | "$CT" --plain c.yaml --record r.yaml | grep -i 'n1'
+      """)
+    #expect(outcome.output.contains(/kill n1|n1 is down/), "\(outcome)")
+  }
+
   private static let flags =
     "--kind cassandra --nodes frankfurt=3,paris=3 --replicas 3 --read quorum --write QUORUM "
     + "--between 12ms"

@@ -2,8 +2,8 @@
 // applied.
 extension Action {
   /// The aliases that users can type in place of the leader's host name, if the cluster has exactly
-  /// one leader. If a host is actually named `leader` or `primary`, the word refers to that host.
-  public static let leaderWords = ["leader", "primary"]
+  /// one leader. If a host is actually named like one of them, the word refers to that host.
+  public static let leaderWords = ["leader", "primary", "master"]
 
   func renamingHosts<Failure>(
     _ rename: (String) throws(Failure) -> String
