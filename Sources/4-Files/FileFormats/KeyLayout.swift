@@ -277,8 +277,8 @@ extension KeyLayout {
   /// The characters that may separate columns.
   private static let separators = Array("\t,;|".utf8)
 
-  /// A semicolon that occurs only within quotes, as in a log's `"Mozilla/5.0 (X11; Linux)"`, separates
-  /// nothing.
+  /// A semicolon that occurs only within quotes or parentheses, as in a log's `Mozilla/5.0 (X11; Linux)`,
+  /// separates nothing.
   private static func unquotedSeparators(in lines: [ArraySlice<UInt8>]) -> [UInt8] {
     let outside = lines.flatMap { line in
       let parts = line.split(separator: UInt8(ascii: "\""), omittingEmptySubsequences: false)
@@ -286,7 +286,16 @@ extension KeyLayout {
         parts[$0]
       }
     }
-    return separators.filter { separator in outside.contains { $0.contains(separator) } }
+    return separators.filter { separator in
+      outside.contains { part in
+        var depth = 0
+        return part.contains { byte in
+          if byte == UInt8(ascii: "(") { depth += 1 }
+          if byte == UInt8(ascii: ")"), depth > 0 { depth -= 1 }
+          return byte == separator && depth == 0
+        }
+      }
+    }
   }
 
   /// The separators with which a header names the key's column.
