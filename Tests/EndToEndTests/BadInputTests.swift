@@ -36,6 +36,9 @@ struct BadInputTests {
     Case(arguments: "run default --for 1s --history /proc/x", expected: ["/proc/x"]),
     Case(arguments: "run default --for 1s --history .", expected: [".", "is a folder"]),
     Case(arguments: "run missing.yaml", expected: ["missing.yaml", "No such file"]),
+    Case(
+      arguments: "cache t.csv", files: [("t.csv", "time,op,key\n1,get,\n2,get,\n")],
+      expected: ["t.csv", "column `key` is empty"]),
     Case(arguments: "run .", expected: ["."]),
     // This file can be opened, but reading from its start always fails.
     Case(arguments: "run /proc/self/mem", expected: ["/proc/self/mem: can't be read"]),

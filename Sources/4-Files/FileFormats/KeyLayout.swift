@@ -69,6 +69,15 @@ public struct KeyLayout: Sendable {
     }
   }
 
+  /// Says why a file has rows but no keys.
+  var lackOfKeys: String {
+    switch form {
+    case .table(let columns, _): columns.lackOfKeys("column")
+    case .json(let columns): columns.lackOfKeys("field")
+    case .lines, .redisReply, .redisMonitor, .accessLog, .blockRuns: "has no line with a key"
+    }
+  }
+
   /// Says that the key's column was chosen among several. Nil if nothing was chosen.
   public var choiceNote: String? {
     switch form {

@@ -86,6 +86,7 @@ public struct KeyReader: ~Copyable {
   public mutating func advance() throws(ReadError) -> Bool {
     guard !pass.isAtEnd else {
       if pass.hasKeys { return false }
+      if pass.skipped != nil { throw ReadError(layout!.lackOfKeys) }
       let problem = layout!.headerLines > 0 ? "has only a header" : "is empty"
       throw ReadError("\(problem); expected one key per line")
     }

@@ -8,6 +8,7 @@ struct TraceColumns: Equatable, Sendable {
   private let key: Int
   /// Whether the key's column holds whole request lines, such as `GET /a?b=1 HTTP/1.1`.
   private let hasRequestLines: Bool
+  private let isKeyEmpty: Bool
   /// The columns that complete a path to a URL.
   private var host: Int?
   private var query: Int?
@@ -58,6 +59,7 @@ struct TraceColumns: Equatable, Sendable {
     let key =
       if let request { request } else { try Self.keyColumn(wanted, names, count: count, rows) }
     (self.names, self.key, hasRequestLines) = (names, key, requests.contains(key))
+    isKeyEmpty = rows.allSatisfy { $0[key].isEmpty }
     // A column holds operations if nearly all its values are known ones. One known value is enough
     // under a telling name, and single letters such as R and W count only under some name.
     func isNamed(_ column: Int) -> Bool {
@@ -221,6 +223,10 @@ struct TraceColumns: Equatable, Sendable {
 
   private func name(_ column: Int) -> String {
     names.isEmpty ? "\(column + 1)" : "`\(Sanitized.line(names[column]))`"
+  }
+
+  func lackOfKeys(_ noun: String) -> String {
+    isKeyEmpty ? "has no keys: \(noun) \(name(key)) is empty" : "has no row with a valid request"
   }
 
   /// Says that the key's column was chosen among several. Nil if it was the only candidate.
