@@ -37,6 +37,12 @@ import Testing
     }.joined(separator: " ")
   }
 
+  @Test func semicolon_withinParentheses_separatesNothing() throws {
+    let lines = Self.lines("7 %m http://%h.example%p Mozilla/4.0(compatible;MSIE)")
+    let keys = try KeyLayout(lines, column: "3").entry(in: lines[1][...], number: 2)?.keys
+    #expect(keys == [Array("http://b.example/x".utf8)])
+  }
+
   private static let formats = [
     #"79a5 %h-bucket %t 192.0.2.3 - 3E57 REST.%m.OBJECT x.png "%r" %s - 512 512 7 6 "-" "curl""#,
     #"198.51.100.%n:80 203.0.113.1 - - %t "%r" %s 512"#,
@@ -45,6 +51,7 @@ import Testing
     #"192.0.2.7 - - %t "%r" 512 %s host=%h"#, #"%h.example 192.0.2.7 - - %t "%r" %s"#,
     #"192.0.2.7|-|-|%t|"%r"|%s|404|%h.example"#,
     #"[2026-02-06T10:00:00.100Z] "%r" %s - 0 48 2 2 "-" "curl" "id" "%h:9080" "192.0.2.1:9080""#,
+    #"heroku[router]: at=info method=%m path="%p" host=%h.example fwd="192.0.2.7" status=%s bytes=176"#,
     #"192.0.2.7 - (%h.example) - %t "%r" %s 512"#,
     #"{"host": "%h.example", "uri": "/rewritten", "request": "%r", "status": %s}"#,
     #"{"server_name": "%h.example", "status": %s, "request_method": "%m", "request_uri": "%p"}"#,

@@ -126,7 +126,9 @@ struct AccessLogFormat: Equatable, Sendable {
       + (reading.status.map { "the status in \(place($0))" } ?? "no status")
     let groups = Dictionary(grouping: lines, by: \.request).sorted { $0.key < $1.key }
     let fields = groups.flatMap { request, lines in
-      let used = [request, readings[request]!.host, readings[request]!.status]
+      let used = [
+        request, lines[0].methodField, readings[request]!.host, readings[request]!.status,
+      ]
       return lines.max { $0.fields.count < $1.fields.count }!.indices
         .filter { index in !used.contains(index) && lines.contains { $0[index] != nil } }
         .map { index in (list([index], in: lines), lines.compactMap { $0.host(in: index) }) }

@@ -15,6 +15,8 @@ struct AccessLogLine {
   /// The index of the field that holds the request.
   let request: Int
   let method: ArraySlice<UInt8>
+  /// The index of the method's own field, in a line such as `method=GET path="/a" status=200`.
+  let methodField: Int?
   /// The host of a request for a whole URL, as proxies log it. Empty for any other request.
   let authority: ArraySlice<UInt8>
   let path: ArraySlice<UInt8>
@@ -26,10 +28,15 @@ struct AccessLogLine {
     for index in fields.indices where fields[index].isQuoted {
       guard let parts = fields[index].text.request else { continue }
       (prefix, self.fields, request) = (line.prefix, fields, index)
-      (method, authority, path) = parts
+      ((method, authority, path), methodField) = (parts, nil)
       return
     }
-    return nil
+    guard let verb = fields.firstIndex(where: { $0.label.isOne(of: "method") }),
+      let target = fields.firstIndex(where: { $0.label.isOne(of: "path", "uri", "url") }),
+      let parts = (fields[verb].text + [0x20] + fields[target].text + " HTTP/".utf8).request
+    else { return nil }
+    (prefix, self.fields, request) = (line.prefix, fields, target)
+    ((method, authority, path), methodField) = (parts, verb)
   }
 
   var indices: Range<Int> { -prefix.count..<fields.count }
