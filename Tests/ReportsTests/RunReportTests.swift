@@ -39,6 +39,13 @@ import Testing
     #expect(RunReport.text(run, build: "").contains("  \(lost) acknowledged transfers are lost."))
   }
 
+  @Test func report_doesNotRoundATinyShareUp() throws {
+    let run = try run("default", seed: 1, ["workload.read_share=0.999", "workload.rate=200"])
+    let total = run.simulation.metrics.total
+    try #require((1..<total.ok / 2000).contains(total.stale))
+    #expect(RunReport.text(run, build: "").contains("reads (under 0.1%) returned a stale value"))
+  }
+
   /// During the partition, the west has two of five replicas and needs three.
   @Test func report_beginsWithTheCauses_whichAddUpToTheFailures() throws {
     let run = try run("partition", seed: 1, ["workload.rate=100"])

@@ -83,10 +83,10 @@ extension RunReport {
       }
     }
     func part(_ count: Int, of all: Int, _ noun: String) -> String {
-      count == 0
-        ? "None of \(counted(all, noun))"
-        : "\(NumberFormat.count(count)) of \(counted(all, noun)) "
-          + "(\(NumberFormat.percent(Double(count) / Double(all))))"
+      guard count > 0 else { return "None of \(counted(all, noun))" }
+      let share = Double(count) / Double(all)
+      return "\(NumberFormat.count(count)) of \(counted(all, noun)) "
+        + "(\(share < 0.001 ? "under " : "")\(NumberFormat.percent(share)))"
     }
     let lost = simulation.lostWrites
     let caveat = simulation.promisesOfRun.database.freshReads.unmodeled?.reason
