@@ -120,6 +120,9 @@ let package = Package(
       path: "Sources/4-Files/FileFormats",
       swiftSettings: hotPath),
     .target(
+      name: "PastedText", dependencies: ["Formatting"], path: "Sources/4-Files/PastedText",
+      swiftSettings: hotPath),
+    .target(
       name: "Traces", dependencies: ["ClusterSim", "FileFormats", "Formatting", "Platform"],
       path: "Sources/4-Files/Traces",
       swiftSettings: hotPath),
@@ -149,7 +152,9 @@ let package = Package(
       swiftSettings: coldPath),
     .target(
       name: "Products",
-      dependencies: ["ClusterSim", "FileFormats", "Formatting", "ScenarioFiles", "Studies"],
+      dependencies: [
+        "ClusterSim", "FileFormats", "Formatting", "PastedText", "ScenarioFiles", "Studies",
+      ],
       path: "Sources/5-Analysis/Products",
       swiftSettings: coldPath),
     .target(

@@ -1,3 +1,5 @@
+import PastedText
+
 /// The lines of one command's output that no reader has used. It judges whether each may say more
 /// about the members.
 struct LeftoverOutput {
@@ -33,7 +35,7 @@ struct LeftoverOutput {
     if line.setsLogLevel || hasConnected && line.words.first == "*" { return nil }
     let words = line.isAboutOtherHosts(isEtcd: isEtcd) ? nil : line.possibleNames
     let namesMember = words?.contains(where: names.contains) == true
-    if let trouble = PastedCluster.Trouble(line, isAboutMembers: namesMember || isSecondView) {
+    if let trouble = Trouble(line, isAboutMembers: namesMember || isSecondView) {
       return "'\(trouble.phrase)'"
     }
     guard let words else { return nil }
@@ -47,7 +49,7 @@ struct LeftoverOutput {
 
 extension Substring {
   fileprivate var possibleNames: [String] {
-    split { !$0.isLetter && !$0.isNumber && !"-_.".contains($0) }
+    tokens(keeping: "-_.")
       .filter { $0.contains(where: \.isNumber) }.map { String($0.last == "." ? $0.dropLast() : $0) }
   }
 

@@ -99,14 +99,3 @@ struct Overlap: Equatable, Sendable {
     all.foreign += more.foreign
   }
 }
-
-extension PastedLines {
-  /// For each line, how many prompts and lines for which `isHeader` is true have come so far.
-  func listingNumbers(isHeader: (Substring) -> Bool = { _ in false }) -> [Int] {
-    var number = 0
-    return lines.indices.map { index in
-      if prompts.contains(index) || isHeader(lines[index]) { number += 1 }
-      return number
-    }
-  }
-}

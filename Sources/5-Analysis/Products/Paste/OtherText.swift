@@ -1,3 +1,4 @@
+import PastedText
 import ScenarioFiles
 
 /// A kind of text that users have at hand but that doesn't describe a whole cluster, such as a
@@ -133,9 +134,9 @@ struct OtherText {
   /// Returns an error that says what the text is and which options take its values, or nil if the
   /// text is of no known kind.
   static func identify(_ pasted: PastedLines) -> PasteError? {
-    let lines = pasted.lines.map { $0.prefix { $0 != "#" } }
+    let lines = pasted.lines.map { $0[..<($0.range(of: "#")?.lowerBound ?? $0.endIndex)] }
     let text = lines.joined(separator: "\n")
-    guard let kind = all.first(where: { $0.markers.contains { text.contains($0) } }) else {
+    guard let kind = all.first(where: { text[...].has(anyOf: $0.markers) }) else {
       return nil
     }
     let product = kind.product.flatMap(Product.find) ?? product(namedIn: text)
@@ -159,7 +160,7 @@ struct OtherText {
 
   /// Returns the number or Boolean that follows `key` on a line.
   private static func value(of key: String, in lines: [Substring]) -> Substring? {
-    for line in lines where !key.contains(" ") && line.contains(key) {
+    for line in lines where !key.contains(" ") && line.has(key) {
       let words = line.split { " =:,|'\"{};".contains($0) }
       let rest = words.drop { $0 != key && $0 != "--\(key)" }.dropFirst().prefix(2)
       if let value = rest.first(where: { UInt32($0) != nil || Bool(String($0)) != nil }) {
@@ -171,7 +172,7 @@ struct OtherText {
 
   /// Returns the product whose name the text has most often.
   private static func product(namedIn text: String) -> Product? {
-    let words = text.lowercased().split { !$0.isLetter }
+    let words = text.prefix(20_000).lowercased().split { !$0.isLetter }
     let counts = Product.all.map { product in
       let names = ([product.id] + product.aliases).filter { $0.count > 3 }
       return words.count { word in names.contains { word.hasPrefix($0) } }

@@ -1,4 +1,5 @@
 import Formatting
+import PastedText
 
 // Parses the output of `consul members` and `consul operator raft list-peers`, which Vault and Nomad
 // have too.
@@ -24,11 +25,11 @@ extension PastedCluster {
     var peers: [Listings<PastedMember>.Entry] = []
     var (agents, isRecognized) = (Set<String>(), false)
     func isHeader(_ line: Substring) -> Bool {
-      line.words.first == "Node" && line.contains("Address")
+      line.has("Address") && line.words.first == "Node"
     }
     let listings = lines.listingNumbers(isHeader: isHeader)
     var (understood, startsWithPeers) = (lines.indices(where: isHeader), false)
-    for (number, listing) in listings.enumerated() {
+    for number in lines.indices(with: " true", " false", " server", " client").sorted() {
       let words = lines.lines[number].words
       guard
         let index = words.indices.dropFirst().dropLast(2).last(where: { words[$0].contains(":") })
@@ -41,7 +42,7 @@ extension PastedCluster {
       let identity = "\(words[0]) \(address)"
       func entry<Row>(_ row: Row) -> Listings<Row>.Entry {
         .init(
-          listing: listing, identity: identity,
+          listing: listings[number], identity: identity,
           distinction: isMasked(String(words[0])) ? "\(number)" : "", text: lines.lines[number],
           line: number, row: row)
       }
@@ -134,7 +135,7 @@ extension PastedCluster {
   private mutating func identifyProduct(
     listing peers: [PastedMember], in lines: PastedLines, kind: Product?
   ) {
-    let command = lines.lines.last { $0.contains("operator raft") }?.split(
+    let command = lines.lines.last { $0.has("operator raft") }?.split(
       separator: "operator raft"
     )
     .first?.words.last

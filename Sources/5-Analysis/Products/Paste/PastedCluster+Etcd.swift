@@ -1,4 +1,5 @@
 import Formatting
+import PastedText
 
 // Parses the output of `etcdctl endpoint status` and `etcdctl member list`.
 extension PastedCluster {
@@ -66,7 +67,7 @@ extension PastedCluster {
       PastedTable(lines, with: $0)
     }
     let headers = Set(tables.flatMap(\.headerLines))
-    let listings = lines.listingNumbers { $0.contains("ENDPOINT") || $0.contains("PEER ADDRS") }
+    let listings = lines.listingNumbers { $0.has(anyOf: ["ENDPOINT", "PEER ADDRS"]) }
     var (all, understood) = ([EtcdRow](), headers)
     for tableRow in tables.flatMap(\.rows) {
       guard var row = EtcdRow(tableRow.cells), !row.id.isEmpty else { continue }
@@ -74,7 +75,7 @@ extension PastedCluster {
       all.append(row)
       understood.formUnion(tableRow.lines)
     }
-    for number in lines.lines.indices {
+    for number in lines.indices(with: ", true", ", false", "started", "peerURLs=", "://").sorted() {
       let cells = etcdCells(lines.lines[number])
       guard var row = EtcdRow(cells), row.isProxy || row.hasID && row.member.address.contains(":"),
         // A wrapped line of JSON can begin with a long number too.
@@ -99,11 +100,11 @@ extension PastedCluster {
     guard !all.isEmpty else {
       // Other products have a path `/health` too.
       let asksHealth = lines.lines.contains { line in
-        line.contains("/health") && !line.contains("/healthy")
+        line.has("/health") && !line.contains("/healthy")
           && ["member ", "379/", "etcd"].contains { line.contains($0) }
       }
       if tables.isEmpty, !asksHealth,
-        !lines.lines.contains(where: { $0.contains("Failed to get the status") })
+        !lines.has("Failed to get the status")
       {
         return nil
       }
@@ -143,14 +144,10 @@ extension PastedCluster {
         product: "etcd")
     }
     // The client logs each attempt to reach such a member, and sums them up at the end.
-    let echoes = lines.indices { line in
-      ["retrying of unary invoker failed", "Error: unhealthy cluster"].contains {
-        line.contains($0)
-      }
-    }
+    let echoes = lines.indices(with: "retrying of unary invoker failed", "Error: unhealthy cluster")
     let health = PastedTable(lines, with: ["endpoint", "health"])
     let healthy =
-      lines.indices { $0.contains(" is healthy") }
+      lines.indices(with: " is healthy")
       .union(health?.rows.filter { $0["health"] == "true" }.flatMap(\.lines) ?? [])
     cluster.understoodLines = understood.union(failures.map(\.line)).union(healthy)
       .union(failures.isEmpty ? [] : echoes).union(health?.headerLines ?? [])
@@ -172,7 +169,7 @@ extension PastedCluster {
     var whole = PastedMember()
     whole.add(.leader)
     for (number, line) in lines.lines.enumerated() where listings[number] >= current {
-      guard let range = line.firstRange(of: "alarm:") else { continue }
+      guard let range = line.range(of: "alarm:") else { continue }
       cluster.understoodLines.insert(number)
       whole.read(line[range.upperBound...].prefix(while: \.isLetter), Etcd.alarm)
     }
@@ -227,17 +224,17 @@ extension PastedCluster {
   /// The address in an error of `endpoint status` or `endpoint health`, or nil for any other line.
   private static func unreachableEndpoint(_ line: Substring) -> String? {
     let words = line.words
-    if line.contains("Failed to get the status of endpoint") {
+    if line.has("Failed to get the status of endpoint") {
       return words.drop { $0 != "endpoint" }.dropFirst().first.map(String.init)
     }
-    return line.contains(" is unhealthy") ? words.first { $0.contains(":") }.map(String.init) : nil
+    return line.has(" is unhealthy") ? words.first { $0.contains(":") }.map(String.init) : nil
   }
 
   /// Splits a line of etcdctl's plain output into cells, in the same order as the columns of its
   /// table output.
   private static func etcdCells(_ line: Substring) -> [String] {
     // etcdctl 2 prints `ID: name=… peerURLs=… clientURLs=… isLeader=…`.
-    if line.contains("peerURLs=") {
+    if line.has("peerURLs=") {
       func field(_ name: String) -> String {
         String(line.words.first { $0.hasPrefix("\(name)=") }?.dropFirst(name.count + 1) ?? "")
       }

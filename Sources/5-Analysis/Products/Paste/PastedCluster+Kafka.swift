@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import PastedText
 
 // Parses the output of `kafka-topics --describe`, which has a line for each topic, followed by a
 // line for each of its partitions.
@@ -123,6 +124,7 @@ extension PastedCluster {
   }
 
   static func readKafkaTopics(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
+    guard lines.has("Topic:") else { return nil }
     var cluster = PastedCluster(product: "kafka")
     cluster.omission = "`kafka-topics` shows neither controllers nor brokers without partitions."
     let outputs = lines.listingNumbers()
@@ -203,10 +205,10 @@ extension PastedCluster {
     func isList(_ word: Substring) -> Bool { word.allSatisfy { $0.isNumber || $0 == "," } }
     var isOpen = false
     for (index, line) in lines.lines.enumerated() {
-      if line.contains("Topic:") {
+      if line.has("Topic:") {
         records.append((String(line), [index]))
         isOpen = true
-      } else if line.isPrompt {
+      } else if lines.prompts.contains(index) {
         isOpen = false
       } else if isOpen, let last = records.last?.text {
         let isFull = lines.lines[index - 1].count == lines.width

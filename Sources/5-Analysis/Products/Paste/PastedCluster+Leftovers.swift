@@ -1,22 +1,28 @@
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Accounts for every line of a paste. A line was used, or is known to be harmless, or is counted in a
 // note. If it could change who the members are or what state they are in, the verdicts are generic.
 // Any line can hold a secret, so a note has only its number, and our own words for what it says.
 extension PastedCluster {
+  /// Of a long log, only this many lines at each end are judged. The others are only counted.
+  private static let judgedLines = 250
+
   mutating func accountForLines(in pasted: PastedLines) {
     reportOverlap(in: pasted)
     let (lines, outputs, replaced) = (pasted.lines, pasted.listingNumbers(), pasted.replacedLines)
     let read = Set(understoodLines.map { outputs[$0] })
     let settings = Set(mentions.flatMap(\.indices))
-    let left =
+    var left =
       lines.indices.filter { !understoodLines.contains($0) && !pasted.isHarmless($0) }
       .map { (line: $0, text: lines[$0]) } + pasted.remarks
+    let middle = left.dropFirst(Self.judgedLines).dropLast(Self.judgedLines)
+    left.removeSubrange(middle.indices)
     let judges = Dictionary(grouping: left) { outputs[$0.line] }.mapValues {
       LeftoverOutput($0.map(\.text), of: self, wasRead: read.contains(outputs[$0[0].line]))
     }
-    var (doubtful, others) = ([(line: Int, reason: String)](), [Int]())
+    var (doubtful, others) = ([(line: Int, reason: String)](), middle.map(\.line))
     var outage: (line: Int, phrase: String)?
     for (index, text) in left {
       // The comments in a configuration file describe failures that haven't happened.
@@ -45,7 +51,10 @@ extension PastedCluster {
         "the paste may say more about the members, in what is not used: \(reasons.listed(first: 6))",
         assuming: "the unused lines don't matter", otherwise: "a member may be down or missing")
     }
-    note(Set(others).count, "pasted line", "not used: \(pasted.name(others))")
+    let unjudged = "; only the first and last \(Self.judgedLines) were searched for errors"
+    note(
+      Set(others).count, "pasted line",
+      "not used: \(pasted.name(others))" + (middle.isEmpty ? "" : unjudged))
     (understoodLines, overlap) = ([], Overlap())
   }
 
@@ -78,6 +87,6 @@ extension PastedLines {
     let line = lines[index].drop { $0 == " " }
     return prompts.contains(index) || line.allSatisfy { "-+=|:~ {}[](),;\"".contains($0) }
       || line.hasPrefix("```") && line.words.count == 1
-      || index > 0 && lines[index - 1].last == "\\" && PastedCluster.Trouble(line) == nil
+      || index > 0 && lines[index - 1].last == "\\" && Trouble(line) == nil
   }
 }

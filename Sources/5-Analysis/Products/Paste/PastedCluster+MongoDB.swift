@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Parses the output of MongoDB's `rs.status()`, as mongosh, the old shell or a driver prints it.
@@ -29,7 +30,7 @@ extension PastedCluster {
   private typealias Object = [String: String]
 
   static func readReplicaSetStatus(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
-    guard lines.lines.contains(where: { $0.contains("stateStr") }) else { return nil }
+    guard lines.has("stateStr") else { return nil }
     let objects = objects(in: lines)
     // An echoed command has these fields too, with an expression or a 1 as their values.
     var nameless: [Int] = []
@@ -226,8 +227,8 @@ extension PastedCluster {
       word = ""
     }
     for (index, line) in lines.withQuotes.enumerated() {
-      if line.contains("stateStr") { stateLine = index }
-      if line.contains("rs.status(") { listing += 1 }
+      if line.has("stateStr") { stateLine = index }
+      if line.has("rs.status(") { listing += 1 }
       for character in line.replacing("\\\"", with: "") {
         if let closing = quote {
           if character == closing { quote = nil } else { word.append(character) }

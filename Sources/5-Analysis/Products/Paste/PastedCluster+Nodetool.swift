@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Parses the output of `nodetool status` (Cassandra and ScyllaDB), which has one table for each
@@ -77,7 +78,7 @@ extension PastedCluster {
 
     /// Whether the word has the form of a node's status and state, such as `UN`.
     private static func isState(_ word: Substring) -> Bool {
-      word.count == 2 && word.allSatisfy { $0.isUppercase || $0 == "?" }
+      word.utf8.count == 2 && word.allSatisfy { $0.isUppercase || $0 == "?" }
         && !["KB", "MB", "GB", "TB", "ID", "AM", "PM"].contains(word)
     }
 
@@ -94,7 +95,7 @@ extension PastedCluster {
   {
     let lines = unwrapRows(pasted)
     let hasNames = lines.contains { dataCenterName($0) != nil }
-    let (listings, rowLines) = nodetoolListings(lines) { index in
+    let (listings, rowLines) = nodetoolListings(lines, in: pasted) { index in
       guard let row = NodetoolRow(lines[index]),
         hasNames || row.rack != nil && !row.member.has(.unknown)
       else { return nil }
@@ -134,7 +135,7 @@ extension PastedCluster {
     cluster.addNodes(dataCenters)
     cluster.addTokens(rows)
     let isRaw =
-      lines.contains { $0.contains("Owns") } && !lines.contains { $0.contains("(effective)") }
+      pasted.has("Owns") && !pasted.has("(effective)")
     cluster.addReplicationFactor(dataCenters, isEffective: !isRaw)
     cluster.applyKeyspace(in: pasted, dataCenters)
     return cluster
@@ -143,7 +144,7 @@ extension PastedCluster {
   /// Reads the rows of each output, with their data centers. A data center's second table begins
   /// another output.
   static func nodetoolListings(
-    _ lines: [Substring], entry: (Int) -> Listings<NodetoolRow>.Entry?
+    _ lines: [Substring], in pasted: PastedLines, entry: (Int) -> Listings<NodetoolRow>.Entry?
   ) -> (Listings<NodetoolRow>, lines: Set<Int>) {
     var listings: [[Listings<NodetoolRow>.Entry]] = [[]]
     var (name, listed, rowLines) = ("here" as Substring, Set<Substring>(), Set<Int>())
@@ -154,8 +155,8 @@ extension PastedCluster {
         listings[listings.count - 1].append(own)
         listed.insert(name)
         rowLines.insert(index)
-      } else if line.isPrompt
-        || listed.contains(name) && (dataCenterName(line) != nil || line.contains("Address"))
+      } else if pasted.prompts.contains(index)
+        || listed.contains(name) && (dataCenterName(line) != nil || line.has("Address"))
       {
         listings.append([])
         listed = []
@@ -167,25 +168,26 @@ extension PastedCluster {
     return (distinct, rowLines)
   }
 
+  private static let legendTitles =
+    "-- Address Load Tokens Token Owns (effective) Host ID Rack Status State"[...].words
+
   /// Whether `nodetool` prints this line around the rows of any cluster. A header may be wrapped.
   static func isNodetoolLegend(_ line: Substring) -> Bool {
-    let titles = "-- Address Load Tokens Token Owns (effective) Host ID Rack Status State"[...]
-      .words
-    return dataCenterName(line) != nil || line.words.allSatisfy(titles.contains)
-      || [
+    return dataCenterName(line) != nil || line.words.allSatisfy(legendTitles.contains)
+      || line.has(anyOf: [
         "Status=Up/Down", "State=Normal/", " Host ID", "Note: Non-system keyspaces",
         "Note: Ownership information", "as the config file", "Warning: \"nodetool ring\"",
         "To view status related info",
-      ].contains { line.contains($0) }
+      ])
   }
 
   /// Starts a cluster of the product whose `nodetool` printed these lines.
   init(printedByNodetool lines: [Substring], kind: Product?) {
     let named = kind.flatMap { ["cassandra", "scylladb"].contains($0.id) ? $0.id : nil }
-    let isScylla = lines.contains { $0.lowercased().contains("scylla") || $0.contains("eXcluded") }
+    let isScylla = lines.contains { $0.has(anyOf: ["cylla", "SCYLLA", "eXcluded"]) }
     self.init(product: named ?? (isScylla ? "scylladb" : "cassandra"))
     // Only Cassandra, since version 3.10, prints the load in units such as GiB.
-    if named == nil, !isScylla, !lines.contains(where: { $0.contains("iB ") }) {
+    if named == nil, !isScylla, !lines.contains(where: { $0.has("iB ") }) {
       assume(
         "ScyllaDB prints the same output, but Cassandra is assumed",
         Doubt(
@@ -221,8 +223,9 @@ extension PastedCluster {
   }
 
   static func dataCenterName(_ line: Substring) -> Substring? {
+    guard line.has("enter:") else { return nil }
     for title in ["Datacenter:", "datacenter:", "Data center:", "Data Center:", "DataCenter:"] {
-      if let range = line.firstRange(of: title) { return line[range.upperBound...].words.first }
+      if let range = line.range(of: title) { return line[range.upperBound...].words.first }
     }
     return nil
   }

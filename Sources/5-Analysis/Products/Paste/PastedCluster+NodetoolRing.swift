@@ -1,8 +1,10 @@
 import Formatting
+import PastedText
 
 // Parses the output of `nodetool ring` (Cassandra and ScyllaDB), which has a row for each token.
 extension PastedCluster {
   private static func tokenRow(_ line: Substring) -> NodetoolRow? {
+    guard line.has(anyOf: ["Normal", "Joining", "Leaving", "Moving"]) else { return nil }
     let words = line.words
     let states: [Substring] = ["Normal", "Joining", "Leaving", "Moving"]
     guard let state = words.firstIndex(where: states.contains), state > 1,
@@ -24,8 +26,9 @@ extension PastedCluster {
   static func readNodetoolRing(_ pasted: PastedLines, kind: Product?) throws(PasteError)
     -> PastedCluster?
   {
+    guard pasted.has("Up ", "Down ", "? ") else { return nil }
     let lines = pasted.lines
-    let (listings, rowLines) = nodetoolListings(lines) { index in
+    let (listings, rowLines) = nodetoolListings(lines, in: pasted) { index in
       tokenRow(lines[index]).map {
         .init(identity: "\($0.address) \($0.token)", text: lines[index], line: index, row: $0)
       }
@@ -37,8 +40,8 @@ extension PastedCluster {
         && !rowLines.contains($0 - 1)
     }
     let listed = Set(rowLines.compactMap { tokenRow(lines[$0])?.token })
-    let hasGap = lines[first...].prefix { !$0.isPrompt }.contains {
-      $0.contains("...") || $0.contains("…")
+    let hasGap = lines.indices[first...].prefix { !pasted.prompts.contains($0) }.contains {
+      lines[$0].has(anyOf: ["...", "…"])
     }
     var cluster = PastedCluster(printedByNodetool: lines, kind: kind)
     cluster.omission = "`nodetool ring` shows neither hints nor what awaits a repair."

@@ -1,4 +1,5 @@
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Parses the output of `patronictl list` and `patronictl topology`.
@@ -37,7 +38,7 @@ extension PastedCluster {
 
   static func readPatroni(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
     let names = lines.lines.compactMap { line in
-      line.contains("+ Cluster: ") ? line.words.drop { $0 != "Cluster:" }.dropFirst().first : nil
+      line.has("+ Cluster: ") ? line.words.drop { $0 != "Cluster:" }.dropFirst().first : nil
     }
     guard let table = PastedTable(lines, with: ["member", "role", "state"]) else {
       if names.isEmpty { return nil }
@@ -75,7 +76,7 @@ extension PastedCluster {
     cluster.omitsDeadMembers = true
     cluster.overlap = listings.overlap
     cluster.understoodLines = table.headerLines.union(all.flatMap(\.lines))
-      .union(lines.indices { $0.contains("+ Cluster: ") || $0.contains("+ Citus cluster: ") })
+      .union(lines.indices(with: "+ Cluster: ", "+ Citus cluster: "))
     cluster.findSettings(in: lines)
     let maxLag = cluster.configured("maximum_lag_on_failover") { $0.count(in: 1...1 << 40) }
     if let maxLag { cluster.set("replication.max_lag", to: maxLag, "maximum_lag_on_failover") }
@@ -91,7 +92,7 @@ extension PastedCluster {
       hasCandidate: zip(rows, members).contains {
         $0["state"] == "streaming" && $1.properties.isOrdinary && !$1.isLeader
       })
-    let pauses = lines.indices { $0.contains("Maintenance mode: on") }
+    let pauses = lines.indices(with: "Maintenance mode: on")
     let (start, end) = (rows.map(\.firstLine).min()!, rows.map(\.firstLine).max()!)
     let next = table.headerLines.filter { $0 > end }.min() ?? .max
     if case let current = pauses.filter({ (start..<next).contains($0) }),

@@ -1,6 +1,7 @@
 import ClusterSim
 import FileFormats
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Parses the rows of PostgreSQL's `pg_stat_replication`, in psql's aligned, unaligned, expanded or
@@ -42,6 +43,7 @@ extension PastedCluster {
   static func readReplicationStatistics(
     _ lines: PastedLines, kind: Product?
   ) throws(PasteError) -> PastedCluster? {
+    guard lines.has("state", "State", "STATE") else { return nil }
     let product = kind?.id == "postgresql" ? "postgresql" : "postgresql-plain"
     let expanded = expandedListings(lines)
     let listings = expanded.isEmpty ? tableListings(lines) : expanded
@@ -190,7 +192,7 @@ extension PastedCluster {
 
   /// The number in the last value of `synchronous_standby_names`, such as `ANY 2 (a, b, c)`.
   private mutating func synchronousCount(_ lines: PastedLines) -> Int? {
-    for (index, line) in lines.lines.enumerated().reversed() where line.contains("(") {
+    for (index, line) in lines.lines.enumerated().reversed() where line.has("(") {
       let words = line.prefix { $0 != "(" }.uppercased().split { " '\"=|".contains($0) }
       guard let count = words.last.flatMap({ UInt8($0) }), count > 0 else { continue }
       let before = words.dropLast().last ?? "FIRST"
@@ -256,14 +258,14 @@ extension PastedCluster {
     var listings: [[(standby: Standby, lines: [Int])]] = []
     var isOpen = false
     for (index, line) in lines.lines.enumerated() {
-      let parts = cells(line.drop { $0 == "|" }, "|")
-      if line.contains("[ RECORD ") {
+      if line.has("[ RECORD ") {
         if listings.isEmpty || line.contains("[ RECORD 1 ") { listings.append([]) }
         listings[listings.count - 1].append(([:], [index]))
         isOpen = true
-      } else if line.isPrompt {
+      } else if lines.prompts.contains(index) {
         isOpen = false
-      } else if isOpen, let count = listings.last?.count,
+      } else if isOpen, line.has("|"), let count = listings.last?.count,
+        case let parts = cells(line.drop { $0 == "|" }, "|"),
         parts.count == 2 || parts.count == 3 && parts[2].isEmpty
       {
         // A second value of a field is left over, and so is a field that is unlike those of the view.
@@ -289,8 +291,10 @@ extension PastedCluster {
 
   /// The separator with which the line has one of the view's titles, if there is one.
   private static func separator(ofHeader line: Substring) -> Character? {
-    guard !line.lowercased().contains("select ") else { return nil }
-    let titles = ["pid", "application_name", "client_addr", "state", "sync_state"]
+    let (lower, titles) = (
+      line.lowercased()[...], ["pid", "application_name", "client_addr", "state", "sync_state"]
+    )
+    guard lower.has(anyOf: titles), !lower.has("select ") else { return nil }
     return "|,;".first { separator in
       line.contains(separator)
         && cells(line, separator).contains { titles.contains($0.lowercased()) }

@@ -1,4 +1,5 @@
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Parses the output of `redis-cli cluster nodes`.
@@ -85,7 +86,9 @@ extension PastedCluster {
   }
 
   static func readRedisNodes(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
-    func isRow(_ line: Substring) -> Bool { RedisNode.start(in: line.words) != nil }
+    func isRow(_ line: Substring) -> Bool {
+      line.utf8.count > 40 && RedisNode.start(in: line.words) != nil
+    }
     let records = lines.records(isRow, continues: continues).compactMap { record in
       RedisNode(record.text).map { (record: record, node: $0) }
     }

@@ -1,4 +1,5 @@
 import Formatting
+import PastedText
 import ScenarioFiles
 
 // Parses the output of `redis-cli info replication`, or of `info` as a whole.
@@ -34,6 +35,7 @@ extension PastedCluster {
     assuming: "Sentinel", otherwise: "without it", changes: ["replication.failover=manual"])
 
   static func readRedisInfo(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
+    guard lines.has("role:master", "role:slave") else { return nil }
     let words = lines.lines.flatMap(\.words)
     let lineOfWord = lines.lines.indices.flatMap {
       repeatElement($0, count: lines.lines[$0].words.count)

@@ -1,6 +1,7 @@
 import ClusterSim
 import FileFormats
 import Formatting
+import PastedText
 import ScenarioFiles
 
 /// A cluster's topology, parsed from the pasted output of a product's status command.
@@ -79,9 +80,7 @@ public struct PastedCluster: Equatable, Sendable {
   public static func read(_ text: String, kind: Product? = nil) throws(PasteError) -> PastedCluster?
   {
     guard text.utf8.count <= limit else { throw tooLong }
-    // A database client's grid is copied with tabs between its cells.
-    let isGrid = text.contains("\tsync_state") || text.contains("sync_state\t")
-    let lines = PastedLines(isGrid ? text.replacing("\t", with: "|") : text)
+    let lines = PastedLines(text)
     var (found, errors) = readAll(lines, kind: kind)
     guard !found.isEmpty else {
       if let error = OtherText.identify(lines) ?? errors.first { throw error }

@@ -1,3 +1,5 @@
+import PastedText
+
 /// A text table with vertical bars between its cells, as etcdctl and patronictl print it.
 struct PastedTable {
   /// A row with the titles of its own header, since a later listing may have other columns.
@@ -29,12 +31,13 @@ struct PastedTable {
   /// Parses a table from pasted lines. Returns nil unless a header row has all the `wanted` column
   /// titles.
   init?(_ lines: PastedLines, with wanted: [String]) {
+    guard lines.has("|") else { return nil }
     let bars = Self.bars(lines)
     let records = lines.records(
       { Self.beginsRow($0) || $0.first == "+" || $0.first == "-" },
       isComplete: { row in
         row.first != "|" || row.last == "|" || bars > 0 && row.count { $0 == "|" } >= bars
-      }, continues: { _, line, _ in line.contains("|") }
+      }, continues: { _, line, _ in line.has("|") }
     ).filter { $0.text.first == "|" }
     var (titles, repetition, output) = ([String](), -1, -1)
     var (all, headerLines) = ([Row](), Set<Int>())

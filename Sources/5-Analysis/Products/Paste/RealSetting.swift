@@ -1,4 +1,5 @@
 import ClusterSim
+import PastedText
 import ScenarioFiles
 
 /// A setting of a real product whose value a scenario assumes, or which a fix may recommend.

@@ -1,4 +1,5 @@
 import ClusterSim
+import PastedText
 
 /// A place in a paste that gives a value to a `RealSetting`. The value may be a secret, so no note has it.
 struct SettingMention: Equatable, Sendable {
@@ -51,25 +52,22 @@ extension PastedLines {
   /// - Parameter names: for each spelling of a setting, its first name.
   func mentions(of names: [(spelling: String, name: String)], product: Product) -> [SettingMention]
   {
-    let known = Dictionary(names.map { (Self.squashed($0[...]), $1) }) { first, _ in first }
-    func name(of word: Substring) -> String? {
-      // An environment variable begins with its product, and a path with its sections.
-      let isVariable = product.id.prefix(4).uppercased() == word.prefix(4) || word.hasPrefix("PATR")
-      let starts = word.indices.filter { word[$0] == "." || isVariable && word[$0] == "_" }
-      return ([word.startIndex] + starts).lazy.compactMap { known[Self.squashed(word[$0...])] }
-        .first
-    }
+    let known = SettingNames(names, variablePrefixes: [product.id.prefix(4).uppercased(), "PATR"])
     let replaced = replacedLines
     var (found, isInitial) = ([SettingMention](), false)
     for index in lines.indices where !replaced.contains(index) {
-      let (line, isPrompt) = (Self.statement(in: lines[index]), prompts.contains(index))
-      let parts = line.split { !$0.isLetter && !$0.isNumber && !"-_.".contains($0) }
+      let isPrompt = prompts.contains(index)
+      guard
+        isPrompt || lines[index].has(anyOf: ["bootstrap", "dcs", "sentinel monitor"])
+          || !known.find(in: lines[index]).isEmpty
+      else { continue }
+      let line = Self.statement(in: lines[index])
+      let parts = line.tokens(keeping: "-_.")
       isInitial =
         isInitial && (!isPrompt || parts.isEmpty) || parts == ["bootstrap"] || parts == ["dcs"]
       let isQuery =
         isPrompt && parts.contains { ["grep", "get", "show", "select"].contains($0.lowercased()) }
-      for word in parts where word != "-w" {
-        guard let setting = name(of: word) else { continue }
+      for (word, setting) in known.find(in: line) where word != "-w" {
         let rest = line[word.endIndex...].drop { "\"' ".contains($0) }
         var (text, last) = (rest, index)
         if rest.allSatisfy({ ";\"'".contains($0) }), isQuery || parts.count <= 2 {
@@ -98,14 +96,9 @@ extension PastedLines {
     if words.count == 6, words.starts(with: ["sentinel", "monitor"]) {
       return "quorum " + words[5]
     }
-    if words[0].first == "#" && !line.isPrompt || line.contains("icmp_seq") { return "" }
+    if words[0].first == "#" && !line.isPrompt || line.has("icmp_seq") { return "" }
     if words[0].first == "-", words[0].last == ":" { return "" }
-    return line[..<(line.firstRange(of: "synonyms=")?.lowerBound ?? line.endIndex)]
-  }
-
-  /// Makes `election-timeout`, `ELECTION_TIMEOUT` and `electionTimeout` the same.
-  private static func squashed(_ name: Substring) -> String {
-    name.lowercased().filter { !"-_.".contains($0) }
+    return line[..<(line.range(of: "synonyms=")?.lowerBound ?? line.endIndex)]
   }
 
   /// The value below a name, as `redis-cli` and `psql` print it.

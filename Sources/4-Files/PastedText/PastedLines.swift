@@ -1,27 +1,30 @@
 import Formatting
 
 /// The lines of pasted text, with quoting, indentation, remarks and color codes removed.
-struct PastedLines {
-  private(set) var lines: [Substring] = []
+package struct PastedLines {
+  package private(set) var lines: [Substring] = []
   /// The same lines as they were pasted, for formats in which a line may begin with a quote of its own.
-  private(set) var withQuotes: [Substring] = []
+  package private(set) var withQuotes: [Substring] = []
   /// For each line, its number in the pasted text, counted from 1.
-  private(set) var numbers: [Int] = []
+  package private(set) var numbers: [Int] = []
   /// The indices of the lines that are commands.
-  private(set) var prompts: Set<Int> = []
+  package private(set) var prompts: Set<Int> = []
   /// What the user has typed after rows, each with the index of its line.
-  private(set) var remarks: [(line: Int, text: Substring)] = []
+  package private(set) var remarks: [(line: Int, text: Substring)] = []
   /// The length of the longest line. If the terminal wrapped any lines, this equals the terminal's
   /// width.
-  let width: Int
+  package let width: Int
   /// Whether several lines have that length, as they do if a terminal has wrapped them.
-  let isWrapped: Bool
+  package let isWrapped: Bool
 
-  init(_ text: String) {
+  package init(_ text: String) {
     var plain = ""
     plain.reserveCapacity(text.utf8.count)
-    var scalars = text.replacing("\r\n", with: "\n").unicodeScalars.makeIterator()
+    // A database client's grid is copied with tabs between its cells.
+    let isGrid = text[...].has(anyOf: ["\tsync_state", "sync_state\t"])
+    var (scalars, isAfterReturn) = (text.unicodeScalars.makeIterator(), false)
     while let scalar = scalars.next() {
+      defer { isAfterReturn = scalar == "\r" }
       switch scalar {
       case "\u{1b}":
         // Skip a color sequence such as ESC [ 3 1 m.
@@ -30,6 +33,8 @@ struct PastedLines {
       case "\u{feff}", "\u{200b}", "\0": break
       // Terminals paste a line ending as a lone carriage return.
       case "\r": plain.append("\n")
+      case "\n" where isAfterReturn: break
+      case "\t" where isGrid: plain.append("|")
       case "\t", "\u{a0}": plain.append(" ")
       // Some versions and terminals draw tables with box-drawing characters.
       case "│", "┃": plain.append("|")
@@ -38,8 +43,10 @@ struct PastedLines {
       }
     }
     // Old versions of redis-cli print the reply as one quoted string.
-    let numbered = zip(1..., plain.split(separator: "\n", omittingEmptySubsequences: false))
-      .flatMap { number, line in line.split(separator: "\\n").map { (number, $0) } }
+    let pasted = plain.utf8.split(separator: 0x0a, omittingEmptySubsequences: false)
+    let numbered = zip(1..., pasted.map { Substring($0) }).flatMap { number, line in
+      (line.has("\\n") ? line.split(separator: "\\n") : [line]).map { (number, $0) }
+    }
     let unquoted = Self.unquoted(numbered.map(\.1))
     for (number, whole) in zip(numbered.map(\.0), unquoted) {
       let row = Self.withoutRemark(whole)
@@ -74,8 +81,9 @@ struct PastedLines {
 
   /// Cuts off what the user has typed after a row, such as `# just added` or `<- the leader`.
   private static func withoutRemark(_ line: Substring) -> Substring {
+    let text = line.drop { $0 == " " }
     let starts = [" # ", " // ", " <-", " <=", " <<", " ←"].compactMap {
-      line.drop { $0 == " " }.firstRange(of: $0)?.lowerBound
+      text.range(of: $0)?.lowerBound
     }
     guard let start = starts.min(), !line[start...].contains("|"),
       !line.isPrompt || !line.words[0].contains("@")
@@ -84,7 +92,7 @@ struct PastedLines {
   }
 
   /// The program that the output with these rows was piped through, if that can drop rows.
-  func filter(of rows: Set<Int>) -> Substring? {
+  package func filter(of rows: Set<Int>) -> Substring? {
     let outputs = listingNumbers()
     let read = Set(rows.map { outputs[$0] })
     return lines.indices.lazy.filter { read.contains(outputs[$0]) }
@@ -92,6 +100,7 @@ struct PastedLines {
   }
 
   private static func filter(in line: Substring) -> Substring? {
+    guard line.has("|") else { return nil }
     let stages = line.split(separator: "|").dropFirst().map(\.words)
     // A row of a table has bars too.
     guard line.drop(while: { $0 == " " }).first != "|", stages.count < 4 else { return nil }
@@ -99,12 +108,26 @@ struct PastedLines {
   }
 
   /// The indices of the lines for which `isIncluded` is true.
-  func indices(where isIncluded: (Substring) -> Bool) -> Set<Int> {
+  package func indices(where isIncluded: (Substring) -> Bool) -> Set<Int> {
     Set(lines.indices.filter { isIncluded(lines[$0]) })
   }
 
+  /// The indices of the lines that contain one of `texts`.
+  package func indices(with texts: String...) -> Set<Int> { indices { $0.has(anyOf: texts) } }
+
+  package func has(_ texts: String...) -> Bool { lines.contains { $0.has(anyOf: texts) } }
+
+  /// For each line, how many prompts and lines for which `isHeader` is true have come so far.
+  package func listingNumbers(isHeader: (Substring) -> Bool = { _ in false }) -> [Int] {
+    var number = 0
+    return lines.indices.map { index in
+      if prompts.contains(index) || isHeader(lines[index]) { number += 1 }
+      return number
+    }
+  }
+
   /// The indices of the lines that a command printed which is given again later.
-  var replacedLines: Set<Int> {
+  package var replacedLines: Set<Int> {
     // A lone `#` is an empty prompt, or else part of a comment in a file.
     let (outputs, commands) = (listingNumbers(), prompts.filter { lines[$0].words != ["#"] })
     let latest = Dictionary(commands.map { (lines[$0], $0) }, uniquingKeysWith: max)
@@ -113,7 +136,7 @@ struct PastedLines {
   }
 
   /// Names lines by their numbers, as in `lines 3 to 5 and 9`.
-  func name(_ indices: [Int]) -> String {
+  package func name(_ indices: [Int]) -> String {
     let all = Set(indices.map { numbers[$0] })
     let runs = all.sorted().filter { !all.contains($0 - 1) }.map { first in
       let last = (first...).first { !all.contains($0 + 1) }!
@@ -123,18 +146,18 @@ struct PastedLines {
       + (runs.count > 6 ? ", among others" : "")
   }
 
-  struct Record {
-    var text: String
-    var lines: [Int]
+  package struct Record {
+    package var text: String
+    package var lines: [Int]
     /// How many prompts come before the record.
-    let output: Int
+    package let output: Int
   }
 
   /// Rejoins records that a terminal or a mail program has wrapped. Each record is a line for which
   /// `begins` is true, plus the lines up to the next record or prompt for which `continues` is.
   ///
   /// - Parameter isComplete: whether the given text is a whole record, so that a new one may begin.
-  func records(
+  package func records(
     _ begins: (Substring) -> Bool, isComplete: (String) -> Bool = { _ in true },
     continues: (_ record: String, _ line: Substring, _ isAtEdge: Bool) -> Bool
   ) -> [Record] {
@@ -162,26 +185,23 @@ struct PastedLines {
 }
 
 extension Substring {
-  var words: [Substring] { split(separator: " ") }
-
   /// Whether the line is a command, with or without its prompt. A line that reports an error is none,
   /// but a command's options and filters may name one, as in `status --failed | grep error`.
-  var isPrompt: Bool {
+  package var isPrompt: Bool {
     guard startsWithPrompt || isBareCommand else { return false }
-    let command = firstRange(of: "| grep").map { self[..<$0.lowerBound] } ?? self
-    return PastedCluster.Trouble(
+    let command = range(of: "| grep").map { self[..<$0.lowerBound] } ?? self
+    return Trouble(
       command.words.filter { $0.first != "-" }.joined(separator: " ")[...])
       == nil
   }
 
-  private static let programs =
-    PastedCluster.commands.map { $0[...].words[0] } + [
-      "sudo", "docker", "kubectl", "vault", "nomad",
-    ]
+  private static let programs = """
+    nodetool redis-cli patronictl etcdctl consul kafka-topics mongosh psql sudo docker kubectl vault nomad
+    """[...].words
 
   /// A node may be named like a program, but its address or its ID would follow.
   private var isBareCommand: Bool {
-    let start = split(separator: " ", maxSplits: 5).drop { $0.contains("=") }.prefix(2).map { $0 }
+    let start = words.prefix(6).drop { $0.has("=") }.prefix(2).map { $0 }
     guard start.count > 1, start[1].first == "-" || start[1].allSatisfy(\.isLetter) else {
       return false
     }
@@ -194,7 +214,8 @@ extension Substring {
   /// or `(venv) [me@db ~]$`. A masked value such as `<ip>`, an arrow, a log level such as `ERROR>` and
   /// a comment such as `# db2 is down` are none.
   private var startsWithPrompt: Bool {
-    let start = split(separator: " ", maxSplits: 4).prefix(4)
+    guard has(anyOf: ["$", "#", "%", ">", "❯", "➜"]) else { return false }
+    let start = words.prefix(4)
     guard start.first != "|" || !dropFirst().contains("|") else { return false }
     if start.first?.allSatisfy({ $0 == "#" }) == true { return drop { $0 == "#" }.isCommand }
     return start.enumerated().contains { place, word in
