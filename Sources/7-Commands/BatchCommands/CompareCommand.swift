@@ -62,6 +62,7 @@ extension Command {
 
   private static func compareMany(_ arguments: Arguments, _ length: SimDuration?) throws(Failure) {
     let common = try ScenarioLoader.load(arguments.operands[0], arguments, notes: false)
+    common.notes.forEach(Descriptor.note)
     var combinations: [[(path: String, value: String)]] = []
     var scenarios: [Scenario] = []
     do throws(ScenarioError) {

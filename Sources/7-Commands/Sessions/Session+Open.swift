@@ -55,6 +55,7 @@ extension Session {
     workspace.open(as: scenario)
     nameUniquely(workspace)
     if state.home.story != nil { state.message = nil }
+    if let note = scenario.notes.last { say(.note, note) }
   }
 
   func open(_ engine: Settings.Engine) {

@@ -129,17 +129,22 @@ public struct ScenarioReader {
     let lesson = try fields["lesson"].map(lessons.lesson)
     let review = try fields["review"].map(topics.topic)
     let onCall = try fields["on_call"].map(OnCallReader(names: start).onCall)
+    let written = try Assumption.list(fields["assumptions"])
+    let assumptions = written.map(\.withoutPastedLines)
+    let warning =
+      "\(root.file) itself still quotes pasted lines under `assumptions`, which may hold a password"
     return Scenario(
       name: cluster.name, about: about, configuration: cluster,
       duration: duration ?? Scenario.defaultDuration,
       objectives: try objectives(fields["objectives"], knowsNames ? names : nil),
       lesson: lesson, review: review, onCall: onCall,
-      recording: try recording(fields, recorded), notes: traces.notes,
+      recording: try recording(fields, recorded),
+      notes: traces.notes + (assumptions == written ? [] : [warning]),
       product: try fields["product"]?.line(limit: 64),
       source: try source(fields),
       opening: try fields["opens"].map(Scenario.Opening.init),
       story: try story(fields, of: cluster),
-      assumptions: try Assumption.list(fields["assumptions"]))
+      assumptions: assumptions)
   }
 
   private func story(
