@@ -16,6 +16,7 @@ package final class AsciicastTerminal: Terminal {
   /// Writes lines to the output file and remembers the first write error.
   private struct Writer: ~Copyable {
     var file: OutputFile
+    let path: String
     /// The first write error. Once it is set, nothing more is written.
     var failure: Failure?
 
@@ -25,11 +26,14 @@ package final class AsciicastTerminal: Terminal {
     }
 
     /// Finishes the file. After a write error, such as a full disk, keeps the lines that were
-    /// written in full, and then throws that error.
+    /// written in full, unless they would replace an earlier file, and then throws that error.
     mutating func finish() throws(Failure) {
       do throws(Failure) {
         if failure == nil { return try file.finish() }
       } catch { failure = error }
+      if let failure, let old = FileSystem.status(path), old.kind == .regular, old.size > 0 {
+        throw Failure("\(failure.message); the file is unchanged")
+      }
       let kept = file.truncateToCompleteLines()
       try file.finish()
       if let failure {
@@ -43,7 +47,7 @@ package final class AsciicastTerminal: Terminal {
   package init(_ inner: any Terminal, _ theme: Theme, path: String, title: String) throws(Failure) {
     self.inner = inner
     self.theme = theme
-    writer = Writer(file: try OutputFile(path))
+    writer = Writer(file: try OutputFile(path), path: path)
     writer.add(
       .object([
         ("version", .integer(2)), ("width", .integer(inner.size.width)),
