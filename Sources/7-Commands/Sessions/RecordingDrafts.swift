@@ -3,15 +3,17 @@ import Platform
 
 /// The recordings that `--record` writes while the session runs, so that a crash loses no actions.
 /// The first cluster in which the user acts has the file of `--record`, and any other has a file in
-/// the state folder. The recordings that are saved on exit replace them all.
+/// the state folder. A draft stays on disk until the finished recording has replaced it.
 struct RecordingDrafts {
   /// The number of the workspace that has the file of `--record`.
   private var owner: Int?
-  /// The files of the other workspaces in the state folder, by workspace number.
+  /// The unfinished files in the state folder, by workspace number.
   private var names: [Int: String] = [:]
   /// The draft that was written last, to which the next action of its workspace is appended.
   private var latest: (workspace: Int, path: String, recording: SessionRecording)?
   private var isFailing = false
+  /// Whether the file of `--record` has the only copy of a workspace that failed to be saved elsewhere.
+  private(set) var holdsOnlyCopy = false
 
   var isEmpty: Bool { owner == nil && latest == nil }
 
@@ -49,18 +51,36 @@ struct RecordingDrafts {
     {
       try OutputFile.replace(recordingPath, with: recording.text)
     } else {
-      let name = names[workspace.number] ?? workspace.recordingName
-      names[workspace.number] = name
-      path = try StateFolder.write(name, recording.text)
+      let name = try store(recording, of: workspace)
+      path = "\(StateFolder.path ?? "")/\(name)"
     }
     latest = (workspace.number, path, recording)
     Build.prepareCrashNotice(recording: path)
   }
 
-  /// Removes the drafts from the state folder.
+  /// Writes the recording to the workspace's own file in the state folder, and returns the file's name.
+  mutating func store(_ recording: SessionRecording, of workspace: Workspace) throws(Failure)
+    -> String
+  {
+    if let name = names[workspace.number] {
+      try StateFolder.write(name, recording.text)
+      return name
+    }
+    let name = try recording.saveAsNewFile(of: workspace)
+    names[workspace.number] = name
+    return name
+  }
+
+  /// Makes the workspace's file final. Returns its name if it is in the state folder.
+  @discardableResult
+  mutating func keep(_ workspace: Workspace, isSaved: Bool) -> String? {
+    if !isSaved, owner == workspace.number { holdsOnlyCopy = true }
+    return names.removeValue(forKey: workspace.number)
+  }
+
+  /// Removes the files in the state folder that were not made final.
   mutating func remove() {
-    guard let folder = StateFolder.path else { return }
-    for name in names.values { FileSystem.remove("\(folder)/\(name)") }
+    names.values.forEach(StateFolder.remove)
     names = [:]
   }
 }

@@ -17,7 +17,6 @@ extension Session {
   /// Other clusters in which they acted go to the state folder, and into `savedClusterNotes`.
   package func saveRecordings() throws(Failure) {
     guard let recordingPath else { return }
-    drafts.remove()
     Build.prepareCrashNotice()
     let first = leftWorkspaces.firstCluster ?? workspace
     // The first cluster can always be recorded, but one that was opened later may use a trace.
@@ -26,26 +25,42 @@ extension Session {
     for other in leftWorkspaces.workspaces + [workspace] where other !== main {
       saveIfChanged(other)
     }
-    try SessionRecording(main.timeline).save(at: recordingPath, orAs: main.recordingName)
+    guard !drafts.holdsOnlyCopy else {
+      saveIfChanged(main)
+      throw Failure("\(recordingPath) keeps the actions of the cluster that could not be saved")
+    }
+    let recording = try SessionRecording(main.timeline)
+    try recording.save(at: recordingPath) { () throws(Failure) in
+      try drafts.store(recording, of: main)
+    }
+    drafts.remove()
   }
 
   /// Saves a workspace in the state folder if the user acted in it, and only notes a failure.
   func saveIfChanged(_ closed: Workspace) {
     do throws(Failure) { _ = try save(closed) } catch {
-      savedClusterNotes.append("\(closed.title): recording not saved: \(error.message)")
+      let draft = drafts.keep(closed, isSaved: false)
+      savedClusterNotes.append(
+        "\(closed.title): recording not saved: \(error.message)"
+          + (draft.map { "; its draft is still \(Self.location(of: $0))" } ?? ""))
     }
   }
 
   /// Saves a workspace in the state folder if the user acted in it. Returns where it went.
   func save(_ closed: Workspace) throws(Failure) -> String? {
     guard closed.hasUserActed, closed.timeline.actionCount > 0 else { return nil }
-    let outcome = try closed.saveRecording().text
+    let recording = try SessionRecording(closed.timeline)
+    let outcome = recording.message(savedAs: try drafts.store(recording, of: closed)).text
+    drafts.keep(closed, isSaved: true)
     savedClusterNotes.append("\(closed.title): \(outcome)")
     return outcome
   }
 
   func saveRecording() {
-    do throws(Failure) { state.message = try workspace.saveRecording() } catch {
+    do throws(Failure) {
+      let recording = try SessionRecording(timeline)
+      state.message = recording.message(savedAs: try recording.saveAsNewFile(of: workspace))
+    } catch {
       say(.error, "recording not saved: \(error.message)")
     }
   }
@@ -62,18 +77,12 @@ extension Workspace {
     return "\(name)-\(seconds / 60)m\(seconds % 60 < 10 ? "0" : "")\(seconds % 60)s"
       .filter { $0 != "/" }
   }
+}
 
-  var recordingName: String {
-    StateFolder.uniqueName("recording-\(fileStem)", ".yaml") + ".yaml"
-  }
-
-  /// Writes a recording to a new file in the state folder, and says where it is.
-  fileprivate func saveRecording() throws(Failure) -> Dashboard.Message {
-    let recording = try SessionRecording(timeline)
-    let name = recordingName
-    try StateFolder.write(name, recording.text)
-    return Message(
-      recording.note == nil ? .done : .note,
-      "recording saved as \(Session.location(of: name))" + (recording.note.map { "; \($0)" } ?? ""))
+extension SessionRecording {
+  fileprivate func message(savedAs name: String) -> Dashboard.Message {
+    Message(
+      note == nil ? .done : .note,
+      "recording saved as \(Session.location(of: name))" + (note.map { "; \($0)" } ?? ""))
   }
 }

@@ -30,8 +30,9 @@ extension Session {
   /// Loads the learner's saved results and review topics when the first dialog opens.
   func loadCourseIfNeeded() {
     guard state.top != nil, !hasLoadedCourse, keepsProgress else { return }
-    state.learn.seen = SeenStatements.load()
+    state.learn.seen = (try? SeenStatements.load()) ?? [:]
     state.learn.userTopics = LessonStore.userReviewTopics()
+    if let failure = progress.failure { say(.error, "progress not read: \(failure.message)") }
     hasLoadedCourse = true
   }
 
@@ -70,9 +71,9 @@ enum SeenStatements {
 
   /// Loads the measured values for each claim that the learner has viewed. Malformed lines in the
   /// file are ignored.
-  static func load() -> [String: StatementValues] {
+  static func load() throws(Failure) -> [String: StatementValues] {
     var seen: [String: StatementValues] = [:]
-    for line in (StateFolder.read(file) ?? "").split(separator: "\n") {
+    for line in try StateFolder.lines(file) {
       let parts = line.split(separator: "\t").map { Sanitized.line(String($0)) }
       if parts.count == 3 { seen[parts[2]] = StatementValues(first: parts[0], last: parts[1]) }
     }
@@ -80,7 +81,9 @@ enum SeenStatements {
   }
 
   static func save(_ seen: [String: StatementValues]) throws(Failure) {
-    let all = load().merging(seen) { $1 }
-    try StateFolder.write(file, all.map { "\($1.first)\t\($1.last)\t\($0)\n" }.sorted().joined())
+    try StateFolder.update { () throws(Failure) in
+      let lines = try load().merging(seen) { $1 }.map { "\($1.first)\t\($1.last)\t\($0)\n" }
+      try StateFolder.write(file, lines.sorted().joined())
+    }
   }
 }

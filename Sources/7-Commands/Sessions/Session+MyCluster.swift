@@ -37,19 +37,13 @@ extension Session {
 
   /// Saves a scenario where `O` lists it. It gets a new name instead of replacing a different one.
   func save(named base: String, text: (String) throws(ScenarioError) -> String) {
-    do {
-      var (name, number) = (base, 1)
-      while let existing = StateFolder.read("\(name).yaml"), try existing != text(name),
-        number < 100
-      {
-        number += 1
-        name = "\(base)-\(number)"
+    do throws(Failure) {
+      let name = try StateFolder.add(base, reusesEqual: true) { name throws(Failure) in
+        do throws(ScenarioError) { return [(".yaml", try text(name))] } catch {
+          throw Failure(error.message)
+        }
       }
-      try StateFolder.write("\(name).yaml", text(name))
       say(.done, "saved as \(Self.location(of: name + ".yaml")); O lists it")
-    } catch {
-      let reason = (error as? Failure)?.message ?? (error as? ScenarioError)?.message
-      say(.error, "not saved: \(reason ?? "\(error)")")
-    }
+    } catch { say(.error, "not saved: \(error.message)") }
   }
 }

@@ -58,11 +58,20 @@ struct SessionRecording {
     return offset
   }
 
-  /// Writes the recording to `path`. If that fails, tries to save it in the state folder as `name`,
-  /// and then throws a `Failure` that says where the recording ended up.
-  func save(at path: String, orAs name: String) throws(Failure) {
+  /// Writes the recording to a new file in the state folder, and returns the file's name.
+  func saveAsNewFile(of workspace: Workspace) throws(Failure) -> String {
+    let text = text
+    return try StateFolder.add("recording-\(workspace.fileStem)") { _ in [(".yaml", text)] }
+      + ".yaml"
+  }
+
+  /// Writes the recording to `path`. If that fails, throws a `Failure` that says where it ended up.
+  ///
+  /// - Parameter fallback: Saves it in the state folder instead, and returns the file's name.
+  func save(at path: String, fallback: () throws(Failure) -> String) throws(Failure) {
     do throws(Failure) { try OutputFile.replace(path, with: text) } catch {
-      if let other = try? StateFolder.write(name, text) {
+      if let name = try? fallback() {
+        let other = "\(StateFolder.path ?? "")/\(name)"
         throw Failure("\(error.message); the recording was saved to \(other) instead")
       }
       let actions = file.bytesBeforeEnding

@@ -146,6 +146,7 @@ extension Command {
     session.recordingPath = arguments.text(.record)
     session.state.profile.isMouseOn = options.mouse
     (session.followsBackground, session.background) = (chosen == nil, background)
+    if let note = scenario.notes.last { session.state.message = Message(.note, note) }
     if let problem { session.state.message = Message(.error, problem) }
     let code = session.run()
     // Save the session recording and the asciinema screen recording independently, so that an error
@@ -193,7 +194,7 @@ extension Command {
   private static func chosenTheme(
     _ arguments: Arguments, _ preferences: Preferences
   ) throws(Failure) -> ThemeStore.Entry? {
-    let last = StateFolder.read(ThemeStore.stateFile)?.split(separator: "\n").first.map(String.init)
+    let last = (try? StateFolder.lines(ThemeStore.stateFile))?.first.map(String.init)
     guard let name = arguments.text(.theme) ?? preferences.theme ?? last,
       !ThemeStore.isAutomatic(name)
     else { return nil }

@@ -53,8 +53,9 @@ extension Command {
           Descriptor.printError("clustertop: \(error.message)\n")
         }
       }
-      let listed =
-        course.paths.first { $0.id == path }?.lessons ?? LessonStore.entries(LessonProgress.load())
+      let progress = LessonProgress.load()
+      if let failure = progress.failure { Descriptor.note("progress not read: \(failure.message)") }
+      let listed = course.paths.first { $0.id == path }?.lessons ?? LessonStore.entries(progress)
       let lessons = listed.filter { $0.steps > 0 && !$0.isOnCallShift }
       try Descriptor.print(isJSON ? json(lessons) : text(lessons, onPath: path) + paths(course))
       return ExitCode.success

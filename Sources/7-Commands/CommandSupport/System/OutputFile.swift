@@ -20,24 +20,26 @@ public struct OutputFile: ~Copyable {
 
   /// Opens a file to be written at `path`, or standard output for `-`. Throws `Failure` if that
   /// fails.
-  public init(_ path: String) throws(Failure) {
+  ///
+  /// - Parameter permissions: If nil, the file keeps those that it has.
+  public init(_ path: String, permissions: UInt32? = nil) throws(Failure) {
     let target = try OutputTarget(path)
     let name = target.isStandardOutput ? "standard output" : path
     let opened: (file: FileDescriptor, replacement: FileReplacement?)
-    do { opened = try Self.open(target) } catch { throw Failure(name, error) }
+    do { opened = try Self.open(target, permissions) } catch { throw Failure(name, error) }
     self.name = name
     file = opened.file
     replacement = opened.replacement
   }
 
   private static func open(
-    _ target: OutputTarget
+    _ target: OutputTarget, _ permissions: UInt32?
   ) throws(SystemError) -> (FileDescriptor, FileReplacement?) {
     switch target.kind {
     case .open(let file): return (try file.duplicate(), nil)
     case .special: return (try .open(writing: target.path), nil)
-    case .regular(let permissions):
-      let replacement = try FileReplacement(of: target.path, permissions: permissions)
+    case .regular(let own):
+      let replacement = try FileReplacement(of: target.path, permissions: permissions ?? own)
       return (replacement.file, replacement)
     }
   }
@@ -90,8 +92,10 @@ extension OutputFile {
   }
 
   /// Replaces the contents of the file at `path` atomically.
-  public static func replace(_ path: String, with text: String) throws(Failure) {
-    var file = try OutputFile(path)
+  public static func replace(_ path: String, with text: String, permissions: UInt32? = nil)
+    throws(Failure)
+  {
+    var file = try OutputFile(path, permissions: permissions)
     try file.write(text)
     try file.finish()
   }

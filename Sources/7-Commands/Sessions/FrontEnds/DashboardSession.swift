@@ -288,11 +288,10 @@ package final class DashboardSession: Session {
 
   /// Saves the screen both as a full-color SVG and as text.
   private func saveScreenshot() {
-    let name = StateFolder.uniqueName("clustertop-\(workspace.fileStem)", ".svg")
     do throws(Failure) {
       let picture = SVGPicture(shown, theme.theme).text(title: "clustertop: \(workspace.name)")
-      try StateFolder.write(name + ".svg", picture)
-      try StateFolder.write(name + ".txt", shown.withoutColor.text)
+      let files = [(".svg", picture), (".txt", shown.withoutColor.text)]
+      let name = try StateFolder.add("clustertop-\(workspace.fileStem)") { _ in files }
       say(.done, "screenshot saved as \(Self.location(of: name + ".svg and .txt"))")
     } catch {
       say(.error, "screenshot not saved: \(error.message)")

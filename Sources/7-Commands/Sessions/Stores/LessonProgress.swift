@@ -37,13 +37,13 @@ package struct LessonProgress {
   private var files: [String: LessonFile.Signature] = [:]
   /// What this instance has recorded since it last saved.
   private var unsaved: [(play: PlayRecord, lesson: LessonIdentity)] = []
+  /// Why a file could not be read, so that this is only part of the progress.
+  package private(set) var failure: Failure?
 
   private enum File: String {
     case progress, finished, predictions, cleared, designs, plays
     case files = "lesson-files"
     case stepRecords = "steps"
-
-    var text: String { StateFolder.read(rawValue, limit: 16 << 20) ?? "" }
   }
 
   /// The lessons that have grown, with the number of steps that they had before. Their plays have
@@ -54,7 +54,11 @@ package struct LessonProgress {
 
   /// Loads the saved progress; lines that cannot be read are ignored.
   package static func load() -> LessonProgress {
-    func lines(_ file: File) -> [Substring] { file.text.split(separator: "\n") }
+    var failure: Failure?
+    func lines(_ file: File) -> [Substring] {
+      do throws(Failure) { return try StateFolder.lines(file.rawValue) } catch { failure = error }
+      return []
+    }
     var progress = LessonProgress()
     for line in lines(.files) {
       let fields = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
@@ -102,6 +106,7 @@ package struct LessonProgress {
       progress.stepRecords[fields[0], default: [:]][step] = StepRecord(
         isSkipped: fields[2] == "skipped", answers: Array(fields[3...]))
     }
+    progress.failure = failure
     return progress
   }
 
@@ -136,6 +141,7 @@ package struct LessonProgress {
   mutating func save() throws(Failure) {
     try StateFolder.update { () throws(Failure) in
       var stored = Self.load()
+      if let failure = stored.failure { throw failure }
       for (play, lesson) in unsaved { stored.add(play, of: lesson) }
       try stored.write()
       self = stored
@@ -145,7 +151,7 @@ package struct LessonProgress {
   private func write() throws(Failure) {
     func write(_ file: File, _ lines: [String]) throws(Failure) {
       let text = lines.sorted().map { $0 + "\n" }.joined()
-      if !lines.isEmpty || file == .cleared, text != file.text {
+      if !lines.isEmpty || file == .cleared, try text != StateFolder.read(file.rawValue) {
         try StateFolder.write(file.rawValue, text)
       }
     }
