@@ -122,9 +122,12 @@ extension PastedCluster {
       }
   }
 
-  /// An etcd member can have several URLs, with commas between them.
+  /// Drops everything before the last `@` except a usual scheme, because a password can have any
+  /// character. An etcd member can have several URLs, with commas between them.
   static func withoutCredentials(_ address: String) -> String {
-    address.split(separator: ",").map { Sanitized.url(String($0)) }.joined(separator: ",")
+    let scheme = ["http://", "https://"].first(where: address.hasPrefix) ?? ""
+    let rest = address.lastIndex(of: "@").map { scheme + address[$0...].dropFirst() } ?? address
+    return rest.split(separator: ",").map { Sanitized.url(String($0)) }.joined(separator: ",")
   }
 
   /// The address without its scheme, credentials and port.
