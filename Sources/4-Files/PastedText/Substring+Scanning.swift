@@ -16,6 +16,14 @@ extension Substring {
 
   package func has(anyOf texts: [String]) -> Bool { texts.contains(where: has) }
 
+  /// Whether this is a host with a port. A time such as `10:15:02` is none.
+  package var hasPort: Bool {
+    guard let colon = lastIndex(of: ":"), UInt16(self[colon...].dropFirst()) ?? 0 > 59 else {
+      return false
+    }
+    return colon > startIndex
+  }
+
   package func range(of text: String) -> Range<Index>? {
     offset(of: text).map { range($0..<$0 + text.utf8.count) }
   }

@@ -13,14 +13,20 @@ struct LeftoverOutput {
   private var strangers: Set<String> = []
   /// Whether `curl -v` got through, so that its failures on the host's other addresses don't matter.
   private let hasConnected: Bool
-  private let isEtcd: Bool
+  /// Whether the command is an everyday one, which doesn't ask the database.
+  private let isAside: Bool
+  private let product: Product
+  private var isEtcd: Bool { product.id == "etcd" }
 
-  init(_ lines: [Substring], of cluster: PastedCluster, wasRead: Bool) {
+  init(_ lines: [Substring], of cluster: PastedCluster, command: Substring, wasRead: Bool) {
     let machines = cluster.machines.map { $0.filter { $0.contains(where: \.isNumber) } }
     let (known, isEtcd) = (Set(machines.filter { !$0.isEmpty }), cluster.product == "etcd")
-    let words = Set(lines.filter { !$0.isAboutOtherHosts(isEtcd: isEtcd) }.flatMap(\.possibleNames))
+    let words = Set(
+      lines.filter { !$0.isAboutOtherHosts(isEtcd: isEtcd) && !$0.isGreeting }.flatMap(
+        \.possibleNames))
     let names = Set(cluster.layout.nodes.flatMap { [$0.name] + $0.aliases }).union(known.joined())
-    (self.names, self.wasRead, self.isEtcd) = (names, wasRead, isEtcd)
+    (self.names, self.wasRead, product) = (names, wasRead, Product.find(cluster.product)!)
+    isAside = !wasRead && command.runsEverydayProgram
     isSecondView = known.count { !$0.isDisjoint(with: words) } >= max(1, min(2, known.count))
     hasConnected = lines.contains { $0.contains("* Connected to ") }
     func stem(_ name: String) -> String { String(name.reversed().drop(while: \.isNumber)) }
@@ -35,15 +41,22 @@ struct LeftoverOutput {
     if line.setsLogLevel || hasConnected && line.words.first == "*" { return nil }
     let words = line.isAboutOtherHosts(isEtcd: isEtcd) ? nil : line.possibleNames
     let namesMember = words?.contains(where: names.contains) == true
-    if let trouble = Trouble(line, isAboutMembers: namesMember || isSecondView) {
+    let isAside = isAside || line.has("dependency failed to start")
+    if let trouble = Trouble(line, isAboutMembers: namesMember || isSecondView),
+      !isAside || namesMember || line.lowercased()[...].has(String(product.id.prefix(5)))
+    {
       return "'\(trouble.phrase)'"
     }
-    guard let words else { return nil }
+    guard let words, !isAside else { return nil }
     if namesMember, line.contains(" 0/1 ") { return "'not ready'" }
     if words.contains(where: strangers.contains) { return "a host that is no member" }
     guard !isSecondView, !line.isSetting else { return nil }
-    if namesMember, wasRead || !line.tellsOfHealth { return "a member's name" }
-    return wasRead && line.mayBeRow ? "like a row" : nil
+    if line.subjects.flatMap(\.possibleNames).contains(where: names.contains),
+      wasRead || !line.tellsOfHealth
+    {
+      return "a member's name"
+    }
+    return wasRead && line.mayBeRow(of: product) ? "like a row" : nil
   }
 }
 
@@ -82,13 +95,59 @@ extension Substring {
         where: words.contains)
   }
 
-  /// Whether the line has cells, an address or a long number, or is the ellipsis of a shortened output.
-  fileprivate var mayBeRow: Bool {
-    contains("|") || count { $0.isNumber } > 12
-      || count { $0 == "," } > 1 && words.first != "#" || contains("Partition:")
-      || hasSuffix(" rows)")
-      || allSatisfy { " .…".contains($0) }
-      || words.contains { $0.count { $0 == "." } == 3 && $0.contains(where: \.isNumber) }
-      || words.contains { $0.dropFirst().contains(":") && $0.suffix(4).allSatisfy(\.isNumber) }
+  /// The first words of the line, where a row has its member. In a sentence such as `Connected to db1`,
+  /// a preposition comes first, and a word on its own is a reply such as that of `hostname`.
+  fileprivate var subjects: ArraySlice<Substring> {
+    let words = words.filter { $0 != "|" }
+    return words.prefix(words.count > 1 ? 3 : 0).prefix {
+      !["to", "from", "at", "on", "for"].contains($0)
+    }
+  }
+
+  /// Whether the line has the form of the product's rows, or is the ellipsis of a shortened output.
+  fileprivate func mayBeRow(of product: Product) -> Bool {
+    func hasID(digits: Int) -> Bool {
+      words.contains { word in
+        word.count >= digits && word.allSatisfy { $0.isHexDigit || "-,".contains($0) }
+      }
+    }
+    let hasAddress = subjects.contains {
+      !$0.has("/") && ($0.hasPort || $0.count { $0 == "." } == 3 && $0.last!.isNumber)
+    }
+    if allSatisfy(" .…".contains) { return true }
+    return switch product.id {
+    case "kafka": has(anyOf: ["Partition:", "Replicas:", "Isr:"])
+    case "mongodb": hasAddress
+    case "redis": hasAddress || has(anyOf: ["ip=", "port=", "offset="])
+    case "cassandra", "scylladb":
+      hasAddress || hasID(digits: 18) || words.first?.hasTwoLetterCode == true
+    case "consul": hasAddress || hasID(digits: 18)
+    case "redis-cluster": hasAddress || hasID(digits: 18) || has("connected")
+    default:
+      has("|") || hasSuffix(" rows)") || hasAddress
+        || count { $0 == "," } > 2 && (hasID(digits: 12) || words.count < 4 && !has("{"))
+    }
+  }
+
+  /// Whether a shell, `ssh` or a database's client prints the line as it starts, however the cluster is.
+  var isGreeting: Bool {
+    has(anyOf: [
+      "Last login", "failed login", "v4 address for", "v6 address for", "Permanently added",
+      "changelogs.ubuntu.com",
+      "change locale", "locale failed", "denied, please try", "chdir to home",
+      "sudo: unable to resolve", "use a TTY",
+      "Defaulted container", "Mongosh Log ID", "SLF4J", "log4j:", "Connecting to:",
+      "connecting to: mongo",
+      "Could not access file",
+      "history file",
+    ])
+  }
+
+  fileprivate var runsEverydayProgram: Bool {
+    let typed = words.drop { !"$#%>❯➜".contains($0.last!) }.dropFirst().drop { $0 == "sudo" }
+    let programs = """
+      ls ll cd git apt apt-get yum dnf brew pip npm make df du free uptime uname date id history
+      """[...].words
+    return programs.contains(typed.first ?? "") || has(anyOf: ["compose up", "compose pull"])
   }
 }

@@ -24,6 +24,7 @@ extension PastedCluster {
     var servers: [Listings<Server>.Entry] = []
     var peers: [Listings<PastedMember>.Entry] = []
     var (agents, isRecognized) = (Set<String>(), false)
+    var ports = Set(Consul.relatives.map { $0.1[...] } + [":8301", ":8302"])
     func isHeader(_ line: Substring) -> Bool {
       line.has("Address") && line.words.first == "Node"
     }
@@ -38,6 +39,10 @@ extension PastedCluster {
       guard address.last?.isNumber == true, state != "|", !lines.prompts.contains(number) else {
         continue
       }
+      // With a state that Consul doesn't print, only the port tells a row from a sentence.
+      let port = address[address.lastIndex(of: ":")!...]
+      if Consul.state[state] != .unknown || Consul.status[state] != .unknown { ports.insert(port) }
+      guard ports.contains(port) else { continue }
       var member = PastedMember(name: String(words[0]), address: address)
       let identity = "\(words[0]) \(address)"
       func entry<Row>(_ row: Row) -> Listings<Row>.Entry {

@@ -43,12 +43,12 @@ extension PastedCluster {
       }
       guard isStatus else {
         (member.name, member.address) = (cells[2], cells[3])
-        clientAddresses = cells[4].split(separator: ",").map(String.init)
+        clientAddresses = withoutCredentials(cells[4]).split(separator: ",").map(String.init)
         member.read(cells[1], Etcd.status)
         return
       }
       guard !flags.isEmpty else { return nil }
-      (member.address, clientAddresses) = (cells[0], [cells[0]])
+      (member.address, clientAddresses) = (cells[0], [withoutCredentials(cells[0])])
       if flags[0] { member.add(.leader) }
       // The flags are followed by the term, the index and, since version 3.4, two more cells.
       let rest = cells.drop { Bool($0) == nil }.drop { Bool($0) != nil }
@@ -147,7 +147,7 @@ extension PastedCluster {
     let echoes = lines.indices(with: "retrying of unary invoker failed", "Error: unhealthy cluster")
     let health = PastedTable(lines, with: ["endpoint", "health"])
     let healthy =
-      lines.indices(with: " is healthy")
+      lines.indices { endpoint(before: " is healthy", in: $0) != nil }
       .union(health?.rows.filter { $0["health"] == "true" }.flatMap(\.lines) ?? [])
     cluster.understoodLines = understood.union(failures.map(\.line)).union(healthy)
       .union(failures.isEmpty ? [] : echoes).union(health?.headerLines ?? [])
@@ -161,7 +161,7 @@ extension PastedCluster {
       rows.indices.filter { index in
         !rows[index].isStatus && !members[index].isLeader
           && !healthy.contains { line in
-            rows[index].clientAddresses.contains { lines.lines[line].contains($0) }
+            rows[index].clientAddresses.contains(where: lines.lines[line].has)
           }
       }, listedBy: "etcdctl member list")
     // An alarm concerns the whole cluster, and a table wraps it onto a row of its own.
@@ -169,7 +169,8 @@ extension PastedCluster {
     var whole = PastedMember()
     whole.add(.leader)
     for (number, line) in lines.lines.enumerated() where listings[number] >= current {
-      guard let range = line.range(of: "alarm:") else { continue }
+      guard let range = line.range(of: "alarm:"), line[range.upperBound...].first?.isLetter == true
+      else { continue }
       cluster.understoodLines.insert(number)
       whole.read(line[range.upperBound...].prefix(while: \.isLetter), Etcd.alarm)
     }
@@ -223,11 +224,19 @@ extension PastedCluster {
 
   /// The address in an error of `endpoint status` or `endpoint health`, or nil for any other line.
   private static func unreachableEndpoint(_ line: Substring) -> String? {
-    let words = line.words
-    if line.has("Failed to get the status of endpoint") {
-      return words.drop { $0 != "endpoint" }.dropFirst().first.map(String.init)
+    guard let lead = line.range(of: "Failed to get the status of endpoint ") else {
+      return endpoint(before: " is unhealthy: failed to", in: line)
     }
-    return line.has(" is unhealthy") ? words.first { $0.contains(":") }.map(String.init) : nil
+    return endpoint(before: " (", in: line[lead.upperBound...] + " (")
+  }
+
+  /// The word before `text`, if it is an endpoint's address.
+  private static func endpoint(before text: String, in line: Substring) -> String? {
+    guard let word = line.range(of: text).flatMap({ line[..<$0.lowerBound].words.last }) else {
+      return nil
+    }
+    let address = withoutCredentials(String(word))
+    return address[...].has("://") || address[...].hasPort ? address : nil
   }
 
   /// Splits a line of etcdctl's plain output into cells, in the same order as the columns of its

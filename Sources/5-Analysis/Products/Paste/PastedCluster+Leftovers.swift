@@ -12,7 +12,7 @@ extension PastedCluster {
   mutating func accountForLines(in pasted: PastedLines) {
     reportOverlap(in: pasted)
     let (lines, outputs, replaced) = (pasted.lines, pasted.listingNumbers(), pasted.replacedLines)
-    let read = Set(understoodLines.map { outputs[$0] })
+    let (read, prompts) = (Set(understoodLines.map { outputs[$0] }), pasted.prompts.sorted())
     let settings = Set(mentions.flatMap(\.indices))
     var left =
       lines.indices.filter { !understoodLines.contains($0) && !pasted.isHarmless($0) }
@@ -20,7 +20,10 @@ extension PastedCluster {
     let middle = left.dropFirst(Self.judgedLines).dropLast(Self.judgedLines)
     left.removeSubrange(middle.indices)
     let judges = Dictionary(grouping: left) { outputs[$0.line] }.mapValues {
-      LeftoverOutput($0.map(\.text), of: self, wasRead: read.contains(outputs[$0[0].line]))
+      let output = outputs[$0[0].line]
+      return LeftoverOutput(
+        $0.map(\.text), of: self, command: output > 0 ? lines[prompts[output - 1]] : "",
+        wasRead: read.contains(output))
     }
     var (doubtful, others) = ([(line: Int, reason: String)](), middle.map(\.line))
     var outage: (line: Int, phrase: String)?
@@ -28,7 +31,7 @@ extension PastedCluster {
       // The comments in a configuration file describe failures that haven't happened.
       let isComment =
         text.words.first?.first == "#" && !settings.isEmpty && !read.contains(outputs[index])
-      if replaced.contains(index) || isComment {
+      if replaced.contains(index) || isComment || text.isGreeting {
         others.append(index)
       } else if outage == nil, let trouble = Trouble(text), trouble.isOutage {
         outage = (index, trouble.phrase)

@@ -43,15 +43,15 @@ extension PastedCluster {
       guard let start else { return nil }
       (state, address) = (all[start], all[start + 1])
       let words = Array(all[(start + 2)...])
-      guard let owns = words.firstIndex(where: { $0.last == "%" }) ?? words.lastIndex(of: "?")
-      else {
-        if Nodetool.status[state.prefix(1)] == .unknown
-          || Nodetool.state[state.suffix(1)] == .unknown
-        {
-          return nil
-        }
-        return
-      }
+      // Other tools print two capitals before a number too. A row has a load, or a full address.
+      let hasLoad =
+        words.first == "?" || words.dropFirst().first?.last == "B" || words.contains("bytes")
+      guard hasLoad || address.count(where: ".:".contains) > 1 else { return nil }
+      let isKnown =
+        Nodetool.status[state.prefix(1)] != .unknown && Nodetool.state[state.suffix(1)] != .unknown
+      let share = words.firstIndex { $0.last == "%" } ?? words.lastIndex(of: "?")
+      guard isKnown || hasLoad && share.map({ words.count > $0 + 2 }) == true else { return nil }
+      guard let owns = share else { return }
       ownership = Self.percentage(words[owns])
       hostID = words.dropFirst(owns + 1).first ?? ""
       // For a node with a single token, `nodetool` prints the token itself, which is a long number,

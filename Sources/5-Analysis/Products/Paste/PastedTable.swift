@@ -37,7 +37,12 @@ struct PastedTable {
       { Self.beginsRow($0) || $0.first == "+" || $0.first == "-" },
       isComplete: { row in
         row.first != "|" || row.last == "|" || bars > 0 && row.count { $0 == "|" } >= bars
-      }, continues: { _, line, _ in line.has("|") }
+      },
+      continues: { row, line, _ in
+        // A row that is closed goes on only if a wrap came right after one of its bars.
+        line.has("|")
+          && (row.last != "|" || line.last == "|" || (row + line).count { $0 == "|" } <= bars)
+      }
     ).filter { $0.text.first == "|" }
     var (titles, repetition, output) = ([String](), -1, -1)
     var (all, headerLines) = ([Row](), Set<Int>())

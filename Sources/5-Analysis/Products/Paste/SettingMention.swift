@@ -96,7 +96,9 @@ extension PastedLines {
     if words.count == 6, words.starts(with: ["sentinel", "monitor"]) {
       return "quorum " + words[5]
     }
-    if words[0].first == "#" && !line.isPrompt || line.has("icmp_seq") { return "" }
+    if words[0].first == "#" && !line.isPrompt || line.has("icmp_seq") || line.isGreeting {
+      return ""
+    }
     if words[0].first == "-", words[0].last == ":" { return "" }
     return line[..<(line.range(of: "synonyms=")?.lowerBound ?? line.endIndex)]
   }
