@@ -77,7 +77,9 @@ private struct RisksCommand {
     try ProgressBar.repeating("risks of \(scenario.name)") {
       study.measure(events: events) ? study.risks.progress : nil
     }
-    while study.tryAssumptions(events: events) { try StopSignal.check() }
+    try ProgressBar.repeating("assumptions of \(scenario.name)") {
+      study.tryAssumptions(events: events) ? study.assumptionProgress : nil
+    }
     if arguments.has(.sequences) {
       try ProgressBar.repeating("sequences of \(scenario.name)") {
         study.searchSequences(events: events) ? study.sequenceProgress : nil
@@ -89,8 +91,10 @@ private struct RisksCommand {
     if arguments.wantsJSON {
       try Descriptor.print(json(risks, study, findings, refused: refused))
     } else {
-      for row in RisksText.rowsToFix(study.results) {
-        while study.findFix(for: row, events: events) { try StopSignal.check() }
+      let rows = RisksText.rowsToFix(study.results)
+      try ProgressBar.repeating("fixes for \(scenario.name)") {
+        let index = rows.firstIndex { study.findFix(for: $0, events: events) }
+        return index.map { Double($0) / Double(rows.count) }
       }
       let text = RisksText(results: study.results, isOneFailure: arguments.has(.failure))
       let refusals = refused.map {

@@ -19,7 +19,9 @@ extension Scenario {
 
 extension Simulation {
   mutating func runUnlessStopped(until end: Instant) throws(Failure) {
-    while !run(until: end, maxEvents: 100_000) { try StopSignal.check() }
+    try ProgressBar.repeating(configuration.name) {
+      run(until: end, maxEvents: 100_000) ? nil : now.seconds / end.seconds
+    }
   }
 }
 

@@ -145,6 +145,9 @@ public struct FailureStudy {
     return true
   }
 
+  /// How far the trial of the assumptions has come, from 0 to 1.
+  public var assumptionProgress: Double { assumptions?.progress ?? (hasTriedAssumptions ? 1 : 0) }
+
   /// How far the search for sequences has come, from 0 to 1.
   public var sequenceProgress: Double { sequences?.progress ?? 0 }
 

@@ -69,6 +69,10 @@ public struct AssumptionStudy {
     }
   }
 
+  public var progress: Double {
+    (Double(pending.startIndex) + (study?.progress ?? 0)) / Double(max(1, pending.endIndex))
+  }
+
   /// Simulates about `events` more events. Returns false if there was nothing left to try.
   public mutating func advance(events: Int) -> Bool {
     guard let alternative = pending.first, !risks.isEmpty else { return false }

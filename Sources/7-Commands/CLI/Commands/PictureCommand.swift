@@ -75,6 +75,12 @@ struct Picture {
 
   /// Plays the keys, and returns the screen as text, as an SVG or as an animation.
   mutating func render() throws(Failure) -> String {
+    var (bar, batches) = (ProgressBar("picture"), 0)
+    dashboard.didWork = {
+      batches += 1
+      bar.show(batches, of: "batches of events")
+    }
+    defer { bar.clear() }
     if let frameInterval { return try animation(each: frameInterval) }
     let screen = lastScreen()
     return isText ? screen.text : SVGPicture(screen, theme).text(title: title)

@@ -16,6 +16,8 @@ package struct HeadlessDashboard {
   /// The maximum number of batches of simulation events that one call of `press` or `advance` may
   /// process. The call returns early when it reaches this limit.
   package var maxChunks = Int.max
+  /// Called after each batch of events, so that a long wait can show that it goes on.
+  package var didWork: () -> Void = {}
 
   package init(
     _ simulation: Simulation, _ scenario: Scenario, theme: ThemeStore.Entry, size: Size
@@ -81,7 +83,10 @@ package struct HeadlessDashboard {
 
   package mutating func advance(_ span: SimDuration) {
     var remaining = maxChunks
-    session.advance(span) { Self.count(&remaining) }
+    session.advance(span) { [didWork] in
+      didWork()
+      return Self.count(&remaining)
+    }
   }
 
   private static func count(_ remaining: inout Int) -> Bool {
@@ -92,7 +97,7 @@ package struct HeadlessDashboard {
   /// Runs all pending background work to completion. A live session does this work a little at a
   /// time, between frames.
   package mutating func settle() {
-    while session.doBackgroundWork() {}
+    while session.doBackgroundWork() { didWork() }
   }
 
   /// Makes the background work include what a live session prepares for later key presses.
