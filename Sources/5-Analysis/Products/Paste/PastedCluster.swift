@@ -3,6 +3,7 @@ import FileFormats
 import Formatting
 import PastedText
 import ScenarioFiles
+import Synchronization
 
 /// A cluster's topology, parsed from the pasted output of a product's status command.
 public struct PastedCluster: Equatable, Sendable {
@@ -106,6 +107,17 @@ public struct PastedCluster: Equatable, Sendable {
     }
     cluster.notes += unused.uniqued.map { "the pasted text also contains \($0), which is not used" }
     return cluster
+  }
+
+  private static let latest = Mutex<(text: String, result: Result<PastedCluster?, PasteError>)?>(
+    nil)
+
+  /// Like `read`, but keeps the latest result, for the screens that each ask about the same paste.
+  public static func readOnce(_ text: String) throws(PasteError) -> PastedCluster? {
+    if let known = latest.withLock({ $0 }), known.text == text { return try known.result.get() }
+    let result = Result { () throws(PasteError) in try read(text) }
+    latest.withLock { $0 = (text, result) }
+    return try result.get()
   }
 
   /// Two commands may name the same members differently, but must agree on which of them run.

@@ -234,7 +234,7 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Fills in the form's first two questions from the pasted output of a database's status command.
   mutating func paste(_ text: String) {
     do throws(PasteError) {
-      guard let found = try PastedCluster.read(text) else {
+      guard let found = try PastedCluster.readOnce(text) else {
         pasted =
           "Unrecognized format. Paste the output of "
           + PastedCluster.commands.joined(separator: ", ") + "."

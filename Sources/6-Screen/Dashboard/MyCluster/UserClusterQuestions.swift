@@ -313,7 +313,7 @@ extension Key {
   /// Whether the key is a paste that `clustertop new` recognizes, even if it finds an error in it.
   public var isStatusTable: Bool {
     guard case .paste(let text) = self else { return false }
-    do { return try PastedCluster.read(text) != nil } catch { return true }
+    do { return try PastedCluster.readOnce(text) != nil } catch { return true }
   }
 }
 

@@ -3,8 +3,10 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import Platform
+import Products
 import ScenarioFiles
 import Studies
+import Synchronization
 
 /// The main loop of the dashboard: the only place where wall time, key presses, the session and the
 /// screen come together.
@@ -124,7 +126,7 @@ package final class DashboardSession: Session {
       undoBefore = state.undo
       handle(next)
       count += 1
-      key = count < 64 ? terminal.readKey(milliseconds: 0) : nil
+      key = count < 64 && pendingKeys.isEmpty ? terminal.readKey(milliseconds: 0) : nil
     }
     if wasTimeStopped != isTimeStopped {
       // Resynchronize simulated time with the wall clock, so that the simulation doesn't try to
@@ -138,6 +140,7 @@ package final class DashboardSession: Session {
   private func handle(_ key: Key) {
     if case .background(let isLight) = key { return follow(isLight: isLight) }
     if case .alt(let scalar) = key { return handleEscape(followedBy: .character(scalar)) }
+    if case .paste(let text) = key, !readAhead(text) { return }
     // Nobody waits for the next message after pressing another key, so Esc leaves the view at once.
     if workspace.awaitedJob is MessageLookahead, key != .character(".") {
       workspace.awaitedJob = nil
@@ -171,6 +174,31 @@ package final class DashboardSession: Session {
     // The next key may already be about a row of the diagram.
     workspace.updateMessageViewForFrame()
     loadCourseIfNeeded()
+  }
+
+  /// Reads a long paste on another thread, while the run and the screen go on. Other keys wait for it.
+  /// Returns false if Esc or a signal has ended the wait.
+  private func readAhead(_ text: String) -> Bool {
+    guard keepsProgress, text.utf8.count > 20_000 else { return true }
+    final class Flag: Sendable { let isSet = Atomic(false) }
+    let done = Flag()
+    let thread = SystemThread {
+      _ = try? PastedCluster.readOnce(text)
+      done.isSet.store(true, ordering: .releasing)
+    }
+    while !done.isSet.load(ordering: .acquiring) {
+      if !isTimeStopped, !isBusy, !scheduler.pausesRun, frames.isDue(at: Clock.wall) { runFrame() }
+      say(.note, "Reading the paste; Esc stops.")
+      draw()
+      if let key = terminal.readKey(milliseconds: 50) { pendingKeys.append(key) }
+      guard pendingKeys.contains(.escape) || terminal.pendingSignal != nil else { continue }
+      pendingKeys = []
+      say(.note, "stopped")
+      return false
+    }
+    thread.join()
+    state.message = nil
+    return true
   }
 
   /// A key that is typed ahead is about the messages that the key before it has yet to cause.
