@@ -53,6 +53,12 @@ final class TmuxScreen {
   /// Sends a key by tmux's name: `Enter`, `C-c`, `Escape`.
   func key(_ name: String) { run("send-keys \(name)") }
 
+  /// Sends text between the markers of a paste.
+  func paste(_ text: String) {
+    folder.write("pasted", text)
+    run("load-buffer '\(folder.path)/pasted' \\; paste-buffer -p")
+  }
+
   /// Closes the terminal, as closing its window would.
   func close() { run("kill-window") }
 

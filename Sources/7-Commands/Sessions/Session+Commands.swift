@@ -72,6 +72,8 @@ extension Session {
     case .startMyClusterTrial: startMyClusterTrial()
     case .saveMyCluster: saveMyCluster()
     case .openMyCluster: openMyCluster()
+    case .rememberMyCluster: rememberMyCluster()
+    case .forgetMyCluster: forgetMyCluster()
     case .tryFix(let fix, let scenario): tryFix(fix, on: scenario)
     case .saveProposal: saveProposal()
     case .openProposal(let failure): openProposal(failure)

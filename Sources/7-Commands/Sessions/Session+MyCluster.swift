@@ -14,6 +14,7 @@ extension Session {
   func startMyClusterTrial() {
     do throws(ScenarioError) {
       let scenario = try state.own.cluster.scenario()
+      rememberMyCluster()
       state.overlays = [Overlay(.userCluster)]
       propose(scenario, heading: state.own.cluster.product.name)
     } catch { say(.error, error.message) }
@@ -22,16 +23,44 @@ extension Session {
   func openMyCluster() {
     do throws(ScenarioError) {
       let scenario = try state.own.cluster.scenario()
+      rememberMyCluster()
       let name = ClusterName(state.own.cluster.product.name)
       open(scenario.configuration, scenario.name, as: name) { Timeline($0, of: scenario) }
     } catch { say(.error, error.message) }
   }
 
   func saveMyCluster() {
+    rememberMyCluster()
     var cluster = state.own.cluster
     save(named: cluster.name) { name in
       cluster.name = name
       return cluster.file
+    }
+  }
+
+  static let lastClusterFile = "last-cluster.yaml"
+
+  /// Only the live dashboard reads or writes the user's last cluster.
+  var remembersCluster: Bool { keepsProgress && self is DashboardSession }
+
+  /// The file has the addresses of the user's servers, so nobody else may read it.
+  func rememberMyCluster() {
+    let cluster = state.own.cluster
+    guard remembersCluster, cluster.problem == nil else { return }
+    do throws(Failure) {
+      try StateFolder.write(Self.lastClusterFile, cluster.file, isPrivate: true)
+    } catch {
+      saveFailure = Message(.error, "cluster not remembered: \(error.message)")
+    }
+  }
+
+  func forgetMyCluster() {
+    StateFolder.remove(Self.lastClusterFile)
+    listClusters()
+    if state[page: .open]?[OpenMenuState.self].lastCluster == nil {
+      say(.done, "Your last cluster is forgotten.")
+    } else {
+      say(.error, "can't delete \(Self.location(of: Self.lastClusterFile))")
     }
   }
 

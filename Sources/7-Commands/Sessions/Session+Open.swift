@@ -10,11 +10,17 @@ import ScenarioFiles
 extension Session {
   func listClusters() {
     var menu = OpenMenuState()
-    menu.ownClusters = Self.userFiles().map { path in
+    func entry(_ path: String) -> ClusterEntry {
       let name = path.split(separator: "/").last.map(String.init) ?? path
       do throws(ScenarioError) {
         return ClusterEntry(name: name, about: try Scenario.load(path: path).about)
       } catch { return ClusterEntry(name: name, about: Sanitized.line(error.description)) }
+    }
+    menu.ownClusters = Self.userFiles().map(entry)
+    if remembersCluster, let path = StateFolder.path.map({ "\($0)/\(Self.lastClusterFile)" }),
+      FileSystem.exists(path)
+    {
+      menu.lastCluster = entry(path)
     }
     state.overlays = [Overlay(.open, state: menu)]
   }
@@ -23,7 +29,7 @@ extension Session {
   /// the dashboard.
   private static func userFiles() -> [String] {
     files(in: Catalog.configurationFolder()) { $0 != "config.yaml" }
-      + files(in: StateFolder.path) { !$0.hasPrefix("recording-") }
+      + files(in: StateFolder.path) { !$0.hasPrefix("recording-") && $0 != lastClusterFile }
   }
 
   private static func files(in folder: String?, where isWanted: (String) -> Bool) -> [String] {

@@ -53,6 +53,8 @@ extension Settings.Engine {
 public struct OpenMenuState: PageState {
   /// The user's own scenarios.
   public var ownClusters: [ClusterEntry] = []
+  /// The file of the cluster that the user last described or pasted.
+  public var lastCluster: ClusterEntry?
   /// What clients get from each engine during a partition.
   public var engineResults: [Settings.Engine: ClientResults] = [:]
 
@@ -111,6 +113,11 @@ enum OpenMenu {
       commands.append(command)
     }
     add("", "My own cluster", "Answer five questions, or paste a status.", .showMyClusterForm)
+    if let last = menu.lastCluster {
+      add(
+        "", "My last cluster", last.about, .open(last.name),
+        about: "The cluster that you last described or pasted. Del forgets it.")
+    }
     let left = scene.status.openClusters.filter { $0.role != .shown }
     for open in left.filter({ $0.role == .previous }) + left.filter({ $0.role != .previous }) {
       var command = AppCommand.switchTo(open.id)
@@ -186,6 +193,12 @@ enum OpenMenu {
         "Paste", "", help: "Read your cluster from a pasted status table.", accepts: \.isStatusTable
       ) { if case .paste(let text) = $0 { $1.importCluster(text) } }
     ]
+    if let last = menu.lastCluster, dialog.chosenIndex.map({ commands[$0] }) == .open(last.name) {
+      dialog.extraKeys.append(
+        ScreenKey("Del", "forget", .high, help: "Delete the stored copy of your last cluster.") {
+          $1.commands.append(.forgetMyCluster)
+        })
+    }
     dialog.detail = (rows: 4, text: dialog.chosenIndex.map { descriptions[$0] } ?? "")
     return dialog
   }

@@ -232,13 +232,15 @@ public struct UserClusterForm: Equatable, Sendable {
   }
 
   /// Fills in the form's first two questions from the pasted output of a database's status command.
-  mutating func paste(_ text: String) {
+  /// Returns whether the text described a cluster.
+  @discardableResult
+  mutating func paste(_ text: String) -> Bool {
     do throws(PasteError) {
       guard let found = try PastedCluster.readOnce(text) else {
         pasted =
           "Unrecognized format. Paste the output of "
           + PastedCluster.commands.joined(separator: ", ") + "."
-        return
+        return false
       }
       found.apply(to: &cluster)
       field = .product
@@ -246,7 +248,11 @@ public struct UserClusterForm: Equatable, Sendable {
       pasted =
         (["Found \(counted(cluster.nodeCount, "node"))."]
         + cluster.notes.filter { !$0.isRoutine }.map(\.assumption.note)).joined(separator: " ")
-    } catch { pasted = error.message }
+      return true
+    } catch {
+      pasted = error.message
+      return false
+    }
   }
 
   mutating func addLocation() {

@@ -48,7 +48,7 @@ struct UserClusterQuestions: Dialog {
       .typing("0-9", "type a number", accepts: \.isDigit) {
         $1.state.own.type($0.digit ?? 0)
       },
-      .paste("Read the cluster from a pasted status table.") { $1.state.own.paste($0) },
+      .paste("Read the cluster from a pasted status table.") { $1.pasteIntoForm($0) },
     ]
   }
 
@@ -322,7 +322,11 @@ extension AppReducer {
   mutating func importCluster(_ text: String) {
     if isRefused(.open) { return }
     state.own.updatePreview()
-    state.own.paste(text)
+    pasteIntoForm(text)
     state.overlays = [Overlay(.userCluster)]
+  }
+
+  fileprivate mutating func pasteIntoForm(_ text: String) {
+    if state.own.paste(text) { commands.append(.rememberMyCluster) }
   }
 }

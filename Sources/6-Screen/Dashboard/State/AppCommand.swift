@@ -67,6 +67,9 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// `AppState.message`.
   case saveMyCluster
   case openMyCluster
+  /// Store the user's cluster as the one that `O` offers, also in later sessions.
+  case rememberMyCluster
+  case forgetMyCluster
   /// Show the page of failures of a scenario with a fix.
   case tryFix(Fix, on: Scenario)
   case saveProposal
