@@ -23,30 +23,18 @@ import Testing
 
   /// `@` stands for the value: first the assumed one, then another.
   @Test(arguments: [
-    (patroni, "retry_timeout", "retry_timeout: @", "10", "60"),
-    (patroni, "loop_wait", #"{"ttl":30,"loop_wait":@}"#, "10", "5"),
-    (patroni, "loop_wait", "$ patronictl edit-config -s 'loop_wait=@' --force", "10", "5"),
-    (patroni, "use_pg_rewind", "PATRONI_POSTGRESQL_USE_PG_REWIND=@", "false", "true"),
     (patroni, "synchronous_standby_names", "synchronous_standby_names = '@'", "", "*"),
     (
       patroni, "synchronous_standby_names",
       "db=# show synchronous_standby_names;\n synchronous_standby_names\n-----\n @\n(1 row)", "",
       "*"
     ),
-    (
-      redis, "appendfsync", "db> config get appendfsync\n1) \"appendfsync\"\n2) \"@\"", "everysec",
-      "no"
-    ),
-    (redis, "appendfsync", "$ redis-cli config set appendfsync @\nOK", "everysec", "always"),
     (redis, "sentinels", "# Sentinel\nmaster0:name=a,status=ok,slaves=1,sentinels=@", "2", "5"),
     (redis, "quorum", "sentinel monitor a 10.0.0.1 6379 @", "2", "1"),
-    (mongo, "w", "$ mongosh 'mongodb://db1/?appName=a&w=@'", "majority", "1"),
     (mongo, "w", "getLastErrorDefaults: {\n w: @,\n wtimeout: 0 }", "1", "3"),
-    (kafka, "acks", "$ kafka-console-producer --producer-property acks=@", "-1", "1"),
-    (kafka, "replica.lag.time.max.ms", "KAFKA_CFG_REPLICA_LAG_TIME_MAX_MS: @", "30000", "500"),
-    (ring, "max_hint_window", "max_hint_window: @", "180m", "1h"),
-    (ring, "consistency", "Consistency level set to @.", "LOCAL_ONE", "QUORUM"),
-    (etcd, "pre-vote", "ExecStart=/bin/etcd --name a --pre-vote=@", "true", "false"),
+    (redis, "appendfsync", "$ redis-cli config set appendfsync @\nOK", "everysec", "sometimes"),
+    (etcd, "pre-vote", "pre-vote: true\npre-vote: @", "true", "false"),
+    (patroni, "ttl", "ttl: 30\nttl: @", "30", "40"),
   ])
   func otherValue_isContradicted_andTheAssumedOneIsNot(
     _ status: String, _ name: String, _ line: String, _ assumed: String, _ other: String
@@ -55,7 +43,59 @@ import Testing
     #expect(try Self.contradicted(status + line.replacing("@", with: other)) == [name])
   }
 
+  /// The last column has what differs from the scenario without the line.
   @Test(arguments: [
+    (patroni, "PATRONI_POSTGRESQL_USE_PG_REWIND=true", "replication.rejoin_diverged=true"),
+    (patroni, "statement_timeout = 20s", "client.timeout=20s storage.timeout=20s"),
+    (patroni, "statement_timeout = 15s", ""), (patroni, "statement_timeout = 0", ""),
+    (patroni, #"{"ttl":30,"loop_wait":10}"#, ""), (ring, "max_hint_window: 180m", ""),
+    (patroni, "retry_timeout: 8", "replication.step_down=13s"),
+    (
+      patroni, "$ patronictl edit-config -s 'loop_wait=4' --force",
+      "replication.lease=28s replication.step_down=12s replication.in_sync_timeout=2s"
+    ),
+    (
+      redis + "appendonly yes\n", "db> config get appendfsync\n1) \"appendfsync\"\n2) \"always\"",
+      "storage.fsync=true"
+    ),
+    (
+      Paste.redisNodes("slave", "connected"), "cluster-require-full-coverage no",
+      "replication.full_coverage=false"
+    ),
+    (mongo, "$ mongosh 'mongodb://db1/?appName=a&wtimeoutMS=5000'", "storage.timeout=5s"),
+    (kafka, "KAFKA_CFG_REPLICA_LAG_TIME_MAX_MS: 400", "replication.in_sync_timeout=500ms"),
+    (ring, "max_hint_window: 1h", "storage.hint_window=1h"),
+    (ring, "commitlog_sync: batch", "storage.fsync=true"),
+    (etcd, "ExecStart=/bin/etcd --name a --pre-vote=false", "raft.pre_vote=false"),
+  ])
+  func value_isApplied_andItsLineIsNamed(_ status: String, _ line: String, _ changes: String) throws
+  {
+    let expected = try UserCluster(pasting: status).scenario().applying(
+      overrides: changes[...].words.map(String.init))
+    let scenario = try UserCluster(pasting: status + line).scenario()
+    #expect(scenario.configuration.settings == expected.configuration.settings)
+    #expect(try Self.contradicted(status + line) == [])
+    let numbers = PasteAccountingTests.lineNumbers(
+      in: scenario.assumptions.map(\.note).filter { $0.contains("of the paste sets") })
+    #expect(changes.isEmpty || numbers.contains { $0 > status.count(where: \.isNewline) })
+  }
+
+  /// The adjusted timers are those of `_validate_and_adjust_timeouts` in Patroni's `config.py`.
+  @Test(arguments: [
+    ("ttl: 20", "20 1 9"), ("ttl: 10", "20 1 9"), ("ttl: 25", "25 5 10"),
+    ("retry_timeout: 60", "30 1 14"), ("retry_timeout: 1\nloop_wait: 0", "30 1 3"),
+  ])
+  func patronisTimers_areAdjusted(_ lines: String, _ timers: String) throws {
+    let seconds = timers[...].words.map { Double($0)! }
+    let own = try UserCluster(pasting: Self.patroni + lines).scenario().configuration.settings
+    #expect(own.replication.lease == .seconds(seconds[0] - seconds[1] / 2))
+    #expect(own.replication.stepDown == .seconds(seconds[1] / 2 + seconds[2]))
+  }
+
+  @Test(arguments: [
+    (patroni, "2026-03-03 10:15:02,120 INFO: Changed ttl from 30 to 60"),
+    (patroni, "WARNING: loop_wait=5 is too short"), (patroni, "ttl: 30\n-- ttl: 60"),
+    (etcd, #"{"level":"info","msg":"starting","election-timeout":"5s"}"#),
     (patroni, "# ttl: 60"), (patroni, "64 bytes from gw: icmp_seq=1 ttl=64"),
     (patroni, "$ grep synchronous_standby_names postgresql.conf"),
     (redis, "OK 2 usable Sentinels. Quorum and failover authorization can be reached"),
@@ -69,7 +109,11 @@ import Testing
 
   /// The options are another way to the same scenario.
   @Test(arguments: [
-    (patroni, #""ttl": 20,"#, "--failover-timeout 20s"),
+    (patroni, #""ttl": 20, "retry_timeout": 5,"#, "--failover-timeout 20s"),
+    (mongo, "$ mongosh 'mongodb://db1/?appName=a&w=1'", "--write 1"),
+    (kafka, "$ kafka-console-producer --producer-property acks=1", "--write 1"),
+    (kafka, "acks=-1", "--write all"),
+    (ring, "Consistency level set to QUORUM.", "--read quorum --write quorum"),
     (patroni, "#\nttl: 50\n#\n# The end.", "--failover-timeout 50s"),
     (patroni, "-ttl: 30\n+ttl: 45", "--failover-timeout 45s"),
     (patroni, #"{"synchronous_mode": "on", "synchronous_node_count": 2}"#, "--min-replicas 2"),
@@ -90,7 +134,7 @@ import Testing
 
   @Test func option_endsTheContradiction() throws {
     #expect(try Self.contradicted(Self.redis + "sentinels=5", "--voters 5") == [])
-    #expect(try Self.contradicted(Self.kafka + "acks=1", "--write 1") == [])
+    #expect(try Self.contradicted(Self.kafka + "acks=1\nacks=0", "--write 1") == [])
   }
 
   /// The catalog of products names its settings with `_`, `-` or `.` between the words.
@@ -119,7 +163,7 @@ import Testing
     if case .found(let fix)? = results.fix(for: results.rows[0]) { fix.remedy.title } else { "" }
   }
 
-  @Test(arguments: [("use_pg_rewind: true", false), ("retry_timeout: 8", true)])
+  @Test(arguments: [("use_pg_rewind: maybe", false), ("retry_timeout: soon", true)])
   func contradiction_concernsOnlyItsVerdicts_andBarsItsFix(_ line: String, _ bears: Bool) throws {
     let results = try Self.study(UserCluster(pasting: Self.patroni + line), "kill db1")
     #expect(results.rows[0].evidence?.basis == (bears ? .generic : .measured))

@@ -13,7 +13,7 @@ struct FailoverTimer: Sendable {
   let setting: (name: String, unit: SimDuration)?
   /// Another setting of the product that has to follow the timer, in the same unit. It is the timeout
   /// at `path`, minus `offset`.
-  let companion: (name: String, path: String, offset: SimDuration)?
+  private let companion: (name: String, path: String, offset: SimDuration)?
   /// The shortest stall to which the product reacts is the timeout at `path`, minus `offset`. If nil,
   /// it is the timer.
   private let stall: (path: String, offset: SimDuration)?

@@ -86,6 +86,13 @@ extension UserCluster {
       remarks.append(
         "\(timer.name) can't be less than \(least), so a real failover takes longer than shown")
     }
+    if let patroniTimers, let ttl = failoverTimer?.value,
+      case let adjusted = patroniTimers.adjusted(to: ttl), adjusted != patroniTimers
+    {
+      remarks.append(
+        "with a ttl of \(ttl), Patroni runs with loop_wait \(adjusted.loopWait) and retry_timeout "
+          + "\(adjusted.retryTimeout)")
+    }
     if let timer = product.timeout, let most = timer.most, let chosenTimeout, chosenTimeout > most {
       remarks.append("\(timer.name) can't be more than \(most) in \(product.name)")
     }

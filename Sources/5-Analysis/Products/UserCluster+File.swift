@@ -193,7 +193,8 @@ extension UserCluster {
     path: "replication.in_sync_timeout", value: "10s", meaning: "min-replicas-max-lag")
 
   private var timeoutLines: [Line] {
-    chosenTimeout.flatMap { product.timeout?.settings(of: product, for: $0) } ?? []
+    if let patroniTimers, let ttl = failoverTimer?.value { return patroniTimers.settings(ttl: ttl) }
+    return chosenTimeout.flatMap { product.timeout?.settings(of: product, for: $0) } ?? []
   }
 
   private var choiceLines: [Line] {

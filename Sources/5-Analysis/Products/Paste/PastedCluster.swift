@@ -150,6 +150,7 @@ public struct PastedCluster: Equatable, Sendable {
     pasted.pasteNotes += assumptions.filter { $0.doubt?.concernsEverything != true }
     pasted.pasteOmission = omission.map { Assumption($0, doubt: doubtOfMissingMembers) }
     pasted.answeredQuestions = [.product, .nodes]
+    pasted.applyPastedSettings()
     cluster = pasted
   }
 

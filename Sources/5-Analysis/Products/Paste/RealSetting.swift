@@ -13,19 +13,31 @@ struct RealSetting: Sendable {
     case membership = "add|join|remove|decommission"
   }
 
+  typealias Value = SettingMention.Value
+
+  enum Use: Sendable {
+    /// Gives a cluster the value. Returns false if the model can't take it.
+    case applied(@Sendable (Value, inout UserCluster) -> Bool)
+    /// The value in a cluster, and after each `|` another that means the same. Nil if any value will do.
+    case compared(@Sendable (UserCluster) -> String?)
+  }
+
   let names: [String]
   /// The simulator's setting that stands for it, if there is one.
   let path: String?
   let bearing: Bearing
-  /// The value in a cluster, and after each `|` another that means the same. Nil if any value will do.
-  let assumed: @Sendable (UserCluster) -> String?
+  let use: Use
+
+  private init(_ names: String, _ path: String?, _ bearing: Bearing = .failures, use: Use) {
+    self.names = names[...].words.map(String.init)
+    (self.path, self.bearing, self.use) = (path, bearing, use)
+  }
 
   private init(
     _ names: String, _ path: String?, _ bearing: Bearing = .failures,
     assumed: @escaping @Sendable (UserCluster) -> String?
   ) {
-    self.names = names[...].words.map(String.init)
-    (self.path, self.bearing, self.assumed) = (path, bearing, assumed)
+    self.init(names, path, bearing, use: .compared(assumed))
   }
 
   /// - Parameter value: nil if it is the value of `path`.
@@ -34,12 +46,79 @@ struct RealSetting: Sendable {
     self.init(names, path, bearing) { value ?? path.flatMap($0.value(of:)) }
   }
 
-  /// A setting that a client chooses, unless the user has named the level.
-  private static func level(_ names: String, _ path: String) -> RealSetting {
-    RealSetting(names, path) { cluster in
-      let synonym = ["all": "|-1", "local_one": "|one"][cluster.write.id] ?? ""
-      return cluster.isAnswered(.write) ? nil : cluster.write.id + synonym
+  /// A setting that gives one value to each of the simulator's `paths`.
+  ///
+  /// - Parameter convert: returns that value, or an empty one if nothing changes, or nil if there is none.
+  private static func setting(
+    _ names: String, _ paths: String, _ bearing: Bearing = .failures,
+    _ convert: @escaping @Sendable (Value, UserCluster) -> String?
+  ) -> RealSetting {
+    let (paths, name) = (paths[...].words.map(String.init), names[...].words[0])
+    let use = Use.applied { value, cluster in
+      guard let text = convert(value, cluster) else { return false }
+      var settings = Settings()
+      for path in paths where !text.isEmpty {
+        guard (try? settings.set(path, to: text)) != nil else { return false }
+        cluster.overrides.append(.init(path: path, value: text, meaning: name + PastedCluster.mark))
+      }
+      return true
     }
+    return RealSetting(names, paths[0], bearing, use: use)
+  }
+
+  private static func flag(_ names: String, _ path: String, _ bearing: Bearing = .failures)
+    -> RealSetting
+  {
+    setting(names, path, bearing) { value, _ in value.isOn?.description }
+  }
+
+  /// A time in milliseconds, unless it has a unit.
+  private static func time(
+    _ names: String, _ paths: String, _ bearing: Bearing = .failures,
+    _ convert: @escaping @Sendable (SimDuration) -> SimDuration = { $0 }
+  ) -> RealSetting {
+    setting(names, paths, bearing) { value, _ in value.duration().map(convert)?.description }
+  }
+
+  /// A timeout that 0 turns off. The simulated one then stands for the patience of the application.
+  private static func timeout(_ names: String, _ paths: String) -> RealSetting {
+    setting(names, paths) { value, _ in value.duration().map { $0 == .zero ? "" : $0.description } }
+  }
+
+  /// A level that a client chooses, unless the user has named one.
+  private static func level(
+    _ names: String, _ path: String, _ accesses: ConsistencyChoice.Access...
+  ) -> RealSetting {
+    let use = Use.applied { value, cluster in
+      let name = value == .number(-1) ? "all" : value.description
+      if accesses.contains(.read), !cluster.isAnswered(.read) {
+        guard let level = ConsistencyChoice.find(name, among: cluster.product.reads) else {
+          return false
+        }
+        cluster.read = level
+      }
+      if accesses.contains(.write), !cluster.isAnswered(.write) {
+        guard let level = ConsistencyChoice.find(name, among: cluster.product.writes) else {
+          return false
+        }
+        cluster.write = level
+      }
+      return true
+    }
+    return RealSetting(names, path, use: use)
+  }
+
+  private static func patroniTimer(
+    _ name: String, _ path: String, _ set: @escaping @Sendable (inout PatroniTimers, Int) -> Void
+  ) -> RealSetting {
+    let use = Use.applied { value, cluster in
+      guard let seconds = value.count(in: 0...300) else { return false }
+      var timers = cluster.patroniTimers ?? PatroniTimers()
+      set(&timers, seconds)
+      cluster.patroniTimers = timers
+      return true
+    }
+    return RealSetting(name, path, use: use)
   }
 
   /// A setting of one member, which is no news if the status output shows such a member.
@@ -64,18 +143,10 @@ struct RealSetting: Sendable {
       default: []
       }
     guard let timer = product.timeout, let (name, unit) = timer.setting else { return others }
-    @Sendable func spelled(_ value: SimDuration) -> String {
-      "\(Int(value.milliseconds / unit.milliseconds))|\(value)"
+    let own = RealSetting(name, timer.path) { cluster in
+      cluster.failoverTimer.map { "\(Int($0.value.milliseconds / unit.milliseconds))|\($0.value)" }
     }
-    let companion = timer.companion.map { name, path, offset in
-      RealSetting(name, path) { cluster in
-        (try? SimDuration.parse(cluster.setting(path)?.value ?? "").get()).map {
-          spelled($0 - offset)
-        }
-      }
-    }
-    let own = RealSetting(name, timer.path) { $0.failoverTimer.map { spelled($0.value) } }
-    return [own, companion].compactMap { $0 } + others
+    return [own] + others
   }
 
   private static let cassandra: [RealSetting] = [
@@ -83,21 +154,23 @@ struct RealSetting: Sendable {
       guard case .each(let counts) = cluster.replicas else { return cluster.replicas.description }
       return counts.map { "\($0.value)" }.joined(separator: "|")
     },
-    level("consistency consistency_level", "storage.write_level"),
-    .init("num_tokens", "ring.vnodes") { cluster in
+    level("consistency consistency_level", "storage.write_level", .read, .write),
+    setting("num_tokens", "ring.vnodes") { value, cluster in
       let isShown = cluster.hasTokens || cluster.overrides.contains { $0.path == "ring.vnodes" }
-      return isShown ? nil : cluster.value(of: "ring.vnodes")
+      return isShown ? "" : value.count(in: 1...4096)?.description
     },
-    .init("phi_convict_threshold", is: "8", "membership.phi_threshold"),
-    .init("failure_detector_timeout_in_ms", is: "20000", "membership.suspect_after"),
-    .init("write_request_timeout write_request_timeout_in_ms", is: "2s|2000", "storage.timeout"),
-    .init("commitlog_sync", is: "periodic", "storage.fsync", .durability),
-    .init(
-      "commitlog_sync_period commitlog_sync_period_in_ms", is: "10s|10000", "storage.sync_interval",
-      .durability),
-    .init("hinted_handoff_enabled", is: "true", "storage.hints", .returns),
-    .init(
-      "max_hint_window max_hint_window_in_ms", is: "3h|10800000", "storage.hint_window", .returns),
+    setting("phi_convict_threshold", "membership.phi_threshold") { value, cluster in
+      cluster.value(of: "membership.detector") != "phi"
+        ? "" : value.isWord ? nil : value.description
+    },
+    time("failure_detector_timeout_in_ms", "membership.suspect_after") { $0 - .seconds(1) },
+    time("write_request_timeout write_request_timeout_in_ms", "storage.timeout"),
+    setting("commitlog_sync", "storage.fsync", .durability) { value, _ in
+      ["periodic": "false", "batch": "true", "group": "true"][value.description]
+    },
+    time("commitlog_sync_period commitlog_sync_period_in_ms", "storage.sync_interval", .durability),
+    flag("hinted_handoff_enabled", "storage.hints", .returns),
+    time("max_hint_window max_hint_window_in_ms", "storage.hint_window", .returns),
   ]
 
   private static let postgres: [RealSetting] = [
@@ -107,11 +180,12 @@ struct RealSetting: Sendable {
     .init("synchronous_commit", "replication.mode") {
       $0.write.isAsynchronous ? nil : "on|remote_write|remote_apply"
     },
-    .init("statement_timeout", is: "0", "client.timeout"),
+    timeout("statement_timeout", "client.timeout storage.timeout"),
   ]
 
   private static let patroni: [RealSetting] = [
-    .init("loop_wait", is: "10", "replication.in_sync_timeout"),
+    patroniTimer("loop_wait", "replication.in_sync_timeout") { $0.loopWait = $1 },
+    patroniTimer("retry_timeout", "replication.step_down") { $0.retryTimeout = $1 },
     .init("maximum_lag_on_failover", is: nil, "replication.max_lag"),
     .init("synchronous_mode", "replication.mode") { $0.write.isAsynchronous ? "off" : "on|quorum" },
     .init("synchronous_mode_strict", "replication.min_in_sync") {
@@ -123,41 +197,48 @@ struct RealSetting: Sendable {
     .init("pause", "replication.failover") {
       $0.value(of: "replication.failover") == "manual" ? "on" : "off"
     },
-    .init("use_pg_rewind", is: "off", "replication.rejoin_diverged", .returns),
+    flag("use_pg_rewind", "replication.rejoin_diverged", .returns),
     .init("failsafe_mode", is: "off", nil, .isolation),
     member("nofailover", is: "false", \.isPromotable),
     member("nosync", is: "false", \.acknowledges),
   ]
 
   private static let mongodb: [RealSetting] = [
-    level("w", "replication.mode"), .init("wtimeout wtimeoutMS", is: "0", "storage.timeout"),
-    .init("readPreference", "replication.reads") { $0.isAnswered(.read) ? nil : $0.read.id },
+    level("w", "replication.mode", .write), timeout("wtimeout wtimeoutMS", "storage.timeout"),
+    level("readPreference", "replication.reads", .read),
     .init("retryWrites", is: "true", "client.retries"),
-    .init("serverSelectionTimeoutMS", is: "30000", "client.timeout"),
+    time("serverSelectionTimeoutMS", "client.timeout client.attempt_timeout"),
   ]
 
   private static let kafka: [RealSetting] = [
-    level("acks request-required-acks", "replication.mode"),
+    level("acks request-required-acks", "replication.mode", .write),
     .init("min.insync.replicas", is: nil, "replication.min_in_sync"),
     .init("unclean.leader.election.enable", is: nil, "replication.unclean_election"),
     .init("broker.heartbeat.interval.ms", is: "2000", "replication.lease"),
-    .init("replica.lag.time.max.ms", is: "30000", "replication.in_sync_timeout"),
-    .init("request.timeout.ms", is: "30000", "client.timeout"),
-    .init(
-      "flush.messages log.flush.interval.messages", is: "unlimited|\(Int64.max)", "storage.fsync",
-      .durability),
+    // The leader checks twice in that time.
+    time("replica.lag.time.max.ms", "replication.in_sync_timeout") { $0 + $0 / 4 },
+    time("request.timeout.ms", "client.timeout client.attempt_timeout storage.timeout"),
+    setting("flush.messages log.flush.interval.messages", "storage.fsync", .durability) {
+      value, _ in
+      value == .number(1) ? "true" : value == .number(Double(Int64.max)) ? "false" : nil
+    },
   ]
 
   private static let redis: [RealSetting] = [
     .init("appendonly", "storage.page_cache", .durability) {
       $0.value(of: "storage.page_cache") == "true" ? "yes" : "no"
     },
-    .init("appendfsync", is: "everysec", "storage.fsync", .durability),
+    setting("appendfsync", "storage.fsync", .durability) { value, cluster in
+      cluster.value(of: "storage.page_cache") != "true"
+        ? "" : ["always": "true", "everysec": "false"][value.description]
+    },
     .init("min-replicas-to-write min-slaves-to-write", "replication.min_replicas") {
       $0.value(of: "replication.min_replicas") ?? "0"
     },
-    .init("min-replicas-max-lag min-slaves-max-lag", "replication.in_sync_timeout") {
-      $0.value(of: "replication.min_replicas") == nil ? nil : "10"
+    setting("min-replicas-max-lag min-slaves-max-lag", "replication.in_sync_timeout") {
+      value, cluster in
+      cluster.value(of: "replication.min_replicas") == nil
+        ? "" : value.count(in: 1...3600).map { "\($0)s" }
     },
   ]
 
@@ -170,49 +251,101 @@ struct RealSetting: Sendable {
   ]
 
   private static let redisCluster: [RealSetting] = [
-    .init("cluster-require-full-coverage", is: "yes", "replication.full_coverage"),
-    .init(
-      "cluster-replica-validity-factor cluster-slave-validity-factor", is: "10",
-      "replication.replica_validity", .returns),
+    flag("cluster-require-full-coverage", "replication.full_coverage"),
+    setting(
+      "cluster-replica-validity-factor cluster-slave-validity-factor",
+      "replication.replica_validity", .returns
+    ) { value, cluster in
+      // With 0, a replica is never too stale.
+      value.count(in: 0...100).map {
+        $0 == 10
+          ? "" : $0 == 0 ? "86400s" : "\(cluster.failoverTimer!.value * ($0 + 1) + .seconds(10))"
+      }
+    },
     member("cluster-replica-no-failover cluster-slave-no-failover", is: "no", \.isPromotable),
   ]
 
   private static let etcd: [RealSetting] = [
-    .init("pre-vote", is: "true", "raft.pre_vote"),
-    .init("strict-reconfig-check", is: "true", "raft.strict_reconfig", .membership),
+    time("heartbeat-interval", "raft.heartbeat"), flag("pre-vote", "raft.pre_vote"),
+    flag("strict-reconfig-check", "raft.strict_reconfig", .membership),
   ]
 
   private static let consul: [RealSetting] = [
-    .init("raft_prevote_disabled", is: "false", "raft.pre_vote"),
-    .init("rpc_hold_timeout", is: "7s", "client.timeout"),
+    setting("raft_prevote_disabled", "raft.pre_vote") { value, _ in value.isOn.map { "\(!$0)" } },
+    time("rpc_hold_timeout", "client.timeout client.attempt_timeout storage.timeout"),
   ]
 }
 
 extension UserCluster {
   fileprivate var sentinelCount: Int { voterCount > 0 ? voterCount : nodeCount }
 
+  /// The settings as far as the simulator reads them.
+  private var settings: Settings {
+    lines.reduce(into: Settings()) { try? $0.set($1.path, to: $1.value) }
+  }
+
+  /// Applies each pasted value that the model has, unless the paste has another one too.
+  mutating func applyPastedSettings() {
+    if product.decider == .leaseStore, let ttl = chosenTimeout, let least = product.timeout?.least {
+      (chosenTimeout, patroniTimers) = (max(ttl, least), PatroniTimers())
+      if ttl < least { add(note: "Patroni raises ttl to its minimum of \(least)") }
+    }
+    for real in RealSetting.all(of: product) {
+      guard case .applied(let apply) = real.use,
+        let mention = pastedSettings.agreed(on: real.names[0])
+      else { continue }
+      var changed = self
+      changed.pastedSettings.removeAll { $0.name == mention.name }
+      guard apply(mention.value, &changed) else { continue }
+      if changed.overrides != overrides, changed.settings == settings {
+        pastedSettings = changed.pastedSettings
+      } else if problem != nil || (try? changed.scenario()) != nil {
+        let isUsed = changed.lines != lines
+        self = changed
+        if isUsed { add(note: mention.note) }
+      }
+    }
+  }
+
   /// One assumption for each setting to which the paste gives another value than this cluster has.
   var contradictions: [Assumption] {
     RealSetting.all(of: product).compactMap { real in
       let own = pastedSettings.filter { $0.name == real.names[0] }
-      guard !own.isEmpty, let assumed = real.assumed(self) else { return nil }
-      let texts = assumed.split(separator: "|", omittingEmptySubsequences: false)
-      let values = texts.map(SettingMention.Value.init)
-      // The sentence "Quorum can be reached" gives no value to a setting that takes a number.
-      let other = own.last { mention in
-        (mention.isAssignment || !mention.value.isWord || values[0].isWord)
-          && !values.contains(where: mention.value.matches)
+      guard !own.isEmpty, let (mention, simulated) = contradiction(of: real, among: own) else {
+        return nil
       }
-      guard let (name, line) = other.map({ ($0.name, $0.lineNumber) }) else { return nil }
+      let (name, line) = (mention.name, mention.lineNumber)
       return Assumption(
-        "\(name) is simulated as \(texts[0]), but line \(line) of the paste has another value.",
+        "\(name) is simulated as \(simulated), but line \(line) of the paste has another value.",
         setting: real.path,
         value: real.path.map {
           setting($0)?.value ?? SettingCatalog.find($0)!.text(in: Settings())
         },
         doubt: Doubt(
-          assuming: "\(name) is \(texts[0])", otherwise: "line \(line) of the paste differs",
+          assuming: "\(name) is \(simulated)", otherwise: "line \(line) of the paste differs",
           verbs: [real.bearing.rawValue]), isContradicted: true)
+    }
+  }
+
+  private func contradiction(of real: RealSetting, among own: [SettingMention]) -> (
+    SettingMention, simulated: String
+  )? {
+    switch real.use {
+    case .applied(let apply):
+      let settings = settings
+      return own.uniqued(by: \.value.description).last { mention in
+        var changed = self
+        return !apply(mention.value, &changed) || changed.settings != settings
+      }.map { ($0, "the default") }
+    case .compared(let assumed):
+      guard let texts = assumed(self)?.split(separator: "|", omittingEmptySubsequences: false)
+      else { return nil }
+      let values = texts.map(SettingMention.Value.init)
+      // The sentence "Quorum can be reached" gives no value to a setting that takes a number.
+      return own.last { mention in
+        (mention.isAssignment || !mention.value.isWord || values[0].isWord)
+          && !values.contains(where: mention.value.matches)
+      }.map { ($0, String(texts[0])) }
     }
   }
 }

@@ -1,7 +1,8 @@
 import ClusterSim
 import PastedText
 
-/// A place in a paste that gives a value to a `RealSetting`. The value may be a secret, so no note has it.
+/// A place in a paste that gives a value to a `RealSetting`. The value may be a secret, so a note has
+/// it only once it is known to be valid for the setting.
 struct SettingMention: Equatable, Sendable {
   enum Value: Equatable, Sendable {
     case flag(Bool)
@@ -28,6 +29,24 @@ struct SettingMention: Equatable, Sendable {
       return Int(exactly: number).flatMap { range.contains($0) ? $0 : nil }
     }
 
+    /// A number stands for so many of `unit`.
+    func duration(unit: SimDuration = .milliseconds(1)) -> SimDuration? {
+      if case .duration(let given) = self {
+        given
+      } else {
+        count(in: 0...999_999_999).map { unit * $0 }
+      }
+    }
+
+    var description: String {
+      switch self {
+      case .flag(let isOn): isOn ? "on" : "off"
+      case .number(let number): Int(exactly: number)?.description ?? number.description
+      case .duration(let duration): duration.description
+      case .word(let word): word
+      }
+    }
+
     func matches(_ other: Value) -> Bool { self == other || isOn != nil && isOn == other.isOn }
   }
 
@@ -42,6 +61,22 @@ struct SettingMention: Equatable, Sendable {
   /// Whether it is in Patroni's `bootstrap.dcs`, which applies only when a cluster is created.
   let isInitial: Bool
   var isApplied = false
+
+  var note: String {
+    "line \(lineNumber) of the paste sets \(name) to \(value.description)"
+      + (isInitial ? " for a new cluster, which is assumed to hold still" : "")
+  }
+}
+
+extension [SettingMention] {
+  /// The last mention of a setting, unless another has a different value. A word in a sentence is no value
+  /// if another mention has a number or a Boolean.
+  func agreed(on name: String) -> SettingMention? {
+    let all = filter { $0.name == name }
+    let firm = all.filter { $0.isAssignment || !$0.value.isWord }
+    let own = firm.isEmpty ? all : firm
+    return own.allSatisfy { $0.value.matches(own[0].value) } ? own.last : nil
+  }
 }
 
 // Finds the values of settings, however files, commands and their replies spell them:
@@ -89,7 +124,7 @@ extension PastedLines {
     return found.filter { !$0.isInitial || !live.contains($0.name) }
   }
 
-  /// The part of a line that may set something. A comment doesn't, nor the `ttl` that `ping` prints, nor
+  /// The part of a line that may set something. A comment doesn't, nor a log's line, nor the `ttl` that `ping` prints, nor
   /// the old value in a diff, nor the defaults that Kafka lists as synonyms.
   private static func statement(in line: Substring) -> Substring {
     let words = line.words
@@ -99,6 +134,7 @@ extension PastedLines {
     if words[0].first == "#" && !line.isPrompt || line.has("icmp_seq") || line.isGreeting {
       return ""
     }
+    if ["//", "--", ";"].contains(words[0]) || line.isLogged && !line.isPrompt { return "" }
     if words[0].first == "-", words[0].last == ":" { return "" }
     return line[..<(line.range(of: "synonyms=")?.lowerBound ?? line.endIndex)]
   }
@@ -140,30 +176,35 @@ extension PastedCluster {
     }
     guard let (name, unit) = product.timeout?.setting else { return }
     timeout = configured(name) { value in
-      var duration = value.count(in: 1...1_000_000).map { unit * $0 }
-      if case .duration(let given) = value { duration = given }
-      return duration.flatMap { FailoverTimer.range.contains($0) ? $0 : nil }
-    }
-    if let timeout, timeout != product.timeout?.defaultValue,
-      let source = mentions.last(where: \.isApplied)
-    {
-      notes.append(
-        "line \(source.lineNumber) of the paste sets \(name) to \(timeout)"
-          + (source.isInitial ? " for a new cluster, which is assumed to hold still" : ""))
+      value.duration(unit: unit).flatMap { FailoverTimer.range.contains($0) ? $0 : nil }
     }
   }
 
-  /// The last value that the paste gives a setting, which the caller applies. Any other remains a doubt.
+  /// The one value that the paste gives a setting, which the caller applies. Two values remain a doubt.
   mutating func configured<Parsed>(_ name: String, as parse: (SettingMention.Value) -> Parsed?)
     -> Parsed?
   {
-    guard let last = mentions.last(where: { $0.name == name && parse($0.value) != nil }) else {
+    guard let mention = mentions.agreed(on: name), let parsed = parse(mention.value) else {
       return nil
     }
-    for index in mentions.indices
-    where mentions[index].name == name && mentions[index].value.matches(last.value) {
+    for index in mentions.indices where mentions[index].name == name {
       mentions[index].isApplied = true
     }
-    return parse(last.value)
+    notes.append(mention.note)
+    return parsed
+  }
+}
+
+extension Substring {
+  /// Whether the line begins with a time or a level, or is a log's record in JSON.
+  fileprivate var isLogged: Bool {
+    guard first != "{" else { return has("\"msg\"") }
+    let levels = ["DEBUG", "INFO", "WARN", "WARNING", "ERROR", "LOG"]
+    return levels.contains(String(tokens(keeping: "_-.").first ?? ""))
+      || words.prefix(5).contains { word in
+        let parts = word.split(separator: ":")
+        return parts.count >= 3 && parts[1].count == 2
+          && Int(parts[0].suffix(2) + parts[1] + parts[2].prefix(2)) != nil
+      }
   }
 }
