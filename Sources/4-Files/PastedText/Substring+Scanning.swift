@@ -24,6 +24,13 @@ extension Substring {
     return colon > startIndex
   }
 
+  /// Whether some word is two capitals or question marks, like a node's `UN` in `nodetool status`.
+  package var hasTwoLetterCode: Bool {
+    withBytes {
+      $0.lazy.split(separator: 0x20).contains { $0.count == 2 && $0.allSatisfy { $0 &- 0x3f < 28 } }
+    }
+  }
+
   package func range(of text: String) -> Range<Index>? {
     offset(of: text).map { range($0..<$0 + text.utf8.count) }
   }

@@ -19,35 +19,24 @@ extension PastedCluster {
 
   private struct TopicLine {
     private let words: [Substring]
+    /// The word after each title, which is empty if another title follows.
+    private let fields: [Substring: Substring]
     /// The index of its first pasted line.
     let index: Int
     var text: Substring { words.joined(separator: " ")[...] }
 
-    /// Splits a line into words. Old versions of Kafka print `Leader:1` for `Leader: 1`, and the space
-    /// before a field is lost if a terminal wraps the line there.
     init(_ line: String, at index: Int) {
       self.index = index
-      var spaced = ""
-      for character in line.replacing("ing Replicas:", with: "ing:") {
-        let last = spaced.last
-        let startsField =
-          "LRIE".contains(character) && last?.isNumber == true && spaced.contains("Partition:")
-        if last == ":" || startsField { spaced.append(" ") }
-        spaced.append(character)
-      }
-      words = spaced[...].words
+      let isReassigned = line[...].has("ing Replicas:")
+      words = (isReassigned ? line.replacing("ing Replicas:", with: "ing:") : line)[...].titledWords
+      fields = words.valuesByTitle
     }
 
-    func has(_ field: String) -> Bool { words.contains("\(field):") }
+    func has(_ field: Substring) -> Bool { fields[field] != nil }
 
-    subscript(field: String) -> Substring? {
-      let value = words.drop { $0 != "\(field):" }.dropFirst().first
-      return value?.last == ":" ? nil : value
-    }
+    subscript(field: Substring) -> Substring? { fields[field].flatMap { $0.isEmpty ? nil : $0 } }
 
-    func brokers(_ field: String) -> [Int] {
-      self[field]?.split(separator: ",").compactMap { Int($0) } ?? []
-    }
+    func brokers(_ field: Substring) -> [Int] { fields[field]?.numbers ?? [] }
 
     func config(_ name: String) -> Substring? {
       words.flatMap { $0.split(separator: ",") }.first { $0.hasPrefix("\(name)=") }?
@@ -275,7 +264,7 @@ extension PastedCluster {
     let own = partitions.indices.filter { partitions[$0].replicas.contains(id) }
     let behind = own.filter { !partitions[$0].inSync.contains(id) }
     for (list, sign) in Kafka.list.signs.sorted(by: { $0.key < $1.key }) where sign != .down {
-      let listed = own.filter { partitions[$0].line.brokers(list).contains(id) }
+      let listed = own.filter { partitions[$0].line.brokers(list[...]).contains(id) }
       // A broker has one set of properties, so those that differ between partitions are left out.
       if case .remark = sign, !listed.isEmpty {
         member.read(list, Kafka.list)

@@ -16,7 +16,9 @@ extension PastedCluster {
     let settings = Set(mentions.flatMap(\.indices))
     var left =
       lines.indices.filter { !understoodLines.contains($0) && !pasted.isHarmless($0) }
-      .map { (line: $0, text: lines[$0]) } + pasted.remarks
+      .map {
+        (line: $0, text: lines[$0].utf8.count > 20_000 ? lines[$0].prefix(20_000) : lines[$0])
+      } + pasted.remarks
     let middle = left.dropFirst(Self.judgedLines).dropLast(Self.judgedLines)
     left.removeSubrange(middle.indices)
     let judges = Dictionary(grouping: left) { outputs[$0.line] }.mapValues {
@@ -37,7 +39,7 @@ extension PastedCluster {
         outage = (index, trouble.phrase)
       } else if let reason = judges[outputs[index]]!.reasonToDoubt(text) {
         doubtful.append((index, reason))
-      } else if !settings.contains(index) || text != lines[index] {
+      } else if !settings.contains(index) || text.startIndex != lines[index].startIndex {
         others.append(index)
       }
     }

@@ -36,6 +36,7 @@ extension PastedCluster {
     /// Parses one node's row of `nodetool status`. Skips any text before the state column (such as
     /// `UN`), for example a log timestamp.
     init?(_ line: Substring) {
+      guard line.hasTwoLetterCode else { return nil }
       let all = line.words
       let start = all.indices.dropLast().first {
         Self.isState(all[$0]) && Self.isAddress(all[$0 + 1])
@@ -43,10 +44,13 @@ extension PastedCluster {
       guard let start else { return nil }
       (state, address) = (all[start], all[start + 1])
       let words = Array(all[(start + 2)...])
-      // Other tools print two capitals before a number too. A row has a load, or a full address.
+      // Other tools print two capitals before a number too. A row has a load, a full address, or
+      // the usual state.
       let hasLoad =
         words.first == "?" || words.dropFirst().first?.last == "B" || words.contains("bytes")
-      guard hasLoad || address.count(where: ".:".contains) > 1 else { return nil }
+      guard hasLoad || address.count(where: ".:".contains) > 1 || state.last == "N" else {
+        return nil
+      }
       let isKnown =
         Nodetool.status[state.prefix(1)] != .unknown && Nodetool.state[state.suffix(1)] != .unknown
       let share = words.firstIndex { $0.last == "%" } ?? words.lastIndex(of: "?")
@@ -211,13 +215,13 @@ extension PastedCluster {
       let next = lines.dropFirst(index + 1).first ?? ""
       return NodetoolRow(next) != nil || isNodetoolLegend(next) || next.isPrompt
     }
-    // If more lines follow, one of them may be the true rest of the row. All are then left over, and
-    // the first is joined only if it is like the rest of another row.
+    // If more lines follow, the first is joined only if it is like the rest of another row. It is left
+    // over too if the next one could be the true rest.
     let lengths = Set(rows.filter { endsRow($0 + 1) }.map { lines[$0 + 1].count })
     var joined = lines
     for index in rows where lengths.contains(lines[index + 1].count) {
       joined[index] += (lines[index].count == pasted.width ? "" : " ") + lines[index + 1]
-      if endsRow(index + 1) { joined[index + 1] = "" }
+      if endsRow(index + 1) || !lengths.contains(lines[index + 2].count) { joined[index + 1] = "" }
     }
     return joined
   }

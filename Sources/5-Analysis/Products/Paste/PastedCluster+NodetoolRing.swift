@@ -39,7 +39,9 @@ extension PastedCluster {
       lines[$0].words.count == 1 && Int64(lines[$0].words[0]) != nil && rowLines.contains($0 + 1)
         && !rowLines.contains($0 - 1)
     }
-    let listed = Set(rowLines.compactMap { tokenRow(lines[$0])?.token })
+    func isListed(_ token: Substring) -> Bool {
+      pasted.indices(with: String(token)).contains { tokenRow(lines[$0])?.token == token }
+    }
     let hasGap = lines.indices[first...].prefix { !pasted.prompts.contains($0) }.contains {
       lines[$0].has(anyOf: ["...", "…"])
     }
@@ -53,12 +55,12 @@ extension PastedCluster {
       if rows.contains(where: { $0.token.count > 20 }) {
         "these tokens are not Murmur3Partitioner's"
       } else if hasGap || pasted.filter(of: rowLines) != nil || tokens.count < rows.count
-        || highest.contains(where: { !listed.contains(lines[$0].words[0]) })
+        || highest.contains(where: { !isListed(lines[$0].words[0]) })
       {
         "some tokens are missing, cut off or wrapped"
       } else if Set(tokens).count < tokens.count {
         "a token is listed twice"
-      } else if rows.contains(where: { isMasked(String($0.address)) }) {
+      } else if Set(rows.map(\.address)).contains(where: { isMasked(String($0)) }) {
         "the addresses are masked, so the tokens' owners are unknown"
       } else { nil }
     if let problem {
