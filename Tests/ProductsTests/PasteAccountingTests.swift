@@ -35,6 +35,48 @@ import Testing
     cluster.assumptions.contains { $0.isGeneric && $0.doubt?.verbs.first?.contains("kill") == true }
   }
 
+  private static func members(_ cluster: PastedCluster) -> [String] {
+    cluster.layout.nodes.map { "\($0.name) \($0.isDown)" }
+      + cluster.layout.arbiters.map { "\($0.isDown)" }
+  }
+
+  /// `@` stands for the address of a member.
+  private static let shellOutput = [
+    "Last login: Tue Mar  3 10:15:02 2026 from 192.0.2.7\n  IPv4 address for eth0: @",
+    "Warning: Permanently added '@' (ED25519) to the list of known hosts.",
+    "There was 1 failed login attempt since the last successful login.", "Connection to @ closed.",
+    "sudo: unable to resolve host @: Name or service not known",
+    "-bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)",
+    " 10:15:02 up 3 days,  2 users,  load average: 0.10, 0.20, 0.30",
+    "Current Mongosh Log ID: 000000000000000000000001\nConnecting to:    "
+      + "mongodb://127.0.0.1:27017/?directConnection=true&serverSelectionTimeoutMS=2000",
+    "connecting to: mongodb://127.0.0.1:27017/?compressors=disabled\n"
+      + #"Implicit session: session { "id" : UUID("00000000-0000-4000-8000-000000000001") }"#,
+    "[2026-03-03 10:15:02,120] WARN The configuration 'a.b' was supplied but isn't a known config.",
+    #"{"etcdserver":"3.5.9","etcdcluster":"3.5.0","storage":"3.5.0","api":"3"}"#,
+    "$ docker compose up -d\ndependency failed to start: container shop-web-1 is unhealthy\n$",
+    "me@db:~$ ls -l x\nls: cannot access 'x': No such file or directory\nme@db:~$",
+  ]
+
+  @Test(arguments: samples)
+  func ordinaryShellOutput_changesOnlyTheCountOfUnusedLines(_ name: String) throws {
+    let text = try PastedClusterTests.text(name)
+    let clean = try Self.read(text)
+    // A terminal that has wrapped the status shows no longer line beside it.
+    let width = name.hasSuffix("wrapped") ? 80 : Int.max
+    let host = clean.machines.last?.max() ?? "10.0.0.1"
+    for output in Self.shellOutput.map({ $0.replacing(/\B@/, with: host) })
+    where output.count <= width {
+      for longer in ["\(output)\n\(text)", "\(text)\n\(output)\n"] {
+        var read = try Self.read(longer)
+        read.notes.removeAll { $0.contains("not used") }
+        #expect(read.mentions.map(\.value) == clean.mentions.map(\.value), "\(output)")
+        read.mentions = clean.mentions
+        #expect(read == clean, "\(output)")
+      }
+    }
+  }
+
   @Test(arguments: samples)
   func cleanSample_leavesNothingOver(_ name: String) throws {
     let notes = Self.notes(try Self.read(PastedClusterTests.text(name)))
@@ -48,6 +90,8 @@ import Testing
     let unknown = [
       "the quick brown fox", "WARNING: something odd happened", "quux: 7", "wibble", "a, b, c, d",
       "| odd | row |", "10.9.9.9:7000 is being rebuilt",
+      "container web-1 at 10.9.9.9:80 is unhealthy", "Listening on 0.0.0.0:8080 http server",
+      "VM web-1 45%", "DL 10.5 MB/s", "one | two",
     ]
     var stream = RandomStream(seed: 1, purpose: UInt64(text.utf8.count))
     for line in unknown + unknown + unknown {
@@ -60,6 +104,7 @@ import Testing
         let read = try Self.read(text)
         #expect(Self.lineNumbers(in: Self.notes(read)).contains(place + 1), "\(text)")
         #expect(read.layout == clean.layout || Self.isDoubted(read), "\(text)")
+        #expect(Self.members(read) == Self.members(clean), "\(text)")
       }
 
       edited = lines
