@@ -285,19 +285,21 @@ public struct Counterfactuals {
     let time = min(entry.pending.first?.at ?? second, entry.baseline!.simulation.now.nextSecond)
     guard entry.baseline!.run(until: time), let actual = entry.pending.first else { return }
     let baseline = entry.baselineTally.sum(until: entry.end, in: entry.baseline!.simulation)
-    guard time == actual.at else { return }
+    let isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
+    // Once neither run's figures can change, a baseline that lags need not catch up.
+    guard time == actual.at || isFinal && !entry.countsLosses(at: actual.at) else { return }
     entry.pending.removeFirst()
     entry.cost.period = actual.sum.slices
     entry.cost.actual = actual.sum.outcomes
     entry.cost.baseline = baseline.outcomes
     entry.cost.latency = LatencyChange(baseline: baseline.latencies, actual: actual.sum.latencies)
-    if entry.countsLosses(at: time) {
+    if entry.countsLosses(at: actual.at) {
       entry.cost.compareLosses(
         baseline: entry.baseline!.simulation.loss.since(entry.earlierLoss),
         actual: actual.loss.since(entry.earlierLoss),
         doomed: (entry.baseline!.simulation.world.ledger.doomedWrites, actual.doomed), until: time)
     }
-    entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
+    entry.isFinal = isFinal
     if entry.isFinal { entry.pending = [] }
   }
 
