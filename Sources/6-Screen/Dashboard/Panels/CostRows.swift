@@ -102,8 +102,8 @@ struct CostRows {
   private static func actions(_ scene: Scene, rows: Int, _ extent: Extent) -> [Claim] {
     let all = ActionRows.rows(scene, limit: extent == .small ? 2 : max(12, rows))
     guard extent != .zoomed else { return all.map(Claim.cost) }
-    // A repair has no cost of its own, so the fault that it ended takes its place.
-    return all.filter { $0.isFree || $0.hasDetails }.prefix(extent == .small ? 1 : .max)
-      .filter(\.saysSomething).map(Claim.cost)
+    // Where one row fits, a repair without a cost of its own gives way to the fault that it ended.
+    let kept = extent == .small ? Array(all.filter { $0.isFree || $0.hasDetails }.prefix(1)) : all
+    return kept.filter(\.saysSomething).map(Claim.cost)
   }
 }
