@@ -20,6 +20,7 @@ public struct Leaders {
   public private(set) var leads: [NodeID: Lead] = [:]
   /// What the storage engine calls its leader: "leader", "primary" or "master".
   public let word: String
+  public let shardWord: String
   public let groups: Int
   /// The leader of each group.
   public private(set) var groupLeaders: [NodeID?] = []
@@ -28,6 +29,7 @@ public struct Leaders {
   public private(set) var groupsWithKeys: [Int] = []
 
   public init(_ simulation: Simulation) {
+    shardWord = simulation.settings.shardWord
     guard simulation.settings.storage.engine.record != nil else {
       (word, groups) = ("", 0)
       return

@@ -218,7 +218,8 @@ struct SystemDiagram {
   }
 
   private var replication: DiagramBox.Line {
-    let shards = scene.leaders.groups > 1 ? ", " + counted(scene.leaders.groups, "shard") : ""
+    let shards =
+      scene.leaders.groups > 1 ? ", " + counted(scene.leaders.groups, scene.leaders.shardWord) : ""
     let factor = "N=\(scene.replicationFactor)" + shards
     return [.soft(scene.settings.storage.engine.rawValue + ", " + factor), .soft(factor)]
   }

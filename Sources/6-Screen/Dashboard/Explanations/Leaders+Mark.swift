@@ -12,8 +12,9 @@ extension Leaders {
     // A group whose shards have all moved away leads no key.
     guard isSingleGroup || lead.shards + lead.claims > 0 else { return nil }
     if lead.groups > 0 {
-      let shards =
-        lead.claims > 0 ? "\(lead.shards), ☆ \(lead.claims)" : counted(lead.shards, "shard")
+      // A node's row has no room for a longer word than "shards".
+      let count = shardWord.count > 5 ? "leads \(lead.shards)" : counted(lead.shards, shardWord)
+      let shards = lead.claims > 0 ? "\(lead.shards), ☆ \(lead.claims)" : count
       return Phrase("★ " + (isSingleGroup ? word : shards), Style(.strong, .bold, on: .chip))
     }
     return .strong(isSingleGroup ? "☆ \(word)\(word.count < 7 ? "?" : "")" : "☆ deposed")
