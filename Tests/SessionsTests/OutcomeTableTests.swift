@@ -100,6 +100,7 @@ import Testing
       let shares = Self.shares(in: text)
       #expect(shares.count >= 2, "\(text)")
       for (share, label, noun) in shares {
+        let label = label == "failed" && text.contains("% after a wait") ? "fail or wait" : label
         #expect(share == history.percent(label, of: noun), "\(label) \(noun)\n\(text)")
       }
       let heading =

@@ -139,6 +139,8 @@ struct ScreenClaims {
   /// that are waiting.
   private var showsTheTable: String? {
     for (kind, word) in [(Harm.Kind.failed, "failed"), (.stale, "stale")] {
+      let kind =
+        kind == .failed && numbers.contains { $0.contains("after a wait") } ? .failedOrWaited : kind
       let isUnmeasured = outcomes.of(kind == .stale ? .read : nil).total == 0
       let figures =
         isUnmeasured

@@ -20,6 +20,8 @@ public struct Harm: Equatable, Sendable {
     case failed
     /// The request is late or still waiting.
     case waited
+    /// Like `waited`, at a time when most waits end in a failure.
+    case waitedToFail
     case failedOrWaited
     case stale
     /// The request succeeded after `Outcomes.slowAfter`.
@@ -28,7 +30,7 @@ public struct Harm: Equatable, Sendable {
     public var count: KeyPath<Outcomes, Int> {
       switch self {
       case .failed: \.failed
-      case .waited: \.waited
+      case .waited, .waitedToFail: \.waited
       case .failedOrWaited: \.failedOrWaited
       case .stale: \.stale
       case .slow: \.slow
@@ -39,6 +41,7 @@ public struct Harm: Equatable, Sendable {
       switch self {
       case .failed: "fail"
       case .waited: "wait"
+      case .waitedToFail: "wait, then fail"
       case .failedOrWaited: "fail or wait"
       case .stale: "are stale"
       case .slow: "take over \(Outcomes.slowAfter)"

@@ -10,11 +10,13 @@ extension Harm.Kind {
 
   /// The `verb` after a bare share, as in `32% stale`.
   var briefVerb: String { self == .stale ? "stale" : verb }
-  var briefestVerb: String { self == .failedOrWaited ? "fail/wait" : briefVerb }
+  var briefestVerb: String {
+    self == .failedOrWaited ? "fail/wait" : self == .waitedToFail ? "fail" : briefVerb
+  }
 
   var style: Style {
     switch self {
-    case .failed, .failedOrWaited: Style(.failed, .bold)
+    case .failed, .waitedToFail, .failedOrWaited: Style(.failed, .bold)
     case .stale: Style(.stale, .bold)
     case .waited, .slow: .strong
     }
@@ -26,6 +28,21 @@ extension Outcomes {
   func harms(to requests: RequestKind) -> [Harm] {
     [Harm.Kind.describing(self[requests]), .stale].map { Harm($0, of: requests, in: self) }
       .filter { $0.share >= $0.kind.threshold }
+  }
+}
+
+extension Scene {
+  /// Whether most of the waits that ended in the diagnosed seconds were failures. Those requests were
+  /// sent too long ago to be among the diagnosed ones.
+  var waitsEndInFailure: Bool {
+    let ended = simulation.metrics.outcomes.finished(in: diagnosis.window)
+    return ended.failedLate > ended.late
+  }
+
+  /// A harm to these requests, which says how waits end if they end badly.
+  func withEnd(_ harm: Harm, in outcomes: Outcomes) -> Harm {
+    harm.kind == .waited && waitsEndInFailure
+      ? Harm(.waitedToFail, of: harm.requests, in: outcomes) : harm
   }
 }
 

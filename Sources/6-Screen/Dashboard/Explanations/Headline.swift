@@ -63,7 +63,8 @@ struct Headline {
   }
 
   private var harms: [Harm] {
-    scene.isMeasuring || diagnosis.harms.isEmpty ? [] : diagnosis.reportedHarms
+    scene.isMeasuring || diagnosis.harms.isEmpty
+      ? [] : diagnosis.reportedHarms.map { scene.withEnd($0, in: diagnosis.outcomes) }
   }
 
   /// What clients get, in wordings from long to short.

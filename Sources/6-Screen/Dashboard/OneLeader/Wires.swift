@@ -36,7 +36,7 @@ struct Wires {
     // The latest measurement says nothing about a fault that has begun or ended since.
     let outcomes = scene.isMeasuring ? Outcomes() : scene.diagnosis.byLocation[location]
     return groups.map { kinds in
-      let harms = kinds.flatMap(outcomes.harms(to:))
+      let harms = kinds.flatMap(outcomes.harms(to:)).map { scene.withEnd($0, in: outcomes) }
       let isMeasured = kinds.contains { outcomes[$0].total > 0 }
       let role = harms.max { $0.count < $1.count }.map(role) ?? (isMeasured ? .fresh : .soft)
       return Wire(
@@ -66,8 +66,10 @@ struct Wires {
     }
     guard harms.count > 1 else { return wordings(first, first.requests!.plural) }
     let isAlike = harms.allSatisfy(\.kind.isOutage) && outcomes.worseKind == nil
-    let all = wordings(Harm(.describing(outcomes), of: nil, in: outcomes), subject)
-    guard !isAlike else { return all }
+    guard !isAlike else {
+      let kind = harms.allSatisfy { $0.kind == first.kind } ? first.kind : .describing(outcomes)
+      return wordings(Harm(kind, of: nil, in: outcomes), subject)
+    }
     let each = harms.map { wordings($0, $0.requests!.plural) }
     return [each.map { $0[0] }.joined(", "), each.map { $0[1] }.joined(", "), harms.withoutNumbers]
   }

@@ -97,6 +97,13 @@ struct ClientFigures {
       let all = figure(Harm(kind, of: kind == .stale ? .read : nil, in: diagnosis.outcomes))
       return [" before " + NumberFormat.clock(wholeSeconds: change), ""].map { (all, .soft($0)) }
     }
+    if kind == .failed, diagnosis.reportedHarms.contains(where: { $0.kind == .waited }),
+      scene.waitsEndInFailure
+    {
+      return [
+        (figure(Harm(.failedOrWaited, of: nil, in: diagnosis.outcomes)), .soft(" after a wait"))
+      ]
+    }
     let harms = diagnosis.outcomes.harms(kind).filter {
       $0.count > 0 || $0.requests == nil || kind == .stale
     }
@@ -107,10 +114,6 @@ struct ClientFigures {
       words.insert(contentsOf: both, at: 0)
     } else if kind == .stale, harms[0].count > 0, diagnosis.staleReads.map(\.kind) == [.cache] {
       words.insert(.soft(" of reads (cache)"), at: 0)
-    } else if kind == .failed, harms[0].count == 0, diagnosis.outcomes.stalled > 0 {
-      // Requests that wait for a long timeout fail only after they have left the window.
-      let earlier = scene.simulation.metrics.outcomes.total.failed
-      if earlier > 0 { words.insert(.soft(" (\(NumberFormat.count(earlier)) earlier)"), at: 0) }
     }
     return words.map { (first, $0) }
   }
