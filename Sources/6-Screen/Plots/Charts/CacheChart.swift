@@ -92,6 +92,8 @@ public struct CacheChart {
   public func draw(_ canvas: inout Canvas) {
     for (x, rates) in columns.enumerated() {
       var heights = rates / max(top, rates.sum()) * Double(canvas.height)
+      // Stale hits below the chart's resolution would be rounded up in some columns.
+      if heights[2] < 0.125 { (heights[2], heights[3]) = (0, heights[3] + heights[2]) }
       // A few misses among many hits still get a sliver.
       if rates[0] > 0.02 * top { heights[0] = max(heights[0], 0.125) }
       for row in 0..<canvas.height {
