@@ -16,7 +16,9 @@ extension Simulation.State {
 
   /// Adds `count` servers to every replica group. The servers run on new machines, each of which
   /// hosts as many groups as an existing machine does.
-  mutating func addReplicas(_ count: Int, in location: Int?) throws(ActionError) {
+  mutating func addReplicas(_ count: Int, in location: Int?, spreadsReads: Bool = true)
+    throws(ActionError)
+  {
     guard world.hasGroups else { return try addRingNodes(count, in: location) }
     var layout = groups.servers.layout
     for _ in 0..<count {
@@ -32,6 +34,7 @@ extension Simulation.State {
       }
     }
     try setMembers(layout, by: .scale)
+    guard spreadsReads else { return }
     switchOnReplayCost()
     if world.settings.storage.engine == .primaryReplica { world.settings.replication.reads = .any }
   }
