@@ -10,6 +10,8 @@ public struct ClusterTimer: Sendable {
   private let product: Product?
   private let timeouts: [(path: String, value: SimDuration)]
 
+  public static let range = FailoverTimer.range
+
   public var defaultValue: SimDuration {
     product?.timeout?.defaultValue ?? SettingCatalog.find(timeouts[0].path).flatMap {
       try? SimDuration.parse($0.text(in: Settings())).get()

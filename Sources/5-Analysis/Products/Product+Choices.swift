@@ -68,14 +68,9 @@ extension Product {
 
   /// The product's distinct levels for writes, with all the settings that switch to each from another.
   public var writeLevels: [(name: String, settings: [(path: String, value: String)])] {
-    func mode(_ level: ConsistencyChoice) -> String? { level.settings.first?.value }
     var levels: [(name: String, settings: [(path: String, value: String)])] = []
     for level in writes {
-      var own = level.settings
-      for (path, _) in writes.filter({ mode($0) == mode(level) }).flatMap(\.settings)
-      where !own.contains(where: { $0.path == path }) {
-        own.append((path, setting(path)?.value ?? SettingCatalog.find(path)!.text(in: Settings())))
-      }
+      let own = settings(switchingTo: level)
       guard !levels.contains(where: { $0.settings.elementsEqual(own, by: ==) }) else { continue }
       // A term such as `acks=all` is the level's usual name. A longer one is a setting.
       let term = terms["write." + level.id].flatMap {
@@ -84,5 +79,16 @@ extension Product {
       levels.append((term ?? level.id, own))
     }
     return levels
+  }
+
+  /// The settings of a write level, with the usual values of those that a level of its mode changes.
+  func settings(switchingTo level: ConsistencyChoice) -> [(path: String, value: String)] {
+    func mode(_ level: ConsistencyChoice) -> String? { level.settings.first?.value }
+    var own = level.settings
+    for (path, _) in writes.filter({ mode($0) == mode(level) }).flatMap(\.settings)
+    where !own.contains(where: { $0.path == path }) {
+      own.append((path, setting(path)?.value ?? SettingCatalog.find(path)!.text(in: Settings())))
+    }
+    return own
   }
 }

@@ -4,6 +4,7 @@ import CommandSupport
 import Dashboard
 import FileFormats
 import Formatting
+import Products
 import ScenarioFiles
 import Sessions
 
@@ -53,7 +54,7 @@ extension Command {
     })
 }
 
-/// Looks up a name in the built-in topics, settings, metrics, actions and scenarios.
+/// Looks up a name in the built-in topics, settings, metrics, actions, scenarios and products' words.
 enum Explanation {
   static var names: [String] {
     Topic.all.map(\.name) + SettingCatalog.all.map(\.path) + MetricCatalog.all.map(\.name)
@@ -63,7 +64,9 @@ enum Explanation {
   /// Returns every explanation of `name`, since a scenario may share its name with an action.
   static func text(_ name: String) -> String? {
     let scenario = (try? Catalog.builtIn(name)).map { "\(name), a scenario: \($0.about)" }
-    let texts = [record(name), scenario].compactMap { $0 }
+    let texts =
+      [record(name), scenario].compactMap { $0 }
+      + Product.all.compactMap { $0.explanation(of: name) }
     return texts.isEmpty ? nil : texts.joined(separator: "\n\n")
   }
 
