@@ -158,8 +158,10 @@ extension AppReducer {
     case .gossip: return simulation.storageNodes.filter { simulation.host($0).state != .left }
     case .election(let group): return simulation.hosts(ofGroup: group).sorted()
     case .key(let key):
+      let crosses =
+        lesson != nil && simulation.clientHosts.allSatisfy(simulation.sendsHeldRequests(from:))
       let hasNodes =
-        view.isNetwork || simulation.clientHosts.count == 1
+        view.isNetwork && !crosses || simulation.clientHosts.count == 1
         || lesson?.actsOnNodes(in: simulation) == true
       let replicas = hasNodes ? simulation.replicas(ofKey: key) : []
       return simulation.clientHosts.enumerated().flatMap { location, clients in

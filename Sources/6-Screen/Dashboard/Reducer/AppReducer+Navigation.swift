@@ -16,12 +16,32 @@ extension AppReducer {
     case .move(let move) where state.focus == .path:
       let size = layout.tile(of: .path)?.frame.size ?? Size(width: 0, height: 0)
       SystemPanel.move(move, &state, scene, in: size)
-    case .move(let move): PanelCatalog.panel(state.focus).move(move, &state, scene)
+    case .move(let move):
+      PanelCatalog.panel(state.focus).move(move, &state, scene)
+      if [.left, .right].contains(move),
+        [.clients, .ring, .nodes, .reachability].contains(state.focus)
+      {
+        crossDataCenters(by: move == .left ? -1 : 1)
+      }
     case .details where scene.zoomsOnEnter: toggleZoom()
     case .details: openDetails()
     case .zoom: toggleZoom()
     default: break
     }
+  }
+
+  /// Selects the node in the same row of the next data center that has nodes.
+  private mutating func crossDataCenters(by step: Int) {
+    let scene = scene
+    let byLocation = Dictionary(grouping: NodesPanel.order(scene)) { scene.nodes[$0].location }
+    let columns = byLocation.sorted { $0.key < $1.key }.map(\.value)
+    guard let selected = scene.selected,
+      let column = columns.firstIndex(where: { $0.contains(selected) }),
+      columns.indices.contains(column + step)
+    else { return }
+    let (row, next) = (columns[column].firstIndex(of: selected)!, columns[column + step])
+    let node = scene.nodes[next[min(row, next.count - 1)]]
+    (state.selectedHost, state.location) = (node.id, node.location)
   }
 
   private mutating func cyclePanel(_ by: Int) {
