@@ -45,7 +45,7 @@ import Testing
     #expect(bench.state.top?.kind == .settings && bench.state.line == nil)
     // The list has not moved under the pointer.
     try Self.click(&bench, "storage.w ", offset: 3, .doubleClick)
-    #expect(bench.state.line?.input.text == "set storage.w 2")
+    #expect(bench.state.line?.input.text == "set storage.w ")
     bench.press(.escape, .escape, "P")
     try Self.click(&bench, "n1 can't reach any", .doubleClick)
     #expect(bench.commands == [.inject(.partition(.isolate(node: "n1")))])

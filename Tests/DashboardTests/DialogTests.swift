@@ -119,8 +119,7 @@ import Testing
     bench.press(",")
     bench.type("storage.w ")
     bench.press(.enter)
-    #expect(bench.state.line?.input.text == "set storage.w 2")
-    bench.press(.backspace)
+    #expect(bench.state.line?.input.text == "set storage.w ")
     bench.type("3")
     #expect(bench.press(.enter) == [.inject(.set(path: "storage.w", value: "3"))])
     // The settings list is still open, and Esc closes it.

@@ -16,7 +16,7 @@ import Testing
   private static func ask(_ text: String, _ live: inout LiveDashboard) -> String {
     live.play("?")
     live.press(.paste(text))
-    return live.text.firstMatch(of: /│ ▶ \S+ +(.*?) *│/).map { String($0.1) } ?? live.text
+    return live.text.firstMatch(of: /│ ▶ \S* +(.*?) *│/).map { String($0.1) } ?? live.text
   }
 
   @Test(arguments: [
@@ -58,8 +58,9 @@ import Testing
 
   @Test(arguments: [
     ("raft.heartbeat 10ms", "No effect"), ("W=5", "Set W to 5"),
-    ("storage.engine raft", "Restart the cluster"), ("split brain", "Partition"),
-    ("add a node", "Add a node"), ("cache size", "cache.capacity"), ("save", "Save the session"),
+    ("storage.engine raft", "This restarts"), ("split brain", "Partition"),
+    ("add a node", "Add a node"), ("cache size", "cache: max objects"),
+    ("save", "Save the session"),
     ("reset", "Reset the cluster"), ("ramp", "ramp: "),
   ])
   func firstRow_saysWhatEnterWillDo(typed: String, expected: String) throws {

@@ -76,6 +76,9 @@ public final class Scene {
     counterfactuals.comparedPartition(in: simulation).flatMap {
       measuredWrites ?? simulation.writes(sentDuring: $0).map { WriteComparison(real: $0) }
     }
+  private(set) lazy var actionNames: ActionNames = (cache?.memo ?? Memo()).value(for: [keyInputs]) {
+    ActionNames(of: simulation)
+  }
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var votes = GroupVotes(ofGroup: followedGroup, simulation)
   private(set) lazy var writesAtRisk = hidesCause ? [] : simulation.writesAtRisk

@@ -158,6 +158,9 @@ public enum Screen {
     let x = line.words.prompt.columns + 1
     if line.input.text.isEmpty {
       canvas.phrase(x, y, .longest([.soft(line.words.placeholder)], within: canvas.width - x))
+    } else if let old = line.replaced, line.input.text.hasPrefix(old.after) {
+      let start = x + max(line.input.text.columns, old.after.columns + 8) + 2
+      canvas.phrase(start, y, .longest([.soft("now " + old.value)], within: canvas.width - start))
     }
     canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1), .chip)
   }

@@ -8,7 +8,7 @@ public enum ActionGrammar {
   static let textLimit = 512
 
   /// Maps incorrect verbs that users often try to the correct syntax.
-  static let verbGuesses = [
+  public static let verbGuesses = [
     "crash": "kill", "stop": "kill", "fail": "kill", "down": "kill", "shutdown": "kill",
     "revive": "restart", "start": "restart", "reboot": "restart", "up": "restart",
     "restore": "restart", "pause": "freeze", "resume": "thaw", "unfreeze": "thaw",

@@ -43,7 +43,7 @@ enum HelpRows {
   static func row(_ record: KeyBinding, focus: PanelID) -> ListRow {
     var row = ListRow(
       group: group(of: record).rawValue, key: record.shown, name: "", text: record.help,
-      keywords: synonyms(record.intent), id: record.word ?? "")
+      id: record.word ?? "")
     if case .panel(let panel) = record.context, panel != focus {
       (row.group, row.isHiddenUntilSearch) = ("In panel \(PanelCatalog.digit(panel) ?? 0)", true)
     }
@@ -51,42 +51,76 @@ enum HelpRows {
     // A single help row covers all the digit keys.
     case .panel(1): (row.key, row.text) = ("1-9", "Go to the panel with that number.")
     case .panel: row.isHiddenUntilSearch = true
-    case .saveRecording: row.otherTitles = ["save"]
     default: break
     }
     return row
   }
 
-  /// Other words that people search for when they want this.
+  /// What people type when they want a key.
+  struct Words {
+    /// What they call it.
+    var names: [String] = []
+    /// The words that they put beside a name.
+    var others = ""
+  }
+
+  static func words(_ intent: Intent) -> Words {
+    let parts = synonyms(intent).split(
+      separator: ";" as Character, omittingEmptySubsequences: false)
+    return Words(
+      names: parts[0].split(separator: ", ").map(String.init), others: parts.dropFirst().joined())
+  }
+
+  /// The names, and after a semicolon the other words.
   private static func synonyms(_ intent: Intent) -> String {
     switch intent {
-    case .seek(let seconds): seconds < 0 ? "rewind earlier past time travel" : "fast-forward skip"
-    case .live: "now present"
-    case .pause: "stop freeze play continue"
-    case .faster, .slower, .normalSpeed: "speed fast slow"
-    case .quit: "exit close"
-    case .back: "cancel escape return"
-    case .fault(.kill): "crash break stop fail"
-    case .fault(.partition): "split brain cut disconnect netsplit cap"
-    case .fault(.join), .addMachine: "grow scale out join server"
-    case .fault(.decommission), .removeMachine: "shrink scale in delete server"
-    case .resize: "grow scale up down resize bigger size"
-    case .traffic: "grow load rate users requests"
-    case .panel(9): "grow scale architecture build tiers"
-    case .show(.improve): "grow scale advice optimize bottleneck cost"
-    case .show(.faults): "break chaos inject failure outage risks"
-    case .show(.settings): "config options preferences"
-    case .show(.definitions): "glossary explain meaning"
-    case .show(.why): "explain cause errors trace"
-    case .healAll, .recover: "fix repair recover restore"
+    case .seek(let seconds):
+      seconds < 0 ? "rewind; earlier past time travel" : "fast-forward; skip ahead time"
+    case .live: "now, present"
+    case .pause: "stop, play, resume, continue, unpause; freeze time simulation"
+    case .faster: "speed up, fast; simulation"
+    case .slower: "slow down, slow motion; speed simulation"
+    case .normalSpeed: "normal speed"
+    case .quit: "exit"
+    case .back: "cancel, escape, return, close"
+    case .fault(.kill): "crash, stop node; node server host"
+    case .fault(.partition): "split brain, isolate, netsplit; cut off disconnect split network node"
+    case .fault(.join): "add replica, join, scale out, add server; node new"
+    case .fault(.decommission): "decommission, scale in, delete, shrink; node server"
+    case .fault(.coldCache): "flush, clear, cold cache, empty; cache"
+    case .fault(.burst): "spike; traffic load"
+    case .fault(.freeze): "gc pause"
+    case .fault(.slow): "; node server"
+    case .fault(.promote), .fault(.transfer): "switchover, change leader, change primary"
+    case .addMachine: "grow; server"
+    case .removeMachine: "shrink; server"
+    case .resize(let up): (up ? "scale up, bigger" : "scale down, smaller") + ", resize; size"
+    case .traffic(let up):
+      (up ? "more, raise" : "less, lower, reduce") + "; load rate users requests"
+    case .panel(2): "ring, hash ring, replication, replication lag, lag, tokens"
+    case .panel(3): "gossip, nodes, heartbeats, membership, failure detector"
+    case .panel(4): "quorum, votes"
+    case .panel(5): "leader, primary, hit ratio, hit rate; cache who"
+    case .panel(7): "reachability, network"
+    case .panel(8): "p99, percentiles; latency"
+    case .panel(9): "diagram, architecture, tiers, scale, grow; build"
+    case .show(.improve): "advice, optimize, bottleneck; grow scale cost"
+    case .show(.faults): "break, chaos, fail, failures, risks; something inject"
+    case .show(.settings): "config, options, preferences; open"
+    case .show(.definitions): "glossary, explain; meaning"
+    case .show(.why): "lost writes, data loss, stale reads, errors; explain cause trace"
+    case .healAll: "heal, fix, repair, restore, reconnect; everything all network partition cluster"
+    case .recover: "fix, repair; node"
     case .undo: "revert"
-    case .reset: "restart start over"
-    case .cap, .increase, .decrease: "quorum consistency cap cp ap"
-    case .lessons: "learn tutorial course grow"
-    case .open: "scenario load example import my own"
-    case .nextTheme: "colors colours dark light"
-    case .copyScreen: "screenshot export picture"
-    case .zoom: "maximize enlarge fullscreen"
+    case .reset: "restart cluster, start over"
+    case .cap: "toggle"
+    case .observer: "beliefs; view"
+    case .lessons: "learn, tutorial, course, cap theorem; open start"
+    case .open: "databases, scenarios, switch database, import; load example my own cluster change"
+    case .nextTheme: "colors, colours; dark light mode change"
+    case .copyScreen: "screenshot, export, picture; take save screen"
+    case .saveRecording: "save"
+    case .zoom: "maximize, enlarge, fullscreen"
     default: ""
     }
   }

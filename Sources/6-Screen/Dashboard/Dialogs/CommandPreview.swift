@@ -6,49 +6,56 @@ import ScenarioFiles
 /// on a copy of the state, so the two can't disagree.
 struct CommandPreview {
   /// What Enter would do, or why it wouldn't.
-  let sentence: String
-  let isValid: Bool
+  private(set) var sentence = ""
+  private(set) var isValid = false
+  /// Whether it is valid only because it takes any word, so that a search may know better.
+  private(set) var isGuess = false
 
-  /// Returns nil unless the text is a known word with an argument. A single word is left to the search.
+  /// Returns nil unless the text is a command with an argument. A single name is left to the search.
   init?(_ typed: String, _ scene: Scene, _ lessons: () -> [LessonEntry]) {
-    let text = SettingName.expanding(typed)
-    let parts = text.split(separator: " ", maxSplits: 1).map(\.trimmed)
-    guard typed.contains(where: " =".contains), AppReducer.knownWords.contains(parts[0]) else {
-      return nil
+    var trial = scene.trialReducer(lessons: typed.hasPrefix("lesson ") ? lessons() : [])
+    let command: TypedCommand
+    do { command = try trial.read(typed) } catch {
+      sentence = error.message
+      return
     }
-    var trial = scene.trialReducer(lessons: parts[0] == "lesson" ? lessons() : [])
-    trial.command(typed, LineEntry(.command, typed))
-    isValid = trial.state.line?.error == nil
-    if let error = trial.state.line?.error {
-      sentence = error
-    } else if trial.state.line?.offer != nil {
-      sentence = "Restart the cluster with \(parts[1])."
-    } else {
-      let actions = (try? ActionGrammar.parseList(text, names: trial.names)) ?? []
-      let effect =
-        actions.first.map { Self.effect(of: $0, text, scene.settings) }
-        ?? Self.effect(of: parts[0], parts[1])
-      let obstacle =
-        if trial.commands.isEmpty {
-          trial.state.message.flatMap { $0.kind == .done ? nil : "Not now: " + $0.text }
-        } else {
-          scene.rejection(of: trial.commands).map { "Not now: " + $0 }
-            ?? actions.first.flatMap(trial.ignored).map { "No effect: " + $0 }
-        }
-      sentence = [effect, obstacle].compactMap { $0?.asSentence }.joined(separator: " ")
+    var actions: [Action] = []
+    switch command {
+    case .name: return nil
+    case .changes(let changes): sentence = changes.map(\.sentence).joined(separator: " ")
+    case .text(let text):
+      let parts = text.split(separator: " ", maxSplits: 1).map(\.trimmed)
+      guard parts.count == 2, AppReducer.knownWords.contains(parts[0]) else { return nil }
+      actions = (try? ActionGrammar.parseList(text, names: trial.names)) ?? []
+      let isPlain = text.allSatisfy { $0.isLetter || $0 == " " }
+      // `write ratio` and `split brain` are valid actions, but hardly meant as such.
+      if isPlain, [.key, .newNode].contains(actions.first?.record.target),
+        !parts[1].contains(" via "), parts[1].count > 1, parts[1] != scene.state.followedKey
+      {
+        return nil
+      }
+      isGuess =
+        isPlain && ["follow", "search", "filter", "open"].contains(parts[0])
+        || text == "add replica" && trial.product != nil
+      sentence =
+        actions.first.map { text + ": " + $0.record.summary } ?? Self.effect(of: parts[0], parts[1])
     }
-  }
-
-  private static func effect(of action: Action, _ text: String, _ settings: Settings) -> String {
-    guard case .set(let path, let value) = action, let setting = SettingCatalog.find(path) else {
-      return text + ": " + action.record.summary
+    if let problem = trial.run(command, LineEntry(.command, typed)) {
+      sentence = problem
+      return
     }
-    func shown(_ value: String) -> String {
-      Double(value).flatMap(Int.init(exactly:)).map(NumberFormat.count) ?? value
-    }
-    let name = SettingName.of(path)
-    return "Set \(name?.noun ?? setting.standardPath) to \(shown(value))\(name?.unit ?? "")"
-      + " (now \(shown(setting.text(in: settings))))"
+    isValid = true
+    for case .inject(let action) in trial.commands.prefix(1) { actions = [action] }
+    let obstacle =
+      if trial.state.line?.offer != nil {
+        "This restarts the cluster."
+      } else if trial.commands.isEmpty {
+        trial.state.message.flatMap { $0.kind == .done ? nil : "Not now: " + $0.text }
+      } else {
+        scene.rejection(of: trial.commands).map { "Not now: " + $0 }
+          ?? actions.first.flatMap(trial.ignored).map { "No effect: " + $0 }
+      }
+    sentence = [sentence, obstacle].compactMap { $0?.asSentence }.joined(separator: " ")
   }
 
   private static func effect(of word: String, _ argument: String) -> String {

@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 
 /// Opens on one page of keys: a newcomer's, or those of the screen that the help covers. Its last
-/// row leads to all bindings. A search also finds commands and settings, and takes a whole command.
+/// row leads to all bindings. Typing starts a `HelpSearch`, or gives a whole command.
 enum HelpDialog {
   struct Entry {
     var row: ListRow
@@ -23,9 +23,13 @@ enum HelpDialog {
     let entries: [Entry]
     let rows: [ListRow]
 
-    init(_ entries: [Entry]) {
+    init(_ entries: [Entry], isFound: Bool = false) {
       self.entries = entries
-      rows = entries.map(\.row)
+      rows = entries.map { entry in
+        var row = entry.row
+        row.isAlwaysFound = isFound
+        return row
+      }
     }
   }
 
@@ -44,18 +48,22 @@ enum HelpDialog {
         covered.map { KeyTable($0.kind.dialog($0, scene, lessons), $0, size: size) }
         ?? KeyTable(dashboard: scene, size: size)
       let all = Self.entries(table, scene)
-      return [firstPage(of: all, table, scene), all].map(Page.init)
+      return [firstPage(of: all, table, scene), all].map { Page($0) }
     }
     let filter = overlay.filter.text
     let page =
       filter.isEmpty
       ? pages[overlay[State.self].showsAll ? 1 : 0]
       : overlay.cached(for: filter, pages[1].rows, scene.keyInputs) {
-        let others = overlay.cached(for: scene.settings) { commandsAndSettings(scene) }
-        return Page(search(filter.trimmed, in: pages[1].entries + others, scene, lessons))
+        guard !filter.trimmed.isEmpty else { return pages[1] }
+        let index = overlay.cached(for: pages[1].rows, scene.settings) {
+          HelpSearch(keys: pages[1].entries, scene, lessons: lessons())
+        }
+        return Page(search(filter.trimmed, in: index, scene, lessons), isFound: true)
       }
     var dialog = ListDialog("Keys", width: 100, overlay, rows: page.rows, enterLabel: "run") {
-      page.entries[$0].run(&$1)
+      index, reducer in
+      reducer.logging(under: "?", page.entries[index].run)
     }
     dialog.prompt = filter.isEmpty ? examples(scene) : .soft("find or do: ")
     guard !filter.isEmpty else { return dialog }
@@ -78,40 +86,18 @@ enum HelpDialog {
       + " "
   }
 
-  /// The entries for a text. A command is the only one, unless it is plain words that the search finds
-  /// too: `split brain` is a valid action, but hardly meant as one.
+  /// The entries for a text. A valid command is the only one, unless it is a guess.
   private static func search(
-    _ text: String, in entries: [Entry], _ scene: Scene, _ lessons: () -> [LessonEntry]
+    _ text: String, in index: HelpSearch, _ scene: Scene, _ lessons: () -> [LessonEntry]
   ) -> [Entry] {
-    guard let preview = CommandPreview(text, scene, lessons) else { return entries }
-    let isPlain = text.allSatisfy { $0.isLetter || $0 == " " }
-    let found = isPlain ? entries.map(\.row).matching(text).map { entries[$0] } : []
+    guard let preview = CommandPreview(text, scene, lessons) else {
+      return index.entries(for: text)
+    }
+    let found = preview.isValid && !preview.isGuess ? [] : index.entries(for: text)
     guard preview.isValid || found.isEmpty else { return found }
     let row = ListRow(
-      group: found.isEmpty ? "" : "Commands", key: ":", name: "", text: preview.sentence,
-      isAlwaysFound: true)
+      group: found.isEmpty ? "" : "Commands", key: ":", name: "", text: preview.sentence)
     return found + [Entry(row: row) { $0.command(text, LineEntry(.command, text)) }]
-  }
-
-  /// The commands that have no key, and the settings. Enter begins each of them at the prompt.
-  private static func commandsAndSettings(_ scene: Scene) -> [Entry] {
-    let actions = FaultCatalog.all.filter { $0.key == nil && $0.isApplicable(scene.settings) }
-    let commands = (actions.map { ($0.verb.rawValue, $0.summary) } + AppReducer.words).map {
-      word, meaning in
-      Entry(row: ListRow(group: "Commands", key: ":", name: "", text: "\(word): \(meaning)")) {
-        $0.state.line = LineEntry(.command, word + " ")
-      }
-    }
-    let settings = SettingCatalog.all.map { setting in
-      let hasEffect = setting.ignored(in: scene.settings) == nil
-      let row = ListRow(
-        group: hasEffect ? "Settings" : "Settings without an effect in this cluster", key: ",",
-        name: "", text: "\(setting.path): \(setting.meaning(in: scene.settings))",
-        values: [.strong(setting.text(in: scene.settings))], isDimmed: !hasEffect,
-        id: SettingName.of(setting.path)?.name ?? "")
-      return Entry(row: row) { $0.edit(setting) }
-    }
-    return commands + settings.filter { !$0.row.isDimmed } + settings.filter(\.row.isDimmed)
   }
 
   /// Completes as at the prompt, where a setting would follow `set`.

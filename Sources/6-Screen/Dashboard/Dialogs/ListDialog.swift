@@ -83,7 +83,8 @@ struct ListDialog: Dialog {
   }
   var keys: [ScreenKey] {
     let select = [.rows("choose", help: "Select a row.")] + extraKeys + [.close()]
-    guard let index = chosenIndex, !enterLabel.isEmpty else { return select }
+    guard let index = chosenIndex else { return select + [.note("Enter", "")] }
+    guard !enterLabel.isEmpty else { return select }
     return [.enter(enterLabel, help: enterHelp, refusal: enterRefusal) { onEnter(index, &$0) }]
       + select
   }

@@ -19,7 +19,7 @@ struct ListRow: Equatable {
   var id = ""
   /// What other screens call the row's item.
   var otherTitles: [String] = []
-  /// Whether the row was made for the filter, and so passes it, though last.
+  /// Whether the row was made for the filter, and so passes it.
   var isAlwaysFound = false
 
   /// How well the row matches, or 0 if it doesn't. Its shortcut counts most, then its titles, and

@@ -20,6 +20,7 @@ extension Overlay {
     let dialed = offersDials ? DialSelection.settings(in: scene.simulation).map(\.path) : []
     let all = Dictionary(grouping: SettingCatalog.all, by: group).sorted { $0.key < $1.key }
       .flatMap(\.value).map { (setting: $0, hasDial: dialed.contains($0.path)) }
+    let names = SettingName.all(scene.simulation, product: nil)
     let rows = all.map { setting, hasDial in
       let group = group(setting)
       return ListRow(
@@ -27,7 +28,7 @@ extension Overlay {
         text: "\(setting.meaning(in: scene.settings)): \(setting.kind.range)",
         values: [(hasDial ? .soft("dial  ") : "") + .strong(setting.text(in: scene.settings))],
         isDimmed: group == 3, isHiddenUntilSearch: group == 3,
-        id: SettingName.of(setting.path)?.name ?? "")
+        id: names.first { $0.setting.path == setting.path }?.names.joined(separator: " ") ?? "")
     }
     return (rows, all)
   }
@@ -42,7 +43,7 @@ extension Overlay {
     ) { index, reducer in
       // Keep the list dialog open behind the text input.
       reducer.state.overlays.append(self)
-      reducer.edit(all[index].setting)
+      reducer.edit(SettingName(all[index].setting))
     }
     dialog.enterHelp = "Type a new value for the selected setting."
     let chosen = dialog.chosenIndex.map { all[$0] }

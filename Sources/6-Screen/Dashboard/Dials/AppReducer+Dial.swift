@@ -30,7 +30,7 @@ extension AppReducer {
     if open.opensNewCluster {
       commands.append(.openWith(value.changes.map { "\($0.path)=\($0.value)" }))
     } else {
-      for action in value.actions(from: simulation.settings) { inject(action) }
+      logging(under: ",") { $0.inject(value.actions(from: $0.simulation.settings)) }
     }
     state.dial.preview = nil
   }

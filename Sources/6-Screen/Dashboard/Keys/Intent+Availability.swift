@@ -9,7 +9,10 @@ extension Intent {
       "This cluster has no SQL database. Type :queries to see an example."
     case .show(.details(.shards)) where !ShardText.hasContent(simulation):
       "This cluster has a hash ring, not shards. Press 2 to see it."
-    case .fault(.partition) where simulation.storageViews.count(where: { $0.state != .left }) < 2:
+    case .fault(.partition)
+    where Array(
+      simulation.storageNodes.lazy.filter({ simulation.host($0).state != .left }).prefix(2)
+    ).count < 2:
       "A partition needs at least two nodes. Press A to add one."
     case .panel(let digit)
     where PanelCatalog.numbered[digit - 1] == .reachability
@@ -28,6 +31,13 @@ extension Intent {
       true
     default: false
     }
+  }
+
+  /// Whether a user would regret doing this by mistake.
+  var isDrastic: Bool {
+    changesCluster
+      || [.quit, .suspend, .saveRecording, .copyScreen, .lessonLeave, .lessonRetry, .lessonSkip]
+        .contains(self)
   }
 
   /// Whether the intent would have any effect on the cluster as it is configured.

@@ -48,7 +48,7 @@ public enum Keymap {
   private static let basics: [KeyBinding] = [
     KeyBinding(
       "? F1", .show(.help), word: "help",
-      "Find a key, an action or a setting, or type a command. Enter runs it."),
+      "Find a key, a setting, a database or a lesson, or type a command. Enter runs it."),
     KeyBinding("q F10 ^C", .quit, word: "quit", "Quit the program."),
   ]
 

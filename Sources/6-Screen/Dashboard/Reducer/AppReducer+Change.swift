@@ -1,10 +1,16 @@
 import ClusterSim
+import Products
 import ScenarioFiles
 
 // These methods apply the user's changes to the cluster. Faults are parsed by `ActionGrammar`, so
 // adding a fault to the catalog requires no code here.
 extension AppReducer {
-  var names: ActionNames { ActionNames(of: simulation) }
+  var names: ActionNames { knownScene?.actionNames ?? ActionNames(of: simulation) }
+
+  /// The database that the cluster stands for.
+  var product: Product? {
+    context.status.product.flatMap { Product(named: $0, simulation.settings) }
+  }
 
   /// Applies a fault to the current selection. The fault's magnitude is the one chosen in the menu,
   /// or else the default.
@@ -19,6 +25,8 @@ extension AppReducer {
     }
     let host = state.target(in: simulation)
     var words = [record.verb.rawValue]
+    let sites = product == nil ? [] : simulation.locationNames
+    let beside = host.flatMap { sites.count > 1 ? ["in", sites[$0.location]] : nil } ?? []
     switch record.target {
     case .host, .node:
       guard let host else {
@@ -36,13 +44,15 @@ extension AppReducer {
       // The zoom's default is the leader, which this fault may change.
       if state.isZoomed, state.focus == .quorum { state.selectedHost = host.id }
     case .key: words.append(state.followedKey)
-    case .newNode where simulation.joinsAsSpare: words = ["add", "replica"]
+    case .newNode where simulation.joinsAsSpare:
+      words = ["add", simulation.replicaKind(of: product).rawValue] + beside
     case .newNode:
       // The names of the nodes that have left the cluster can't be reused.
       let nodes = simulation.storageViews.map(\.name)
       let hosts = nodes + simulation.otherServers.map { simulation.host($0).name }
       let names = ActionNames(nodes: nodes, hosts: hosts, locations: simulation.locationNames)
       words += ActionGrammar.completions(for: "\(record.verb) ", names: names).map(\.text)
+      words += beside
       if state.home.isSandbox, let position = simulation.positionOfSpare(for: state.followedKey) {
         words += ["at", "\(position)"]
       }

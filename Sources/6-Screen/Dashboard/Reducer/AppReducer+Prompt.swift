@@ -70,7 +70,9 @@ extension AppReducer {
         let settings = DialSelection.settings(in: simulation)
         add(settings.map { ($0.standardPath, $0.meaning) }, after: head, parts[1])
       case "messages": add(MessageText.subjects, after: head, parts[1])
-      case "set": add(SettingName.all.map { ($0.name, $0.path) }, after: head, parts[1])
+      case "set":
+        let names = SettingName.all(simulation, product: nil)
+        add(names.map { ($0.names[0], $0.setting.path) }, after: head, parts[1])
       case "speed": add(Self.speeds.map { (short($0), "") }, after: head, parts[1])
       default: break
       }
@@ -82,9 +84,18 @@ extension AppReducer {
     speed == speed.rounded() ? "\(Int(speed))" : "\(speed)"
   }
 
-  /// Opens the prompt with the setting's present value, to be changed.
-  mutating func edit(_ setting: SettingDefinition) {
-    state.line = LineEntry(.command, "set \(setting.path) \(setting.text(in: simulation.settings))")
+  /// Opens the prompt for a new value.
+  mutating func edit(_ name: SettingName) {
+    var line = LineEntry(.command, "set \(name.names[0]) ")
+    line.replaced = .init(after: line.input.text, value: name.text(in: simulation.settings))
+    state.line = line
+  }
+
+  /// Opens the dial of a setting, or the prompt if it has none.
+  mutating func open(_ name: SettingName) {
+    let paths = [name.setting, name.setting.level].compactMap { $0?.path }
+    guard paths.contains(where: { openDial(changing: $0) == nil }) else { return edit(name) }
+    state.overlays = []
   }
 
   fileprivate mutating func closePrompt() {
@@ -148,7 +159,8 @@ extension AppReducer {
     state.line = nil
     guard !text.isEmpty else { return }
     switch line.purpose {
-    case .command: command(text, line)
+    case .command:
+      logging(under: state.top?.kind == .settings ? "," : ":") { $0.command(text, line) }
     case .search: search(text)
     case .key: follow(text)
     case .filter: state.nodeFilter = text
@@ -157,54 +169,84 @@ extension AppReducer {
 
   private func isCompleteCommand(_ text: String) -> Bool {
     if Keymap.records.contains(where: { $0.word == text }) { return true }
-    return (try? ActionGrammar.parseList(SettingName.expanding(text), names: names)) != nil
+    if case .changes? = try? read(text) { return true }
+    return (try? ActionGrammar.parseList(text, names: names)) != nil
+  }
+
+  func read(_ typed: String) throws(SettingError) -> TypedCommand {
+    try TypedCommand(typed, simulation, names, product: product)
   }
 
   /// Runs a command. If it is wrong, or must be confirmed, the prompt stays open as `line`.
   mutating func command(_ typed: String, _ line: LineEntry) {
     if state.profile.history.last != typed { state.profile.history.append(typed) }
     if state.profile.history.count > Profile.historyLimit { state.profile.history.removeFirst() }
-    let text = SettingName.expanding(typed)
+    let problem: String?
+    do { problem = run(try read(typed), line) } catch { problem = error.message }
+    if let problem {
+      // Keep the input line open, so that the user can correct the command.
+      state.line = line
+      state.line?.error = problem
+    }
+  }
+
+  /// Returns an error message if the command is wrong.
+  mutating func run(_ command: TypedCommand, _ line: LineEntry) -> String? {
+    switch command {
+    case .name(let name): open(name)
+    case .text(let text): return runText(text)
+    case .changes(let changes):
+      let texts = changes.flatMap(\.actions)
+      guard let assignments = reopening(texts) else { return inject(texts) }
+      if line.offer == nil {
+        state.line = line
+        state.line?.offer =
+          "This change restarts the cluster. Press Enter to apply it (undo with b)."
+      } else {
+        commands.append(.openWith(assignments))
+      }
+    }
+    return nil
+  }
+
+  private mutating func runText(_ text: String) -> String? {
     let parts = text.split(separator: " ", maxSplits: 1).map(String.init)
     let rest = parts.count > 1 ? parts[1].trimmed : ""
-    var problem: String?
     if let record = Keymap.records.first(where: { $0.word == text }) {
       perform(record.intent)
     } else if parts[0] == "messages" {
       do {
         openMessages(
           about: try MessageText.subject(rest, followedKey: state.followedKey, in: simulation))
-      } catch { problem = error.message }
+      } catch { return error.message }
     } else if parts[0] == "theme" {
       commands.append(.theme(rest))
     } else if let answer = RetiredKeys.words[text] {
       perform(answer)
     } else if Self.words.contains(where: { $0.word == parts[0] }) {
-      problem = runBuiltIn(parts[0], rest)
-    } else if let change = reopening(text) {
-      guard line.offer == nil else { return commands.append(.openWith([change])) }
-      state.line = line
-      state.line?.offer = "This change restarts the cluster. Press Enter to apply it (undo with b)."
-      return
-    } else if FaultCatalog.find(parts[0]) == nil {
-      let intent =
-        Keymap.records.first { $0.word == parts[0] }?.intent ?? RetiredKeys.words[parts[0]]
-      problem =
-        if let intent { perform(intent, parts[0], with: rest) } else {
-          Nearest.message("command", parts[0], among: Self.knownWords)
-        }
+      return runBuiltIn(parts[0], rest)
+    } else if FaultCatalog.find(parts[0]) != nil {
+      return inject([text])
+    } else if let intent = Keymap.records.first(where: { $0.word == parts[0] })?.intent
+      ?? RetiredKeys.words[parts[0]]
+    {
+      return perform(intent, parts[0], with: rest)
     } else {
-      do {
-        inject(try ActionGrammar.parseList(text, names: names))
-      } catch {
-        problem = error.message
+      return Nearest.message("command", parts[0], among: Self.knownWords)
+    }
+    return nil
+  }
+
+  /// Injects all of the actions, or returns what is wrong with one.
+  private mutating func inject(_ texts: [String]) -> String? {
+    var actions: [Action] = []
+    for text in texts {
+      do { actions += try ActionGrammar.parseList(text, names: names) } catch {
+        return error.message
       }
     }
-    if let problem {
-      // Keep the input line open, so that the user can correct the command.
-      state.line = line
-      state.line?.error = problem
-    }
+    inject(actions)
+    return nil
   }
 
   /// Runs a shortcut's command with an argument. Returns an error message if that is invalid.
@@ -236,7 +278,7 @@ extension AppReducer {
   private mutating func runBuiltIn(_ word: String, _ rest: String) -> String? {
     switch word {
     case "speed":
-      let text = rest.hasPrefix("x") ? String(rest.dropFirst()) : rest
+      let text = rest.trimmingPrefix("x").replacing(/x$/, with: "")
       guard let speed = Double(text), (0.1...100).contains(speed) else {
         return "invalid speed '\(rest)'; expected a number from 0.1 to 100"
       }
@@ -268,21 +310,22 @@ extension AppReducer {
   /// A command that is only tried out for the help must not copy or build a large cluster.
   private var isPreviewOfLargeCluster: Bool { knownScene?.isCheapToCopy == false }
 
-  /// Returns `PATH=VALUE` if `text` changes a setting that requires restarting the cluster.
-  private func reopening(_ text: String) -> String? {
-    let words = text.replacing("=", with: " ").split(separator: " ", maxSplits: 2).map(String.init)
-    guard words.count == 3, words[0] == "set", !hasLesson else { return nil }
-    let (path, value) = (words[1], words[2].trimmed)
+  /// Returns each `set` as `PATH=VALUE`, if they can only be made by restarting the cluster.
+  private func reopening(_ texts: [String]) -> [String]? {
+    let sets = texts.map { $0.split(separator: " ", maxSplits: 2).map(String.init) }
+    guard !hasLesson, !sets.isEmpty, sets.allSatisfy({ $0[0] == "set" }) else { return nil }
+    let assignments = sets.map { "\($0[1])=\($0[2])" }
     if isPreviewOfLargeCluster {
-      return SettingCatalog.find(path)?.live == false ? "\(path)=\(value)" : nil
+      return sets.contains { SettingCatalog.find($0[1])?.live == false } ? assignments : nil
     }
     var trial = simulation
-    guard (try? trial.inject(.set(path: path, value: value))) == nil else { return nil }
+    guard sets.contains(where: { (try? trial.inject(.set(path: $0[1], value: $0[2]))) == nil })
+    else { return nil }
     var configuration = simulation.presentConfiguration()
-    guard (try? configuration.settings.set(path, to: value)) != nil,
+    guard sets.allSatisfy({ (try? configuration.settings.set($0[1], to: $0[2])) != nil }),
       (try? Simulation(configuration)) != nil
     else { return nil }
-    return "\(path)=\(value)"
+    return assignments
   }
 
   /// Selects a node whose name contains the text. If no node matches, treats the text as a database

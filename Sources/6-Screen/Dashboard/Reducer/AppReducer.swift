@@ -113,7 +113,7 @@ public struct AppReducer {
     switch row.effect {
     case .action(let action): action(key, &self)
     case .moveRow: if let move = Keymap.move(for: key) { moveRow(move) }
-    case .note(let text): say(.note, text)
+    case .note(let text): if !text.isEmpty { say(.note, text) }
     case .bindings:
       guard let binding = table.binding(for: key) else { return }
       // A single key may be a slip, unlike a quit that is typed or chosen in the help.
@@ -141,11 +141,15 @@ public struct AppReducer {
 
   mutating func press(_ binding: KeyBinding) {
     if let note = binding.intent.emptyNote(simulation) { return say(.note, note) }
+    logging(under: binding.keys[0].description) { $0.perform(binding.intent) }
+  }
+
+  /// Notes the key under which the log shows the actions that `body` injects.
+  mutating func logging(under key: String, _ body: (inout AppReducer) -> Void) {
     let before = commands.count
-    perform(binding.intent)
+    body(&self)
     for case .inject(let action) in commands.dropFirst(before) {
-      state.pressed.append(
-        PressedKey(action: action, at: simulation.now, key: binding.keys[0].description))
+      state.pressed.append(PressedKey(action: action, at: simulation.now, key: key))
     }
     state.pressed = Array(state.pressed.suffix(AppState.undoLimit))
   }

@@ -32,7 +32,7 @@ public struct AppState: Equatable, Sendable {
   public var message: Message?
 
   /// The keyboard shortcuts that triggered the most recent actions. At most `undoLimit` are kept.
-  /// Actions that were scheduled, typed at the prompt or chosen in a dialog have no entry.
+  /// Actions that were scheduled, or chosen in a menu of faults, have no entry.
   var pressed: [PressedKey] = []
 
   /// The actions that the `u` key can undo, oldest first. Only a long list exceeds `undoLimit`.

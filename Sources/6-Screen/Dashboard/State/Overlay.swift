@@ -133,6 +133,13 @@ public struct LineEntry: Equatable, Sendable {
   /// How many entries the user has moved back in the command history. The value 0 means the line
   /// that is being typed.
   public var historyIndex = 0
+  var replaced: Replaced?
+
+  /// The value that the typed one will replace. It is shown while the line begins with `after`.
+  struct Replaced: Equatable, Sendable {
+    let after: String
+    let value: String
+  }
 
   public init(_ purpose: Purpose, _ text: String = "") {
     self.purpose = purpose

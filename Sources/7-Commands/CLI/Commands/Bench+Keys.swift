@@ -8,7 +8,7 @@ import Sessions
 extension Bench {
   /// Measures how long the user may have to wait after a key press. The benchmark presses every key
   /// in the default scenario and in `thousand-nodes`, presses Enter if the key opens a dialog,
-  /// types into the lesson search, and moves through the help, the settings, `O` and the menu. Each press counts as one operation.
+  /// types into the lesson search and the help, and moves through the help, the settings, `O` and the menu. Each press counts as one operation.
   ///
   /// The wait after a key press is the larger of two CPU times. One is the time to handle the key
   /// and draw the screen. The other is the longest slice of background work that follows, since the
@@ -26,6 +26,9 @@ extension Bench {
     let searches = ["kubernetes", "cache", "split brain", "replication"].map { word in
       ("t" + word).unicodeScalars.map { Key.character($0) } + [.down, .down, .backspace]
     }
+    let phrases = ["kill the primary", "R=3 W=1", "latency +100ms", "cache", "mongodb"].map {
+      ("?" + $0).unicodeScalars.map { Key.character($0) }
+    }
     // The help opens on its first page, whose last row shows all keys.
     let lists: [(name: String, opener: [Key])] = [
       ("help", [.character("?"), .end, .enter]), ("settings", [.character(",")]),
@@ -36,7 +39,7 @@ extension Bench {
     var hash = StateHash()
     for (name, scenario, sequences) in [
       ("default", "default", everyKey), ("thousand_nodes", "thousand-nodes", everyKey),
-      ("search", "default", searches),
+      ("search", "default", searches), ("phrase", "thousand-nodes", phrases),
     ] + lists.map({ ($0.name, "default", [$0.opener + moves]) }) {
       let waits = try waits(for: sequences, in: scenario, size).sorted { $0.time < $1.time }
       outcome.operations += waits.count

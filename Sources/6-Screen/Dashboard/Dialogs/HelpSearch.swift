@@ -1,0 +1,145 @@
+import ClusterSim
+import Formatting
+import Products
+import TextSearch
+
+/// What a text in the help finds: keys, commands, databases, lessons, and settings by their names.
+struct HelpSearch {
+  private struct Item {
+    let entry: HelpDialog.Entry
+    let names: ReviewSearch.Field
+    /// What else finds the item. If it is empty, the text must begin one of the names.
+    var others: [ReviewSearch.Field] = []
+    /// If Enter changes something at once, the words of which the text must have one. `disk` is in
+    /// the description of `K`, but nobody kills a node with that word.
+    var verbs: [ReviewSearch.Field] = []
+  }
+
+  /// In the order in which equal matches are listed.
+  private var items: [Item] = []
+  private let lessons: [LessonEntry]
+
+  init(keys: [HelpDialog.Entry], _ scene: Scene, lessons: [LessonEntry]) {
+    self.lessons = lessons
+    let (settings, product) = (scene.settings, scene.trialReducer().product)
+    func add(
+      _ row: ListRow, _ names: [String], also others: String? = nil,
+      run: @escaping (inout AppReducer) -> Void
+    ) {
+      let all = others.map { ([$0] + names).joined(separator: " ") }
+      items.append(
+        Item(
+          entry: HelpDialog.Entry(row: row, run: run), names: .names(names, 10),
+          others: all.map { [.text($0, 5)] } ?? []))
+    }
+    func add(_ name: SettingName, _ text: String, _ names: [String], also others: String? = nil) {
+      let row = ListRow(
+        group: "Settings", name: "", text: "\(name.names[0]): \(text)",
+        values: [.strong(name.text(in: settings))])
+      add(row, names, also: others) { $0.open(name) }
+    }
+    for name in SettingName.all(scene.simulation, product: product)
+    where name.hasEffect(in: settings) {
+      let choices = name.choices.map(\.value).uniqued.listed(with: "or")
+      let isNamedWell = name.noun != name.names[0] && name.unit.isEmpty
+      let text = isNamedWell ? name.noun : choices.isEmpty ? name.setting.meaning : choices
+      let values = name.choices.flatMap(\.settings).map(\.value).joined(separator: " ")
+      add(
+        name, text, name.names,
+        also: "set change increase decrease raise lower more less bigger smaller \(values)")
+    }
+    items += keys.map { entry in
+      let (row, words) = (entry.row, entry.intent.map(HelpRows.words) ?? HelpRows.Words())
+      let title = Self.words(of: row.text.prefix { !":.,".contains($0) }).joined(separator: " ")
+      let names = [row.id, title] + words.names
+      let isDrastic = entry.intent?.isDrastic == true
+      let all = (names + [words.others]).joined(separator: " ")
+      return Item(
+        entry: entry, names: .names(names, 10),
+        others: [.text(all, isDrastic ? 4 : 5), .text("\(row.group) \(all) \(row.text)", 1)],
+        verbs: isDrastic
+          ? names.map { .text(String($0.prefix { $0 != " " }), 1) } : [])
+    }
+    for option in scene.lesson == nil ? scene.capChoice.options : [] {
+      let isStrict = option == scene.capChoice.options[0]
+      let row = ListRow(group: "Commands", name: "", text: "Switch to: \(option.name).")
+      let names = (isStrict ? ["cp"] : ["ap"]) + (option.name.contains("=") ? [] : [option.name])
+      add(row, names, also: "switch from") { $0.inject(option.actions) }
+      items[items.count - 1].verbs = names.map { .text(String($0.prefix { $0 != " " }), 1) }
+    }
+    let actions = FaultCatalog.all.filter { $0.key == nil && $0.isApplicable(settings) }
+    for (word, meaning) in actions.map({ ($0.verb.rawValue, $0.summary) }) + AppReducer.words {
+      let row = ListRow(group: "Commands", key: ":", name: "", text: "\(word): \(meaning)")
+      let record = FaultCatalog.find(word)
+      let names = [word] + (record.map { [$0.name] + HelpRows.words(.fault($0.verb)).names } ?? [])
+      let nouns = [.host, .node].contains(record?.target) ? "node server" : ""
+      add(row, names, also: nouns) { $0.state.line = LineEntry(.command, word + " ") }
+    }
+    let databases =
+      Product.all.map { ($0.id, $0.title, $0.aliases) }
+      + NamedCluster.engines.map { ($0.rawValue, $0.title, []) }
+    for (id, title, aliases) in databases {
+      let row = ListRow(group: "Databases", name: "", text: "Open \(title).")
+      // Half of a name, such as the `primary` of `multi-primary`, means something else.
+      let names = [id, title] + aliases
+      let asked = ["open", "switch", "use", "try"].flatMap { verb in names.map { verb + " " + $0 } }
+      add(row, names + asked) { $0.command("open " + id, LineEntry(.command)) }
+    }
+    for setting in SettingCatalog.all where setting.ignored(in: settings) == nil {
+      let last = String(setting.standardPath.split(separator: ".").last!)
+      add(SettingName(setting), setting.meaning, setting.spellings + [last])
+    }
+    for lesson in lessons where !lesson.isOnCallShift {
+      let terms = lesson.hidesTerm ? [] : [lesson.term] + (lesson.card?.keywords ?? [])
+      let entry = Self.entry(lesson)
+      add(entry.row, [lesson.id] + terms, run: entry.run)
+    }
+  }
+
+  private static func entry(_ lesson: LessonEntry) -> HelpDialog.Entry {
+    let text =
+      "Lesson: \(lesson.shownTerm). " + (lesson.shownTerm == lesson.title ? "" : lesson.title)
+    return HelpDialog.Entry(row: ListRow(group: "Lessons", name: "", text: text)) {
+      $0.startLesson(lesson.id)
+    }
+  }
+
+  /// The words without the fillers, unless there are no others.
+  private static func words(of text: Substring) -> [String] {
+    let all = text.split(separator: " ").map(String.init)
+    let kept = all.filter { !TypedCommand.fillers.contains($0.lowercased()) }
+    return kept.isEmpty ? all : kept
+  }
+
+  /// The entries for a text, the best first.
+  func entries(for text: String) -> [HelpDialog.Entry] {
+    let words = Self.words(of: text[...])
+    if words.count > 1, ["lesson", "learn", "teach", "explain"].contains(words[0]) {
+      let topic = words.dropFirst().filter { !["me", "on", "about"].contains($0) }
+      let found = ReviewSearch(topic.joined(separator: " ")).best(lessons, \.fields)
+      if !found.isEmpty { return found.map(Self.entry) }
+    }
+    let (search, each) = (
+      ReviewSearch(words.joined(separator: " ")), words.map { ReviewSearch($0) }
+    )
+    let scores = items.map { item -> Int in
+      let row = item.entry.row
+      if text.count == 1, row.text.hasPrefix(text + ":") { return .max }
+      if row.key != ":" || item.entry.intent != nil,
+        row.key.split(separator: " ").contains(text[...])
+      {
+        return .max - 1
+      }
+      if item.others.isEmpty {
+        // A whole name counts less than a key's own words, and more than its description.
+        return search.isExactName([item.names]) ? 7 : search.isName([item.names]) ? 1 : 0
+      }
+      let score = max(
+        search.isName([item.names]) ? search.score([item.names]) : 0, search.score(item.others))
+      let hasVerb = score == 0 || item.verbs.isEmpty || each.contains { $0.score(item.verbs) > 0 }
+      return hasVerb ? score : 0
+    }
+    return items.indices.filter { scores[$0] > 0 }
+      .sorted { (scores[$1], $0) < (scores[$0], $1) }.map { items[$0].entry }
+  }
+}
