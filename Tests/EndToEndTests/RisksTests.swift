@@ -9,11 +9,42 @@ struct RisksTests {
     #expect((1...4).contains(Double(seconds)!), "\(output)")
   }
 
+  /// The reference is a run in which the scenario plans the same actions. They are timed between two
+  /// heartbeats, because a planned action comes before the other events of its instant.
+  @Test func wait_delaysTheLaterActions() throws {
+    let cluster = "postgresql --nodes 3"
+    let (lines, json) = Self.risks(cluster, at: "6.1s", "--fail 'kill n1, wait 3s, restart n1'")
+    #expect(lines[0].hasPrefix("kill n1, wait 3s, restart n1: 100% fail"), "\(lines)")
+    #expect(!json.contains("no time before"))
+    let run = Program.shell(
+      """
+      "$CT" new --kind \(cluster) > c.yaml
+      echo 'actions: [{at: 6.1s, kill: n1}, {at: 9.1s, restart: n1}]' >> c.yaml
+      "$CT" run c.yaml --set workload.rate=100 --for 29s
+      """
+    ).output
+    let failed = try #require(json.firstMatch(of: /"unanswered": (\d+)/)).1
+    #expect(run.contains(" \(failed) of "), "\(failed) in \(run)")
+    let atOnce = Self.risks(cluster, "--fail 'kill n1, restart n1'")
+    #expect(atOnce.lines[0].contains("assuming no time before the restart"), "\(atOnce.lines)")
+  }
+
+  @Test(arguments: [
+    "'wait 1s, kill n1'", "'kill n1, wait 1s'", "'kill n1, wait soon, kill n2'",
+    "'kill n1, wait 5s, kill n2' --for 5s", "'kill n1, wait 1s, restart n2'",
+  ])
+  func wrongWait_getsOneLine(options: String) {
+    let outcome = Program.run("risks default --at 1s --fail " + options)
+    #expect(outcome.code == 2 && outcome.errors.split(separator: "\n").count == 1, "\(outcome)")
+  }
+
   /// Runs `risks` on a new cluster with these planned actions, first for the text and then for the JSON.
-  private static func risks(_ cluster: String, plan: String = "", _ options: String)
+  private static func risks(
+    _ cluster: String, plan: String = "", at: String = "6s", _ options: String
+  )
     -> (lines: [Substring], json: Substring)
   {
-    let command = #""$CT" risks c.yaml --set workload.rate=100 --at 6s \#(options)"#
+    let command = #""$CT" risks c.yaml --set workload.rate=100 --at \#(at) \#(options)"#
     let lines = Program.shell(
       """
       "$CT" new --kind \(cluster) > c.yaml

@@ -12,9 +12,9 @@ extension Option {
   static let failureTime = Option(
     "at", value: "TIME", "simulated time at which to inject the failure (default 20s)")
   static let failureDuration = Option(
-    "for", value: "TIME", "how long to measure after the failure (default 20s)")
+    "for", value: "TIME", "how long to measure after the failure (default 20s, plus any waits)")
   static let failure = Option(
-    "fail", value: "ACTIONS", "try only this failure, such as \"kill n1, kill n2\"")
+    "fail", value: "ACTIONS", "try only this failure, such as \"kill n1, wait 2s, restart n1\"")
   static let sequences = Option(
     "sequences", "also search for series of faults that lose writes or make reads stale")
   static let orders = Option(
@@ -49,14 +49,38 @@ private struct RisksCommand {
   private let scenario: Scenario
   private let at: SimDuration
   private let span: SimDuration
+  /// The actions of `--fail`, and the time that passes before some of them.
+  private var failure: (actions: [String], waits: [Int: SimDuration]) = ([], [:])
 
   init(_ arguments: Arguments) throws(Failure) {
     self.arguments = arguments
     let times = SimDuration.zero...Scenario.maxDuration
     at = try arguments.duration(.failureTime, in: times) ?? .seconds(20)
+    for part in arguments.text(.failure)?.split(separator: ",", omittingEmptySubsequences: false)
+      ?? []
+    {
+      guard part.split(separator: " ").first == "wait" else {
+        failure.actions.append(String(part))
+        continue
+      }
+      guard
+        let time = try? SimDuration.parse(
+          part.split(separator: " ").dropFirst().joined(separator: " ")
+        ).get(),
+        time <= .seconds(3600)
+      else { throw Failure("--fail: `wait` needs a time of up to 1h, such as `wait 2s`") }
+      failure.waits[failure.actions.count, default: .zero] += time
+    }
+    guard failure.waits[0] == nil, failure.waits[failure.actions.count] == nil else {
+      throw Failure("--fail: `wait` goes between two actions; --at and --for set the other times")
+    }
+    let waited = failure.waits.values.reduce(SimDuration.zero, +)
     span =
       try arguments.duration(.failureDuration, in: .milliseconds(1)...Scenario.maxDuration)
-      ?? RiskStudy.span
+      ?? RiskStudy.span + waited
+    guard waited < span else {
+      throw Failure("--for \(span) ends before the last action of --fail, which is \(waited) later")
+    }
     _ = try arguments.seed()
     scenario = try ScenarioLoader.load(arguments.operands.first ?? "default", arguments)
       .withRecordingAsPlan
@@ -139,26 +163,31 @@ private struct RisksCommand {
   }
 
   private func study(of simulation: Simulation) throws(Failure) -> RiskStudy {
-    guard let text = arguments.text(.failure) else {
+    guard arguments.has(.failure) else {
       return RiskStudy(
         simulation, for: span, objectives: scenario.objectives,
         nodesPerLocation: RiskStudy.sampleSize(for: simulation))
     }
     var actions: [Action] = []
-    for part in text.split(separator: ",", omittingEmptySubsequences: false) {
+    for part in failure.actions {
       do {
-        actions.append(try ActionGrammar.parse(String(part), names: ActionNames(of: simulation)))
+        actions.append(try ActionGrammar.parse(part, names: ActionNames(of: simulation)))
       } catch { throw Failure("--fail: \(error.message)") }
     }
-    for action in actions where simulation.isAlreadyDone(action) {
-      Descriptor.note("\(action.host ?? "") is already down, so killing it changes nothing")
+    let study = RiskStudy(
+      simulation, simultaneous: actions, waits: failure.waits, for: span,
+      objectives: scenario.objectives)
+    var trial = Fork(simulation).simulation
+    for planned in study.risks[0].schedule(from: simulation.now) {
+      if planned.at > trial.now { try trial.runUnlessStopped(until: planned.at) }
+      if planned.at == simulation.now, simulation.isAlreadyDone(planned.action) {
+        Descriptor.note(
+          "\(planned.action.host ?? "") is already down, so killing it changes nothing")
+      } else {
+        do { try trial.inject(planned.action) } catch { throw Failure("--fail: \(error.message)") }
+      }
     }
-    do {
-      _ = try Fork(simulation, applying: actions.filter { !simulation.isAlreadyDone($0) })
-    } catch {
-      throw Failure("--fail: \(error.message)")
-    }
-    return RiskStudy(simulation, simultaneous: actions, for: span, objectives: scenario.objectives)
+    return study
   }
 
   /// Splits the scenario's scheduled actions at the time of the injected failure. If `before` is

@@ -86,7 +86,7 @@ public struct FailureResults: Equatable, Sendable {
   /// the data nodes: 100% fail from then on)`.
   public func conditions(of risk: Risk) -> [String] {
     reversals.filter { $0.failure == risk.text }.map(\.text)
-      + [evidence(for: risk)?.placementCaveat].compactMap { $0 }
+      + [evidence(for: risk)?.placementCaveat, risk.instantRestart].compactMap { $0 }
   }
 
   /// The conditions of all failures in a row.
@@ -96,6 +96,13 @@ public struct FailureResults: Equatable, Sendable {
     }
     return assumed.uniqued(by: \.assuming).map(\.text)
       + row.allEvidence.compactMap(\.placementCaveat).uniqued
+      + row.risks.compactMap(\.instantRestart)
+  }
+}
+
+extension Risk {
+  fileprivate var instantRestart: String? {
+    restartsAtOnce ? "assuming no time before the restart (put `wait 2s` between the two)" : nil
   }
 }
 

@@ -90,7 +90,8 @@ public struct FixSearch {
     if trial.study == nil {
       if trial.simulation.run(until: start, maxEvents: events) {
         let actions = risk.actions.map { retarget($0, in: trial.simulation) }
-        trial.study = RiskStudy(trial.simulation, simultaneous: actions, for: risk.cost!.span)
+        trial.study = RiskStudy(
+          trial.simulation, simultaneous: actions, waits: risk.waits, for: risk.cost!.span)
       }
     } else if !trial.study!.advance(events: events) {
       judge(trial)

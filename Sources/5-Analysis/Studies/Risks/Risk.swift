@@ -6,8 +6,10 @@ public struct Risk: Equatable, Sendable {
   /// The target of the fault; empty if the fault has none.
   public let target: String
   public let action: Action
-  /// Other failures that are injected at the same moment as `action`.
+  /// Other failures that are injected at the same moment as `action`, unless they have `waits`.
   public internal(set) var simultaneous: [Action] = []
+  /// The time that passes before an action, by its index in `actions`.
+  public internal(set) var waits: [Int: SimDuration] = [:]
   public internal(set) var cost: Cost?
   /// Whether the cluster rejects the action in its current state.
   public internal(set) var isRefused = false
@@ -18,7 +20,28 @@ public struct Risk: Equatable, Sendable {
   }
 
   /// The failure as the user would type it, such as `kill n3`.
-  public var text: String { actions.map(\.text).joined(separator: ", ") }
+  public var text: String {
+    actions.enumerated().map { (waits[$0].map { "wait \($0), " } ?? "") + $1.text }
+      .joined(separator: ", ")
+  }
+  /// Each action with its time, if the failure begins at `start`.
+  public func schedule(from start: Instant) -> [TimedAction] {
+    var time = start
+    return actions.enumerated().map { index, action in
+      time = time + (waits[index] ?? .zero)
+      return TimedAction(at: time, action: action)
+    }
+  }
+  /// Whether a host is restarted in the instant in which it is killed.
+  public var restartsAtOnce: Bool {
+    let plan = schedule(from: .zero)
+    return plan.indices.contains { index in
+      guard case .kill(let host) = plan[index].action else { return false }
+      return plan[index...].contains {
+        $0.at == plan[index].at && $0.action == .restart(host: host)
+      }
+    }
+  }
   public var actions: [Action] { [action] + simultaneous }
   /// Whether the failure kills a host or a whole location, rather than slowing or partitioning it.
   public var isLoss: Bool {

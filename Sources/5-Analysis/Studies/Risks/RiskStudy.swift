@@ -105,18 +105,20 @@ public struct RiskStudy {
   public init(_ simulation: Simulation, repeating risks: [Risk], for span: SimDuration = Self.span)
   {
     let blank = risks.map {
-      Risk(target: $0.target, action: $0.action, simultaneous: $0.simultaneous)
+      Risk(target: $0.target, action: $0.action, simultaneous: $0.simultaneous, waits: $0.waits)
     }
     self.init(simulation, groups: [blank], for: span, objectives: [])
   }
 
-  /// Creates a study of a single failure in which all of `actions` happen at the same moment.
+  /// Creates a study of a single failure in which all of `actions` happen at the same moment, but
+  /// for the `waits` before some of them.
   public init(
-    _ simulation: Simulation, simultaneous actions: [Action], for span: SimDuration,
+    _ simulation: Simulation, simultaneous actions: [Action], waits: [Int: SimDuration] = [:],
+    for span: SimDuration,
     objectives: [Condition] = []
   ) {
     let risks = actions.prefix(1).map {
-      Risk(target: "", action: $0, simultaneous: Array(actions.dropFirst()))
+      Risk(target: "", action: $0, simultaneous: Array(actions.dropFirst()), waits: waits)
     }
     self.init(simulation, groups: [risks], for: span, objectives: objectives)
   }
@@ -356,10 +358,13 @@ public struct RiskStudy {
     guard let index = pending.popFirst() else { return false }
     // Creating the fork can fail, because the cluster rejects some faults for some hosts or in some
     // states.
-    let actions = risks[index].actions
-    let fork = try? Fork(
-      baseline.start, applying: actions.filter { !baseline.start.isAlreadyDone($0) },
+    let start = baseline.start
+    let plan = risks[index].schedule(from: start.now)
+    var fork = try? Fork(
+      start,
+      applying: plan.filter { $0.at == start.now && !start.isAlreadyDone($0.action) }.map(\.action),
       isObserved: !objectives.isEmpty)
+    for later in plan where later.at > start.now { fork?.schedule(later) }
     trial = fork.map { Trial(index: index, fork: $0, isJudgedAlone: isJudgedAlone(risks[index])) }
     risks[index].isRefused = fork == nil
     return true
