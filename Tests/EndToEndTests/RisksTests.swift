@@ -38,6 +38,33 @@ struct RisksTests {
     #expect(outcome.code == 2 && outcome.errors.split(separator: "\n").count == 1, "\(outcome)")
   }
 
+  @Test func comparison_hasTheCellsOfEachOwnReport() throws {
+    let options = "--set workload.rate=50 --at 4s --for 5s --format json"
+    let table = Program.run("risks postgres etcd \(options)").output
+    let own = ["postgres", "etcd"].map {
+      Program.run("risks \($0) \(options)").output.replacing(
+        /"depends_on": \[.*?\], "basis"/, with: #""basis""#)
+    }
+    let rows = table.matches(
+      of: /"failure": "(.*?)", "cells": \[(null|\{"action.*?\}), (null|\{"action.*?\})\]\}/)
+    #expect(rows.count > 20 && rows.count == table.ranges(of: #""cells""#).count, "\(table)")
+    for row in rows {
+      for (cell, report) in zip([row.2, row.3], own) where cell != "null" {
+        #expect(report.contains(cell), "\(row.1): \(cell)")
+      }
+    }
+    let voter = try #require(rows.first { $0.1 == "Voter dies" })
+    #expect(voter.2.contains("kill v") && voter.3 == "null")
+  }
+
+  @Test func comparison_ofOneFailure_saysWhichClusterCannotHaveIt() {
+    let command = "risks etcd cassandra --set workload.rate=50 --at 4s --for 5s --fail "
+    let outcome = Program.run(command + "'kill leader' --format md")
+    #expect(outcome.output.contains(/\| kill leader \| [0-9.]+m?s \| - \|/), "\(outcome)")
+    #expect(outcome.code == 0 && outcome.output.contains("cassandra: --fail: "))
+    #expect(Program.run(command + "'kill n99'").code == 2)
+  }
+
   /// Runs `risks` on a new cluster with these planned actions, first for the text and then for the JSON.
   private static func risks(
     _ cluster: String, plan: String = "", at: String = "6s", _ options: String

@@ -35,6 +35,13 @@ public enum Markdown {
     return beginsBlock ? "\(digits)\\\(rest)" : text
   }
 
+  /// A table whose other columns than the first are right-aligned. The headings are Markdown already.
+  public static func table(_ headings: [String], _ rows: [[String]]) -> String {
+    func line(_ cells: [String]) -> String { "| " + cells.joined(separator: " | ") + " |\n" }
+    return line(headings) + "|---|" + String(repeating: "--:|", count: headings.count - 1) + "\n"
+      + rows.map { line($0.map(inline)) }.joined()
+  }
+
   /// The text as a code span, between more backticks than it has in a row.
   public static func code(_ text: String) -> String {
     guard let longest = text.split(whereSeparator: { $0 != "`" }).map(\.count).max() else {

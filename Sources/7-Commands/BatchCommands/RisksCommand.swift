@@ -15,6 +15,8 @@ extension Option {
     "for", value: "TIME", "how long to measure after the failure (default 20s, plus any waits)")
   static let failure = Option(
     "fail", value: "ACTIONS", "try only this failure, such as \"kill n1, wait 2s, restart n1\"")
+  static let risksFormat = Option(
+    "format", choices: ["text", "json", "md"], "output format; md prints a Markdown table")
   static let sequences = Option(
     "sequences", "also search for series of faults that lose writes or make reads stale")
   static let orders = Option(
@@ -23,10 +25,10 @@ extension Option {
 
 extension Command {
   public static let risks = Command(
-    "risks", operands: "[SCENARIO]", count: 0...1,
+    "risks", operands: "[SCENARIO...]", count: 0...6,
     "Shows how each single failure would affect clients, worst first",
     options: [
-      .failure, .sequences, .orders, .failureTime, .failureDuration, .seed, .set, .textOrJSON,
+      .failure, .sequences, .orders, .failureTime, .failureDuration, .seed, .set, .risksFormat,
     ],
     notes: """
       Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data \
@@ -36,23 +38,29 @@ extension Command {
       fault is also healed, to count the writes that are then overwritten. Lasting outages come \
       first, then lost writes, then pauses. Failures that cost the same share a row of the text, \
       but not of the JSON. The scenario's own actions run only if they are scheduled before --at.
+      With several scenarios, it prints one table, with a column for each.
       With --sequences, it also tries series of crashes and partitions, then series with one wiped \
       disk or a power failure, and prints the shortest harmful one as a scenario.
       With --orders, it counts the orders that are not linearizable, and prints the shortest.
       The exit code is 1 if any single failure makes the scenario miss an objective.
       """,
-    run: { arguments throws(Failure) in try RisksCommand(arguments).run() })
+    run: { arguments throws(Failure) in
+      if arguments.operands.count > 1 || arguments.text(.risksFormat) == "md" {
+        return try RisksComparison.run(arguments)
+      }
+      return try RisksCommand(arguments, arguments.operands.first ?? "default").run()
+    })
 }
 
-private struct RisksCommand {
+struct RisksCommand {
   private let arguments: Arguments
   private let scenario: Scenario
-  private let at: SimDuration
-  private let span: SimDuration
+  let at: SimDuration
+  let span: SimDuration
   /// The actions of `--fail`, and the time that passes before some of them.
   private var failure: (actions: [String], waits: [Int: SimDuration]) = ([], [:])
 
-  init(_ arguments: Arguments) throws(Failure) {
+  init(_ arguments: Arguments, _ operand: String) throws(Failure) {
     self.arguments = arguments
     let times = SimDuration.zero...Scenario.maxDuration
     at = try arguments.duration(.failureTime, in: times) ?? .seconds(20)
@@ -82,7 +90,7 @@ private struct RisksCommand {
       throw Failure("--for \(span) ends before the last action of --fail, which is \(waited) later")
     }
     _ = try arguments.seed()
-    scenario = try ScenarioLoader.load(arguments.operands.first ?? "default", arguments)
+    scenario = try ScenarioLoader.load(operand, arguments)
       .withRecordingAsPlan
   }
 
@@ -90,13 +98,9 @@ private struct RisksCommand {
     if arguments.has(.orders) {
       return try OrdersCommand(scenario: scenario, arguments: arguments).run()
     }
-    var tested = scenario
-    tested.configuration.actions = plannedActions(before: true)
     StopSignal.watch()
-    let simulation = try start(tested)
-    if let overload = simulation.overload { throw scenario.failure(overload) }
-    let refused = try removeRefused(from: &tested, asIn: simulation)
-    var study = FailureStudy(try study(of: simulation), on: simulation, of: tested, span: span)
+    let (simulation, tested, refused) = try prepare()
+    var study = try study(of: simulation, tested)
     let events = 100_000
     try ProgressBar.repeating("risks of \(scenario.name)") {
       study.measure(events: events) ? study.risks.progress : nil
@@ -137,6 +141,20 @@ private struct RisksCommand {
       try Descriptor.print(lines.map { $0 + "\n" }.joined())
     }
     return missed.isEmpty ? ExitCode.success : ExitCode.checkFailed
+  }
+
+  /// The cluster at the time of the failure, with the scenario that has only the actions until then.
+  func prepare() throws(Failure) -> (Simulation, tested: Scenario, refused: [RefusedAction]) {
+    var tested = scenario
+    tested.configuration.actions = plannedActions(before: true)
+    let simulation = try start(tested)
+    if let overload = simulation.overload { throw scenario.failure(overload) }
+    let refused = try removeRefused(from: &tested, asIn: simulation)
+    return (simulation, tested, refused)
+  }
+
+  func study(of simulation: Simulation, _ tested: Scenario) throws(Failure) -> FailureStudy {
+    FailureStudy(try study(of: simulation), on: simulation, of: tested, span: span)
   }
 
   /// Runs the cluster up to the time of the failure.
@@ -217,7 +235,7 @@ private struct RisksCommand {
     return JSONValue.object(fields + sequences).text + "\n"
   }
 
-  private func json(_ risk: Risk, _ results: FailureResults) -> JSONValue {
+  func json(_ risk: Risk, _ results: FailureResults) -> JSONValue {
     let (cost, evidence) = (risk.cost!, results.evidence(for: risk))
     let recoveries = zip(cost.locations, cost.settlement.recoveryTimes).map {
       ($0, JSONValue.number($1?.seconds))
@@ -264,7 +282,7 @@ private struct RisksCommand {
   }
 
   /// Returns one line for each of the scenario's objectives that is missed in at least one run.
-  private func missedObjectives(_ risks: [Risk], inBaseline: [Condition]) -> [String] {
+  func missedObjectives(_ risks: [Risk], inBaseline: [Condition]) -> [String] {
     scenario.objectives.compactMap { objective in
       guard !inBaseline.contains(objective) else {
         return "objective missed even without a failure: \(objective.text)"

@@ -121,6 +121,25 @@ struct FailureKind: Hashable, Sendable {
   }
 }
 
+extension FailureResults {
+  /// The measured failures under names that are the same in every cluster, such as `Leader dies`.
+  /// Each has its trials on all targets, the worst first.
+  public var byRole: [String: [Risk]] {
+    Dictionary(grouping: failures.filter { $0.risk.cost != nil }) { failure in
+      let kind = failure.kind
+      if case .partition(.dataCenter) = failure.risk.action { return "Data center is partitioned" }
+      let role =
+        switch kind.subject {
+        case .cluster: ""
+        case .server: kind.noun + " "
+        case .dataCenter: "data center "
+        default: "\(kind.subject) "
+        }
+      return (role + kind.briefPredicate).capitalizedFirst
+    }.mapValues { $0.map(\.risk).worstFirst { $0 } }
+  }
+}
+
 extension Risk {
   /// The name of the host or the location that fails.
   var victim: String {

@@ -221,13 +221,10 @@ public struct VariantTable {
 
   /// The table in Markdown, with the title above it.
   public var markdown: String {
-    func line(_ cells: [String]) -> String { "| " + cells.joined(separator: " | ") + " |\n" }
     let all = common.isEmpty ? "" : "; all with " + Markdown.code(common.joined(separator: " "))
     let heads = names.map { Markdown.code($0).replacing("|", with: "\\|") }
-    var text = "\(Markdown.paragraph(title))\(all)\n\n" + line([""] + heads)
-    text += "|---|" + String(repeating: "--:|", count: runs.count) + "\n"
-    for row in rows { text += line(([row.label] + row.cells).map(Markdown.inline)) }
-    return text
+    return "\(Markdown.paragraph(title))\(all)\n\n"
+      + Markdown.table([""] + heads, rows.map { [$0.label] + $0.cells })
   }
 
   /// The object that `compare --vary --format json` prints, with every metric of every run.

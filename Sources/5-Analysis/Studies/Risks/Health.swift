@@ -20,6 +20,9 @@ public struct Health: Equatable, Sendable {
     }
   }
 
+  /// The median latencies of reads and of writes, in milliseconds.
+  public var medians: (read: Double?, write: Double?) { (latencies[0][0], latencies[1][0]) }
+
   /// Whether requests fail or stall here that don't in `other`.
   func servesWorse(than other: Health) -> Bool {
     exceeds(other, in: \.outcomes.failed) || exceeds(other, in: \.stalls)

@@ -10,9 +10,11 @@ public enum WorkerPool {
   /// If a job or `each` throws, no more jobs start, and the function exits once the running jobs
   /// have ended. After a stop signal it doesn't wait for them, because the process is about to exit.
   ///
-  /// - Parameter threads: Nil for one on each core.
+  /// - Parameters:
+  ///   - threads: Nil for one on each core.
+  ///   - progress: The share of the work that is done, if the jobs are too few to count.
   public static func run<Value: Sendable>(
-    _ label: String, count: Int, threads: Int? = nil,
+    _ label: String, count: Int, threads: Int? = nil, progress: (() -> Double)? = nil,
     job: @escaping @Sendable (Int) throws(Failure) -> Value,
     each: (Value, inout ProgressBar) throws(Failure) -> Void
   ) throws(Failure) {
@@ -36,7 +38,7 @@ public enum WorkerPool {
       } else {
         Clock.sleep(milliseconds: 2)
       }
-      bar.show(Double(done) / Double(count))
+      bar.show(progress?() ?? Double(done) / Double(count))
       try StopSignal.check()
     }
   }
