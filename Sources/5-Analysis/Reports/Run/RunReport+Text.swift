@@ -32,6 +32,11 @@ extension RunReport {
     lines += phases(run)
     lines +=
       ["", "Nodes (owns = the share of keys for which the node is a replica)"] + nodes(simulation)
+    if simulation.keysMoved > 0 {
+      lines.append(
+        "  Moved between nodes: \(counted(simulation.keysMoved, "key replica")), "
+          + "\(counted(simulation.bytesMoved, "byte")).")
+    }
     lines += pathText(simulation)
     lines += tiersText(simulation)
     lines += shardingText(simulation)
