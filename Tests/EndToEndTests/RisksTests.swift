@@ -65,6 +65,15 @@ struct RisksTests {
     #expect(Program.run(command + "'kill n99'").code == 2)
   }
 
+  /// No majority can be in both of two data centers.
+  @Test func fix_forTheLossOfEitherSite_needsAThird() {
+    let lead = Program.shell(
+      #""$CT" new --kind etcd --nodes a=2,b=2 > c.yaml; "$CT" risks c.yaml --set workload.rate=50 --at 4s"#
+    ).output.split(separator: "\n").prefix(3).joined(separator: "\n")
+    #expect(lead.contains("Any data center goes down"), "\(lead)")
+    #expect(lead.contains("a third") && !lead.contains("Take the vote"), "\(lead)")
+  }
+
   /// Runs `risks` on a new cluster with these planned actions, first for the text and then for the JSON.
   private static func risks(
     _ cluster: String, plan: String = "", at: String = "6s", _ options: String

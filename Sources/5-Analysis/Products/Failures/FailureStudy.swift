@@ -95,13 +95,18 @@ public struct FailureStudy {
     // A fix is compared with the failure's own trial, whose lost writes may be fewer than the row's.
     let risk = results.risks.first { $0.actions == row.worst.actions } ?? row.worst
     let cluster = results.scenario.configuration
+    // A pause of about the same length needs no second trial, but an outage or a loss does.
+    let others = row.risks.dropFirst().filter {
+      $0.cost.map { risk.cost!.isLasting ? $0.isLasting : $0.loss.writes > 0 } == true
+    }
     var search =
       fixSearch.take().flatMap { $0.failure == risk.text ? $0.search : nil }
       ?? FixSearch(
         Remedy.comeback(in: origin, cluster, before: start)
           + (results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster))
           .filter(results.allows),
-        for: risk, on: origin, health: health, cluster: cluster, at: start, needsControl: hasHistory
+        for: risk, and: others, on: origin, health: health, cluster: cluster, at: start,
+        needsControl: hasHistory
       )
     if search.advance(events: events) {
       fixSearch = (risk.text, search)

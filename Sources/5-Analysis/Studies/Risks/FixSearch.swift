@@ -29,7 +29,7 @@ public struct Fix: Equatable, Sendable {
 }
 
 /// Tries remedies for one failure in turn, each on a new cluster, until one improves the failure's
-/// worst harm. A remedy with which requests fail or stall even without the failure is dropped. Each
+/// worst harm, and that of the failures which share its row. A remedy with which requests fail or stall even without the failure is dropped. Each
 /// call to `advance` does a small part of the work.
 public struct FixSearch {
   public enum Result: Equatable, Sendable {
@@ -44,11 +44,16 @@ public struct FixSearch {
     let cluster: ClusterConfiguration
     var simulation: Simulation
     var study: RiskStudy?
+    /// How many of `others` the remedy has helped against.
+    var passed = 0
+    /// The least that it has helped so far.
+    var weakest: (relief: Risk.Cost.Relief, fix: Fix)?
   }
 
   /// Nil until the search is over.
   public private(set) var result: Result?
   private let risk: Risk
+  private let others: [Risk]
   private let origin: Simulation
   private let cluster: ClusterConfiguration
   private let start: Instant
@@ -65,18 +70,21 @@ public struct FixSearch {
 
   /// - Parameters:
   ///   - risk: A failure that was measured on `origin`.
+  ///   - others: The failures that a fix must help against too.
   ///   - health: What `origin` does without that failure.
   ///   - cluster: The configuration that the remedies change.
   ///   - start: When the failure begins in each new cluster.
   ///   - needsControl: Whether `origin` has a history that a new run of `cluster` lacks. A remedy
   ///     could then seem to help only because the cluster is new.
   public init(
-    _ remedies: [Remedy], for risk: Risk, on origin: Simulation, health: Health,
+    _ remedies: [Remedy], for risk: Risk, and others: [Risk] = [], on origin: Simulation,
+    health: Health,
     cluster: ClusterConfiguration,
     at start: Instant, needsControl: Bool
   ) {
     (self.risk, self.origin, self.cluster, self.start) = (risk, origin, cluster, start)
     self.health = health
+    self.others = others
     pending = remedies[...]
     if needsControl, !remedies.isEmpty, let simulation = try? Simulation(cluster) {
       trial = Trial(remedy: nil, cluster: cluster, simulation: simulation)
@@ -89,6 +97,7 @@ public struct FixSearch {
     guard var trial = trial.take() else { return beginNextTrial() }
     if trial.study == nil {
       if trial.simulation.run(until: start, maxEvents: events) {
+        let risk = failure(of: trial)
         let actions = risk.actions.map { retarget($0, in: trial.simulation) }
         trial.study = RiskStudy(
           trial.simulation, simultaneous: actions, waits: risk.waits, for: risk.cost!.span)
@@ -117,8 +126,12 @@ public struct FixSearch {
     return true
   }
 
+  private func failure(of trial: Trial) -> Risk {
+    trial.weakest == nil ? risk : others[trial.passed]
+  }
+
   private mutating func judge(_ trial: Trial) {
-    let before = risk.cost!
+    let before = failure(of: trial).cost!
     // A remedy that breaks the healthy cluster would leave the failure nothing to harm.
     guard let study = trial.study, let tried = study.risks.first, let cost = tried.cost,
       study.outage == nil
@@ -135,7 +148,8 @@ public struct FixSearch {
         "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
       return
     }
-    let relief = min(cost.relief(from: before), cost.relief(from: control ?? before))
+    let reference = trial.weakest == nil ? control : nil
+    let relief = min(cost.relief(from: before), cost.relief(from: reference ?? before))
     if before.loss.writes > 0, !before.isLasting, cost.losesNoWrite, cost.isLasting, tradeoff == nil
     {
       tradeoff = "With '\(remedy.title)', no write is lost, but \(cost.effect)."
@@ -144,10 +158,17 @@ public struct FixSearch {
     let fix = Fix(
       remedy: remedy, cluster: trial.cluster, risk: tried, before: before,
       drawbacks: study.health!.drawbacks(comparedWith: health))
-    if relief == .full {
-      result = .found(fix)
+    var next = trial
+    if trial.weakest != nil { next.passed += 1 }
+    let weakest =
+      trial.weakest.flatMap { $0.relief <= relief ? $0 : nil } ?? (relief: relief, fix: fix)
+    if next.passed < others.count {
+      (next.weakest, next.study) = (weakest, nil)
+      self.trial = next
+    } else if weakest.relief == .full {
+      result = .found(weakest.fix)
     } else {
-      partial = partial ?? fix
+      partial = partial ?? weakest.fix
     }
   }
 
@@ -237,6 +258,12 @@ extension Risk {
     -> String
   {
     if finding.kind == .overloaded { return finding.summary }
+    if action.isOutage, cost.isLasting, cluster.locationNames.count == 2,
+      !cluster.zoneNames.contains(self.target),
+      cluster.settings.storage.engine == .raft
+    {
+      return "a majority survives the loss of either data center only if there is a third"
+    }
     let target = action.host.flatMap { cluster.hostID(named: $0) }.map(cluster.host)
     guard cost.recoveryTime == nil || cost.endShare > 0 else {
       return [.unresponsive, .unreachable].contains(finding.kind)
