@@ -9,10 +9,13 @@ enum Suggestions {
     let choice =
       size.width >= 100
       ? "CAP: do you keep consistency or availability?" : "Consistency or availability?"
+    let addition: Row =
+      scene.settings.storage.engine == .leaderless
+      ? ("A", "add a node", "Which keys move?") : ("A", "add a replica", "How does it catch up?")
     let rows: [Row?] = [
       scene.present < 2 ? nil : ("P", "partition the network", choice),
       ("K", "kill \(scene.selectedName)", "Will clients notice?"),
-      size.height < 6 ? nil : ("A", "add a node", "Which keys move?"),
+      size.height < 6 ? nil : addition,
       ("x", "list all faults", "What would hurt most?"),
       ("t", "learn CAP", "Short lessons: predict, break, measure"),
     ]
