@@ -95,9 +95,10 @@ extension RunReport {
     }
     let lost = simulation.lostWrites
     let caveat = simulation.promisesOfRun.database.freshReads.unmodeled?.reason
+    let isLuck = linearizable == .yes && !simulation.promises.clients.linearizability.holdsInModel
+    let answer = linearizable.rawValue + (isLuck ? ", but the settings don't guarantee it" : "")
     let linearizable =
-      caveat != nil
-      ? "not modeled" : outcomes.reads == 0 ? "no reads to check" : linearizable.rawValue
+      caveat != nil ? "not modeled" : outcomes.reads == 0 ? "no reads to check" : answer
     let breakdown = lost.breakdown.map { " (\($0))" } ?? ""
     let items = simulation.items
     let (areWritesSettled, areItemsSettled) = (
