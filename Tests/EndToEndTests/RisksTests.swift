@@ -39,7 +39,7 @@ struct RisksTests {
   }
 
   @Test func comparison_hasTheCellsOfEachOwnReport() throws {
-    let options = "--set workload.rate=50 --at 4s --for 5s --format json"
+    let options = "--all --set workload.rate=50 --at 4s --for 5s --format json"
     let table = Program.run("risks postgres etcd \(options)").output
     let own = ["postgres", "etcd"].map {
       Program.run("risks \($0) \(options)").output.replacing(

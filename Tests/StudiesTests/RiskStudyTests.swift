@@ -155,10 +155,10 @@ import Testing
   }
 
   @Test func faults_areTriedOnEveryNode_orOnAFewOfEachLocation() throws {
-    let (simulation, gray) = (try Self.cluster(), Verb.gray.record)
-    #expect(RiskStudy(simulation, [gray]).risks.map(\.target) == (1...8).map { "n\($0)" })
+    let simulation = try Self.cluster()
+    #expect(RiskStudy(simulation, only: [.gray]).risks.map(\.target) == (1...8).map { "n\($0)" })
     #expect(
-      RiskStudy(simulation, [gray], nodesPerLocation: 2).risks.map(\.target)
+      RiskStudy(simulation, only: [.gray], nodesPerLocation: 2).risks.map(\.target)
         == ["n1", "n2", "n6", "n7"])
   }
 }

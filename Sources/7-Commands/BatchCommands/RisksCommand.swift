@@ -17,6 +17,8 @@ extension Option {
     "fail", value: "ACTIONS", "try only this failure, such as \"kill n1, wait 2s, restart n1\"")
   static let risksFormat = Option(
     "format", choices: ["text", "json", "md"], "output format; md prints a Markdown table")
+  static let allFailures = Option(
+    "all", "on a named product, also try gray failures, packet loss, delays, skew and load")
   static let sequences = Option(
     "sequences", "also search for series of faults that lose writes or make reads stale")
   static let orders = Option(
@@ -28,7 +30,8 @@ extension Command {
     "risks", operands: "[SCENARIO...]", count: 0...6,
     "Shows how each single failure would affect clients, worst first",
     options: [
-      .failure, .sequences, .orders, .failureTime, .failureDuration, .seed, .set, .risksFormat,
+      .failure, .allFailures, .sequences, .orders, .failureTime, .failureDuration, .seed, .set,
+      .risksFormat,
     ],
     notes: """
       Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data \
@@ -38,6 +41,8 @@ extension Command {
       fault is also healed, to count the writes that are then overwritten. Lasting outages come \
       first, then lost writes, then pauses. Failures that cost the same share a row of the text, \
       but not of the JSON. The scenario's own actions run only if they are scheduled before --at.
+      A named product gets only kills, wipes, freezes, outages and partitions, and skewed clocks if \
+      they order its writes, unless there is --all or the scenario has objectives.
       With several scenarios, it prints one table, with a column for each.
       With --sequences, it also tries series of crashes and partitions, then series with one wiped \
       disk or a power failure, and prints the shortest harmful one as a scenario.
@@ -182,9 +187,7 @@ struct RisksCommand {
 
   private func study(of simulation: Simulation) throws(Failure) -> RiskStudy {
     guard arguments.has(.failure) else {
-      return RiskStudy(
-        simulation, for: span, objectives: scenario.objectives,
-        nodesPerLocation: RiskStudy.sampleSize(for: simulation))
+      return RiskStudy(simulation, of: scenario, triesAll: arguments.has(.allFailures), for: span)
     }
     var actions: [Action] = []
     for part in failure.actions {
@@ -230,6 +233,7 @@ struct RisksCommand {
       ("actions_refused", .array(refused.map { .string($0.action) })),
       ("actions_left_out", .array(plannedActions(before: false).map { .string($0.action.text) })),
       ("assumptions", .array(scenario.currentAssumptions.map { .string($0.note) })),
+      ("not_tried", .strings(results.notTried.map(\.rawValue))),
       ("risks", .array(risks.map { json($0, results) })),
     ]
     return JSONValue.object(fields + sequences).text + "\n"
@@ -256,6 +260,10 @@ struct RisksCommand {
     ])
   }
 
+  static func untried(_ kinds: [Verb]) -> [String] {
+    kinds.isEmpty ? [] : ["Not tried without --all: \(kinds.map(\.rawValue).listed)."]
+  }
+
   /// Says how the failures were tried.
   private func conditions(of study: FailureStudy) -> [String] {
     var lines = [
@@ -267,6 +275,7 @@ struct RisksCommand {
         "The rows may include the failover after an earlier fault. With --at \(end - Instant.zero), they don't."
       )
     }
+    lines += Self.untried(study.results.notTried)
     if study.results.isSampled {
       lines.append(
         "The cluster has more than \(RiskStudy.maxNodesTried) nodes, "

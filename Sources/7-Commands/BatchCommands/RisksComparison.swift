@@ -123,7 +123,7 @@ struct RisksComparison {
     let marks = [
       ("never ", "never 1/2: service stays harmed for 1 of the 2 hosts or places that can fail."),
       ("stale", "stale: no errors, but stale reads."), ("slow", "slow: no errors, but waits."),
-      ("-", "-: the cluster has no such failure."),
+      ("-", "-: the cluster has no such failure, or it wasn't tried."),
       ("+", "+: more writes may be lost."),
       ("*", "*: from a generic model, and not known of the real product."),
     ]
@@ -133,6 +133,7 @@ struct RisksComparison {
         + "acknowledged writes are lost. Failures start at \(command.at), and counts cover "
         + "\(command.span). `clustertop risks` with one scenario adds its assumptions and fixes."
     ] + marks.filter { mark in cells.contains { $0.contains(mark.0) } }.map(\.1)
+      + RisksCommand.untried(columns.flatMap { $0.results?.notTried ?? [] }.uniqued)
       + (instant ? ["No time is assumed before the restart; put `wait 2s` between the two."] : [])
       + columns.flatMap { column in
         let down = column.results?.outage.map { _ in "down even without a failure" }
@@ -158,6 +159,7 @@ struct RisksComparison {
       JSONValue.object([
         ("name", .string(column.name)), ("median_read_ms", .number(column.health?.medians.read)),
         ("median_write_ms", .number(column.health?.medians.write)),
+        ("not_tried", .strings(column.results?.notTried.map(\.rawValue) ?? [])),
         ("refusal", .string(column.refusal)),
         ("missed_objectives", .strings(column.missedObjectives)),
       ])

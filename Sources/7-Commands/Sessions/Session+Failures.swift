@@ -26,7 +26,8 @@ struct FailureJob: BackgroundJob {
       let scenario = Scenario(
         origin.simulation.presentConfiguration(keepsPlan: false), product: timeline.product,
         assumptions: timeline.assumptions)
-      study = FailureStudy(origin.simulation, of: scenario, hasHistory: true)
+      study = FailureStudy(
+        origin.simulation, of: scenario, triesAll: !timeline.objectives.isEmpty, hasHistory: true)
     }
     return session.state.advance(&study!, for: .faults) ? .worked : .idle
   }

@@ -14,6 +14,7 @@ public struct FailureResults: Equatable, Sendable {
   var hasDeadNode = false
   /// Every failure that is tried.
   public internal(set) var risks: [Risk] = []
+  public internal(set) var notTried: [Verb] = []
   var failures: [KnownFailure] = []
   public private(set) var rows: [FailureRow] = []
   public private(set) var verdict: FailureVerdict?

@@ -41,6 +41,7 @@ public struct FailureStudy {
     indices = all.indices.filter { all.count == 1 || all[$0].action.record.group != .cluster }
     results = FailureResults(
       scenario, isSampled: all.count > 1 && RiskStudy.sampleSize(for: origin) < .max)
+    results.notTried = risks.notTried
     results.hasDeadNode = origin.storageViews.contains { $0.state == .killed }
     let product = results.product
     results.failures = indices.map {
@@ -52,11 +53,13 @@ public struct FailureStudy {
     collect()
   }
 
-  /// Studies every single failure of a cluster.
-  public init(_ origin: Simulation, of scenario: Scenario, hasHistory: Bool = false) {
+  /// Studies the single failures of a cluster.
+  public init(
+    _ origin: Simulation, of scenario: Scenario, triesAll: Bool = false, hasHistory: Bool = false
+  ) {
     self.init(
-      RiskStudy(origin, nodesPerLocation: RiskStudy.sampleSize(for: origin)),
-      on: origin, of: scenario, hasHistory: hasHistory)
+      RiskStudy(origin, of: scenario, triesAll: triesAll), on: origin, of: scenario,
+      hasHistory: hasHistory)
   }
 
   private var start: Instant { hasHistory ? Self.faultTime : origin.now }

@@ -34,6 +34,8 @@ public struct RiskStudy {
   /// The failures, in the order of the fault catalog. Kills and outages are measured first, then one
   /// target for each other kind of fault, then a second target for each, and so on.
   public private(set) var risks: [Risk]
+  /// The kinds of fault that apply to the cluster, but were left out.
+  public private(set) var notTried: [Verb] = []
   /// The objectives that are missed even without a failure.
   public private(set) var baselineMissedObjectives: [Condition] = []
 
@@ -80,19 +82,23 @@ public struct RiskStudy {
   private var baselineLostWrites: [(at: Instant, lost: LostWrites)] = []
 
   /// - Parameters:
-  ///   - records: The kinds of fault to try; nil for all that apply to the cluster.
+  ///   - kinds: The kinds of fault to try; nil for all that apply to the cluster.
   ///   - nodesPerLocation: The number of storage nodes per location on which each fault is tried.
   public init(
-    _ simulation: Simulation, _ records: [FaultDefinition]? = nil,
+    _ simulation: Simulation, only kinds: Set<Verb>? = nil,
     for span: SimDuration = Self.span, objectives: [Condition] = [], nodesPerLocation: Int = .max
   ) {
+    func isTried(_ verb: Verb) -> Bool { kinds?.contains(verb) ?? true }
     let targets = RiskTargets(simulation, nodesPerLocation: nodesPerLocation)
-    let groups = (records ?? Self.failures(simulation)).map(targets.risks)
+    let records = Self.failures(simulation)
+    let ofPrimaries = [targets.deposedPrimaries, targets.emptyPrimaries].map {
+      $0.filter { isTried($0.action.verb) }
+    }
     self.init(
-      simulation,
-      groups: groups + (records == nil ? [targets.deposedPrimaries, targets.emptyPrimaries] : []),
+      simulation, groups: records.filter { isTried($0.verb) }.map(targets.risks) + ofPrimaries,
       for: span,
       objectives: objectives)
+    notTried = records.map(\.verb).filter { !isTried($0) }
   }
 
   /// Creates a study that tests only these actions, in the given order.

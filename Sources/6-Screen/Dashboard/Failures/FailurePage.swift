@@ -164,9 +164,15 @@ struct FailurePage: Dialog {
     } else {
       Page.rule("The shortest series", "at \(SequenceSearch.workload)", &canvas, y: y)
     }
-    if results.rows.contains(where: results.isQualified) {
-      let legend = FailureTable.mark + " generic, or has a caveat"
-      canvas.textRight(table.width, y - 1, legend, .soft)
+    let isMarked = results.rows.contains(where: results.isQualified)
+    let legend = isMarked ? FailureTable.mark + " generic, or has a caveat" : ""
+    canvas.textRight(table.width, y - 1, legend, .soft)
+    if case let kinds = results.notTried.map(\.rawValue), !kinds.isEmpty {
+      let lines = (1...kinds.count).reversed().map {
+        Phrase.soft("Not tried: " + kinds.listed(first: $0))
+      }
+      canvas.phrase(
+        Self.margin + 2, y - 1, .longest(lines, within: table.width - legend.columns - 5))
     }
     canvas.lines(Self.margin, y + 1, help)
     let chartHeight = min(Self.chartHeights.upperBound, room - height - gap)

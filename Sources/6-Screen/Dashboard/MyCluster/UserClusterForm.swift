@@ -91,9 +91,8 @@ public struct UserClusterForm: Equatable, Sendable {
     preview.names = cluster.nodeNames
     guard preview.problem == nil else { return }
     do {
-      let simulation = try cluster.simulation()
-      preview.failures =
-        RiskStudy(simulation, nodesPerLocation: RiskStudy.sampleSize(for: simulation)).risks.count
+      let (scenario, simulation) = (try cluster.scenario(), try cluster.simulation())
+      preview.failures = RiskStudy(simulation, of: scenario).risks.count
       preview.keys = simulation.storageNodes.map { node in
         simulation.keyReplicas(on: node).count(where: \.isKept)
       }
