@@ -38,8 +38,12 @@ struct Why {
     subject =
       !writesAtRisk.isEmpty
       ? .writesAtRisk : isAboutWrites ? lost : causes.first.map { .cause($0.finding.key) } ?? lost
-    if wordings.isEmpty, case let resilience = ResilienceText(scene).wordings, !resilience.isEmpty {
-      wordings = [resilience.map { Phrase($0) }]
+    // A diverged node needs the user, unlike the writes that it has lost.
+    let needsUser = subject == .lostWrites && !isAboutWrites && !scene.divergedNodes.isEmpty
+    if wordings.isEmpty || needsUser, case let resilience = ResilienceText(scene).wordings,
+      !resilience.isEmpty
+    {
+      wordings.append(resilience.map { Phrase($0) })
     }
   }
 
