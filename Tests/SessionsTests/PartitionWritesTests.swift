@@ -76,8 +76,9 @@ import Testing
         #expect(totals.failed == writes.count(where: \.hasFailed), note)
         #expect(totals.waiting == writes.count { $0.latency == nil }, note)
         let apart = acknowledgedApart(in: history)
-        #expect(apart.contains(isLost ? totals.lost : totals.atRisk), "\(totals) \(apart) \(note)")
-        #expect((isLost ? totals.atRisk : totals.lost) == 0, note)
+        #expect(apart.contains(totals.lost + totals.atRisk), "\(totals) \(apart) \(note)")
+        // With its synchronous standby beside the primary, the other run has no failover.
+        #expect((isLost ? totals.atRisk : totals.lost) == 0 || isOther && totals.lost == 0, note)
       }
     }
   }
@@ -188,7 +189,9 @@ import Testing
       name, ["workload.rate=100"], size: Size(width: 80, height: 24))
     var labels: Set<String> = []
     for keys in ["+2 P Enter +4"] + (0..<6).map({ _ in stream.pick(["+9", "Down K +4", "S +4"]) }) {
-      let bar = try ExplanationCheck(&dashboard, after: keys).panel.first { $0.contains("◀ now") }
+      let bar = try ExplanationCheck(&dashboard, after: keys).panel.first {
+        $0.contains(/◀ now|^ (?:[CA]P)? +now\b/)
+      }
       if let bar { labels.insert(bar.firstMatch(of: /\b[CA]P\b/).map { String($0.0) } ?? "") }
     }
     let expected = ["default", "raft", "etcd"].contains(name) ? "CP" : ""
