@@ -115,7 +115,8 @@ import Testing
     simulation.run(until: .second(5))
     try simulation.inject(.kill(host: "db1"))
     simulation.run(until: .second(45))
-    #expect(simulation.leaderships.last.flatMap({ simulation.failoverObstacle(of: $0) }) == obstacle)
+    let found = simulation.leaderships.last.flatMap { simulation.failoverObstacle(of: $0) }
+    #expect(found == obstacle)
   }
 
   /// Patroni's limit is 1 MB, and Redis Cluster's is 11 node timeouts plus 10s.
