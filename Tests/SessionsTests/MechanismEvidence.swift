@@ -222,7 +222,9 @@ struct MechanismEvidence {
     if let needed = quorum.needed {
       let isAsTraced =
         settings.storage.engine != .leaderless || [0, needed].contains(Int(request.needed))
-      return isAsTraced && reached(request).count < needed
+      return isAsTraced
+        && (reached(request).count < needed
+          || serverReaches(fewerThan: needed, of: replicas(request), request))
     }
     let locations = quorum.level.isLocal ? [Int(request.location)] : [Int](0..<8)
     return locations.contains { location in
@@ -233,7 +235,23 @@ struct MechanismEvidence {
 
   private func lacks(_ votes: Mechanism.Votes) -> Bool {
     2 * votes.needed > votes.count
-      && most { request in votes.voters.count { !misses([$0], request) } < votes.needed }
+      && most { request in
+        votes.voters.count { !misses([$0], request) } < votes.needed
+          || serverReaches(fewerThan: votes.needed, of: votes.voters, request)
+      }
+  }
+
+  /// Clients may reach members that don't reach each other. Then it counts what the member that was asked
+  /// reaches, or what each does if none was.
+  private func serverReaches(fewerThan needed: Int, of members: [NodeID], _ request: OperationTrace)
+    -> Bool
+  {
+    func lacks(_ server: NodeID) -> Bool {
+      members.count { isWorking($0) && simulation.reachable(server, $0) } < needed
+    }
+    let asked = destinations(request).filter(reached(request).contains)
+    return settings.storage.engine != .leaderless
+      && (asked.isEmpty ? reached(request).allSatisfy(lacks) : asked.contains(where: lacks))
   }
 
   private func hasNewerVersionOutOfReach(_ read: OperationTrace) -> Bool {
