@@ -110,7 +110,9 @@ import Testing
         let share = history.percent(match.4, of: noun, in: match.1 == "east" ? 0 : 1)
         #expect(abs(Double(match.2)! - Double(share.dropLast())!) < 1, "\(share)\n\(text)")
       }
-      let lost = try #require(text.firstMatch(of: /([\d,]+)(\+?)(?: writes?)? lost( so far)?/))
+      // The headline counts only the present incident, and the figures below it the whole run.
+      let figures = text[try #require(text.firstRange(of: "■ failed")).lowerBound...]
+      let lost = try #require(figures.firstMatch(of: /([\d,]+)(\+?)(?: writes?)? lost( so far)?/))
       #expect(lost.1 == NumberFormat.count(live.simulation.loss.writes), "\(text)")
       #expect((lost.2.isEmpty && lost.3 == nil) == live.simulation.areLostWritesSettled, "\(text)")
     }
