@@ -50,6 +50,12 @@ struct MechanismEvidence {
       return (isTrue, "can't reach")
     case .tookOver(let leader, let time):
       return (isLeader(leader) && most { $0.invoked < time.nanoseconds }, "took over only")
+    case .usesFormerLeader(let hosts):
+      let isTrue = most { request in
+        hosts.contains { replicas(request).contains($0) }
+          && replicas(request).contains { isLeader($0) && !hosts.contains($0) }
+      }
+      return (isTrue, "still use")
     case .replaysLog(let hosts):
       let promoted = simulation.failovers.count + simulation.pastActions.count > 0
       return (promoted && most { replicas($0).contains(where: hosts.contains) }, "the log")

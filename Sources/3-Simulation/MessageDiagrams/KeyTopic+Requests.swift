@@ -244,11 +244,13 @@ extension KeyTopic {
       let full = trace.flatMap { requests[$0.number]?.fullQueue } ?? host
       return "\(simulation.speaker(full)) rejects the request, because its queue is full."
     case .noCoordinator:
-      guard simulation.settings.client.routing == .direct, simulation.electingGroups > 0 else {
+      guard simulation.settings.client.routing == .direct, simulation.world.hasLeaders else {
         return "\(simulation.speaker(host)) has marked every node that it may use as down."
       }
       let role = simulation.leaderWord
       return "\(simulation.speaker(host)) finds no \(role) of \(self.name) to connect to."
+    case .disconnected: return "The connection to \(name) is closed."
+    case .notLeader: return "\(name) does not serve as the \(simulation.leaderWord)."
     case .noWebServer: return "\(name) has no healthy web server."
     }
   }
@@ -414,6 +416,8 @@ extension FailureReason {
     case .noAnswer: "no response"
     case .overloaded: "queue full"
     case .noCoordinator: "no server"
+    case .disconnected: "disconnected"
+    case .notLeader: "not the leader"
     case .noWebServer: "no web server"
     }
   }

@@ -95,7 +95,7 @@ extension Simulation.State {
     case .jobDone: finishJob(event)
     case .arrival: clients.beginNextOperation(location: Int(event.a), &groups, &world)
     case .clientRetry: clients.retryDue(event, &groups, &world)
-    case .pingRound: world.pingServers(location: Int(event.a))
+    case .pingRound: clients.checkServers(location: Int(event.a), &groups, &world)
     case .deadline: expireDeadlines(DeadlineQueue.Kind(rawValue: event.a)!)
     case .coordinationDue: timeOutCoordination(event.b)
     case .actionDue: performPlanned(Int(event.a))

@@ -46,6 +46,9 @@ extension Simulation.State {
     explainStalls()
     world.note(issued)
     for id in running where world.hosts[id.index].state == .frozen { endFaults(on: id) }
+    for id in servers where world.hosts[id.index].state != .left {
+      world.hosts[id.index].isPoweredOff = true
+    }
     for id in running where world.hosts[id.index].state != .killed { stop(id) }
     world.breakConnections(from: NodeSet(servers))
     if world.settings.storage.pageCache { for id in servers { loseUnsynced(id) } }
@@ -176,6 +179,9 @@ extension Simulation.State {
     if world.hosts[index].state == .up, let member = world.members[index] {
       world.census.leave(member.table, now: world.now.nanoseconds)
     }
+    if world.hosts[index].kind == .storage, !world.hosts[index].isPoweredOff {
+      closeConnections(of: id)
+    }
     world.transition(id, .kill)
     world.hosts[index].epoch += 1
     world.hosts[index].workers.clear()
@@ -198,6 +204,16 @@ extension Simulation.State {
     case .clients, .voter: break
     }
     if !world.settings.storage.pageCache { loseUnsynced(id) }
+  }
+
+  /// Tells the clients and peers that watch their connections to a node that its process is ending.
+  private mutating func closeConnections(of node: NodeID) {
+    if world.settings.client.routing == .direct {
+      for handle in world.coordinations.handles(where: { $0.coordinator == node.rawValue }) {
+        world.respond(handle, failure: .disconnected)
+      }
+    }
+    members.announceClose(of: node, &world)
   }
 
   private mutating func dropQueued(at id: NodeID) {
@@ -238,6 +254,7 @@ extension Simulation.State {
   mutating func boot(_ id: NodeID) {
     let index = id.index
     world.transition(id, .boot)
+    (world.hosts[index].isPoweredOff, world.hosts[index].refusesClients) = (false, false)
     world.hosts[index].epoch += 1
     if world.hosts[index].kind == .balancer {
       webTier.checkHealth(id, epoch: world.hosts[index].epoch, &world)

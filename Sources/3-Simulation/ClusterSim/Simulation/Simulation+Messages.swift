@@ -73,12 +73,19 @@ extension Simulation.State {
     let handle = event.b
     let from = NodeID(world.messages[handle].from)
     let orphan = world.retransmissions.takeOrphan(handle)
-    if world.hosts[to.index].state != .up || orphan == .unsent {
+    let isClosed = world.hosts[to.index].state != .up || world.hosts[to.index].refusesClients
+    let isRefused = isClosed && world.refuses(world.messages[handle])
+    if world.hosts[to.index].state != .up && !isRefused || orphan == .unsent {
       world.lose(handle)
       return
     }
     if from != to, world.network.isBlocked(from, to) {
       if orphan != nil || !world.retransmit(handle) { world.lose(handle) }
+      return
+    }
+    if isRefused {
+      world.turnAway(world.messages[handle], .disconnected)
+      world.lose(handle)
       return
     }
     world.messageCount.inFlight -= 1
@@ -128,6 +135,11 @@ extension Simulation.State {
       let message = world.messages.remove(handle)
       world.send(Message(kind: .pong, from: message.to, to: message.from))
     case .pong: world.receivePong(world.messages.remove(handle))
+    case .hello: groups.answer(world.messages.remove(handle), &world)
+    case .helloReply: clients.receiveHelloReply(world.messages.remove(handle), &world)
+    case .peerClosed:
+      members.receiveClose(world.messages.remove(handle), &world)
+      observe(by: host)
     case .replicaReadReply: quorum.receiveReadReply(world.messages.remove(handle), &world)
     case .replicaWriteAck: quorum.receiveWriteAck(world.messages.remove(handle), &world)
     case .replicaRefused: quorum.receiveRefusal(world.messages.remove(handle), &world)

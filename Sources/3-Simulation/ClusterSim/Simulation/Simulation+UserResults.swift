@@ -90,6 +90,8 @@ extension Simulation.State {
       case .noAnswer?, nil: "no response"
       case .overloaded?: "rejected; a queue was full"
       case .noCoordinator?: "no server is reachable"
+      case .disconnected?: "the connection was closed"
+      case .notLeader?: "rejected; the node does not lead"
       case .noWebServer?: "rejected; no web server is healthy"
       }
     return why + " (\(Self.rounded(trace.ended - trace.invoked)))"

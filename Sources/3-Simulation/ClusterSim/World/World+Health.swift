@@ -1,5 +1,5 @@
 // These methods run client-side health checks. A location's clients judge a server's health only by
-// their own pings.
+// their own pings and connections.
 extension World {
   /// Extends a location's health table so that it covers `server` and all lower host indexes.
   /// Clients treat a newly added server as up until it stops responding to pings.
@@ -20,19 +20,47 @@ extension World {
 
   /// Runs one round of health checks for a location's clients. Servers that have not responded
   /// recently are marked as down. Then every storage node is pinged, along with the location's
-  /// caches and edge servers.
-  mutating func pingServers(location: Int) {
+  /// caches and edge servers. Returns the servers that have just been marked.
+  @discardableResult
+  mutating func pingServers(location: Int) -> [NodeID] {
+    var marked: [NodeID] = []
     let host = clients[location].host
     let limit = now.nanoseconds - settings.client.downAfter.nanoseconds
     for server in pinged(by: location) {
       let silent = clients[location].lastPong[server.index] < limit
-      if silent, clients[location].isUp[server.index] { markServer(server, location, up: false) }
+      if silent, clients[location].isUp[server.index],
+        hosts[server.index].kind != .storage || heedsPings
+      {
+        markServer(server, location, downFor: "no response to pings")
+        marked.append(server)
+      }
       send(Message(kind: .ping, from: host.rawValue, to: server.rawValue))
     }
     queue.push(
       time: now.nanoseconds + settings.client.pingInterval.nanoseconds,
       kind: .pingRound,
       a: UInt32(location))
+    return marked
+  }
+
+  /// Whether clients avoid a silent node. A driver without heartbeats doesn't, but a choice among
+  /// equal nodes is assumed to have health checks.
+  private var heedsPings: Bool {
+    guard settings.client.routing == .direct, !settings.path.isEnabled,
+      settings.workload.queryShare == 0
+    else { return true }
+    return switch settings.client.discovery {
+    case .monitor: true
+    case .fixed, .any: false
+    case .reconnect, .ask: !hasLeaders || settings.readsAnyReplica
+    }
+  }
+
+  /// Clients avoid a node that has refused a connection, until it responds to a ping.
+  mutating func noteRefusal(by node: NodeID, location: Int) {
+    guard clients[location].isUp[node.index], heedsPings || settings.client.discovery == .any
+    else { return }
+    markServer(node, location, downFor: "connection refused")
   }
 
   func pinged(by location: Int) -> [NodeID] {
@@ -43,16 +71,17 @@ extension World {
   mutating func receivePong(_ message: Message) {
     let location = Int(hosts[Int(message.to)].location)
     let server = NodeID(message.from)
+    guard message.failure == 0 else { return noteRefusal(by: server, location: location) }
     clients[location].lastPong[server.index] = now.nanoseconds
-    if !clients[location].isUp[server.index] { markServer(server, location, up: true) }
+    if !clients[location].isUp[server.index] { markServer(server, location, downFor: nil) }
   }
 
-  private mutating func markServer(_ server: NodeID, _ location: Int, up: Bool) {
-    clients[location].isUp[server.index] = up
+  private mutating func markServer(_ server: NodeID, _ location: Int, downFor reason: String?) {
+    clients[location].isUp[server.index] = reason == nil
     note(
       .client,
       "clients in \(locations[location].name) "
-        + (up ? "use \(name(server)) again" : "stop using \(name(server)): no response to pings"))
+        + (reason.map { "stop using \(name(server)): \($0)" } ?? "use \(name(server)) again"))
     chooseCoordinators(location: location)
     trafficMoved()
   }

@@ -16,6 +16,8 @@ extension World {
   /// Whether clients send each request to a server of its group themselves, without a coordinator.
   var routesDirectly: Bool { hasGroups && settings.client.routing == .direct }
 
+  package var hasLeaders: Bool { [.raft, .primaryReplica].contains(settings.storage.engine) }
+
   /// Whether a partition currently blocks messages from `a` to `b`.
   func isBlocked(from a: NodeID, to b: NodeID) -> Bool { a != b && network.isBlocked(a, b) }
 

@@ -65,7 +65,7 @@ extension World {
       }
       latency += extraDelay
     }
-    if !datagram, measured == nil { latency = inOrder(from, to, latency) }
+    if !datagram, measured == nil, !isPooled(from, to) { latency = inOrder(from, to, latency) }
     depart(handle, to: to, latency: latency)
   }
 
@@ -164,14 +164,17 @@ extension World {
   mutating func retransmit(_ handle: UInt64) -> Bool {
     let message = messages[handle]
     if isDatagram(message.kind) { return false }
+    let (from, to) = (NodeID(message.from), NodeID(message.to))
+    if settings.client.discovery == .any, !settings.client.hasPool, isDriverLink(from, to) {
+      return backOff(handle)
+    }
     let first = settings.network.retransmit.nanoseconds
     let wait = message.attempt == 0 ? first : 2 * first
     let waited = message.attempt == 0 ? 0 : (2 * Int64(message.attempt) - 1) * first
     guard waited + wait <= settings.network.streamTimeout.nanoseconds, message.attempt < .max
     else { return false }
     messages[handle].attempt += 1
-    let time = streams.arrival(
-      NodeID(message.from), NodeID(message.to), at: now.nanoseconds + wait, now: now.nanoseconds)
+    let time = now.nanoseconds + (isPooled(from, to) ? wait : inOrder(from, to, wait))
     retransmissions.note(message, resentAt: time, now: now.nanoseconds)
     queue.push(time: time, kind: .deliver, node: message.to, b: handle)
     return true

@@ -131,6 +131,8 @@ public struct ScenarioReader {
     let onCall = try fields["on_call"].map(OnCallReader(names: start).onCall)
     let written = try Assumption.list(fields["assumptions"])
     let assumptions = written.map(\.withoutPastedLines)
+    // A file from before clients had drivers says that they find the leader, which they now look for.
+    let current = assumptions.filter { $0.setting != "client.routing" || $0.value != "direct" }
     let warning =
       "\(root.file) itself still quotes pasted lines under `assumptions`, which may hold a password"
     return Scenario(
@@ -144,7 +146,7 @@ public struct ScenarioReader {
       source: try source(fields),
       opening: try fields["opens"].map(Scenario.Opening.init),
       story: try story(fields, of: cluster),
-      assumptions: assumptions)
+      assumptions: current)
   }
 
   private func story(
@@ -195,6 +197,9 @@ public struct ScenarioReader {
     cluster.settings = try settings(entries)
     if values["membership.suspect_after"] == nil {
       cluster.settings.membership.suspectAfter = cluster.defaultSuspectAfter
+    }
+    if values["client.discovery"] == nil, let product = try root["product"]?.line(limit: 64) {
+      cluster.settings.adoptDriver(of: product) { values[$0] == nil }
     }
     cluster.trace = try traces.trace(values)
     if !cluster.shards.isEmpty, values["storage.shards"] == nil {

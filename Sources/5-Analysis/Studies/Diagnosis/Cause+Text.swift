@@ -24,6 +24,7 @@ extension Cause.Kind {
     case .noQuorum: "too few of the key's replicas could respond"
     case .noReplica: "none of the key's replicas could respond"
     case .noLeader: "the request could not reach a working leader or primary"
+    case .formerLeader: "the client still used a node that another had replaced"
     case .syncReplica: "the write waited for a replica that did not respond"
     case .tooFewInSync: "fewer replicas were in sync than a write needs"
     case .falseSuspicion: "the failure detector had marked a working node down"
@@ -214,6 +215,7 @@ extension Diagnosis.Finding {
         ? "No local replica" : "No replica responds"
     case .noLeader where isMostly(.replaying): return leader + " not ready"
     case .noLeader: return leader + (isMostly(.partitioned) ? " unreachable" : " unavailable")
+    case .formerLeader: return "Former " + leader.lowercased()
     case .syncReplica: return "Replica unavailable"
     case .tooFewInSync: return "Too few in sync"
     case .falseSuspicion where isAfterRemoval(simulation): return "Outdated route"

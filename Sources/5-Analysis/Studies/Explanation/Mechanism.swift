@@ -21,6 +21,8 @@ public enum Mechanism: Hashable, Sendable {
   case noLeader(Succession)
   case leaderOutOfReach([NodeID], locations: [Int])
   case tookOver(NodeID, at: Instant)
+  /// Clients send their requests to these hosts, which others have replaced.
+  case usesFormerLeader([NodeID])
   case replaysLog([NodeID])
   /// Every shard stops while one has no primary.
   case lostCoverage

@@ -25,6 +25,7 @@ struct MechanismReader {
     case .noQuorum: noQuorum
     case .noReplica: .noReplica(isLocal: settings.storage.countsLocalReplicas, locations: locations)
     case .noLeader: noLeader
+    case .formerLeader: withHosts(Mechanism.usesFormerLeader)
     case .syncReplica: withHosts(Mechanism.waitsForReplicas)
     case .falseSuspicion: withHosts(Mechanism.markedDown)
     case .unresponsive: unresponsive

@@ -38,11 +38,13 @@ public struct RequestRoute: Equatable {
       $0.group == 1 && $0.until == nil && simulation.host($0.host).state == .up
         && isInReach($0.host)
     }
-    // A client that routes by itself goes to the newest leader that it reaches.
-    let newest = acting.max { ($0.term, $0.from) < ($1.term, $1.from) }
+    let known = simulation.leader(ofGroup: 0, knownTo: location)
+    let newest = acting.filter { $0.host == known ?? $0.host }
+      .max { ($0.term, $0.from) < ($1.term, $1.from) }
     let ends = Set(acting.map { simulation.host($0.host).location })
     guard ends.count < 2 || settings.client.routing == .direct,
-      let leadership = newest ?? simulation.latestLeadership(ofGroup: 1)
+      let leadership = newest ?? simulation.leaderships.last(where: { $0.host == known })
+        ?? simulation.latestLeadership(ofGroup: 1)
     else { return nil }
     end = simulation.host(leadership.host).location
     leader = leadership.host

@@ -34,7 +34,7 @@ extension Risk {
     case .unresponsive where cost?.detectionTime == nil && cost?.isWatched == true,
       .slow where engine == .raft:
       [.leaderless: "all-lights-green", .raft: "the-slow-captain"][engine]
-    case .noQuorum, .noReplica, .noLeader, .noServer, .unresponsive, .unreachable:
+    case .noQuorum, .noReplica, .noLeader, .formerLeader, .noServer, .unresponsive, .unreachable:
       lessonOnLostReplicas(engine)
     case .syncReplica, .tooFewInSync: "kafka-2013"
     case .falseSuspicion: "rumours"

@@ -44,6 +44,11 @@ struct MechanismText {
       ]
     case .tookOver(let host, let time):
       return ["\(name(host)) took over only at \(NumberFormat.clock(time))"]
+    case .usesFormerLeader(let hosts):
+      return [
+        "clients still use the former \(leader) \(names(hosts))",
+        "clients still use \(names(hosts))",
+      ]
     case .replaysLog(let hosts):
       return [
         "\(names(hosts)) took over, and had to replay the log first", "it first replays the log",

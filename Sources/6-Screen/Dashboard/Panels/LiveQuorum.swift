@@ -145,6 +145,8 @@ struct LiveQuorum {
         case .timeout?, .noAnswer?: "timeout"
         case .overloaded?: "overloaded"
         case .noCoordinator?: "no coordinator"
+        case .disconnected?: "disconnected"
+        case .notLeader?: "not the leader"
         case .noWebServer?: "no web server"
         case nil: "failed"
         }

@@ -53,23 +53,18 @@ extension Clients {
 
   private static var operationTimedOut: UInt32 { 2 }
 
+  static var searchTimedOut: UInt32 { 3 }
+
   /// Whether a failed attempt may still have taken effect. That is possible only if the operation
   /// is a write and a server may have started to apply it.
   func mayHaveHappened(_ operation: Operation, _ reason: FailureReason) -> Bool {
     switch reason {
     case .notEnoughReplicas, .noCoordinator, .noWebServer: false
-    case .timeout, .noAnswer: operation.kind == .write
-    case .overloaded: operation.kind == .write && !operation.rejectedAtEntry
+    case .timeout: operation.kind == .write
+    case .noAnswer: operation.kind == .write && !(operation.isBackingOff && operation.hasSearched)
+    case .overloaded, .disconnected, .notLeader:
+      operation.kind == .write && !operation.rejectedAtEntry
     }
-  }
-
-  /// Prepares a new operation for retries. Its first attempt adds to the retry budget.
-  @inline(never)
-  mutating func prepareRetries(
-    _ operation: inout Operation, isPinned: Bool, _ world: inout World
-  ) {
-    operation.isPinned = isPinned
-    if !isPinned { retries.earn(Int(operation.location), world.settings.client) }
   }
 
   /// Schedules the timeout after which the current attempt is retried.
@@ -94,6 +89,7 @@ extension Clients {
   ) -> Bool {
     let client = world.settings.client
     let location = Int(operation.location)
+    dropConnection(of: operation, after: reason, &world)
     guard !operation.isPinned, Int(operation.attempt) < client.retries,
       client.idempotent || !mayHaveHappened(operation, reason)
     else { return false }
@@ -114,7 +110,7 @@ extension Clients {
     var retry = operation
     retry.mayHaveHappened = retry.mayHaveHappened || mayHaveHappened(operation, reason)
     retry.attempt += 1
-    retry.isBackingOff = true
+    (retry.isBackingOff, retry.hasSearched) = (true, false)
     retry.missedAt = nil
     retry.openAt = .max
     retry.trace = world.traces.beginAttempt(operation.trace)
@@ -129,8 +125,9 @@ extension Clients {
     return true
   }
 
-  /// Called when a backoff ends, an attempt times out, or the whole operation times out.
+  /// Called when a backoff ends, an attempt times out, or a search or the whole operation does.
   mutating func retryDue(_ event: Event, _ groups: inout ReplicaGroups, _ world: inout World) {
+    if event.a == Self.searchTimedOut { return continueSearch(event.b, &world) }
     guard world.operations.contains(event.b) else { return }
     if event.a == Self.backoffEnded {
       sendRetry(event.b, &groups, &world)
@@ -160,9 +157,12 @@ extension Clients {
       goesToCache
       ? world.chooseCache(for: operation.key, location: location, isRead: operation.kind == .read)
       : nil
+    let isDirect = world.settings.client.routing == .direct
+    if isDirect, cache == nil { return route(handle, &groups, &world) }
+    operation.needsLeader = false
     let coordinator =
-      world.settings.client.routing == .direct
-      ? groups.directTarget(operation.kind, key: operation.key, location: location, &world)
+      isDirect
+      ? nodeBehindCache(for: operation, &groups, &world)
       : world.clients[location].chooseCoordinator(
         excluding: operation.coordinator,
         elsewhere: world.nodesKnown(toClientsIn: location).filter { world.serves($0) })

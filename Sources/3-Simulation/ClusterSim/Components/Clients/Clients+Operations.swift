@@ -166,15 +166,18 @@ extension Clients {
       (via == nil || sender.usesCache) && world.settings.cache.enabled
         && (kind == .read || world.settings.cache.mode.acceptsWrites)
       ? world.chooseCache(for: key, location: location, isRead: kind == .read) : nil
+    let isDirect = via == nil && world.settings.client.routing == .direct
+    operation.isPinned = via != nil
+    if world.settings.client.retries > 0, via == nil {
+      retries.earn(location, world.settings.client)
+    }
+    if isDirect, cache == nil { return route(world.operations.insert(operation), &groups, &world) }
     let coordinator =
       via?.rawValue
-      ?? (world.settings.client.routing == .direct
-        ? groups.directTarget(kind, key: key, location: location, &world)
+      ?? (isDirect
+        ? nodeBehindCache(for: operation, &groups, &world)
         : world.clients[location].chooseCoordinator())
     operation.coordinator = coordinator ?? .max
-    if world.settings.client.retries > 0 {
-      prepareRetries(&operation, isPinned: via != nil, &world)
-    }
     guard cache != nil || coordinator != nil else {
       if !scheduleRetry(operation, .noCoordinator, &world) {
         fail(operation, .noCoordinator, &world)
@@ -185,11 +188,18 @@ extension Clients {
     if let cache, world.settings.cache.servers > 1 { world.openCacheRequest(&operation, at: cache) }
     world.traces.sent(operation.trace, to: NodeID(operation.server), isCache: cache != nil)
     let handle = world.operations.insert(operation)
+    setDeadline(of: handle, &world)
+    if world.settings.client.retries > 0 { scheduleAttemptTimeout(handle, &world) }
+    sendRequest(operation, handle, toCache: cache != nil, coordinator ?? .max, &world)
+  }
+
+  /// Starts `client.timeout` for a first attempt. A retry keeps the deadline of that attempt.
+  @inline(__always)
+  func setDeadline(of handle: UInt64, _ world: inout World) {
+    guard world.operations[handle].attempt == 0 else { return }
     world.operationDeadlines.insert(
       due: world.now.nanoseconds + world.settings.client.timeout.nanoseconds, handle: handle)
     world.operationDeadlines.arm(.operations, of: world.operations, &world.queue, at: world.now)
-    if world.settings.client.retries > 0 { scheduleAttemptTimeout(handle, &world) }
-    sendRequest(operation, handle, toCache: cache != nil, coordinator ?? .max, &world)
   }
 
   @inline(__always)
@@ -202,7 +212,8 @@ extension Clients {
         kind: Self.requestKind(operation.kind, toCache: toCache),
         from: world.clients[Int(operation.location)].host.rawValue, to: operation.server,
         handle: operation.trace, tag: handle, key: operation.key, other: coordinator,
-        entry: Versioned(version: .none, set: operation.context, value: operation.value)))
+        entry: Versioned(version: .none, set: operation.context, value: operation.value)
+      ) { $0.isForLeader = operation.needsLeader && !toCache })
   }
 
   private static func requestKind(_ kind: Operation.Kind, toCache: Bool) -> MessageKind {
@@ -218,6 +229,7 @@ extension Clients {
     _ message: Message, _ groups: inout ReplicaGroups, _ world: inout World
   ) {
     guard world.operations.contains(message.operation) else { return }
+    if message.failure != 0, reconnect(after: message, &groups, &world) { return }
     let operation = world.operations.remove(message.operation)
     world.closeCacheRequest(operation)
     if message.failure != 0 {
@@ -377,6 +389,7 @@ extension Clients {
     _ operation: Operation, _ reason: FailureReason, at site: FailureSite? = nil,
     _ world: inout World
   ) {
+    dropConnection(of: operation, after: reason, &world)
     world.report(.failed(reason, site, retry: nil), of: operation)
     let unknown = operation.mayHaveHappened || mayHaveHappened(operation, reason)
     if operation.kind == .write { world.vector.endMerge(operation.contextOwner, operation.key) }

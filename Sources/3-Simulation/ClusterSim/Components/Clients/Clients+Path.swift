@@ -7,7 +7,7 @@ extension Clients {
   mutating func beginThroughPath(_ begun: Operation, _ world: inout World) -> UInt64 {
     var operation = begun
     if world.settings.client.retries > 0 {
-      prepareRetries(&operation, isPinned: false, &world)
+      retries.earn(Int(operation.location), world.settings.client)
     }
     operation.server = pathEntry(of: operation, &world).rawValue
     world.traces.sent(operation.trace, to: NodeID(operation.server), isCache: false)

@@ -13,6 +13,7 @@ package struct Clients {
   /// becomes readable.
   var splitRevision = 0
   var retries: ClientRetries
+  var drivers = Drivers()
   var nextProcess: UInt32 = 0
   var nextWrite: UInt64 = 0
   var burst = 1.0

@@ -171,7 +171,7 @@ extension Clients {
     }
     if world.settings.client.retries > 0 {
       operation.coordinator = coordinator ?? .max
-      prepareRetries(&operation, isPinned: false, &world)
+      retries.earn(location, world.settings.client)
     }
     guard let coordinator else {
       if !scheduleRetry(operation, .noCoordinator, &world) {

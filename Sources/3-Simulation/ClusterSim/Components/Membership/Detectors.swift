@@ -131,6 +131,30 @@ extension Detectors {
     world.hosts[node.index].incarnation = world.members[node.index]!.incarnation
   }
 
+  /// With `membership.watch_connections`, tells every peer that a node's process has ended. The message
+  /// has the last heartbeat, so that no gossip of it revives the node.
+  mutating func announceClose(of node: NodeID, _ world: inout World) {
+    let settings = world.settings.membership
+    guard settings.watchesConnections, settings.detector == .heartbeat,
+      let last = world.members[node.index]?.table[node]
+    else { return }
+    for peer in world.storageNodes where peer != node {
+      world.send(
+        Message(kind: .peerClosed, from: node.rawValue, to: peer.rawValue, other: node.rawValue) {
+          ($0.incarnation, $0.counter) = (last.incarnation, last.counter)
+        })
+    }
+  }
+
+  mutating func receiveClose(_ message: Message, _ world: inout World) {
+    receiveConfirm(message, &world)
+    let (peer, now) = (NodeID(message.subject), world.now.nanoseconds)
+    guard let table = world.members[Int(message.to)]?.table, table.hasEntry(for: peer),
+      table.incarnation(of: peer) <= message.incarnation
+    else { return }
+    world.members[Int(message.to)]!.declareDead(peer, now: now, changes: &changes)
+  }
+
   private mutating func askConfirmers(about suspect: NodeID, by node: NodeID, _ world: inout World)
   {
     let asked = HeartbeatGossip.confirmers(

@@ -26,8 +26,18 @@ extension GroupEngine {
         ? Versioned(version: .none, set: request.entry.set, value: request.entry.value) : .none)
     coordination.trace = world.traceCoordination(request, by: node, needed: 1)
     let group = world.sharded!.group(of: request.key, at: node)
-    let chosen =
+    var chosen =
       world.scripts.isEmpty || isWrite ? nil : world.scripts[trace: request.trace]?.replicas.first
+    if request.isForLeader {
+      guard let own = servers.server(of: world.shardGroup(of: request.key), on: node),
+        servedTerm(of: own, &servers, &world) != nil
+      else {
+        world.turnAway(request, .notLeader)
+        world.releaseCoordinator(at: node)
+        return
+      }
+      if !world.followersForward, servers[own].group == group { chosen = chosen ?? node }
+    }
     let target =
       chosen ?? target(in: group, isWrite: isWrite, at: node, attempt: 0, &servers, &world)
     guard target != nil || Self.awaitsLeader else {

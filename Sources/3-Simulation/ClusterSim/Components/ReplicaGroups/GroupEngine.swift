@@ -33,10 +33,11 @@ protocol GroupEngine: SendableMetatype {
     _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ servers: GroupServers,
     _ settings: Settings.Replication
   ) -> Bool
-  /// The server that passes on the requests of a client that reaches no leader, if there is one.
-  func forwarder(
-    of group: Int, for client: NodeID, _ servers: GroupServers, _ world: inout World
-  ) -> NodeID?
+  /// The term in which the server takes the requests that drivers mean for the leader, or nil if it
+  /// doesn't.
+  func servedTerm(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> UInt32?
+  /// The leader that a host has last heard of.
+  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID?
 
   // MARK: Servers
 
@@ -188,9 +189,10 @@ extension GroupEngine {
   func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World) {}
   func slots(knownTo server: Int) -> SlotSet { SlotSet(below: RaftNode.maxServers) }
 
-  func forwarder(
-    of group: Int, for client: NodeID, _ servers: GroupServers, _ world: inout World
-  ) -> NodeID? { nil }
+  func servedTerm(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> UInt32? {
+    nil
+  }
+  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID? { nil }
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {}
   mutating func nextAttempt() -> UInt8 { 1 }
   mutating func due(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {

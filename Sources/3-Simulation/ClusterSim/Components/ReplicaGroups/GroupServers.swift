@@ -223,6 +223,14 @@ extension GroupServers {
     return pending.remove(tag)
   }
 
+  /// Tells directly routed clients that the server to which they are connected no longer leads.
+  mutating func interruptPending(of server: Int, _ world: inout World) {
+    guard world.routesDirectly else { return }
+    for handle in pending.handles(where: { $0.server == server }) {
+      reply(pending.remove(handle), failure: .notLeader, &world)
+    }
+  }
+
   mutating func dropPending(of own: [Int]) {
     for handle in pending.handles(where: { own.contains($0.server) }) { pending.remove(handle) }
   }

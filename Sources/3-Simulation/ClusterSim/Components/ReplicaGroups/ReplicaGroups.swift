@@ -98,49 +98,20 @@ package struct ReplicaGroups {
 }
 
 extension ReplicaGroups {
-  /// Returns the node to which a client sends a request when `client.routing` is `direct`. The
-  /// client picks the most recent leader of the key's replica group or, if the request needs no
-  /// leader, picks nodes round-robin. Nodes that refuse the connection are skipped.
+  /// Answers a driver's question who leads a group. Under `client.discovery` `ask`, the host names
+  /// the leader that it has heard of. Otherwise it speaks only for itself.
   @inline(never)
-  func directTarget(
-    _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World
-  ) -> UInt16? {
-    let client = world.clients[location].host
-    // A killed process closes its connections, which a client driver notices immediately. A frozen
-    // process leaves them open.
-    func connects(_ node: NodeID) -> Bool { world.hosts[node.index].state != .killed }
-    let readsAnywhere = kind == .read && world.settings.readsAnyReplica
-    guard let engine = engine as? any LeaderEngine, !readsAnywhere else {
-      for _ in world.clients[location].coordinators.indices {
-        let next = world.clients[location].chooseCoordinator()!
-        if connects(NodeID(next)) { return next }
-      }
-      return world.nodesKnown(toClientsIn: location).first {
-        connects($0) && world.clients[location].isUp[$0.index] && world.serves($0)
-      }?.rawValue
-    }
-    var newest: (term: UInt32, host: NodeID)?
-    for server in servers.groups[world.shardGroup(of: key)] where !servers[server].isRetired {
-      let host = servers[server].host
-      guard let term = engine.ledTerm(of: server), term >= newest?.term ?? 0, connects(host),
-        world.reachable(client, host)
-      else { continue }
-      newest = (term, host)
-    }
-    guard let host = newest?.host else {
-      return engine.forwarder(of: world.shardGroup(of: key), for: client, servers, &world)?.rawValue
-    }
-    // A client that has met a later leader never goes back to a deposed one.
-    let group = world.shardGroup(of: key) + 1
-    if let known = servers.leaderships.last(where: {
-      $0.group == group && world.reachable(client, $0.host)
-    }), known.host != host,
-      servers.leaderships.contains(where: {
-        $0.group == group && $0.host == host && $0.until == nil && $0.term < known.term
-      })
+  mutating func answer(_ hello: Message, _ world: inout World) {
+    let (host, group) = (NodeID(hello.to), hello.logGroup)
+    var reply = hello.acknowledgment(.helloReply)
+    reply.other = .max
+    if world.settings.client.discovery == .ask, !world.followersForward {
+      reply.other = engine?.announcedLeader(of: group, at: host, servers)?.rawValue ?? .max
+    } else if let server = servers.server(of: group, on: host),
+      let term = engine!.servedTerm(of: server, &servers, &world)
     {
-      return nil
+      (reply.other, reply.term) = (host.rawValue, term)
     }
-    return host.rawValue
+    world.send(reply)
   }
 }

@@ -16,6 +16,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case noReplica = "no-replica"
     /// The key's leader or primary was down, unreachable or not chosen yet.
     case noLeader = "no-leader"
+    /// The client still used the cause's host, although another node in its reach had taken over.
+    case formerLeader = "former-leader"
     /// The primary waited for a synchronous replica that was down or unreachable.
     case syncReplica = "sync-replica"
     /// The primary had fewer replicas in sync, or responding, than a write needs.

@@ -65,6 +65,18 @@ extension Message {
     get { flag }
     set { flag = newValue }
   }
+  /// Whether a client sent the request to this node because it takes it for the key's leader.
+  var isForLeader: Bool {
+    get { flag }
+    set { flag = newValue }
+  }
+  /// In a `hello` and its reply, the handle of the driver's search, unless it `isHeartbeat`.
+  var search: UInt64 { tag }
+  /// In a `helloReply`, the term of the leader that it names.
+  var term: UInt32 {
+    get { UInt32(truncatingIfNeeded: handle) }
+    set { handle = UInt64(newValue) }
+  }
   /// In a reply to a client, the time in nanoseconds that the request waited for more replicas
   /// after the first one replied. Nil if the request failed, or if the engine doesn't wait for
   /// several replicas.
@@ -156,13 +168,15 @@ extension Message {
     get { Int(truncatingIfNeeded: tag) }
     set { tag = UInt64(truncatingIfNeeded: newValue) }
   }
-  /// In a refusal, the host that the server believes to be the leader, or `.max` if it knows of none.
+  /// In a refusal or a `helloReply`, the host that the server believes to be the leader, or `.max` if
+  /// it knows of none.
   package var leader: UInt16 { other }
   package var isReadRequest: Bool {
     get { !flag }
     set { flag = !newValue }
   }
-  /// Whether a `logShip` message has no entries, and so nothing to sync to the disk.
+  /// Whether a `logShip` message has no entries, and so nothing to sync to the disk. For a `hello`,
+  /// whether it belongs to no search.
   var isHeartbeat: Bool {
     get { flag }
     set { flag = newValue }

@@ -48,6 +48,10 @@ package enum MessageKind: UInt8, BitwiseCopyable {
   case voterHeartbeat, voterAck
   /// Asks whether a node that has stopped acknowledging a ring move's transfers is back.
   case transferProbe
+  /// A driver's question who leads a group, and the answer.
+  case hello, helloReply
+  /// Tells a node that a killed peer's connection has closed.
+  case peerClosed
 }
 
 extension MessageKind {

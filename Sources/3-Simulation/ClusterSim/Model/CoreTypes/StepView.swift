@@ -68,6 +68,9 @@ extension MessageKind {
     case .transferAck, .snapshotAck: ("transfer ack", false)
     case .treeRequest, .treeReply, .treeKeys, .treeWanted: ("anti-entropy", false)
     case .directoryRequest, .shard: ("shard directory", false)
+    case .hello: ("who leads?", false)
+    case .helloReply: ("who leads", false)
+    case .peerClosed: ("connection closed", false)
     case .tier: ("a message", false)
     }
   }

@@ -10,6 +10,10 @@ package struct Host {
   var zone: UInt16 = 0
   /// Gray failure: heartbeats and pings work, but requests are never processed.
   package var gray = false
+  /// Whether the running process accepts no connections from clients, because it is shutting down.
+  var refusesClients = false
+  /// Whether the machine is off, so that not even its operating system refuses a connection.
+  var isPoweredOff = false
   /// Incremented each time the host starts, so that timers from an earlier epoch can be ignored.
   package var epoch: UInt32 = 0
   var messagesIn = 0

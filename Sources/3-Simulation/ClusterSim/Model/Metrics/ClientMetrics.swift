@@ -10,10 +10,15 @@ public enum FailureReason: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case noAnswer
   /// The request was rejected because a queue was full.
   case overloaded
-  /// The client had no server to send the request to, because none had responded to its pings.
+  /// The client had no server to send the request to, because none had responded to its pings, or
+  /// because its driver found no leader.
   case noCoordinator
   /// The load balancer had no healthy web server.
   case noWebServer
+  /// The node refused the connection, or the connection ended before the response.
+  case disconnected
+  /// The client took the node for the leader, which it was not, or had just ceased to be.
+  case notLeader
 
   public var name: String {
     switch self {
@@ -23,6 +28,8 @@ public enum FailureReason: UInt8, CaseIterable, Sendable, BitwiseCopyable {
     case .overloaded: "overloaded"
     case .noCoordinator: "no-coordinator"
     case .noWebServer: "no-web-server"
+    case .disconnected: "disconnected"
+    case .notLeader: "not-leader"
     }
   }
 }

@@ -6,6 +6,7 @@ struct Retransmissions {
     let to: UInt16
 
     init(_ message: Message) { (from, to) = (message.from, message.to) }
+    init(from: NodeID, to: NodeID) { (self.from, self.to) = (from.rawValue, to.rawValue) }
   }
 
   /// What becomes of a message whose sender has lost power.
@@ -22,11 +23,29 @@ struct Retransmissions {
   private var pending = Fifo<(connection: Connection, time: Int64)>()
   /// By the message's handle. Never iterate this dictionary: its order is not deterministic.
   private(set) var orphans: [UInt64: Orphan] = [:]
+  private var backoffs: [Connection: (wait: Int64, due: Int64)] = [:]
 
   mutating func note(_ message: Message, resentAt time: Int64, now: Int64) {
     count += 1
     while let first = pending.first, first.time < now { pending.removeFirst() }
     pending.append((Connection(message), time))
+  }
+
+  /// Returns when a blocked connection sends again. Each wait is twice the last, up to Linux's limit
+  /// of 120s.
+  mutating func backOff(_ message: Message, first: Int64, now: Int64) -> Int64 {
+    var backoff = backoffs[Connection(message)] ?? (wait: 0, due: .min)
+    guard backoff.due <= now else { return backoff.due }
+    let continues = backoff.due + backoff.wait >= now
+    backoff.wait = continues ? min(2 * backoff.wait, 120_000_000_000) : first
+    backoff.due = now + backoff.wait
+    backoffs[Connection(message)] = backoff
+    return backoff.due
+  }
+
+  /// When the last wait of a connection that has backed off began and ends, in nanoseconds.
+  func lastBackoff(from: NodeID, to: NodeID) -> Range<Int64>? {
+    backoffs[Connection(from: from, to: to)].map { $0.due - $0.wait..<$0.due }
   }
 
   /// Marks messages that are under way when their senders lose power.

@@ -33,7 +33,7 @@ package struct Operation: BitwiseCopyable {
   var attempt: UInt8 = 0
   /// Whether this is a write that the database may have applied during an earlier, failed attempt.
   var mayHaveHappened = false
-  /// Whether the web tier rejected the current attempt, which therefore had no effect.
+  /// Whether the web tier or a node turned the current attempt away, so that it had no effect.
   var rejectedAtEntry = false
   /// Whether the operation came from a greedy client, which sends extra load on top of the
   /// workload's rate.
@@ -60,8 +60,12 @@ package struct Operation: BitwiseCopyable {
   var route = Route()
   /// Why the previous attempt failed.
   var earlierCause: Cause?
-  /// Whether the client is waiting before it sends the next attempt.
+  /// Whether the client has yet to send the current attempt, because it backs off or has no leader.
   var isBackingOff = false
+  /// Whether the client's driver sends the operation to the key's leader.
+  var needsLeader = false
+  /// Whether the driver has looked for the leader for the current attempt.
+  var hasSearched = false
   /// Whether the operation has been counted as stalled.
   var isStalled = false
   /// Whether the operation is in the `RequestSample`.
@@ -181,6 +185,12 @@ package struct ClientGroup {
     guard !coordinators.isEmpty else { return nil }
     nextCoordinator = (nextCoordinator + 1) % coordinators.count
     return coordinators[nextCoordinator]
+  }
+
+  /// Counts the requests that a driver spreads over its nodes.
+  mutating func nextTurn() -> Int {
+    nextCoordinator += 1
+    return nextCoordinator
   }
 
   /// Picks a coordinator to replace `last`, which has just failed. Prefers one in this location,

@@ -257,6 +257,9 @@ public enum SettingCatalog {
     span(
       "membership.dead_after", \.membership.deadAfter,
       "how long a node stays suspected before it is declared dead"),
+    flag(
+      "membership.watch_connections", \.membership.watchesConnections,
+      "a killed node is declared dead at once, because its connections close"),
     integer(
       "membership.packet", \.membership.packet, 8...20_000,
       "max membership entries in one gossip message"),
@@ -447,6 +450,14 @@ extension SettingCatalog {
       "client.routing", \.client.routing,
       "round-robin: clients use each node in turn as coordinator; "
         + "direct: clients connect to the key's leader, if the engine has leaders"),
+    choice(
+      "client.discovery", \.client.discovery,
+      "how the driver finds the leader; fixed: it never looks again; reconnect: after a failure, it tries "
+        + "each member; ask: it asks any node; monitor: by heartbeats; any: it uses all nodes in turn"
+    ),
+    flag(
+      "client.pool", \.client.hasPool,
+      "each request has a connection of its own, so a lost packet delays no other"),
     flag(
       "client.remote_failover", \.client.remoteFailover,
       "when all nodes of their location are down, clients use the nodes of another", live: false),

@@ -91,7 +91,9 @@ extension SettingDefinition {
       ["replication.replica_validity", "replication.trust_empty_primary"],
       .setting("replication.decider", ["masters"])
     ),
-    (["raft.forwarding"], .setting("client.routing", ["direct"])),
+    (
+      ["raft.forwarding", "client.discovery", "client.pool"], .setting("client.routing", ["direct"])
+    ),
     (["replication.start_up"], .setting("replication.failover", ["cold"])),
     (
       [
@@ -109,7 +111,10 @@ extension SettingDefinition {
       ], .setting("membership.detector", ["phi"])
     ),
     (
-      ["membership.suspect_after", "membership.dead_after", "membership.confirmers"],
+      [
+        "membership.suspect_after", "membership.dead_after", "membership.confirmers",
+        "membership.watch_connections",
+      ],
       .setting("membership.detector", ["heartbeat"])
     ),
     (

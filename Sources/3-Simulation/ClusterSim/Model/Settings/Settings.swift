@@ -201,6 +201,8 @@ public struct Settings: Equatable, Sendable {
     public var confirmers = 2
     /// How long a suspected node has to send a new heartbeat before it is declared dead.
     public var deadAfter = SimDuration.milliseconds(1500)
+    /// Whether nodes take a peer for dead as soon as its process closes their connections.
+    public var watchesConnections = false
     /// The maximum number of table entries in one gossip message.
     public var packet = 1024
 
@@ -319,6 +321,9 @@ public struct Settings: Equatable, Sendable {
 
   public struct Client: Equatable, Sendable {
     public var routing = ClientRouting.roundRobin
+    public var discovery = Discovery.reconnect
+    /// Whether each request has a connection to itself, so that a lost packet delays no other.
+    public var hasPool = false
     /// Whether clients turn to another location's nodes when all of their own are down.
     public var remoteFailover = true
     /// Whether a write may be retried although it may already have been applied.
@@ -544,6 +549,21 @@ extension Settings {
   public enum ClientRouting: String, CaseIterable, Sendable {
     case roundRobin = "round-robin"
     case direct
+  }
+
+  /// How a directly routed client's driver finds the node for a request.
+  public enum Discovery: String, CaseIterable, Sendable {
+    /// Stays with its first address, whatever happens.
+    case fixed
+    /// After a failure, tries the members in their order until one is the leader.
+    case reconnect
+    /// After a failure, asks nodes in random order until one names a leader, and believes it.
+    case ask
+    /// Follows every node by heartbeats. Requests wait while no node says that it leads. On a ring,
+    /// they go to a replica of their key.
+    case monitor
+    /// Uses all nodes in turn, wherever they are, and skips only those that refuse the connection.
+    case any
   }
 
   public enum ReplicationMode: String, CaseIterable, Sendable {

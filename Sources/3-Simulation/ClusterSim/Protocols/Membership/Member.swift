@@ -89,6 +89,12 @@ package struct Member {
     }
   }
 
+  mutating func declareDead(_ node: NodeID, now: Int64, changes: inout [BeliefChange]) {
+    for belief in [Belief.suspect, .dead] where table.isNotDead(node) {
+      if let change = table.change(node, to: belief, now: now) { changes.append(change) }
+    }
+  }
+
   private mutating func noteArrivals(
     of risen: [Rise], now: Int64, settings: Settings.Membership
   ) {

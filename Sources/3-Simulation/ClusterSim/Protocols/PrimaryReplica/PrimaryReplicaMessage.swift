@@ -94,6 +94,8 @@ struct PrimaryReplicaOptions {
   /// The minimum number of in-sync servers, including the primary. In synchronous mode, writes are
   /// rejected while fewer servers than this are in sync.
   var minInSync = 1
+  /// Whether a write waits while fewer are in sync, as in PostgreSQL. Kafka rejects it.
+  var waitsForInSync = false
   /// How many replicas a semi-synchronous write waits for. An asynchronous write is rejected unless
   /// this many have responded within `replicaTimeout`.
   var minReplicas = 0

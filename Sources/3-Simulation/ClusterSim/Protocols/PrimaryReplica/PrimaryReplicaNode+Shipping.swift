@@ -8,7 +8,8 @@ extension PrimaryReplicaNode {
     coordinator: UInt16, key: UInt32, value: UInt64, tag: UInt64, generation: UInt8 = 0,
     now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) -> Bool {
-    guard serves(now: now), successor == nil, options.mode != .sync || hasEnoughInSync,
+    guard serves(now: now), successor == nil,
+      options.mode != .sync || hasEnoughInSync || options.waitsForInSync,
       hasEnoughResponding(now: now)
     else { return false }
     disk.log.append(

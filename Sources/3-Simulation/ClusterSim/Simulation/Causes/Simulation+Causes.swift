@@ -95,7 +95,9 @@ extension Simulation.State {
 
   private mutating func stallCause(of operation: Operation) -> Cause {
     // A request that is backing off is at no server, so it waits because its last attempt failed.
-    if operation.isBackingOff, let cause = operation.earlierCause { return cause }
+    if operation.isBackingOff, !operation.hasSearched, let cause = operation.earlierCause {
+      return cause
+    }
     let cause = failureCause(of: operation, .noAnswer, at: nil)
     let server = operation.route.hosts.last ?? NodeID(operation.server)
     guard cause.kind == .timeout, world.hosts[server.index].kind == .storage else { return cause }
@@ -142,6 +144,7 @@ extension Simulation.State {
     var early = inquiry
     if operation.attempt == 0 { early.until = operation.invoked + Outcomes.slowAfter.nanoseconds }
     let location = Int(operation.location)
+    if operation.needsLeader, let cause = driverCause(of: operation, reason) { return cause }
     switch (reason, site) {
     case (.overloaded, let site?):
       let host = site.suspect ?? site.reporter
@@ -160,9 +163,6 @@ extension Simulation.State {
         reason == .timeout ? early : inquiry, at: host, target: target, reason: reason)
         ?? databaseCause(inquiry, at: host, target: target, reason: reason)
         ?? retransmissionCause(of: operation, through: host) ?? Cause(.timeout, host: host)
-    case (.noCoordinator, _) where world.routesDirectly:
-      return databaseCause(inquiry, at: world.clients[location].host, reason: reason)
-        ?? Cause(.noLeader)
     case (.noCoordinator, _):
       return noServer(
         among: world.nodesKnown(toClientsIn: location), from: world.clients[location].host, inquiry)
@@ -199,6 +199,7 @@ extension Simulation.State {
     of operation: Operation, through reporter: NodeID? = nil
   ) -> Cause? {
     let client = world.clients[Int(operation.location)].host
+    if let cause = backoffCause(of: operation) { return cause }
     // The route of a request ends at its cache, which asks a coordinator of its own.
     let coordinator = operation.coordinator == .max ? nil : NodeID(operation.coordinator)
     let needed =

@@ -147,7 +147,8 @@ extension Settings {
       membership.detector == .phi
       ? SimDuration.seconds(3 * membership.phiThreshold * membership.gossipInterval.seconds)
       : membership.suspectAfter + membership.deadAfter
-    var time = detection + client.downAfter
+    // Clients that have not noticed a silent node are disrupted meanwhile, which the run sees by itself.
+    var time = detection + min(client.downAfter, DisruptionRecord.stallTime)
     time = time + min(client.timeout, DisruptionRecord.stallTime)
     if storage.engine == .raft { time = time + raft.electionMax + raft.stepDown }
     if storage.engine == .primaryReplica {
@@ -172,7 +173,7 @@ extension Settings {
   /// DNS record to expire and for queues to drain.
   public var settleLimit: SimDuration {
     let inSyncTimeout = replication.tracksInSyncSet ? replication.inSyncTimeout : .zero
-    return min(
-      .seconds(600), .seconds(30) + reactionTime + max(reactionTime, inSyncTimeout) + tiers.dns.ttl)
+    let longest = max(reactionTime, inSyncTimeout, client.downAfter)
+    return min(.seconds(600), .seconds(30) + reactionTime + longest + tiers.dns.ttl)
   }
 }

@@ -103,6 +103,17 @@ extension Simulation {
   }
 }
 
+extension Simulation {
+  /// The node that a location's driver takes for a group's leader. Nil if it connects to any node.
+  public func leader(ofGroup group: Int, knownTo location: Int) -> NodeID? {
+    let connections = state.clients.drivers.connections
+    guard world.routesDirectly, world.needsLeader(.write), !world.followersForward,
+      location < connections.count, group < connections[location].count
+    else { return nil }
+    return connections[location][group].host
+  }
+}
+
 extension Simulation.State {
   /// The loop is a method of the state, because each call from `Simulation` copies the whole state.
   fileprivate func access(to keys: Range<UInt32>, from location: Int, diverges: Bool) -> [KeyAccess]

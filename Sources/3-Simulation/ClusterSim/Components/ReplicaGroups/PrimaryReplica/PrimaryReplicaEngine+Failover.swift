@@ -69,7 +69,9 @@ extension PrimaryReplicaEngine {
   {
     let host = servers[server].host
     let timeline = nodes[server].disk.timeline
-    for node in world.storageNodes where world.hosts[node.index].state != .left {
+    // Drivers ask the Sentinels for the master.
+    let sentinels = world.routesDirectly ? world.sentinels : []
+    for node in world.storageNodes + sentinels where world.hosts[node.index].state != .left {
       world.send(
         Message(
           kind: .logAnnounce, from: host.rawValue, to: node.rawValue

@@ -4,6 +4,14 @@ extension PrimaryReplicaEngine {
     nodes[server].role == .primary ? nodes[server].disk.timeline.bits : nil
   }
 
+  func servedTerm(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> UInt32? {
+    nodes[server].serves(now: world.clock(of: servers[server].host)) ? ledTerm(of: server) : nil
+  }
+
+  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID? {
+    group < addresses.count ? address(of: group, at: host) : nil
+  }
+
   mutating func target(
     in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World

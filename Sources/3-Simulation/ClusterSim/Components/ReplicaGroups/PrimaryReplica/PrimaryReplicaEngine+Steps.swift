@@ -198,6 +198,7 @@ extension PrimaryReplicaEngine {
     case .demoted:
       primaryChanges += 1
       servers.endLeaderships(of: [server], at: world.now)
+      servers.interruptPending(of: server, &world)
       servers.dropPending(of: [server])
       let role = world.settings.replication.decider.leaderWord
       world.note(inGroup: group, "\(world.name(host)) is no longer the \(role)")
@@ -291,6 +292,7 @@ extension PrimaryReplicaEngine {
     {
       return
     }
+    if awaitsSentinels(server, despite: payload.content, &world) { return }
     // A replica that has restarted needs a new link to its master, so a message that was still under
     // way when the master was lost must not make it eligible for promotion.
     if world.settings.replication.decider == .masters, nodes[server].source == nil,

@@ -15,6 +15,8 @@ package struct VoterState {
   /// For each server that has been a primary, the end of its log when the voters last heard from it.
   var reportedPositions: [Int: UInt64] = [:]
   var heartbeats = VoterHeartbeats()
+  /// For each deposed primary that the others reach again, since when they have, and when last.
+  var sightings: [Int: ClosedRange<Instant>] = [:]
 }
 
 // The methods below apply when dedicated voter hosts, such as Redis Sentinels, make decisions by
@@ -330,9 +332,14 @@ extension PrimaryReplicaEngine {
         lacksCoverage
         || isPrimary && settings.fencing
           && (staysDown || silence(of: server, at: now) >= settings.stepDown)
+      if settings.decider == .leaseStore {
+        world.hosts[servers[server].host.index].refusesClients =
+          isFenced && isPrimary && hasSilentStandby(server, servers, &world)
+      }
       guard isFenced != nodes[server].isFenced else { continue }
       nodes[server].isFenced = isFenced
       guard isPrimary else { continue }
+      if isFenced { servers.interruptPending(of: server, &world) }
       let reason =
         lacksCoverage ? "a shard has no primary" : "it can't reach a majority of the voters"
       let name = world.name(servers[server].host)

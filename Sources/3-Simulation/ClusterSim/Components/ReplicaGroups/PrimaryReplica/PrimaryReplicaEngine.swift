@@ -235,6 +235,7 @@ extension Settings.Replication {
     options.hasVoters = decider.hasVoters
     options.arbiters = decider == .members ? voterCount : 0
     options.minInSync = decider.hasVoters ? minInSync : 1
+    options.waitsForInSync = decider == .leaseStore
     options.minReplicas = minReplicas
     options.replicaTimeout = inSyncTimeout.nanoseconds
     options.highWatermark = hidesUnreplicatedWrites

@@ -62,25 +62,20 @@ extension RaftEngine {
     return usable.isEmpty ? nil : usable[Int(attempt) % usable.count]
   }
 
-  /// A follower that the client reaches, and that is in contact with a running leader.
-  func forwarder(
-    of group: Int, for client: NodeID, _ servers: GroupServers, _ world: inout World
-  ) -> NodeID? {
-    guard world.settings.raft.forwards else { return nil }
-    for server in servers.present(group) {
-      let host = servers[server].host
-      guard let slot = nodes[server].leader, world.hosts[host.index].isRunning,
-        world.reachable(client, host)
-      else { continue }
-      let leader = servers.groups[group][Int(slot)]
-      let leadersHost = servers[leader].host
-      if ledTerm(of: leader) != nil, world.hosts[leadersHost.index].isRunning,
-        world.reachable(host, leadersHost), world.reachable(leadersHost, host)
-      {
-        return host
-      }
+  /// With `raft.forwarding`, a follower that is in contact with its leader takes requests too.
+  func servedTerm(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> UInt32? {
+    guard world.settings.raft.forwards, let slot = nodes[server].leader else {
+      return ledTerm(of: server)
     }
-    return nil
+    let leader = servers.groups[servers[server].group][Int(slot)]
+    let host = servers[leader].host
+    return world.hosts[host.index].state == .up && world.reachable(servers[server].host, host)
+      ? ledTerm(of: leader) : nil
+  }
+
+  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID? {
+    servers.server(of: group, on: host).flatMap { nodes[$0].leader }
+      .map { servers.host(at: $0, of: group) }
   }
 
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {

@@ -1,0 +1,234 @@
+// Routes the requests of `client.routing: direct`. A driver stays with the leader that it knows until
+// that fails it, or until a heartbeat finds another. `client.discovery` says how it looks.
+extension Clients {
+  /// Sends an operation's current attempt to a node, as soon as the driver has one for it.
+  @inline(never)
+  mutating func route(_ handle: UInt64, _ groups: inout ReplicaGroups, _ world: inout World) {
+    let operation = world.operations[handle]
+    let (location, client) = (Int(operation.location), world.settings.client)
+    world.operations[handle].needsLeader = world.needsLeader(operation.kind)
+    guard world.needsLeader(operation.kind) else {
+      let node = drivers.nextNode(
+        for: operation.key, location: location, besides: operation.coordinator, &world)
+      guard let node else { return failAttempt(handle, .noCoordinator, &world) }
+      return send(handle, to: NodeID(node), &world)
+    }
+    drivers.connect(location, &groups, &world)
+    let group = world.shardGroup(of: operation.key)
+    let host = drivers.connections[location][group].host
+    if drivers.connections[location][group].isOpen || client.discovery == .fixed {
+      return send(handle, to: host, &world)
+    }
+    world.operations[handle].server = host.rawValue
+    (world.operations[handle].isBackingOff, world.operations[handle].hasSearched) = (true, true)
+    // Without retries, `client.timeout` limits each step of a search, and not the whole.
+    if client.discovery == .monitor || client.retries > 0 { setDeadline(of: handle, &world) }
+    if client.discovery == .monitor {
+      drivers.connections[location][group].waiting.append(handle)
+    } else {
+      beginSearch(location: location, group: group, for: handle, &groups, &world)
+    }
+  }
+
+  /// The node that a cache is to ask on a miss. A request through a cache waits for no search.
+  @inline(never)
+  mutating func nodeBehindCache(
+    for operation: Operation, _ groups: inout ReplicaGroups, _ world: inout World
+  ) -> UInt16? {
+    let location = Int(operation.location)
+    guard world.needsLeader(operation.kind) else {
+      return drivers.nextNode(
+        for: operation.key, location: location, besides: operation.coordinator, &world)
+    }
+    drivers.connect(location, &groups, &world)
+    let group = world.shardGroup(of: operation.key)
+    let connection = drivers.connections[location][group]
+    if !connection.isOpen, !connection.isSearching,
+      [.reconnect, .ask].contains(world.settings.client.discovery)
+    {
+      drivers.connections[location][group].isSearching = true
+      beginSearch(location: location, group: group, for: nil, &groups, &world)
+    }
+    return connection.host.rawValue
+  }
+
+  private mutating func send(_ handle: UInt64, to node: NodeID, _ world: inout World) {
+    var operation = world.operations[handle]
+    (operation.server, operation.coordinator) = (node.rawValue, node.rawValue)
+    operation.isBackingOff = false
+    world.operations[handle] = operation
+    world.traces.sent(operation.trace, to: node, isCache: false)
+    if operation.attempt > 0 {
+      world.traces.step(
+        operation.trace, .retried, by: world.clients[Int(operation.location)].host, to: node,
+        at: world.now.nanoseconds)
+    }
+    setDeadline(of: handle, &world)
+    if world.settings.client.retries > 0 { scheduleAttemptTimeout(handle, &world) }
+    sendRequest(operation, handle, toCache: false, node.rawValue, &world)
+  }
+
+  private mutating func failAttempt(_ handle: UInt64, _ reason: FailureReason, _ world: inout World)
+  {
+    let operation = world.operations.remove(handle)
+    if !scheduleRetry(operation, reason, &world) { fail(operation, reason, &world) }
+  }
+
+  // MARK: Failures
+
+  /// Closes the connection on which an attempt has failed, unless the leader itself said no.
+  mutating func dropConnection(
+    of operation: Operation, after reason: FailureReason, _ world: inout World
+  ) {
+    let location = Int(operation.location)
+    guard world.routesDirectly, !operation.isBackingOff, location < drivers.connections.count,
+      [.noAnswer, .timeout, .disconnected, .notLeader].contains(reason)
+    else { return }
+    let group = world.shardGroup(of: operation.key)
+    guard group < drivers.connections[location].count,
+      drivers.connections[location][group].host.rawValue == operation.coordinator
+    else { return }
+    drivers.connections[location][group].isOpen = false
+  }
+
+  /// Finds another node for a request whose connection was refused. That is no retry, since nothing
+  /// was sent. Returns false if the driver has nowhere else to look.
+  @inline(never)
+  mutating func reconnect(
+    after refusal: Message, _ groups: inout ReplicaGroups, _ world: inout World
+  ) -> Bool {
+    let operation = world.operations[refusal.operation]
+    let location = Int(operation.location)
+    guard refusal.kind == .clientReply, refusal.shortcut == .rejected,
+      refusal.failure == FailureReason.disconnected.rawValue + 1
+    else { return false }
+    // The network can duplicate a refusal.
+    guard !operation.isBackingOff, refusal.from == operation.server else { return true }
+    world.noteRefusal(by: NodeID(refusal.from), location: location)
+    dropConnection(of: operation, after: .disconnected, &world)
+    let hasAlternative =
+      operation.needsLeader
+      ? !operation.hasSearched
+      : !world.clients[location].isUp[Int(refusal.from)]
+        && !world.clients[location].coordinators.isEmpty
+    guard hasAlternative, !operation.isPinned, world.settings.client.discovery != .fixed else {
+      return false
+    }
+    route(refusal.operation, &groups, &world)
+    return true
+  }
+
+  // MARK: Searches
+
+  private mutating func beginSearch(
+    location: Int, group: Int, for operation: UInt64?, _ groups: inout ReplicaGroups,
+    _ world: inout World
+  ) {
+    var hosts = groups.servers.hosts(ofGroup: group)
+    if world.settings.client.discovery == .ask {
+      if !world.sentinels.isEmpty {
+        hosts = world.sentinels
+      } else if world.settings.storage.engine == .primaryReplica {
+        hosts = world.storageNodes.filter { world.isMember($0) }
+      }
+      retries.stream.shuffle(&hosts)
+      let failed = drivers.connections[location][group].host
+      hosts = hosts.filter { $0 != failed } + hosts.filter { $0 == failed }
+    }
+    askNext(
+      .init(location: location, group: group, operation: operation, unasked: hosts[...]), &world)
+  }
+
+  private mutating func askNext(_ search: Drivers.Search, _ world: inout World) {
+    var search = search
+    if let operation = search.operation, !world.operations.contains(operation) { return }
+    guard let host = search.unasked.popFirst() else {
+      if let operation = search.operation { return failAttempt(operation, .noCoordinator, &world) }
+      drivers.connections[search.location][search.group].isSearching = false
+      return
+    }
+    let (handle, client) = (drivers.searches.insert(search), world.settings.client)
+    sendHello(to: host, location: search.location, group: search.group, search: handle, &world)
+    let timeout = client.retries > 0 ? client.attemptTimeout : client.timeout
+    world.queue.push(
+      time: (world.now + timeout).nanoseconds, kind: .clientRetry, a: Self.searchTimedOut,
+      b: handle)
+  }
+
+  private func sendHello(
+    to host: NodeID, location: Int, group: Int, search: UInt64?, _ world: inout World
+  ) {
+    let client = world.clients[location].host
+    world.send(
+      Message(kind: .hello, from: client.rawValue, to: host.rawValue, tag: search ?? 0) {
+        ($0.logGroup, $0.isHeartbeat) = (group, search == nil)
+      })
+  }
+
+  /// Goes on to the next host, because this one doesn't know a leader or hasn't answered in time.
+  mutating func continueSearch(_ handle: UInt64, _ world: inout World) {
+    if drivers.searches.contains(handle) { askNext(drivers.searches.remove(handle), &world) }
+  }
+
+  @inline(never)
+  mutating func receiveHelloReply(_ reply: Message, _ world: inout World) {
+    if reply.isHeartbeat { return receiveHeartbeat(reply, &world) }
+    guard reply.leader != .max, drivers.searches.contains(reply.search) else {
+      return continueSearch(reply.search, &world)
+    }
+    let search = drivers.searches.remove(reply.search)
+    var connection = drivers.connections[search.location][search.group]
+    if !connection.isOpen { (connection.host, connection.isOpen) = (NodeID(reply.leader), true) }
+    if search.operation == nil { connection.isSearching = false }
+    drivers.connections[search.location][search.group] = connection
+    guard let operation = search.operation, world.operations.contains(operation) else { return }
+    send(operation, to: connection.host, &world)
+  }
+
+  // MARK: Heartbeats
+
+  /// Runs a round of a location's health checks. A driver with heartbeats also asks each member whether
+  /// it leads, and ends the requests that wait on a node that has stayed silent.
+  @inline(never)
+  mutating func checkServers(location: Int, _ groups: inout ReplicaGroups, _ world: inout World) {
+    let silent = world.pingServers(location: location).map(\.rawValue)
+    guard world.settings.client.routing == .direct else { return }
+    if world.hasLeaders { drivers.connect(location, &groups, &world) }
+    guard world.settings.client.discovery == .monitor else { return }
+    if !silent.isEmpty {
+      let stuck = world.operations.handles {
+        $0.location == location && !$0.isBackingOff && !$0.holds && $0.server == $0.coordinator
+          && silent.contains($0.server)
+      }
+      for handle in stuck { failAttempt(handle, .noAnswer, &world) }
+    }
+    guard world.hasLeaders else { return }
+    for group in groups.servers.groups.indices {
+      var connection = drivers.connections[location][group]
+      if silent.contains(connection.host.rawValue) { connection.isOpen = false }
+      connection.waiting.removeFirst(
+        connection.waiting.prefix { !world.operations.contains($0) }.count)
+      drivers.connections[location][group] = connection
+      for host in groups.servers.hosts(ofGroup: group) {
+        sendHello(to: host, location: location, group: group, search: nil, &world)
+      }
+    }
+  }
+
+  private mutating func receiveHeartbeat(_ reply: Message, _ world: inout World) {
+    let (location, group) = (Int(world.hosts[Int(reply.to)].location), reply.logGroup)
+    let known = drivers.connections[location][group]
+    guard reply.leader != .max else {
+      guard reply.from == known.host.rawValue else { return }
+      drivers.connections[location][group].isOpen = false
+      drivers.connections[location][group].term = 0
+      return
+    }
+    guard reply.term > known.term || reply.term == known.term && !known.isOpen else { return }
+    let leader = NodeID(reply.leader)
+    drivers.connections[location][group] = .init(host: leader, term: reply.term)
+    for handle in known.waiting where world.operations.contains(handle) {
+      send(handle, to: leader, &world)
+    }
+  }
+}

@@ -1,0 +1,84 @@
+import Containers
+
+/// What the drivers of directly routed clients know, which is only what their connections have told
+/// them. The clients of a location share one driver.
+struct Drivers {
+  /// A driver's connection to the leader of one replica group.
+  struct Connection {
+    /// The node that the driver takes for the leader, or took for it last.
+    var host: NodeID
+    /// The newest term that a heartbeat has reported.
+    var term: UInt32 = 0
+    /// False from a failure until the driver has found a leader.
+    var isOpen = true
+    /// The operations that wait until a heartbeat finds a leader.
+    var waiting: [UInt64] = []
+    /// The search on behalf of requests through a cache, which don't wait for it.
+    var isSearching = false
+  }
+
+  /// A search for a leader, which waits for the answer of one host at a time.
+  struct Search {
+    let location: Int
+    let group: Int
+    /// The request that waits for the search.
+    let operation: UInt64?
+    var unasked: ArraySlice<NodeID>
+  }
+
+  /// By location, and then by group.
+  var connections: [[Connection]] = []
+  var searches = PayloadSlab<Search>()
+
+  /// Gives a new location or group its connections. The clients start while all is well, so they
+  /// know the leader, if there is one.
+  mutating func connect(_ location: Int, _ groups: inout ReplicaGroups, _ world: inout World) {
+    while connections.count <= location { connections.append([]) }
+    while connections[location].count < groups.servers.groups.count {
+      let group = connections[location].count
+      let engine = groups.engine as! any LeaderEngine
+      let leader = engine.leader(of: group, &groups.servers, &world)
+      let server = leader ?? groups.servers.groups[group][0]
+      connections[location].append(
+        Connection(
+          host: groups.servers[server].host, term: engine.ledTerm(of: server) ?? 0,
+          isOpen: leader != nil))
+    }
+  }
+
+  /// Picks the node for a request that needs no leader, and another than `last` if it can.
+  mutating func nextNode(
+    for key: UInt32, location: Int, besides last: UInt16, _ world: inout World
+  ) -> UInt16? {
+    let (discovery, isUp) = (world.settings.client.discovery, world.clients[location].isUp)
+    var nodes = world.clients[location].coordinators
+    switch discovery {
+    case .fixed:
+      let own = world.storageNodes.first { world.hosts[$0.index].location == location }
+      return (own ?? world.storageNodes[0]).rawValue
+    case .any:
+      nodes.removeAll()
+      for node in world.storageNodes where isUp[node.index] && world.serves(node) {
+        nodes.append(node.rawValue)
+      }
+    case .monitor where !world.hasGroups:
+      let replicas = world.ringReplicas(of: key).map(\.rawValue).filter(nodes.contains)
+      if !replicas.isEmpty, replicas != [last] { nodes = ContiguousArray(replicas) }
+    case .reconnect where nodes.isEmpty, .ask where nodes.isEmpty:
+      // A driver without heartbeats gives up only when it has tried.
+      nodes = ContiguousArray(world.nodesKnown(toClientsIn: location).map(\.rawValue))
+    case .monitor, .reconnect, .ask: break
+    }
+    if last != .max, nodes.count > 1 { nodes.removeAll { $0 == last } }
+    guard !nodes.isEmpty else { return nil }
+    return nodes[world.clients[location].nextTurn() % nodes.count]
+  }
+}
+
+extension World {
+  /// Whether a directly routed client sends this kind of request to the key's leader.
+  func needsLeader(_ kind: Operation.Kind) -> Bool {
+    hasLeaders && settings.client.discovery != .any
+      && (kind == .write || !settings.readsAnyReplica)
+  }
+}
