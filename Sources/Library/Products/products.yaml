@@ -71,7 +71,7 @@ cassandra:
     one_site: ONE; storage.read_level=one storage.write_level=one
   sources:
     - https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml (commitlog_sync, timeouts)
-    - https://docs.datastax.com/en/developer/java-driver/4.14/manual/core/configuration/reference (timestamps, dc-failover)
+    - https://docs.datastax.com/en/developer/java-driver/4.14/manual/core/configuration/reference (timestamps, dc-failover, heartbeat)
     - https://cassandra.apache.org/doc/latest/operating/read_repair.html (blocking read repair)
     - https://github.com/apache/cassandra-java-driver (manual/core/load_balancing and idempotence)
   known:
@@ -117,6 +117,8 @@ cassandra:
     storage.fill_new_replicas: false, a higher replication factor needs a repair
     storage.hint_window_keeps: first, no hints are stored after max_hint_window
     storage.hint_limit: 1000000, the most that can be simulated; the product keeps its whole window
+    client.discovery: monitor, the Java driver sends a request to a local replica of its key
+    client.down_after: 35s, its heartbeat interval of 30s, and a timeout of 5s
     client.timeout: 2s, basic.request.timeout of the Java driver
     client.attempt_timeout: 2s, one attempt may take the whole timeout
     client.retries: 1, the driver tries one more node
@@ -199,6 +201,8 @@ scylladb:
     storage.fill_new_replicas: false, a higher replication factor needs a repair
     storage.hint_window_keeps: first, no hints are stored after max_hint_window_in_ms
     storage.hint_limit: 1000000, the most that can be simulated; the product keeps its whole window
+    client.discovery: monitor, as in Cassandra's Java driver
+    client.down_after: 35s, as in Cassandra's Java driver
     client.timeout: 2s, as in Cassandra's Java driver
     client.attempt_timeout: 2s, one attempt may take the whole timeout
     client.retries: 1, the driver tries one more node
@@ -248,6 +252,7 @@ riak:
     storage.page_cache: true, a crash loses nothing; a power failure loses the unsynced writes
     storage.timeout: 60s, the default timeout of a request
     storage.fill_new_replicas: false, a higher n_val relies on repairs
+    client.pool: true, as in Riak's Java client
     client.timeout: 60s, the default timeout of a request
     membership.detector: heartbeat, stands in for Erlang's connections
   assumes:
@@ -291,6 +296,7 @@ postgresql:
     available: asynchronous; replication.mode=async
   sources:
     - https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
+    - https://www.postgresql.org/docs/current/libpq-connect.html (multiple hosts)
   known:
     - events:
         crash leader, crash follower, outage leader no-majority, outage follower, outage voter no-majority,
@@ -343,9 +349,9 @@ postgresql:
     replication.rejoin_diverged: false, use_pg_rewind is off
     storage.timeout: 15s, assumed, since statement_timeout is off by default
     client.timeout: 15s, assumed, since statement_timeout is off by default
-    client.routing: direct, assumed, as behind HAProxy or with target_session_attrs
+    client.discovery: reconnect, libpq with target_session_attrs=primary tries the hosts in their order
+    client.pool: true, a connection runs one statement at a time
   assumes:
-    client.routing: Clients are assumed to find the primary.
     replication.rejoin_diverged:
       note: use_pg_rewind is assumed to be off, so a former primary that has diverged never rejoins.
       assuming: use_pg_rewind is off
@@ -400,6 +406,8 @@ mysql:
     replication.fencing: false, the source needs no majority
     storage.timeout: 15s, assumed, since statements have no timeout by default
     client.timeout: 15s, assumed, since statements have no timeout by default
+    client.discovery: reconnect, assumed, as with several hosts in Connector/J's URL
+    client.pool: true, a connection runs one statement at a time
   terms:
     replication.min_replicas: rpl_semi_sync_source_wait_for_replica_count
     write.async: rpl_semi_sync_source_enabled off
@@ -438,6 +446,7 @@ mongodb:
     - https://mongodb.com/docs/manual/reference/mongodb-defaults/
     - https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/oplog_fetcher.cpp (fetch timeouts)
     - https://github.com/mongodb/docs (footnote-two-primaries-edge-cases.rst)
+    - https://github.com/mongodb/specifications (server discovery and monitoring)
   known:
     - events:
         crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy,
@@ -480,6 +489,9 @@ mongodb:
     replication.fetch_timeout: 17s, half of electionTimeoutMillis, one retry of 2s, and 5s more for each
     replication.rewind: true, a former primary rolls back to the last common entry
     storage.timeout: 30s, assumed, since wtimeout is off by default
+    client.discovery: monitor, PyMongo follows every member, as all official drivers do
+    client.down_after: 25s, heartbeatFrequencyMS is 10s, and connectTimeoutMS 20s
+    client.pool: true, a connection runs one command at a time
     client.timeout: 30s, serverSelectionTimeoutMS
     client.attempt_timeout: 30s, one attempt may take the whole timeout
     client.retries: 10, the driver waits for a new primary and retries
@@ -527,7 +539,7 @@ kafka:
     - events: member-change, member-change-while-down
       differs: a real broker gets or gives up partitions only when you reassign them
   differs:
-    One topic, with broker.rack set. Producers give up after 30s, not 120s. acks=0 loses more than
+    One topic, with broker.rack set. acks=0 loses more than
     shown. A restarted broker waits up to 9s for its old session, and leads again within 300s.
     Consumer offsets, eligible leader replicas and controlled shutdown are not modeled. A real
     broker recognizes a repeated write (enable.idempotence); here, it is applied twice.
@@ -545,8 +557,9 @@ kafka:
     storage.sync_interval: 30s, assumed, as on Linux by default
     storage.page_cache: true, a crash loses nothing; a power failure loses the unsynced writes
     storage.timeout: 30s, request.timeout.ms
-    client.timeout: 30s, request.timeout.ms
-    client.attempt_timeout: 30s, one attempt may take the whole timeout
+    client.discovery: ask, the Java producer asks any broker for metadata after an error
+    client.timeout: 120s, delivery.timeout.ms
+    client.attempt_timeout: 30s, request.timeout.ms
     client.retries: 10, producers retry
   terms:
     write.all: acks=all
@@ -581,7 +594,8 @@ redis:
     available: the default; replication.min_replicas=0
   sources:
     - https://github.com/redis/redis/blob/unstable/sentinel.conf
-    - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
+    - https://github.com/redis/redis/blob/unstable/redis.conf (appendonly, save)
+    - https://github.com/redis/redis-py (sentinel.py, cluster.py)
   known:
     - events:
         crash leader, crash follower, outage leader no-majority, outage follower, outage follower no-majority,
@@ -625,22 +639,17 @@ redis:
     replication.fencing: false, a partitioned master keeps accepting writes
     replication.lease: 30500ms, down-after-milliseconds is 30s, with a ping every second
     replication.redirect: 1s, Sentinel checks once a second whether the new master is ready
-    storage.fsync: false, appendfsync is everysec
-    storage.sync_interval: 1s, appendfsync
-    storage.page_cache: true, a crash loses nothing; a power failure loses the unsynced writes
-    storage.timeout: 5s, assumed, since it depends on the client library
-    client.timeout: 5s, assumed, since it depends on the client library
-    client.routing: direct, assumed, since clients ask a Sentinel for the master
-  assumes:
-    client.routing: Clients are assumed to ask a Sentinel for the master.
-    storage.page_cache:
-      note: appendonly is assumed to be on; without it, a restart loses minutes of writes.
-      assuming: appendonly
-      otherwise: without it, a master that restarts loses minutes of writes
-      after: [kill, restart]
+    storage.fsync: false, appendonly is no
+    storage.page_cache: false, without appendonly a restart has only the last snapshot
+    storage.sync_interval: 60s, the shortest default of save
+    storage.timeout: 5s, socket_timeout of redis-py
+    client.timeout: 5s, socket_timeout of redis-py
+    client.discovery: ask, redis-py asks a Sentinel for the master when it needs a new connection
+    client.pool: true, a connection runs one command at a time
   terms:
     replication.min_replicas: min-replicas-to-write
-    storage.fsync=true: appendfsync always
+    storage.fsync=true: appendonly yes with appendfsync always
+    storage.page_cache=true: appendonly yes
     members.promotable=true: replica-priority 100
 
 redis-cluster:
@@ -666,7 +675,8 @@ redis-cluster:
     available: the default; replication.min_replicas=0
   sources:
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
-    - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
+    - https://github.com/redis/redis/blob/unstable/redis.conf (appendonly, save)
+    - https://github.com/redis/redis-py (sentinel.py, cluster.py)
   known:
     - events:
         crash leader, crash follower, outage leader, outage leader no-majority,
@@ -701,20 +711,20 @@ redis-cluster:
     replication.step_down: 18750ms, a master without a majority stops after the node timeout
     replication.canvass: 750ms, a replica waits 0.5 to 1s before it asks for votes
     replication.trust_empty_primary: true, a master that keeps nodes.conf keeps its slots
-    storage.fsync: false, appendfsync is everysec
-    storage.sync_interval: 1s, appendfsync
-    storage.page_cache: true, a crash loses nothing; a power failure loses the unsynced writes
-    storage.timeout: 5s, assumed, since it depends on the client library
-    client.timeout: 5s, assumed, since it depends on the client library
-  assumes:
-    storage.page_cache:
-      note: appendonly is assumed to be on; without it, a restart loses minutes of writes.
-      assuming: appendonly
-      otherwise: without it, a master that restarts loses minutes of writes
-      after: [kill, restart]
+    storage.fsync: false, appendonly is no
+    storage.page_cache: false, without appendonly a restart has only the last snapshot
+    storage.sync_interval: 60s, the shortest default of save
+    storage.timeout: 5s, socket_timeout of redis-py
+    client.discovery: ask, redis-py asks any node for the slots after an error
+    client.pool: true, a connection runs one command at a time
+    client.attempt_timeout: 5s, socket_timeout of redis-py
+    client.retries: 10, as in redis-py
+    client.retry_backoff: 5ms, so that the ten backoffs take about 4s, as in redis-py
+    client.timeout: 60s, time for all attempts
   terms:
     replication.min_replicas: min-replicas-to-write
-    storage.fsync=true: appendfsync always
+    storage.fsync=true: appendonly yes with appendfsync always
+    storage.page_cache=true: appendonly yes
     replication.full_coverage=false: cluster-require-full-coverage no
     members.promotable=true: cluster-replica-no-failover no
 
@@ -739,6 +749,7 @@ postgresql-plain:
   sources:
     - https://postgresql.org/docs/13/warm-standby.html
     - https://postgresql.org/docs/15/runtime-config-replication.html (synchronous_standby_names)
+    - https://www.postgresql.org/docs/current/libpq-connect.html (multiple hosts)
   known:
     - events: crash, outage, crash|outage follower > crash|outage
       cluster: any
@@ -756,6 +767,8 @@ postgresql-plain:
     replication.fencing: false, the primary needs no majority
     storage.timeout: 15s, assumed, since statement_timeout is off by default
     client.timeout: 15s, assumed, since statement_timeout is off by default
+    client.discovery: reconnect, libpq with target_session_attrs=primary tries the hosts in their order
+    client.pool: true, a connection runs one statement at a time
   terms:
     replication.min_replicas: the number in synchronous_standby_names
     write.async: empty synchronous_standby_names
@@ -787,6 +800,7 @@ etcd:
     cp: strict
   sources:
     - https://etcd.io/docs/latest/tuning/
+    - https://etcd.io/docs/latest/learning/design-client/
   known:
     - events:
         crash leader, crash follower, outage leader no-majority, partition leader data-center,
@@ -799,7 +813,7 @@ etcd:
       cluster: nodes=5
       measured: etcd 3.4
     - events: partition follower peers
-      cluster: nodes=3 client.routing=round-robin
+      cluster: nodes=3
       measured: etcd 3.4
     - events: partition follower data-center
       cluster: nodes=3 read=serializable
@@ -821,7 +835,6 @@ etcd:
       needs: raft.transfer_before_removal
     - events: partial-partition
       needs: raft.forwarding
-      differs: a client that stays on a member without a link to the leader fails
     - events: empty-return
       needs: raft.rejoin_after_wipe
     - events: crash leader > empty-return
@@ -848,14 +861,7 @@ etcd:
     client.timeout: 7s, 5s plus two election timeouts
     client.attempt_timeout: 7s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leader
-    client.routing: direct, assumed; round-robin spreads requests over all members
-  assumes:
-    client.routing:
-      note: Clients are assumed to leave a member that can't serve them.
-      assuming: clients avoid a partitioned member
-      otherwise: with round-robin
-      try: [client.routing=round-robin]
-      after: [partition|lossy]
+    client.discovery: any, clientv3 uses all endpoints in turn, and has no keepalive by default
   terms:
     members.votes=true: etcdctl member promote
     members.votes=false: etcdctl member remove
@@ -907,14 +913,8 @@ consul:
     client.timeout: 7s, rpc_hold_timeout
     client.attempt_timeout: 7s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leader
-    client.routing: direct, assumed; round-robin spreads requests over all servers
-  assumes:
-    client.routing:
-      note: Clients are assumed to leave a server that can't serve them.
-      assuming: clients avoid a partitioned server
-      otherwise: with round-robin
-      try: [client.routing=round-robin]
-      after: [partition|lossy]
+    client.discovery: monitor, an agent stays with one server, and leaves one that gossip reports failed
+    client.down_after: 5s, assumed, for gossip to report it
   terms:
     members.votes=false: consul leave
 
@@ -966,14 +966,9 @@ cockroachdb:
     client.timeout: 15s, assumed, since statement_timeout is off by default
     client.attempt_timeout: 15s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leaseholder
-    client.routing: direct, assumed; round-robin spreads requests over all nodes
-  assumes:
-    client.routing:
-      note: Clients are assumed to leave a node that can't serve them.
-      assuming: clients avoid a partitioned node
-      otherwise: with round-robin
-      try: [client.routing=round-robin]
-      after: [partition|lossy]
+    client.discovery: monitor, assumed, as behind the HAProxy of cockroach gen haproxy
+    client.down_after: 6s, three of HAProxy's checks, 2s apart
+    client.pool: true, a connection runs one statement at a time
   terms:
     storage.n: num_replicas
 
@@ -997,21 +992,11 @@ couchdb:
     - events: crash
       cluster: read=quorum|one write=quorum|one
       documented: https://docs.couchdb.org/en/3.5.1/cluster/theory.html
-    - events: crash
-      cluster: read=all
-      differs: real CouchDB notices killed nodes at once, and doesn't pause
-    - events: crash
-      cluster: write=all
-      differs: real CouchDB notices killed nodes at once, and doesn't pause
-    - events: outage, crash|outage > crash
-      differs: real CouchDB notices killed nodes at once, and doesn't pause
-    - events: pause
-      differs: real peers give up on a silent node after about 65s, not 3s
     - events: empty-return
       needs: storage.anti_entropy
       differs: a real empty node answers 404 for about 10s, even at r=2
     - events: partition
-      differs: a real minority waits about 65s, not 3s; afterward a plain read hides one side's write
+      differs: after the heal, a plain read hides one side's write
     - events: replication-factor
       differs: a real database keeps the n that it was created with
   differs:
@@ -1024,9 +1009,11 @@ couchdb:
     storage.timeout: 60s, request_timeout in the [fabric] section
     storage.anti_entropy: true, internal replication refills a node by itself
     client.timeout: 60s, request_timeout in the [fabric] section
-    membership.detector: heartbeat, stands in for Erlang's connections
-  assumes:
-    membership.detector: CouchDB's failure detection is not modeled; gossip stands in for it.
+    client.pool: true, a connection has one HTTP request at a time
+    membership.detector: heartbeat, stands in for Erlang's ticks
+    membership.watch_connections: true, Erlang reports a closed connection at once
+    membership.suspect_after: 60s, net_ticktime
+    membership.dead_after: 5s, a silent peer was given up after 62 to 70s in trials
 
 multi-primary:
   name: Other

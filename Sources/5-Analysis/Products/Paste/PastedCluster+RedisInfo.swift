@@ -191,9 +191,9 @@ extension PastedCluster {
   ///   - goodReplicas: `info` counts them only if `min-replicas-to-write` is set, but doesn't show its value.
   ///   - isAppendOnly: what the master's `info` says, which wins over a configuration.
   mutating func applyRedisSettings(goodReplicas: Int? = nil, isAppendOnly: Bool? = nil) {
-    if (isAppendOnly ?? configured("appendonly", as: \.isOn)) == false {
-      set("storage.page_cache", to: false, "appendonly is off")
-      set("storage.sync_interval", to: "60s", "the shortest default of save")
+    if (isAppendOnly ?? configured("appendonly", as: \.isOn)) == true {
+      set("storage.page_cache", to: true, "appendonly is on")
+      set("storage.sync_interval", to: "1s", "appendfsync is everysec")
     }
     let stated = configured("min-replicas-to-write") { $0.count(in: 1...15) }
     guard stated != nil || goodReplicas != nil else { return }

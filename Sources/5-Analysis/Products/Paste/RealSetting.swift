@@ -217,7 +217,8 @@ struct RealSetting: Sendable {
     .init("broker.heartbeat.interval.ms", is: "2000", "replication.lease"),
     // The leader checks twice in that time.
     time("replica.lag.time.max.ms", "replication.in_sync_timeout") { $0 + $0 / 4 },
-    time("request.timeout.ms", "client.timeout client.attempt_timeout storage.timeout"),
+    time("request.timeout.ms", "client.attempt_timeout storage.timeout"),
+    time("delivery.timeout.ms", "client.timeout"),
     setting("flush.messages log.flush.interval.messages", "storage.fsync", .durability) {
       value, _ in
       value == .number(1) ? "true" : value == .number(Double(Int64.max)) ? "false" : nil
