@@ -36,10 +36,14 @@ import Testing
     var (times, lostWrites) = ([Double](), 0)
     // Only Raft draws its timeouts at random.
     for seed in UInt64(1)...(cells[0].contains("etcd") ? 5 : 1) {
-      // The real servers shared one machine, so they had no distance, lag or power failure.
+      // The real servers shared one machine, so they had no distance, lag or power failure. Redis had
+      // `appendonly`, and the client gave up after 1s and looked again.
       let simulation = try ProductFailure.simulation(
         cells[0] + " --between 0.1ms",
-        overrides: ["workload.read_share=0%", "replication.ship_delay=0ms", "storage.fsync=true"],
+        overrides: [
+          "workload.read_share=0%", "replication.ship_delay=0ms", "storage.fsync=true",
+          "client.timeout=1s", "client.retries=0", "client.discovery=reconnect",
+        ],
         seed: seed)
       let fork = try ProductFailure.settled(simulation, after: actions)
       let observer = try #require(simulation.locationNames.firstIndex(of: cells[2]))

@@ -1,0 +1,134 @@
+import ClusterSim
+import Consistency
+import TestSupport
+import Testing
+
+@testable import Products
+@testable import ScenarioFiles
+
+/// A case of `RealSystems/failover/strips`: its real runs, and the same trial in the simulation.
+struct StripCase {
+  struct Run {
+    /// By names such as `east reads`.
+    var strips: [String: Strip] = [:]
+    /// The lost writes, in seconds' worth of one data center's writes.
+    var lostSeconds = 0.0
+  }
+
+  /// The options of `new`, and the fault as in `rows.txt`.
+  let options: String
+  let fault: String
+  private(set) var real: [Run] = []
+  private(set) var simulated = Run()
+
+  var names: [String] { simulated.strips.keys.sorted() }
+
+  func realStrips(_ name: String) -> [Strip] { real.map { $0.strips[name]! } }
+
+  var agreeing: [String] { names.filter { simulated.strips[$0]!.agrees(with: realStrips($0)) } }
+
+  /// How many strips of a real run agree with the other runs, on average.
+  var agreeingAmongReal: Double {
+    let counts = names.map(realStrips).map { strips in
+      strips.indices.count { index in
+        strips[index].agrees(with: Array(strips[..<index] + strips[(index + 1)...]))
+      }
+    }
+    return Double(counts.reduce(0, +)) / Double(real.count)
+  }
+
+  /// Within 25% or two seconds' worth of the real runs' range.
+  var losesAsMany: Bool {
+    let (least, most) = (real.map(\.lostSeconds).min()!, real.map(\.lostSeconds).max()!)
+    return (least - max(2, least / 4)...most + max(2, most / 4)).contains(simulated.lostSeconds)
+  }
+
+  /// Whether the simulation is as close to the real runs as they are to each other.
+  var agrees: Bool { losesAsMany && agreeing.count >= Int(agreeingAmongReal) }
+
+  static let all = Result {
+    try ["postgresql", "redis", "redis-cluster", "mongodb", "etcd"].flatMap { product in
+      let trials = RecordedFile("Tests/RealSystems/failover/strips/\(product).txt").text
+        .split(separator: "\n\n").map { trial in
+          Dictionary(
+            uniqueKeysWithValues: trial.split(separator: "\n").map { line in
+              let parts = line.split(separator: ": ", maxSplits: 1).map(String.init)
+              return (parts[0], parts[1])
+            })
+        }
+      return try trials.map { $0["case"]! }.uniqued.map { name in
+        try StripCase(trials.filter { $0["case"] == name })
+      }
+    }
+  }
+
+  private init(_ trials: [[String: String]]) throws {
+    let cells = trials[0]["case"]!.split(separator: " | ").map(String.init)
+    (options, fault) = (cells[0], cells[1])
+    let start = Int(trials[0]["fault_s"]!)!
+    for trial in trials {
+      var run = Run()
+      for (name, value) in trial {
+        if name.hasSuffix(" lost") { run.lostSeconds += Double(value)! / Double(trial["rate"]!)! }
+        guard name.hasSuffix(" reads") || name.hasSuffix(" writes") else { continue }
+        let seconds = value[...].words.flatMap { word in
+          let parts = word.split(separator: "*")
+          return repeatElement(String(parts[1]), count: Int(parts[0])!)
+        }
+        run.strips[name] = Strip(seconds: Array(seconds.dropFirst(start)))
+      }
+      real.append(run)
+    }
+    let length = real.map { $0.strips.first!.value.seconds.count }.max()!
+    try simulate(repairAfter: Int(trials[0]["repair_s"]!)! - start, seconds: length)
+  }
+
+  /// Simulated requests arrive at random. At five times the real rate, a second's shares are about as
+  /// steady as on the real schedule.
+  private static let rate = 50
+
+  private mutating func simulate(repairAfter duration: Int, seconds: Int) throws {
+    let cluster = try ProductFailure.cluster(options)
+    // The real servers shared one machine, and each shard behaved like one key.
+    var simulation = try ProductFailure.simulation(
+      options + " --between 0.1ms",
+      overrides: [
+        "workload.rate=\(2 * Self.rate * cluster.locations.count)", "workload.read_share=50%",
+        "workload.keys=\(cluster.shards.count > 1 ? 300 : 1)", "workload.distribution=uniform",
+        "replication.ship_delay=0ms", "observe.traces=65536",
+      ])
+    simulation.recordHistory(limit: 1 << 20, includeTraces: false)
+    var number = simulation.traces.count
+    let (start, words) = (simulation.now, fault[...].words)
+    let repair = ["kill": "restart \(words[1])", "freeze": "thaw \(words[1])"][words[0]] ?? "heal"
+    for (actions, end) in [(RealFailoverTests.actions(of: fault), duration), (repair, seconds + 5)]
+    {
+      for action in try ProductFailure.actions(actions) { try simulation.inject(action) }
+      simulation.run(until: start + .seconds(Double(end)))
+    }
+    var letters: [String: [String]] = [:]
+    var sent: [Int64: (time: Int64, location: UInt8, newest: UInt64)] = [:]
+    var newest: [String: UInt64] = [:]
+    for record in simulation.drainHistory() {
+      let (time, key) = (record.time!, record.key)
+      guard record.kind != .invoke else {
+        number += 1
+        sent[record.process] = (time, simulation.traces.trace(number)!.location, newest[key] ?? 0)
+        continue
+      }
+      guard let request = sent[record.process] else { continue }
+      let (isRead, value) = (
+        record.function == .read, record.value.flatMap { UInt64($0.text) } ?? 0
+      )
+      if record.kind == .ok, !isRead { newest[key] = max(newest[key] ?? 0, value) }
+      let kind = record.kind != .ok ? "fF" : isRead && value < request.newest ? "sS" : "ow"
+      let second = Int((request.time - start.nanoseconds) / 1_000_000_000)
+      guard second < seconds else { continue }
+      let name = simulation.locationNames[Int(request.location)] + (isRead ? " reads" : " writes")
+      letters[name, default: Array(repeating: "", count: seconds)][second]
+        .append(time - request.time > 1_000_000_000 ? kind.last! : kind.first!)
+    }
+    simulated.strips = letters.mapValues(Strip.init)
+    simulated.lostSeconds = Double(simulation.lostWrites.count) / Double(Self.rate)
+  }
+}
