@@ -74,6 +74,7 @@ cassandra:
     - https://docs.datastax.com/en/developer/java-driver/4.14/manual/core/configuration/reference (timestamps, dc-failover, heartbeat)
     - https://cassandra.apache.org/doc/latest/operating/read_repair.html (blocking read repair)
     - https://github.com/apache/cassandra-java-driver (manual/core/load_balancing and idempotence)
+    - https://github.com/apache/cassandra (pickReplica in StorageProxy.java)
   known:
     - events: crash, outage, pause, partition, crash|outage > restart|crash|outage, pause|partition > heal
       cluster: any
@@ -112,6 +113,7 @@ cassandra:
     storage.sync_interval: 10s, commitlog_sync_period
     storage.page_cache: true, a crash loses nothing; a power failure loses the unsynced writes
     storage.client_timestamps: true, the driver sets the timestamp of a write
+    storage.relay_writes: true, one replica forwards a write within a remote data center
     storage.read_repair: false, replicas that a read didn't need are not repaired
     storage.blocking_read_repair: true, read_repair is BLOCKING, so quorum reads are monotonic
     storage.fill_new_replicas: false, a higher replication factor needs a repair
@@ -151,12 +153,6 @@ scylladb:
     - https://github.com/scylladb/scylladb/issues/16872 (a crash loses unsynced writes)
   known:
     - events: crash, outage, pause, partition, crash|outage > restart|crash|outage, pause|partition > heal
-      cluster: sites=1
-      documented: https://github.com/scylladb/scylladb/blob/master/docs/architecture/anti-entropy/hinted-handoff.rst
-    - events: crash, outage, pause, partition, crash|outage > restart|crash|outage, pause|partition > heal
-      cluster: write=local_one|local_quorum|one
-      documented: https://github.com/scylladb/scylladb/blob/master/docs/architecture/anti-entropy/hinted-handoff.rst
-    - events: outage, partition data-center
       cluster: any
       documented: https://github.com/scylladb/scylladb/blob/master/docs/architecture/anti-entropy/hinted-handoff.rst
     - events: crash|outage > long-outage, crash|outage > long-outage > restart
@@ -168,9 +164,6 @@ scylladb:
       documented: https://docs.scylladb.com/manual/master/kb/rf-increase.md
       needs: storage.fill_new_replicas
       differs: with tablets, which are the default, new replicas do get the data
-    - events: crash, outage, pause, partition peers
-      cluster: sites=2+ write=each_quorum|quorum|all|two|three
-      differs: one replica forwards a write within its site, so writes that pick a dead one fail for about 20s
     - events: crash, outage, pause
       differs: with authentication in older versions, logins can fail too, since system_auth has one replica
     - events: crash, outage, pause, partition, bad-link, slow-node, gray-failure
@@ -182,8 +175,8 @@ scylladb:
       differs: the clients' clocks order the writes, and they are not modeled
   differs:
     Modeled as Cassandra with vnodes and its Java driver; tablets are not modeled.
-    Drivers set the timestamps. The clocks of clients are not modeled, and neither are logins, or that
-    one replica forwards a write within its site. A read loads every replica, unless
+    Drivers set the timestamps. The clocks of clients are not modeled, and neither are logins.
+    A read loads every replica, unless
     storage.read_targets is quorum.
   tunable:
     storage.sync_interval storage.hints storage.hint_window storage.hint_limit membership.suspect_after
@@ -196,6 +189,7 @@ scylladb:
     storage.fsync: false, commitlog_sync is periodic, and even a crash loses the unsynced writes
     storage.sync_interval: 10s, commitlog_sync_period_in_ms
     storage.client_timestamps: true, the driver sets the timestamp of a write
+    storage.relay_writes: true, one replica forwards a write within a remote data center
     storage.read_repair: false, as in Cassandra
     storage.blocking_read_repair: true, as in Cassandra
     storage.fill_new_replicas: false, a higher replication factor needs a repair

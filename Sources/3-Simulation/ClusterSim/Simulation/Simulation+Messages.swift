@@ -102,6 +102,8 @@ extension Simulation.State {
       receiveBehindWebTier(world.messages.remove(handle))
     case .clientRead, .clientWrite:
       acceptRequest(handle, at: host)
+    case .replicaWrite where world.messages[handle].isRelayed:
+      quorum.relay(world.messages.remove(handle), &world)
     case .cacheGet, .cachePut, .cacheSet, .replicaRead, .replicaWrite, .repairWrite, .hintReplay,
       .transfer, .treeRequest, .treeKeys, .raftRequest, .logAppend, .logRead, .logWrite, .logShip,
       .transferProbe, .snapshotChunk, .shardCopy, .logReplay:

@@ -180,13 +180,45 @@ extension QuorumStore {
   @inline(__always)
   private mutating func sendToTargets(_ handle: UInt64, count: Int, _ world: inout World) {
     var message = world.coordinations[handle].request(handle)
+    let isRelayed =
+      world.settings.storage.relaysWrites && message.kind == .replicaWrite && world.scripts.isEmpty
+    let relays = isRelayed ? chooseRelays(of: world.coordinations[handle], &world) : []
     for index in 0..<count {
       message.to = world.coordinations[handle].targets[index]
       message.other = world.coordinations[handle].intendedReplica[index]
       message.slot = UInt8(index)
       if message.to != message.from { world.coordinations[handle].markRemote(index) }
+      if isRelayed {
+        let relay = relays[Int(world.hosts[Int(message.to)].location)]
+        message.isRelayed = relay != nil && relay != message.to && message.other == message.to
+        if message.isRelayed { message.to = relay! }
+      }
       world.send(message)
     }
+  }
+
+  /// For each location but the coordinator's, picks the target that passes a write on, at random as
+  /// Cassandra's `StorageProxy` does.
+  @inline(never)
+  private mutating func chooseRelays(of write: Coordination, _ world: inout World) -> [UInt16?] {
+    let targets = (0..<Int(write.targetCount)).map { write.targets[$0] }
+    return world.locations.indices.map { location in
+      let there = targets.filter { world.hosts[Int($0)].location == location }
+      return there.isEmpty || world.hosts[Int(write.coordinator)].location == location
+        ? nil : there[targetStream.below(there.count)]
+    }
+  }
+
+  /// Passes a write on to its replica, which responds to the coordinator itself.
+  @inline(never)
+  func relay(_ write: Message, _ world: inout World) {
+    let relay = NodeID(write.to)
+    guard !world.hosts[relay.index].gray else { return }
+    var write = write
+    (write.to, write.isRelayed, write.attempt) = (write.intendedReplica, false, 0)
+    let handle = world.messages.insert(write)
+    world.count(sent: handle, from: relay)
+    world.transmit(handle, write.kind, from: relay, to: NodeID(write.to))
   }
 
   // MARK: Responses

@@ -146,6 +146,11 @@ extension Message {
   /// The replica that the write is meant for. If a fallback node receives the write in that
   /// replica's place, the node stores it as a hint.
   package var intendedReplica: UInt16 { other }
+  /// Whether the receiver of a write is to pass it on to `intendedReplica`.
+  package var isRelayed: Bool {
+    get { flag }
+    set { flag = newValue }
+  }
   var writeTrace: UInt64 { tag }
   /// In a replica's reply, the time at which the reply was sent, in nanoseconds.
   var repliedAt: Int64 {

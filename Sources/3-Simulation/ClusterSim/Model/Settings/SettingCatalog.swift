@@ -94,6 +94,9 @@ public enum SettingCatalog {
     flag(
       "storage.client_timestamps", \.storage.clientTimestamps,
       "clients set the timestamps of writes, so a node's clock doesn't matter", live: false),
+    flag(
+      "storage.relay_writes", \.storage.relaysWrites,
+      "a write goes to one replica of each other location, which passes it on to the rest"),
     choice(
       "storage.versions", \.storage.versions,
       "last-write-wins: the latest timestamp wins; vector: concurrent writes are kept as siblings",

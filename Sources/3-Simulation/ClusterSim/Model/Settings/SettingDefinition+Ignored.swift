@@ -208,6 +208,7 @@ extension Settings.Engine {
     "storage.blocking_read_repair", "storage.partial_quorum", "storage.client_timestamps",
     "ring.size", "ring.hash", "ring.bootstrap",
     "storage.fill_new_replicas", "storage.hint_window_keeps", "storage.shared_fallbacks",
+    "storage.relay_writes",
   ]
 }
 

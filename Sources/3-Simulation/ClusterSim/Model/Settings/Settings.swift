@@ -57,6 +57,8 @@ public struct Settings: Equatable, Sendable {
     public var partialQuorum: Bool { shrinksQuorums || sharesFallbacks && quorum == .sloppy }
     /// Whether the sender of a write sets its timestamp, rather than its coordinator.
     public var clientTimestamps = false
+    /// Whether a write crosses to another location once, where one replica passes it on to the others.
+    public var relaysWrites = false
     public var versions = Versions.lastWriteWins
     public var merge = Merge.union
     /// The maximum size of a vector clock; beyond it, the least recently updated entry is dropped.
