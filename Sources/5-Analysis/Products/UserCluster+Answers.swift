@@ -313,7 +313,7 @@ extension UserCluster {
   private static let levelAliases = [
     "-1": ["all"], "secondary": ["nearest", "any"], "secondarypreferred": ["nearest"],
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],
-    "majority": ["linearizable", "default", "strong"], "consistent": ["default"],
+    "majority": ["linearizable", "default", "strong"],
     "stale": ["stale", "serializable"],
   ]
 

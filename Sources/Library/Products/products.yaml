@@ -836,8 +836,6 @@ etcd:
     - events: member-change-while-down add, partition > member-change add
       needs: raft.strict_reconfig
       differs: before 3.5.30 and 3.6.11, etcd adds no member while any is down or unreachable
-    - events: slow-node leader
-      differs: real etcd replaces a leader whose disk stalls, in about 3s
   differs: The slowest real elections take longer than here.
   tunable: raft.pre_vote
   settings:
@@ -848,6 +846,7 @@ etcd:
     raft.pre_vote: true, pre-vote, since version 3.5
     raft.ticks: true, time is counted in heartbeats
     raft.forwarding: true, any member passes a request on to the leader
+    raft.sync_blocks: true, its loop waits for each sync of the log
     raft.rejoin_after_wipe: false, a wiped member exits until it is removed and added again
     raft.strict_reconfig: true, strict-reconfig-check, as since 3.5.30
     raft.transfer_before_removal: false, the others elect a leader once it is removed
@@ -869,20 +868,21 @@ consul:
      stall: raft.step_down,
      scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
   reads:
-    default: the leader and a majority; raft.reads=index
+    default: the leader, while it holds its lease; raft.reads=lease
+    consistent: the leader and a majority; raft.reads=index
     stale: any server, even a stale one; raft.reads=any
   layout:
     nodes: zone-a=1,zone-b=1,zone-c=1
     between: 2ms
   choice:
-    strict: default mode; raft.reads=index
+    strict: default mode; raft.reads=lease
     available: stale mode; raft.reads=any
   sources:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
     - https://github.com/hashicorp/consul/blob/main/agent/config/default.go (pre-vote)
   known:
     - events: crash, outage, partition, crash > crash|outage
-      cluster: read=default
+      cluster: read=default|consistent
       documented: https://developer.hashicorp.com/consul/docs/concept/consensus
     - events: crash, outage, partition, crash > crash|outage
       cluster: read=stale
@@ -921,7 +921,7 @@ cockroachdb:
   timeout:
     {name: the range lease, default: 6s, scales: raft.heartbeat raft.election_min raft.election_max}
   reads:
-    strong: the leader and a majority; raft.reads=index
+    strong: the leaseholder; raft.reads=lease
     stale: any replica, even a stale one; raft.reads=any
   layout:
     nodes: zone-a=1,zone-b=1,zone-c=1
@@ -932,6 +932,7 @@ cockroachdb:
     - https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go
     - https://github.com/cockroachdb/cockroach/pull/104042 (pre-vote)
     - https://cockroachlabs.com/docs/stable/follower-reads (bounded staleness)
+    - https://cockroachlabs.com/docs/stable/operational-faqs (clocks)
   known:
     - events: crash, outage, crash|outage > restart
       cluster: read=strong
@@ -955,6 +956,7 @@ cockroachdb:
     raft.election_max: 6s, the whole lease
     raft.pre_vote: true, a node that returns doesn't depose the leader
     raft.forwarding: true, any node passes a request on to the leaseholder
+    raft.max_offset: 500ms, --max-offset
     raft.rejoin_after_wipe: false, a wiped node has a new identity, and no vote
     storage.timeout: 15s, assumed, since statement_timeout is off by default
     client.timeout: 15s, assumed, since statement_timeout is off by default

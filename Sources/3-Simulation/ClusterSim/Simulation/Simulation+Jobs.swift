@@ -68,7 +68,13 @@ extension Simulation.State {
         || kind == .raftRequest && !world.messages[handle].isReadRequest
         || kind == .logShip && !world.messages[handle].isHeartbeat
     {
-      service += world.settings.host.syncService.sampleInPlace(&world.hosts[host.index].stream)
+      let sync = world.settings.host.syncService.sampleInPlace(&world.hosts[host.index].stream)
+      service += sync
+      let stall = sync &* Int64(world.hosts[host.index].slowFactor)
+      if world.settings.raft.syncBlocks, stall > world.settings.raft.heartbeat.nanoseconds {
+        world.hosts[host.index].stalledUntil = max(
+          world.hosts[host.index].stalledUntil, world.now.nanoseconds + stall)
+      }
     }
     service &*= Int64(world.hosts[host.index].slowFactor)
     return kind == .logShip ? keepingLogOrder(service, at: host) : service

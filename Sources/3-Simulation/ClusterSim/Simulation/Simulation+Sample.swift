@@ -33,6 +33,7 @@ extension Simulation.State {
     if world.metrics.samples.isMultiple(of: 2) { noteWork() }
     sampleUtilization()
     advanceMachines()
+    checkClocks()
     if !world.hasGroups { ring.reconcile(&world) }
     noteTerms()
     sampleCaches()

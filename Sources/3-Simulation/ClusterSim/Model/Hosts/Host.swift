@@ -27,6 +27,8 @@ package struct Host {
   var machineKind: MachineKind?
   let name: String
   var weight: Int
+  /// When a sync that outlasts a heartbeat interval ends, in nanoseconds.
+  var stalledUntil: Int64 = 0
   /// A cache server's index among all cache servers.
   package var cacheIndex = 0
   /// A web server's index among all web servers.

@@ -192,6 +192,13 @@ public enum SettingCatalog {
       "raft.forwarding", \.raft.forwards,
       "a client that can't reach the leader goes through a follower that can"),
     flag(
+      "raft.sync_blocks", \.raft.syncBlocks,
+      "a server sends nothing while it waits for its disk, so a stalled leader is replaced"),
+    span(
+      "raft.max_offset", \.raft.maxOffset,
+      "a node exits when its clock is 80% of this away from most others (0s means no limit)",
+      anySpan),
+    flag(
       "raft.rejoin_after_wipe", \.raft.rejoinsAfterWipe,
       "a wiped member restarts as itself; if off, it stays down until it is replaced, as in etcd"),
     flag(

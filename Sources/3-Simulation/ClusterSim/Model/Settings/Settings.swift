@@ -129,6 +129,10 @@ public struct Settings: Equatable, Sendable {
     public var snapshotAfter = 1000
     /// Whether a client that can't reach the leader goes through a follower that can.
     public var forwards = false
+    /// Whether a server sends nothing while it waits for its disk.
+    public var syncBlocks = false
+    /// A node exits once its clock is 80% of this away from most others. 0 means no limit.
+    public var maxOffset = SimDuration.zero
     public var rejoinsAfterWipe = true
     /// Whether a group refuses a new member unless the connected ones are a majority with it.
     public var hasStrictReconfiguration = false

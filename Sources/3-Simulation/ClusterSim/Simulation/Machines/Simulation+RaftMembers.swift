@@ -1,5 +1,5 @@
 // etcd's rules for members: one that has lost its disk can't return under its old identity, and none
-// is added that the group would need for its majority.
+// is added that the group would need for its majority. CockroachDB's rule for clocks is here too.
 extension Simulation.State {
   mutating func noteWipedMember(_ host: NodeID) {
     guard world.settings.storage.engine == .raft, world.hosts[host.index].kind == .storage else {
@@ -22,6 +22,20 @@ extension Simulation.State {
     let name = world.name(host)
     warn("\(name) has lost its log and exits; replace it with `remove \(name)` and `add replica`")
     beginFault(.wipe(host: name), .down(host))
+  }
+
+  /// With `raft.max_offset`, stops each node whose clock is too far from those of most others.
+  mutating func checkClocks() {
+    let (limit, now) = (world.settings.raft.maxOffset.nanoseconds / 5 * 4, world.now.nanoseconds)
+    guard limit > 0, world.settings.storage.engine == .raft else { return }
+    let running = world.storageNodes.filter { world.hosts[$0.index].state == .up }
+    let clocks = running.map { world.hosts[$0.index].clock.read(at: now) }
+    for (node, clock) in zip(running, clocks)
+    where 2 * clocks.count(where: { abs($0 - clock) > limit }) > clocks.count {
+      warn("\(world.name(node)) exits, because its clock is too far off (raft.max_offset)")
+      stop(node)
+      beginFault(.kill(host: world.name(node)), .down(node))
+    }
   }
 
   /// Throws if `layout` adds a member to a group in which no member reaches a majority of the enlarged

@@ -37,6 +37,10 @@ extension RaftEngine {
     let group = servers[server].group
     let host = servers[server].host
     switch effect {
+    // Raft sends again what a stalled server couldn't.
+    case .send(let message)
+    where world.now.nanoseconds < world.hosts[host.index].stalledUntil && message.kind != .snapshot:
+      break
     case .send(let message):
       if message.kind == .preVote || message.kind == .vote,
         let leader = servers.leaderships.last(where: { $0.group == group + 1 })
