@@ -311,7 +311,7 @@ extension UserCluster {
   /// Other names that database products use for consistency levels. Each name maps to the IDs of
   /// the levels that it can mean.
   private static let levelAliases = [
-    "-1": ["all"], "secondary": ["nearest", "any"], "secondarypreferred": ["nearest"],
+    "-1": ["all"],
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],
     "majority": ["linearizable", "default", "strong"],
     "stale": ["stale", "serializable"],

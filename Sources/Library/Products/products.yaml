@@ -582,7 +582,6 @@ redis:
   choice:
     strict: read the master; replication.reads=primary
     available: read any replica; replication.reads=any
-    note: This assumes replica-serve-stale-data yes, the default.
   write_choice:
     strict: min-replicas-to-write 1; replication.min_replicas=1 replication.in_sync_timeout=10s
     available: the default; replication.min_replicas=0
@@ -618,15 +617,13 @@ redis:
     - events: crash > empty-return, crash follower > restart
       cluster: any
       documented: https://github.com/redis/docs/blob/main/content/operate/oss_and_stack/management/replication.md
-    - events: lagging-failover
-      differs: a replica that is still on its first sync is promoted without any key
     - events: crash|outage|partition voter no-majority > restart|heal
       differs: real Sentinels promote no replica that lost its master over 10 times down-after-milliseconds before they noticed
     - events: outage > restart follower, crash > crash > restart follower
       differs: real Sentinels retry a failed failover only after twice failover-timeout, which is 6min by default
   differs:
     With Sentinel, whose quorum is taken to be a majority. WAIT is not modeled.
-  tunable: storage.page_cache storage.sync_interval replication.in_sync_timeout
+  tunable: replication.serve_stale replication.retry_after storage.page_cache storage.sync_interval replication.in_sync_timeout
   settings:
     storage.engine: primary-replica, with Sentinel
     replication.decider: sentinels, a failover needs a majority of all Sentinels
@@ -689,14 +686,12 @@ redis-cluster:
     - events: crash leader > empty-return leader
       needs: replication.trust_empty_primary
       differs: a master that is back before its failover loses every key of its shard
-    - events: crash|outage|pause|partition|partial-partition
-      cluster: read=any
-      differs: without cluster-allow-reads-when-down yes, real replicas refuse reads while the cluster is down
     - events: member-change, member-change-while-down
       differs: a real master gets or gives up slots only when you reshard
-  differs: Replica migration and WAIT are not modeled. Reads from replicas assume cluster-allow-reads-when-down.
+  differs: Replica migration and WAIT are not modeled.
   tunable:
     storage.page_cache storage.sync_interval replication.in_sync_timeout replication.replica_validity
+    replication.serve_stale replication.reads_when_down
   settings:
     storage.engine: primary-replica, a master and its replicas for each shard
     replication.decider: masters, a failover needs a majority of all masters

@@ -18,6 +18,12 @@ extension World {
 
   package var hasLeaders: Bool { [.raft, .primaryReplica].contains(settings.storage.engine) }
 
+  /// How a node differs from an ordinary replica of a key. Only a primary's replicas can.
+  func properties(of node: NodeID, for key: UInt32) -> MemberProperties {
+    settings.storage.engine == .primaryReplica
+      ? configuration.properties(of: node, inGroup: shardGroup(of: key)) : MemberProperties()
+  }
+
   /// Whether a partition currently blocks messages from `a` to `b`.
   func isBlocked(from a: NodeID, to b: NodeID) -> Bool { a != b && network.isBlocked(a, b) }
 

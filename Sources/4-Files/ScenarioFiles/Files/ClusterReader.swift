@@ -63,6 +63,9 @@ struct ClusterReader {
       Field("promotable", .flag, "whether an automatic failover may choose it"),
       Field("acknowledges", .flag, "whether it counts among the replicas that a write needs"),
       Field("lag", .duration, "how long after a write it receives it"),
+      Field("replay_lag", .duration, "how long after a write it shows it to readers"),
+      Field("readable", .flag, "whether clients may read from it while it is a replica"),
+      Field("seeded", .flag, "whether it has the data from before the run"),
       Field("shards", .list(.integer(1...64)), "the shards in which it differs; by default, all"),
     ]
   ) { word in
@@ -146,6 +149,9 @@ struct ClusterReader {
       properties.isPromotable = try fields["promotable"]?.flag() ?? true
       properties.acknowledges = try fields["acknowledges"]?.flag() ?? true
       if let lag = fields["lag"] { properties.lag = try lag.span(in: MemberProperties.lags) }
+      properties.replayLag = try fields["replay_lag"]?.span(in: MemberProperties.lags) ?? .zero
+      properties.isReadable = try fields["readable"]?.flag() ?? true
+      properties.isSeeded = try fields["seeded"]?.flag() ?? true
       for shard in try fields["shards"]?.list(limit: 64) ?? [] {
         properties.shards.append(try shard.integer("a shard", in: 1...64))
       }

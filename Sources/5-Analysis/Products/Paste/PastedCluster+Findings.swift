@@ -84,7 +84,7 @@ extension PastedCluster {
     case .neverPromoted: notes.append("\(fact): never promoted")
     case .neverSynchronous: notes.append("\(fact): not counted for writes")
     case .catchingUp: doubtLag("neither counted for writes nor promoted")
-    case .syncing: doubtLag("not counted for writes, but a failover to it can lose everything")
+    case .syncing: doubtLag("not counted for writes, but a failover to it loses everything")
     case .olderTimeline:
       doubtLag("it has probably diverged, and a failover to it loses all of the later timeline")
     case .mayStopWrites(let settings):
@@ -92,7 +92,8 @@ extension PastedCluster {
         "\(fact): with \(settings), writes are down",
         Doubt(assuming: "writes are accepted", otherwise: "with \(settings): writes are down"))
     case .barredByLag: doubtLag("too far behind to be promoted")
-    case .behind(let lag):
+    case .hidden: notes.append("\(fact): serves no reads")
+    case .behind(let lag), .replaysLate(let lag):
       doubtLag(
         "assumed to stay \(finding.evidence.hasSuffix(lag.roughly) ? "so" : "\(lag.roughly) behind")"
       )

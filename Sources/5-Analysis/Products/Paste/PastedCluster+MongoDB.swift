@@ -177,6 +177,7 @@ extension PastedCluster {
       func number(_ field: String) -> Double? { settings[field].flatMap(Double.init) }
       if number("votes") == 0 { member.add(.nonVoting, "no vote") }
       if number("priority") == 0 { member.add(.neverPromoted, "priority 0") }
+      if settings["hidden"] == "true" { member.add(.hidden, "hidden set") }
       if let delay = number("secondaryDelaySecs") ?? number("slaveDelay"),
         (1..<1e9).contains(delay),
         member.properties.lag == .zero

@@ -146,9 +146,13 @@ extension PastedCluster {
     let lags = row.all(["lag in mb", "lag", "receive lag", "replay lag"])
     let isUnknown =
       lags.contains { !$0.isEmpty } || row.all(["receive lsn", "replay lsn"]).contains("unknown")
-    if let lag = lags.compactMap({ Double($0.filter { $0 != "," }) }).filter(\.isFinite).min() {
+    let sizes = lags.compactMap { Double($0.filter { $0 != "," }) }.filter(\.isFinite)
+    if let lag = sizes.min(), let replayLag = sizes.max() {
+      func megabytes(_ size: Double) -> String { NumberFormat.count(Int(min(size, 1e12))) + " MB" }
       if lag > Double(maxLag ?? Patroni.maxLag) / Double(1 << 20) {
-        member.add(.barredByLag, "a lag of \(NumberFormat.count(Int(min(lag, 1e12)))) MB")
+        member.add(.barredByLag, "a lag of " + megabytes(lag))
+      } else if replayLag > lag + Double(PostgreSQL.maxLagBytes >> 20) {
+        member.add(.replaysLate(Sign.assumedLag), "a replay lag of " + megabytes(replayLag))
       }
     } else if isUnknown {
       member.add(.barredByLag, "an unknown lag")

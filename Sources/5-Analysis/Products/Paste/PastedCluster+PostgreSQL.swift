@@ -164,10 +164,9 @@ extension PastedCluster {
       member.add(.behind(Sign.assumedLag), "a lag of \(NumberFormat.count(Int(missing >> 20))) MB")
     } else if lag == nil, row["flush_lag"]?.contains(where: \.isNumber) == true {
       member.add(.behind(Sign.assumedLag), "an unreadable lag")
-    } else if let replay = row["replay_lag"].flatMap(seconds), replay > 10 {
-      member.add(
-        .remark("a promotion must replay that first, and takes longer than shown"),
-        "a replay lag of \(SimDuration.seconds(replay).roughly)")
+    } else if let replay = row["replay_lag"].flatMap(seconds), replay > 1 {
+      let lag = min(MemberProperties.lags.upperBound, .seconds(replay.rounded(.up)))
+      member.add(.replaysLate(lag), "a replay lag of \(lag.roughly)")
     }
     return member
   }

@@ -63,9 +63,12 @@ struct PastedMember {
       case .neverSynchronous: properties.acknowledges = false
       case .catchingUp, .syncing, .olderTimeline:
         if finding.sign == .catchingUp { properties.isPromotable = false }
+        if finding.sign == .syncing { properties.isSeeded = false }
         properties.acknowledges = false
         properties.lag = max(properties.lag, Sign.assumedLag)
       case .behind(let lag): properties.lag = max(properties.lag, lag)
+      case .replaysLate(let lag): properties.replayLag = lag
+      case .hidden: properties.isReadable = false
       case .outOfSync(let lag): (properties.lag, properties.acknowledges) = (lag, false)
       case .harmless, .leader, .synchronous, .arbiter, .down, .suspect, .joining, .notAMember,
         .stopsWrites, .mayStopWrites, .remark, .unknown:

@@ -233,6 +233,7 @@ struct RealSetting: Sendable {
       cluster.value(of: "storage.page_cache") != "true"
         ? "" : ["always": "true", "everysec": "false"][value.description]
     },
+    flag("replica-serve-stale-data slave-serve-stale-data", "replication.serve_stale"),
     .init("min-replicas-to-write min-slaves-to-write", "replication.min_replicas") {
       $0.value(of: "replication.min_replicas") ?? "0"
     },
@@ -247,11 +248,13 @@ struct RealSetting: Sendable {
     .init("sentinels", "replication.voters") { "\($0.sentinelCount)" },
     .init("num-other-sentinels", "replication.voters") { "\($0.sentinelCount - 1)" },
     .init("quorum", "replication.voters") { "\($0.sentinelCount / 2 + 1)" },
+    time("failover-timeout", "replication.retry_after", .returns) { $0 * 2 },
     .init("slaves num-slaves", "storage.n") { "\($0.nodeCount - 1)" },
     member("replica-priority slave-priority", is: "100", \.isPromotable),
   ]
 
   private static let redisCluster: [RealSetting] = [
+    flag("cluster-allow-reads-when-down", "replication.reads_when_down"),
     flag("cluster-require-full-coverage", "replication.full_coverage"),
     setting(
       "cluster-replica-validity-factor cluster-slave-validity-factor",

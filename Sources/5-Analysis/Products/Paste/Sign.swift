@@ -24,6 +24,10 @@ enum Sign: Hashable, Sendable {
   /// The member replicates, but is so far behind that its product doesn't promote it.
   case barredByLag
   case behind(SimDuration)
+  /// The member has received the writes, but shows them only this much later.
+  case replaysLate(SimDuration)
+  /// Clients don't read from the member.
+  case hidden
   /// The member is behind, and writes have stopped waiting for it.
   case outOfSync(SimDuration)
   /// The node is on the ring, but serves no request yet.
@@ -45,7 +49,8 @@ enum Sign: Hashable, Sendable {
   /// Whether the sign passes once the member has caught up.
   var isLag: Bool {
     switch self {
-    case .catchingUp, .syncing, .olderTimeline, .barredByLag, .behind, .outOfSync: true
+    case .catchingUp, .syncing, .olderTimeline, .barredByLag, .behind, .replaysLate, .outOfSync:
+      true
     default: false
     }
   }

@@ -221,6 +221,9 @@ public struct RiskStudy {
         trial.cost!.obstacle = Diagnosis(settled).failures.first?.obstacle(settled)
       }
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
+      if trial.cost!.laggingSuccessor?.properties.isSeeded == false {
+        trial.cost!.losesAllData = true
+      }
       trial.copySlices(until: Diagnosis.slice(at: trial.fork.simulation.now - Outcomes.stallAfter))
       measureHarm(in: &trial)
       trial.cost!.repairsOutage = trial.isJudgedAlone && risks[trial.index].isRepair

@@ -50,7 +50,8 @@ package struct Clients {
 extension Clients {
   /// Stores the initial version of a key on its replicas.
   mutating func preload(_ key: UInt32, _ groups: inout ReplicaGroups, _ world: inout World) {
-    for replica in groups.servers.replicaNodes(of: key, world) {
+    for replica in groups.servers.replicaNodes(of: key, world)
+    where world.properties(of: replica, for: key).isSeeded {
       world.hosts[replica.index].store.apply(.initial, to: key)
     }
   }

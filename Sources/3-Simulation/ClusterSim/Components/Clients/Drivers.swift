@@ -69,6 +69,17 @@ struct Drivers {
       nodes = ContiguousArray(world.nodesKnown(toClientsIn: location).map(\.rawValue))
     case .monitor, .reconnect, .ask: break
     }
+    func isHidden(_ node: UInt16) -> Bool {
+      !world.properties(of: NodeID(node), for: key).isReadable
+    }
+    if nodes.contains(where: isHidden) {
+      nodes.removeAll(where: isHidden)
+      if nodes.isEmpty {
+        nodes += world.storageNodes.filter { isUp[$0.index] }.map(\.rawValue).filter {
+          !isHidden($0)
+        }
+      }
+    }
     if last != .max, nodes.count > 1 { nodes.removeAll { $0 == last } }
     guard !nodes.isEmpty else { return nil }
     return nodes[world.clients[location].nextTurn() % nodes.count]

@@ -214,7 +214,9 @@ extension GroupServers {
   func replicaForRead(
     in group: Int, at node: NodeID, prefersNearby: Bool, turn: inout Int, _ world: inout World
   ) -> NodeID? {
-    let replicas = hosts(ofGroup: group)
+    let replicas = hosts(ofGroup: group).filter {
+      world.configuration.properties(of: $0, inGroup: group).isReadable
+    }
     if replicas.contains(node) { return node }
     let table = world.members[node.index]!.table
     var usable = replicas.filter {

@@ -8,6 +8,12 @@ public struct MemberProperties: Equatable, Sendable {
   public var acknowledges = true
   /// How long after a write the node receives it.
   public var lag = SimDuration.zero
+  /// How long after a write the node shows it to readers, although it has received it.
+  public var replayLag = SimDuration.zero
+  /// Whether clients may read from the node while it is a replica.
+  public var isReadable = true
+  /// Whether the node has the data from before the run. One that is on its first sync doesn't.
+  public var isSeeded = true
   /// The shards in which the node has these properties, counted from 1. Empty means all.
   public var shards: [Int] = []
 
@@ -22,6 +28,8 @@ public struct MemberProperties: Equatable, Sendable {
     [
       ("votes", "\(votes)"), ("promotable", "\(isPromotable)"),
       ("acknowledges", "\(acknowledges)"), ("lag", lag.description),
+      ("replay_lag", replayLag.description), ("readable", "\(isReadable)"),
+      ("seeded", "\(isSeeded)"),
     ]
   }
 
@@ -42,6 +50,9 @@ public struct MemberProperties: Equatable, Sendable {
     case ("promotable", let flag?, _): isPromotable = flag
     case ("acknowledges", let flag?, _): acknowledges = flag
     case ("lag", _, let span?) where Self.lags.contains(span): lag = span
+    case ("replay_lag", _, let span?) where Self.lags.contains(span): replayLag = span
+    case ("readable", let flag?, _): isReadable = flag
+    case ("seeded", let flag?, _): isSeeded = flag
     default: return false
     }
     return true

@@ -623,6 +623,15 @@ extension SettingCatalog {
       "a primary that restarts without data before a failover stays the primary, and its replicas "
         + "copy it, as in Redis Cluster", live: false),
     flag(
+      "replication.serve_stale", \.replication.servesStale,
+      "a replica serves reads even while it has no link to its primary"),
+    flag(
+      "replication.reads_when_down", \.replication.readsWhenDown,
+      "a node serves reads even while it considers the cluster down"),
+    span(
+      "replication.retry_after", \.replication.retryAfter,
+      "how long Sentinels wait after a failover that found no replica", anySpan),
+    flag(
       "replication.unclean_election", \.replication.uncleanElection,
       "if no in-sync replica is left, promote an out-of-sync one, which can lose writes"),
     flag(

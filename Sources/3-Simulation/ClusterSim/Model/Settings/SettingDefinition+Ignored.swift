@@ -88,8 +88,16 @@ extension SettingDefinition {
       .setting("replication.decider", ["lease-store"])
     ),
     (
-      ["replication.replica_validity", "replication.trust_empty_primary"],
+      [
+        "replication.replica_validity", "replication.trust_empty_primary",
+        "replication.reads_when_down",
+      ],
       .setting("replication.decider", ["masters"])
+    ),
+    (["replication.retry_after"], .setting("replication.decider", ["sentinels"])),
+    (
+      ["replication.serve_stale", "replication.reads_when_down"],
+      .setting("replication.reads", ["any"])
     ),
     (
       ["raft.forwarding", "client.discovery", "client.pool"], .setting("client.routing", ["direct"])

@@ -480,6 +480,12 @@ extension Settings {
     public var uncleanElection = false
     /// With the decider `masters`, whether a primary that returns without data keeps its role.
     public var trustsEmptyPrimary = false
+    /// Whether a replica that has lost its link to the primary serves reads.
+    public var servesStale = true
+    /// With the decider `masters`, whether a node that considers the cluster down serves reads.
+    public var readsWhenDown = false
+    /// With Sentinels, the time from a failover that found no replica until the next attempt.
+    public var retryAfter = SimDuration.seconds(360)
     /// How many replicas a write needs besides the primary. A semi-synchronous write waits for that
     /// many, and for at least one. An asynchronous write is rejected while fewer are responding.
     public var minReplicas = 0

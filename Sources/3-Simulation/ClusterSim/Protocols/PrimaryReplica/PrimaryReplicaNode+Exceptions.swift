@@ -5,6 +5,8 @@ struct MemberExceptions {
   var neverAcknowledging = SlotSet()
   /// For each slot, the nanoseconds by which its log lags. Empty if no server lags.
   var lags: [Int64] = []
+  /// For each slot that has one, the nanoseconds after a write before which it doesn't replay it.
+  var replayLags: [Int: Int64] = [:]
 
   func lag(of slot: Int) -> Int64 { slot < lags.count ? lags[slot] : 0 }
 

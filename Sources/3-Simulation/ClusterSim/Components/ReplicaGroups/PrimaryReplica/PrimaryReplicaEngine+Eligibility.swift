@@ -18,6 +18,9 @@ extension PrimaryReplicaEngine {
       if !member.votes { exceptions.nonVoting.insert(slot) }
       if !member.isPromotable { exceptions.neverPromoted.insert(slot) }
       if !member.acknowledges { exceptions.neverAcknowledging.insert(slot) }
+      if properties.replayLag > .zero {
+        exceptions.replayLags[slot] = properties.replayLag.nanoseconds
+      }
       if member.lags {
         exceptions.lags += repeatElement(0, count: slot - exceptions.lags.count)
         exceptions.lags.append(properties.lag.nanoseconds)

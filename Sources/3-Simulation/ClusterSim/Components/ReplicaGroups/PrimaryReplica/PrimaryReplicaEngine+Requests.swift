@@ -33,7 +33,7 @@ extension PrimaryReplicaEngine {
       servers[$0].counts && side.contains(servers[$0].host)
     }
     if kind == .read, settings.reads == .any, settings.failover != .cold {
-      return here.contains { !nodes[$0].disk.isBlank }
+      return here.contains { hasDataToServe($0, settings) }
     }
     let slots = here.reduce(SlotSet()) { $0.adding(servers[$1].slot) }
     return here.contains { server in
@@ -132,7 +132,7 @@ extension PrimaryReplicaEngine {
     let canRead: Bool =
       switch isChosen ? .any : world.settings.replication.reads {
       case .primary: node.serves(now: world.clock(of: host))
-      case .any: !node.disk.isBlank && (node.role == .replica || node.isReady)
+      case .any: servesAnyRead(request.server, servers, &world)
       }
     guard canRead else {
       servers.reply(request, failure: .notEnoughReplicas, &world)
@@ -146,6 +146,27 @@ extension PrimaryReplicaEngine {
     }
     world.hosts[host.index].readsServed += 1
     servers.reply(request, world.hosts[host.index].store.get(request.key), &world)
+  }
+
+  /// An empty Redis replica answers that keys don't exist, where others wait for their data.
+  private func hasDataToServe(_ server: Int, _ settings: Settings.Replication) -> Bool {
+    let isRedis = settings.decider == .sentinels || settings.decider == .masters
+    return (!nodes[server].disk.isBlank || isRedis && settings.servesStale)
+      && (settings.decider != .masters || settings.readsWhenDown || !nodes[server].isFenced)
+  }
+
+  /// Whether a server serves a read that needs no primary.
+  private func servesAnyRead(_ server: Int, _ servers: GroupServers, _ world: inout World) -> Bool {
+    let settings = world.settings.replication
+    guard hasDataToServe(server, settings) else { return false }
+    guard nodes[server].role == .replica else { return nodes[server].isReady }
+    guard !settings.servesStale else { return true }
+    // A link ends when the primary's process does, or else after Redis's `repl-timeout` of 60s.
+    let primary = servers.host(at: nodes[server].disk.primary, of: servers[server].group)
+    let isClosed =
+      world.hosts[primary.index].state == .killed && !world.hosts[primary.index].isPoweredOff
+    return nodes[server].source != nil && !isClosed
+      && world.clock(of: servers[server].host) - nodes[server].lastContact < 60_000_000_000
   }
 
   /// Records which pending writes have reached a replica, based on the log index that the replica

@@ -63,7 +63,12 @@ extension PrimaryReplicaEngine {
     let isInBatch =
       entry.adopted != nil
       && !nodes[server].applied.isMultiple(of: UInt64(nodes[server].options.batch))
-    if isInBatch {
+    let lag =
+      nodes[server].role == .replica
+      ? nodes[server].exceptions.replayLags[servers[server].slot] : nil
+    if let wait = lag.map({ entry.writtenAt + $0 - world.clock(of: host) }), wait > 0 {
+      world.setTimer(host, .replay, value: UInt64(server), after: wait)
+    } else if isInBatch {
       world.setTimer(host, .replay, value: UInt64(server), after: 0)
     } else if world.settings.replication.replayOnWorkers {
       world.beginReplayJob(of: server, at: host)

@@ -326,11 +326,11 @@ extension PrimaryReplicaEngine {
       let isPrimary = nodes[server].role == .primary
       // Neither a longer timeout nor an answer of the voters brings back a primary that they replaced.
       let staysDown =
-        nodes[server].isFenced && settings.failsOverByItself
+        isPrimary && nodes[server].isFenced && settings.failsOverByItself
         && voterState!.primaries[servers[server].group] != server
       let isFenced =
         lacksCoverage
-        || isPrimary && settings.fencing
+        || (isPrimary || settings.decider == .masters) && settings.fencing
           && (staysDown || silence(of: server, at: now) >= settings.stepDown)
       if settings.decider == .leaseStore {
         world.hosts[servers[server].host.index].refusesClients =
