@@ -617,10 +617,6 @@ redis:
     - events: crash > empty-return, crash follower > restart
       cluster: any
       documented: https://github.com/redis/docs/blob/main/content/operate/oss_and_stack/management/replication.md
-    - events: crash|outage|partition voter no-majority > restart|heal
-      differs: real Sentinels promote no replica that lost its master over 10 times down-after-milliseconds before they noticed
-    - events: outage > restart follower, crash > crash > restart follower
-      differs: real Sentinels retry a failed failover only after twice failover-timeout, which is 6min by default
   differs:
     With Sentinel, whose quorum is taken to be a majority. WAIT is not modeled.
   tunable: replication.serve_stale replication.retry_after storage.page_cache storage.sync_interval replication.in_sync_timeout

@@ -71,6 +71,7 @@ enum FailoverPanel {
         case .noReplica: "no replica is left"
         case .noMajority: "nobody has a majority"
         case .noneInSync: "no replica is in sync"
+        case .awaitsRetry: "the Sentinels wait to retry"
         case .noneEligible: "no replica is eligible"
         }
       return [obstacle.text, brief].map {

@@ -1,4 +1,4 @@
-/// Why a replica group can't replace its primary, however long it waits.
+/// Why a replica group can't replace its primary.
 public enum FailoverObstacle: Sendable {
   /// No other server that has data is running.
   case noReplica
@@ -8,6 +8,8 @@ public enum FailoverObstacle: Sendable {
   case noneInSync
   /// The replicas that are left are too far behind, or must not be promoted.
   case noneEligible
+  /// The Sentinels have found no replica, and wait before they look again.
+  case awaitsRetry
 }
 
 extension FailoverObstacle {
@@ -17,6 +19,7 @@ extension FailoverObstacle {
     case .noMajority: "no replica can get a majority of votes"
     case .noneInSync: "no in-sync replica is left to take over"
     case .noneEligible: "the remaining replicas are too far behind, or must not be promoted"
+    case .awaitsRetry: "the Sentinels found no replica, and wait before they try again"
     }
   }
 
@@ -25,6 +28,7 @@ extension FailoverObstacle {
     switch self {
     case .noneInSync: "`promote` or unclean election ends this, but loses writes"
     case .noneEligible: "`promote` ends this, but loses what the replica lacks"
+    case .awaitsRetry: "`promote` ends this at once"
     case .noReplica, .noMajority: nil
     }
   }
@@ -75,7 +79,9 @@ extension PrimaryReplicaEngine {
             && node.wouldDiscardWrites(promoting: node.logStatus, over: nodes[$0].logStatus)
         }
     }
-    return electable.contains { isEligible($0, servers, world) && !lacksWrites($0) }
-      ? nil : .noneEligible
+    guard electable.contains(where: { isEligible($0, servers, world) && !lacksWrites($0) }) else {
+      return .noneEligible
+    }
+    return voterState?.retryAt[group] == nil ? nil : .awaitsRetry
   }
 }

@@ -41,6 +41,13 @@ extension PrimaryReplicaEngine {
       let missing = Int(reported) - Int(node.last)
       return missing * world.settings.workload.valueSize <= settings.maxLag
     }
+    if settings.decider == .sentinels, node.source != nil,
+      let noticed = voterState.noticedAt[servers[server].group]
+    {
+      // Sentinels refuse a replica that had been without its master for ten timeouts when they noticed.
+      let silence = world.clock(of: servers[server].host) - node.lastContact
+      return silence - (world.now - noticed).nanoseconds <= 10 * settings.lease.nanoseconds
+    }
     guard settings.decider == .masters else { return true }
     // The lease is a node timeout plus the mean wait for a ping, which is a quarter of one.
     let usual = SimDuration.seconds(11 * settings.lease.seconds / 1.25 + 10)

@@ -15,6 +15,10 @@ package struct VoterState {
   /// For each server that has been a primary, the end of its log when the voters last heard from it.
   var reportedPositions: [Int: UInt64] = [:]
   var heartbeats = VoterHeartbeats()
+  /// For each group whose master is silent, when the Sentinels noticed that.
+  var noticedAt: [Int: Instant] = [:]
+  /// For each such group in which a failover found no replica, when the Sentinels may try again.
+  var retryAt: [Int: Instant] = [:]
   /// For each deposed primary that the others reach again, since when they have, and when last.
   var sightings: [Int: ClosedRange<Instant>] = [:]
 }
@@ -257,8 +261,14 @@ extension PrimaryReplicaEngine {
       return
     }
     let silence = silence(of: primary, at: now)
-    if silence < settings.lease { electionBegan[group] = nil }
-    guard settings.failover != .manual, silence >= settings.lease else { return }
+    if silence < settings.lease {
+      (electionBegan[group], voterState!.noticedAt[group], voterState!.retryAt[group]) = (
+        nil, nil, nil
+      )
+    }
+    guard settings.failover != .manual, silence >= settings.lease,
+      settings.decider != .sentinels || sentinelsMayTry(group, servers, &world)
+    else { return }
     let reachable = present.filter {
       servers[$0].counts && !nodes[$0].disk.isBlank && isInContact($0, servers, world)
     }
@@ -346,6 +356,21 @@ extension PrimaryReplicaEngine {
       world.note(.storage, isFenced ? "\(name) stops serving: \(reason)" : "\(name) serves again")
       primaryChanges += 1
       world.topologyChanged()
+    }
+  }
+
+  /// Patroni demotes a primary by restarting it. The shutdown waits until each connected standby has
+  /// the whole log or has met `wal_sender_timeout` of 60s, and PostgreSQL
+  /// accepts no connections meanwhile.
+  private func hasSilentStandby(_ server: Int, _ servers: GroupServers, _ world: inout World)
+    -> Bool
+  {
+    let now = world.clock(of: servers[server].host)
+    return nodes[server].others.contains { slot in
+      let standby = world.hosts[servers.host(at: UInt8(slot), of: servers[server].group).index]
+      let heardAt = nodes[server].progress[slot].heardAt
+      return (standby.state != .killed || standby.isPoweredOff) && heardAt != .min
+        && (1_000_000_000..<60_000_000_000).contains(now - heardAt)
     }
   }
 }
