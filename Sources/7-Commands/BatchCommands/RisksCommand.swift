@@ -254,7 +254,7 @@ struct RisksCommand {
       ("depends_on", .strings(results.conditions(of: risk))),
       ("basis", .string(evidence?.basis.rawValue)), ("difference", .string(evidence?.difference)),
       ("noticed_s", .number(scenario.modelsDetection ? cost.detectionTime?.seconds : nil)),
-      ("recovered_s", .number(cost.recoveryTime?.seconds)),
+      ("recovered_s", .number(risk.recoveryTime?.seconds)),
       ("recovered_s_by_location", .object(recoveries)),
       ("worst", cost.worstJSON), ("end", cost.endJSON),
     ])

@@ -151,7 +151,7 @@ extension Risk.Cost {
     worstHarm?.end.flatMap { $0.kind.isOutage ? $0.harms[0].share : nil } ?? 0
   }
 
-  /// Whether service never returns to normal. `recoveryTime` alone misses waits of one to two seconds.
+  /// Whether service never returns to normal.
   public var isLasting: Bool {
     recoveryTime == nil || hidesNewWrites || endShare >= Diagnosis.failingThreshold
   }

@@ -28,13 +28,14 @@ extension Risk {
     }
     guard leading.until != nil else { return .no }
     guard cost.harms.allSatisfy({ $0.end == nil }) else { return .partly }
-    // After a peak, a smaller share can go on failing for a while.
-    let tail = cost.harms[0].isPeak ? cost.recoveryTime : nil
-    // A harm is dated by when its requests were sent, and one that waited was answered later.
-    let ends = cost.harms.map { harm in
-      harm.until.map { harm.kind == .waited ? $0 + Outcomes.stallAfter : $0 }
-    }
-    return (ends + [tail]).compactMap { $0 }.max().map(recovery(at:))
+    // Stale reads and slow responses disrupt no request, so their own ends count.
+    let others = cost.harms.filter { !$0.kind.isOutage || cost.recoveryTime == .zero }
+    return (others.map(\.until) + [cost.recoveryTime]).compactMap { $0 }.max().map(recovery(at:))
+  }
+
+  /// The time of `recovery` if it has one, and otherwise the time until requests are served again.
+  public var recoveryTime: SimDuration? {
+    if case .after(let time)? = recovery { time } else { cost?.recoveryTime }
   }
 
   private func recovery(at time: SimDuration) -> Recovery {

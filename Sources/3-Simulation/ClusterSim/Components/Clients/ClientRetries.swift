@@ -103,7 +103,7 @@ extension Clients {
       return false
     }
     world.metrics.retried(operation, at: world.now.nanoseconds)
-    world.metrics.disruptions?.attemptFailed(operation, at: world.now.nanoseconds)
+    world.metrics.disruptions?.attemptFailed(operation)
     world.traces.step(
       operation.trace, .failed(reason), by: world.clients[location].host,
       to: reason == .noCoordinator ? nil : NodeID(operation.server), at: world.now.nanoseconds)

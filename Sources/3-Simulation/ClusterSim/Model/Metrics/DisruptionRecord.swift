@@ -1,7 +1,7 @@
 /// Records when each location's clients were disrupted. It is used in forks (copies of the run),
 /// and starts recording when the fork is created.
 ///
-/// A request is disrupted if its first attempt fails or if it takes longer than `stallTime`.
+/// A request is disrupted if its first attempt fails or if it stalls, and counts when it was sent.
 /// Counting only failed requests would miss a pause or report it far too late, because database
 /// drivers hide a failover behind long timeouts and retries.
 struct DisruptionRecord: Sendable {
@@ -9,10 +9,9 @@ struct DisruptionRecord: Sendable {
     var sent = 0
     var succeeded = 0
     var disrupted = 0
+    /// When the last of the undisrupted requests was answered, counted from the start of the record.
+    var servedAt = SimDuration.zero
   }
-
-  /// A request counts as stalled if it takes longer than this.
-  static let stallTime = SimDuration.seconds(2)
 
   private let start: Instant
   /// The recorded disruptions, indexed by location and then by time in steps of
@@ -28,38 +27,36 @@ struct DisruptionRecord: Sendable {
 
   @inline(never)
   mutating func began(_ operation: Operation) {
-    count(\.sent, of: operation, at: operation.invoked)
+    update(operation, at: operation.invoked) { $0.sent += 1 }
   }
 
-  /// Records a successful request. If it succeeded on the first attempt but took longer than
-  /// `stallTime`, it also counts as disrupted. The disruption is recorded at `now`, on the
-  /// assumption that the outage that delayed the request has just ended.
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
-    count(\.succeeded, of: operation, at: now)
-    if operation.attempt == 0, now - operation.invoked > Self.stallTime.nanoseconds {
-      count(\.disrupted, of: operation, at: now)
-    }
-  }
-
-  /// Records that an operation's first attempt failed. If the attempt took `stallTime` or longer,
-  /// the failure is recorded at the attempt's start time, because the outage may have ended long
-  /// before the attempt timed out.
-  @inline(never)
-  mutating func attemptFailed(_ operation: Operation, at now: Int64) {
+    update(operation, at: now) { $0.succeeded += 1 }
     guard operation.attempt == 0 else { return }
-    let hasStalled = now - operation.invoked >= Self.stallTime.nanoseconds
-    count(\.disrupted, of: operation, at: hasStalled ? operation.invoked : now)
+    guard now - operation.invoked < Outcomes.stallAfter.nanoseconds else {
+      return attemptFailed(operation)
+    }
+    let servedAt = SimDuration(nanoseconds: now - start.nanoseconds)
+    update(operation, at: operation.invoked) { $0.servedAt = servedAt }
   }
 
-  private mutating func count(
-    _ counter: WritableKeyPath<Slice, Int>, of operation: Operation, at time: Int64
+  /// A request that was on its way at the start counts then, unless it had stalled before.
+  @inline(never)
+  mutating func attemptFailed(_ operation: Operation) {
+    guard operation.attempt == 0, operation.invoked > (start - Outcomes.stallAfter).nanoseconds
+    else { return }
+    update(operation, at: max(start.nanoseconds, operation.invoked)) { $0.disrupted += 1 }
+  }
+
+  private mutating func update(
+    _ operation: Operation, at time: Int64, _ change: (inout Slice) -> Void
   ) {
     guard time >= start.nanoseconds else { return }
     let location = Int(operation.location)
     let index = Int((time - start.nanoseconds) / OutcomeRecord.slice.nanoseconds)
     while slices[location].count <= index { slices[location].append(Slice()) }
-    slices[location][index][keyPath: counter] += 1
+    change(&slices[location][index])
   }
 }
 

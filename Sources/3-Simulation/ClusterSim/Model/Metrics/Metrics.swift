@@ -241,7 +241,7 @@ public struct Metrics: Sendable {
     partitionWrites.count(operation) { $0.failed += 1 }
     if !isRead { windows[Int(operation.location)].failedWrites += 1 }
     windows[Int(operation.location)].ended += 1
-    disruptions?.attemptFailed(operation, at: now)
+    disruptions?.attemptFailed(operation)
     outcomes.failed(Int(operation.location), isRead: isRead, invoked: operation.invoked, at: now)
   }
 

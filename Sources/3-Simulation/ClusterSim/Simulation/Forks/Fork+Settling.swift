@@ -88,7 +88,7 @@ extension Fork {
     settlement.isCutShort = simulation.state.isOverloaded
     guard recoveryTime == nil else { return }
     // Leave out the latest requests, because it is too early to know whether they will stall.
-    let end = max(0, Int((elapsed - DisruptionRecord.stallTime).seconds) * Self.slicesPerSecond)
+    let end = max(0, Int((elapsed - Outcomes.stallAfter).seconds) * Self.slicesPerSecond)
     let late = slices.map { $0.prefix(end).dropFirst(end / 2).total }
     settlement.lastingShare = min(1, Double(late.total.disrupted) / Double(max(1, late.total.sent)))
     settlement.staysDown =
@@ -98,7 +98,7 @@ extension Fork {
 
   private static func stalledOperations(in simulation: Simulation) -> [Operation] {
     var stalled: [Operation] = []
-    let limit = (simulation.now - DisruptionRecord.stallTime).nanoseconds
+    let limit = (simulation.now - Outcomes.stallAfter).nanoseconds
     simulation.world.operations.visit { if $1.invoked <= limit { stalled.append($1) } }
     return stalled
   }
@@ -107,16 +107,16 @@ extension Fork {
   /// attempts.
   private var disruptions: [[DisruptionRecord.Slice]] {
     var record = simulation.world.metrics.disruptions!
-    let now = simulation.now.nanoseconds
     for operation in Self.stalledOperations(in: simulation) {
-      record.attemptFailed(operation, at: now)
+      record.attemptFailed(operation)
     }
     return record.slices
   }
 
   /// Returns the time at which the disruption to clients ended, or zero if there was no disruption.
   /// A second counts as disrupted if its share of disrupted requests is clearly above
-  /// `normalShare`. The disruption ends with the last disrupted request in the last such second.
+  /// `normalShare`. The disruption ends when the requests are served that were sent just after the
+  /// last disrupted one of the last such second.
   private static func endOfDisruption(
     _ slices: [DisruptionRecord.Slice], beyond normalShare: Double
   ) -> SimDuration {
@@ -132,7 +132,8 @@ extension Fork {
       // requests are disrupted. That is random noise, not a continuation of the earlier disruption.
       let followsQuiet = OutcomeRecord.slice * first >= end + quietTime
       if followsQuiet, 50 * second.total.disrupted <= second.total.sent { continue }
-      end = OutcomeRecord.slice * (second.lastIndex { $0.disrupted > 0 }! + 1)
+      let last = second.lastIndex { $0.disrupted > 0 }!
+      end = max(OutcomeRecord.slice * (last + 1), slices[last].servedAt)
     }
     return end
   }
@@ -148,8 +149,8 @@ extension Settings {
       ? SimDuration.seconds(3 * membership.phiThreshold * membership.gossipInterval.seconds)
       : membership.suspectAfter + membership.deadAfter
     // Clients that have not noticed a silent node are disrupted meanwhile, which the run sees by itself.
-    var time = detection + min(client.downAfter, DisruptionRecord.stallTime)
-    time = time + min(client.timeout, DisruptionRecord.stallTime)
+    var time = detection + min(client.downAfter, Outcomes.stallAfter)
+    time = time + min(client.timeout, Outcomes.stallAfter)
     if storage.engine == .raft { time = time + raft.electionMax + raft.stepDown }
     if storage.engine == .primaryReplica {
       time = time + replication.lease + replication.redirect
