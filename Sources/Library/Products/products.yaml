@@ -88,15 +88,11 @@ cassandra:
       cluster: any
       documented: https://docs.datastax.com/en/cql-oss/3.1/cql/cql_using/update_ks_rf_t.html
       needs: storage.fill_new_replicas
-    - events: crash, outage, pause
-      differs: with authentication, logins can fail too, since system_auth has one replica by default
     - events: crash, outage, pause, partition, bad-link, slow-node, gray-failure
       cluster: storage.read_targets=quorum
       differs: speculative retries, which ask a further replica when one is late, are not modeled
     - events: empty-return
       differs: a real node that lost its data must be replaced, and then streams it
-    - events: clock-skew
-      differs: the clients' clocks order the writes, and they are not modeled
   differs:
     Drivers set the timestamps, and the clocks of clients are not modeled. A read loads every replica and
     takes the fastest; Cassandra asks only as many as the level needs, as storage.read_targets quorum does.
@@ -164,15 +160,11 @@ scylladb:
       documented: https://docs.scylladb.com/manual/master/kb/rf-increase.md
       needs: storage.fill_new_replicas
       differs: with tablets, which are the default, new replicas do get the data
-    - events: crash, outage, pause
-      differs: with authentication in older versions, logins can fail too, since system_auth has one replica
     - events: crash, outage, pause, partition, bad-link, slow-node, gray-failure
       cluster: storage.read_targets=quorum
       differs: speculative retries, which ask a further replica when one is late, are not modeled
     - events: empty-return
       differs: a real node that lost its data must be replaced, and then streams it
-    - events: clock-skew
-      differs: the clients' clocks order the writes, and they are not modeled
   differs:
     Modeled as Cassandra with vnodes and its Java driver; tablets are not modeled.
     Drivers set the timestamps. The clocks of clients are not modeled, and neither are logins.
@@ -681,7 +673,6 @@ redis-cluster:
       documented: https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
     - events: crash leader > empty-return leader
       needs: replication.trust_empty_primary
-      differs: a master that is back before its failover loses every key of its shard
     - events: member-change, member-change-while-down
       differs: a real master gets or gives up slots only when you reshard
   differs: Replica migration and WAIT are not modeled.
@@ -878,8 +869,8 @@ consul:
     - events: crash, outage, partition, crash > crash|outage
       cluster: read=stale
       documented: https://developer.hashicorp.com/consul/api-docs/features/consistency
-    - events: outage, crash > crash
-      differs: Autopilot may remove dead servers one by one, and so shrink the quorum
+    - events: crash|outage > crash, partition > heal
+      differs: Autopilot removes a dead or unreachable server, which shrinks the quorum and delays its return
     - events: partial-partition
       needs: raft.forwarding
   differs:
