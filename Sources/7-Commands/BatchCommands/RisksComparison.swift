@@ -100,7 +100,7 @@ struct RisksComparison {
     let recovery =
       if cost.isLasting {
         "never" + (lasting < trials.count ? " \(lasting)/\(trials.count)" : "")
-      } else if let time = risk.recoveryTime, time > .zero {
+      } else if let time = trials[0].recoveryTime, time > .zero {
         NumberFormat.duration(seconds: time.seconds)
       } else {
         cost.worstHarm.map { $0.kind == .stale ? "stale" : "slow" } ?? "ok"
