@@ -14,8 +14,8 @@ struct FailoverTimer: Sendable {
   /// Another setting of the product that has to follow the timer, in the same unit. It is the timeout
   /// at `path`, minus `offset`.
   private let companion: (name: String, path: String, offset: SimDuration)?
-  /// The shortest stall to which the product reacts is the timeout at `path`, minus `offset`. If nil,
-  /// it is the timer.
+  /// The shortest stall to which the product reacts is the timeout at `path`, minus `offset` or half of
+  /// the timer, whichever is less. If nil, it is the timer.
   private let stall: (path: String, offset: SimDuration)?
   /// The smallest value that a fix proposes, because a smaller one needs faster heartbeats too.
   private let floor: SimDuration?
@@ -105,7 +105,7 @@ struct FailoverTimer: Sendable {
     guard let (path, offset) = stall, let text = SettingCatalog.find(path)?.text(in: changed),
       let timeout = try? SimDuration.parse(text).get()
     else { return value }
-    return timeout - (changed.storage.engine == .raft ? changed.raft.heartbeat : offset)
+    return timeout - min(offset == .zero ? changed.raft.heartbeat : offset, value / 2)
   }
 
   /// Returns the settings of `product` that differ when its timer is `value`.

@@ -12,7 +12,7 @@
 #              a `setting`: `NAME UNIT`, of which it proposes a whole number, and no less than `floor`.
 #              A `companion` follows in the same unit: `NAME PATH [OFFSET]` is that timeout minus OFFSET.
 #              `stall`, also `PATH [OFFSET]`, is the shortest stall that the product reacts to, if that is
-#              not the timer. Under Raft, its offset is one heartbeat interval
+#              not the timer. Without an offset, it is one of Raft's heartbeat intervals
 #   reads      its consistency levels, the default first: `id: meaning; path=value ...`, or only the
 #   writes       ids if they count replicas as in Cassandra
 #   layout     the cluster that its name opens, as the options of `new`: nodes, replicas, shards, between
@@ -847,7 +847,7 @@ consul:
   nodes: consul operator raft list-peers
   timeout:
     {name: the base election timeout, default: 5s, least: 1s, most: 10s, setting: raft_multiplier 1s,
-     stall: raft.step_down,
+     stall: raft.step_down 100ms,
      scales: raft.heartbeat raft.election_min raft.election_max raft.step_down}
   reads:
     default: the leader, while it holds its lease; raft.reads=lease
