@@ -13,6 +13,8 @@ struct LessonChanges {
   private(set) var others: [Action] = []
   /// The reads and writes that were sent by hand.
   private(set) var requests: [Action] = []
+  /// The held messages that were dropped.
+  private(set) var drops: [Action] = []
 
   init(from start: Simulation, to now: Simulation) {
     if now.settings != start.settings {
@@ -49,8 +51,9 @@ struct LessonChanges {
       others.removeAll { if case .split(key, _) = $0 { true } else { false } }
       if splitCount > 1 { others.append(action) }
     case .read, .write, .append: requests.append(action)
+    case .dropMessage: drops.append(action)
     case .kill, .restart, .freeze, .thaw, .wipe, .fault, .recover, .partition, .outage, .heal,
-      .coldCache, .burst, .hotKey, .ramp, .set, .release, .releaseMessage, .dropMessage:
+      .coldCache, .burst, .hotKey, .ramp, .set, .release, .releaseMessage:
       break
     }
   }
@@ -60,6 +63,9 @@ extension Lesson.Step {
   /// Whether the learner must take exactly the actions that the lesson step asks for. In such a
   /// step, any other action could make the step's closing explanation wrong.
   private var isScripted: Bool { predict != nil && design == nil && growth == nil && !isUnguided }
+
+  /// Whether the learner must take exactly the step's actions, and all of them are on offer.
+  var isPlayedByOffers: Bool { isScripted && !offers.isEmpty && unofferedActions.isEmpty }
 
   /// Returns the first traffic burst, hot key or cache flush that the learner caused without being
   /// asked to. Such a fault ends by itself, but may leave servers permanently overloaded.
@@ -144,6 +150,9 @@ extension Lesson.Step {
   func detour(_ changes: LessonChanges, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     var asked = act.map(\.action)
+    if isPlayedByOffers, let drop = changes.drops.first(where: { !asked.contains($0) }) {
+      return .did(drop)
+    }
     let paths = asked.compactMap { if case .set(let path, _) = $0 { path } else { nil } }
     for change in changes.settings {
       guard case .set(let path, _) = change else { continue }

@@ -19,7 +19,7 @@ extension LessonRunner {
 
   /// Why a step is still open although its goals have held for long enough.
   public enum Wait: Equatable, Sendable {
-    /// What the conclusion asserts has not happened yet.
+    /// A request has not returned, or what the conclusion asserts has not happened yet.
     case forResult
     /// What it asserts depends on an order search that is still running.
     case forOrders
@@ -69,13 +69,15 @@ extension LessonRunner {
       || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
   }
 
-  /// Whether the learner has sent and delivered as much as the step's solution does, and a goal is
+  /// Whether the learner has done as much as the step's solution does, and a goal is
   /// still open after those requests have had time to finish. The usual reason is their order.
   public func hasMissedGoals(in simulation: Simulation) -> Bool {
-    guard stage == .acting, let step, step.isGuided, !step.act.isEmpty,
-      step.act.allSatisfy(\.action.isOperation), goals.contains(where: { !$0.holds })
+    guard stage == .acting, let step, step.isGuided, step.act.last?.action.isOperation == true,
+      goals.contains(where: { !$0.holds })
     else { return false }
-    let sent = simulation.actionLog.dropFirst(start.actionLog.count).filter(\.action.isOperation)
+    guard step.isPlayedByOffers || step.act.allSatisfy(\.action.isOperation) else { return false }
+    let sent = simulation.actionLog.dropFirst(start.actionLog.count)
+      .filter { step.isPlayedByOffers || $0.action.isOperation }
     guard let last = sent.dropFirst(step.act.count - 1).first else { return false }
     return simulation.now - last.at > simulation.settings.client.timeout
   }
@@ -129,8 +131,9 @@ extension LessonRunner {
     return isDue && reason == nil
   }
 
-  /// Returns nil if the step's conclusion is true of the run so far.
+  /// Returns nil if the prediction can be graded, and the conclusion is true of the run so far.
   private func wait(for step: Lesson.Step, in simulation: Simulation) -> Wait? {
+    if step.predict != nil, simulation.awaitsRequestByHand { return .forResult }
     guard let miss = step.expectation?.miss(in: simulation, since: since) else {
       return waitForTwin(in: simulation)
     }
@@ -147,6 +150,16 @@ extension LessonRunner {
     if case .inVain? = wait { return wait }
     return TwinRuns(of: simulation) != nil
       ? nil : .inVain("the partition is not the only reason for the stale read")
+  }
+}
+
+extension Simulation {
+  /// Whether a read or write by hand is still to return. One that holds its messages may never
+  /// return, so it is awaited only until the last action has had its effect.
+  fileprivate var awaitsRequestByHand: Bool {
+    guard !clients.userOperations.isEmpty else { return false }
+    guard isHoldingMessages else { return true }
+    return !isSettled && now - (actionLog.last?.at ?? .zero) < settings.client.timeout
   }
 }
 
