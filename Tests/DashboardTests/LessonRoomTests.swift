@@ -46,7 +46,11 @@ import Testing
       acting.predict(step.estimate == nil ? .skipped : .number(123_456))
       return pages + [("the conclusion", acting)]
     }
-    acting.predict(.skipped)
+    if case .choices(let choices)? = step.predict?.kind {
+      acting.predict(
+        .choice(choices.indices.max { choices[$0].text.count < choices[$1].text.count }!))
+    }
+    acting.predict(.number(1))
     acting.update(simulation)
     pages.append(("the task with its hint", acting))
     let done = Lesson.Goal(text: .init(parts: []), condition: try Condition.parse("nodes.up >= 0"))

@@ -145,7 +145,7 @@ import Testing
     try player.press("Enter")
     try player.wait(for: "Your goal")
     try player.add("cache")
-    try player.wait(for: "not met yet. Press I")
+    try player.wait(for: "not enough yet. i shows")
   }
 
   @Test func changes_areRefusedBeforeThePrediction_andTrafficCantBeLowered() throws {

@@ -88,11 +88,17 @@ enum PanelKeys {
     }
   }
 
-  private static var system: [ScreenKey] {
+  /// The keys that select a tier of the system diagram, and change its machines.
+  static var scaling: [ScreenKey] {
     [
       ScreenKey([.move(.left), .move(.right)], "tier", .high, name: "←→", help: "Select a tier."),
       ScreenKey(.addMachine, "add", .high), ScreenKey(.removeMachine, "remove"),
       ScreenKey([.resize(up: false), .resize(up: true)], "size", .high),
+    ]
+  }
+
+  private static var system: [ScreenKey] {
+    scaling + [
       ScreenKey(.fault(.kill), "kill", .low),
       ScreenKey([.traffic(up: false), .traffic(up: true)], "traffic"),
       ScreenKey(.show(.improve), "improve", .high), ScreenKey(.show(.faults), "faults", .low),

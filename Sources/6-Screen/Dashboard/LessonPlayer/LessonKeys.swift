@@ -53,8 +53,9 @@ enum LessonKeys {
       return [ScreenKey(.lessonContinue, label, .high), hint, skip]
     case .watching: return [pause, faster, skip]
     case .acting where step?.growth != nil:
-      return [
-        ScreenKey(.show(.improve), "improve"), ScreenKey(.undo, "undo"), hint, retry, skip, pause,
+      return PanelKeys.scaling + [
+        hint.with(.high), ScreenKey(.undo, "undo"), ScreenKey(.show(.improve), "advice (no par)"),
+        retry, skip, pause,
       ]
     case .acting where step?.design != nil: return [faster, pause, retry, skip]
     case .acting
@@ -67,7 +68,7 @@ enum LessonKeys {
       ]
     case .acting where lesson.isUnguided:
       return [
-        .kill(scene), ScreenKey(.show(.faults), "more"), why,
+        .kill(scene), ScreenKey(.show(.faults), "faults"), why,
         ScreenKey(.observer, "observe", .low), hint,
       ]
     case .acting:

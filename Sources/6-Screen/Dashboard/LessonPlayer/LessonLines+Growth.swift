@@ -18,12 +18,12 @@ extension LessonLines {
     case .watching:
       first = story
       second = lines("Watch the utilization bars.", .strong)
-      second += predictionText(step).map { [blank] + lines($0, .soft) } ?? []
+      second += openPrediction(step)
     case .acting:
-      first = nextStep(step) ?? verdict
-      first += [blank] + (wantsHint ? lines(step.hint, .strong) : instructions)
+      first = verdict + [blank] + (wantsHint ? lines(step.hint, .strong) : story)
       let par = step.growth?.par.map { " (par: solvable for \(NumberFormat.dollars($0)))" } ?? ""
-      second = lines("Your goal" + par, .strong) + goalLines + [blank] + progress(step)
+      second = lines("Your goal" + par, .strong) + goalLines + [blank]
+      second += nextStep(step) ?? progress(step)
     case .concluding:
       if let result = lesson.results.last, let report = result.report {
         addReport(report, conclusion: result.conclusion, rows: rows)
@@ -46,17 +46,9 @@ extension LessonLines {
     // Hide this advice while the goals are being met, unless the load is bursty. Under a bursty
     // load, the goals are met between bursts even if the learner has fixed nothing.
     guard lesson.needsAnotherChange, !lesson.isBlocked(scene.simulation),
-      held(step) == nil || step.growth?.period != nil
+      !scene.state.isPaused, held(step) == nil || step.growth?.period != nil
     else { return nil }
-    return lines("The goal is not met yet. Press I to see what else would help.", .strong)
-  }
-
-  private var instructions: [Line] {
-    let rows = [
-      [("← →", "select a box")], [("A", "add a machine"), ("D", "remove one")],
-      [(">", "bigger machines"), ("<", "smaller")], [("I", "advice (forfeits par)")],
-    ]
-    return rows.flatMap { keys($0).dropFirst() }
+    return lines("That is not enough yet. i shows a hint.", .strong)
   }
 
   /// Returns a status line that tells the learner why the lesson step is not finished yet.

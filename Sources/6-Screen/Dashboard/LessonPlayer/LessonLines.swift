@@ -176,9 +176,8 @@ struct LessonLines {
     if scene.state.messageView == nil { first += shortcuts(step) }
     if let shift = step.shift {
       addAlarm(shift)
-      addHint()
-      if !scene.state.lessonStep.showsHint { second += clues }
-      return
+      second += clues
+      return addHint()
     }
     second += goalLines
     if let design = step.design {
@@ -192,7 +191,7 @@ struct LessonLines {
     } else if lesson.hasMissedGoals(in: scene.simulation) {
       second += lines("That hasn't reached the goal. R restarts the step.", Style(.stale))
     }
-    if let guess = predictionText(step) { second += [blank] + lines(guess, .soft) }
+    second += openPrediction(step)
     if scene.state.isPaused { second += keys([("Enter", "paused: continue")]) }
     addHint()
     if step.isUnguided, !scene.state.lessonStep.showsHint { second += clues }
@@ -292,8 +291,7 @@ struct LessonLines {
     if lesson.trace.subject != nil {
       return keys([("Q", "show query costs")]) + keys([(",", "all settings")]).dropFirst()
     }
-    let servers = scene.simulation.hasWebTier ? keys([("9 z", "compare servers")]) : []
-    return keys([("w", "show failures")]) + servers.dropFirst()
+    return keys([("w", "show failures")]) + keys([("9 z", "compare servers")]).dropFirst()
   }
 
   /// Returns the lines that show this lesson step's adjustable setting. The possible values are
@@ -313,13 +311,19 @@ struct LessonLines {
     return "\(Int(((1 - share) * step.holdDuration.seconds).rounded(.up)))s to go"
   }
 
-  func predictionText(_ step: Lesson.Step) -> String? {
-    switch (lesson.answer, step.predict?.kind) {
-    case (.number(let value), .number(let metric, _, _)):
-      "your prediction: \(metric.unit.words(value))"
-    case (.choice(let index), .choices(let choices)): "your prediction: \(choices[index].text)"
-    default: nil
+  /// The question and the learner's prediction, on one line if they fit.
+  func openPrediction(_ step: Lesson.Step) -> [Line] {
+    guard let predict = step.predict else { return [] }
+    var guess = "Your prediction: "
+    switch (lesson.answer, predict.kind) {
+    case (.number(let value), .number(let metric, _, _)): guess += metric.unit.words(value)
+    case (.choice(let index), .choices(let choices)): guess += choices[index].text
+    default: return []
     }
+    let question = lesson.text(predict.ask, in: lesson.start)
+    let line = Phrase(question + " ") + .soft(guess)
+    return [blank]
+      + (line.columns <= width ? [Line(text: line)] : lines(question, .text) + lines(guess, .soft))
   }
 
   private mutating func addConclusion() {
