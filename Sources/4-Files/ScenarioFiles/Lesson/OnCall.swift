@@ -84,8 +84,7 @@ extension Scenario {
       steps: [
         .init(
           say: .init(parts: [.text(onCall.say)]), goals: [Self.shiftEndGoal(at + OnCall.length)],
-          hint: "There are no hints during a shift. Press w to see failing requests, "
-            + "or press 3 and then z to compare servers.",
+          hint: onCall.runbook,
           conclude: .init(parts: []), isUnguided: true, shift: shift)
       ])
     return scenario
@@ -101,6 +100,12 @@ extension Scenario {
 }
 
 extension OnCall {
+  /// A shift's hint. It lists the remedies of all incidents, so it doesn't tell which has happened.
+  fileprivate var runbook: String {
+    let remedies = incidents.flatMap(\.best).uniqued.map { ":" + Self.fill($0, "NODE") }
+    return (["One of these helps. Type it:"] + remedies).joined(separator: "\n")
+  }
+
   static func fill(_ text: String, _ host: String) -> String {
     text.split(separator: "HOST", omittingEmptySubsequences: false).joined(separator: host)
   }
