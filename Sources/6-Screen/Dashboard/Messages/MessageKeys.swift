@@ -102,7 +102,7 @@ struct MessageKeys {
   /// Every key that has a meaning of its own in the view, whether or not the footer offers it.
   private var own: [ScreenKey] {
     let inPanels = ScreenKey.note(scene.lesson == nil ? "z Enter" : "z", Self.panelsOnly)
-    let inFigure = ScreenKey.note("Enter", "Press Space to play or pause the figure.")
+    let inFigure = ScreenKey("Enter", "play or pause the figure") { $1.perform(.pause) }
     return
       ((scene.state.home.story == nil || view.isNetwork ? [] : [inFigure])
       + [move, next, subject, back("back"), inPanels, release] + requests
