@@ -88,8 +88,8 @@ lesson:
       expect: monotonic_reads and read_your_writes and not causal
       hint: Press r twice.
       conclude: >
-        carol saw the answer without its question, although her session guarantees held. Causal consistency
-        hides a write until those that it depends on are visible. It, too, can survive a partition.
+        carol saw the answer without its question: her session guarantees held, but not consistent prefix reads.
+        Causal consistency hides a write until those that it depends on are visible. It, too, can survive a partition.
       act: [{read: answer as carol from n4}, {at: 1s, read: question as carol from n2}]
       instead:
         the question first: [{read: question as carol from n2}, {at: 1s, read: answer as carol from n4}]

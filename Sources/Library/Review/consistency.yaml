@@ -243,7 +243,7 @@ review:
         The guarantee that readers see writes in the order in which they happened, and never an answer
         before its question.
       synonyms: [consistent prefix reads]
-      simulated: false
+      see: neither-cp-nor-ap
     Monotonic clock:
       means: >
         A clock that never goes backward, so it can time a duration on one machine, but whose readings mean
