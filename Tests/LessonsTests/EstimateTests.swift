@@ -5,6 +5,14 @@ import Testing
 @testable import ScenarioFiles
 
 @Suite struct EstimateTests {
+  /// One request in ten creates a link.
+  @Test(arguments: 0..<3) func interview_writesAtTheRateThatItEstimated(play: Int) throws {
+    let steps = try #require(try Catalog.builtIn("url-shortener")?.lesson).drawn(forPlay: play)
+      .steps
+    let peak = try #require(steps[1].estimate).answer
+    #expect(steps[5].control?.values.last == "\(Int((peak / 10).rounded()))")
+  }
+
   private static let text = """
     cluster: {nodes: 3}
     workload: {rate: 0}

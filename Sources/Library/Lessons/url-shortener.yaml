@@ -18,9 +18,9 @@ lesson:
   review: [System Design Framework, Cache, Replication]
   show: cluster
   numbers:
-    - {links: 3M, peak: 3, years: 5, web: 6, fewer_web: 5, budget: 140, raised: 200, nodes: 2, more_web: 7, more_nodes: 4}
-    - {links: 2M, peak: 3, years: 10, web: 4, fewer_web: 3, budget: 100, raised: 160, nodes: 1, more_web: 5, more_nodes: 3}
-    - {links: 6M, peak: 2, years: 2, web: 8, fewer_web: 7, budget: 160, raised: 240, nodes: 2, more_web: 9, more_nodes: 5}
+    - {links: 3M, peak: 3, writes: 104, years: 5, web: 6, fewer_web: 5, budget: 140, raised: 200, nodes: 2, more_web: 7, more_nodes: 4}
+    - {links: 2M, peak: 3, writes: 69, years: 10, web: 4, fewer_web: 3, budget: 100, raised: 160, nodes: 1, more_web: 5, more_nodes: 3}
+    - {links: 6M, peak: 2, writes: 139, years: 2, web: 8, fewer_web: 7, budget: 160, raised: 240, nodes: 2, more_web: 9, more_nodes: 5}
   steps:
     - say: >
         Step 1: scope. "Design a URL shortener." There is time for four questions. Find out how large it must be.
@@ -88,30 +88,30 @@ lesson:
         The p99 is {p99(recent)}. The cache takes {hit_ratio(recent)} of the reads, so few database nodes are
         enough.
     - say: >
-        Step 3: deep dive. "How do you make the short keys?" Try a counter: paaaaa1, paaaaa2. Each shard holds
-        the range of first letters in its name. Start 200 writes a second.
+        Step 3: deep dive. "How do you make keys?" Try a counter: paaaaa1, paaaaa2. Each shard takes the first
+        letters in its name, and 50 writes/s. Start a tenth of your peak: $writes writes/s.
       setup:
         cluster: {nodes: [{name: a-f}, {name: g-m}, {name: n-s}, {name: t-z}]}
         storage: {engine: raft, n: 1, shards: 4, sharding: range}
         raft: {start_with_leader: true}
         cache: {enabled: false}
         path: {web: {servers: 0}}
-        host: {write_service: exponential 20ms}
+        host: {write_service: exponential 40ms}
         workload: {rate: 0, read_share: 0%, distribution: latest}
-      control: {new links a second: workload.rate 0 200}
+      control: {new links a second: workload.rate 0 $writes}
       predict:
         ask: What share of new links goes to the busiest shard?
         number: {metric: shards.hottest, tolerance: 10%, start: 25%}
       goal:
-        links are being created: settings.workload.rate >= 200
+        links are being created: settings.workload.rate >= $writes
       for: 4s
-      expect: shards.hottest > 90% and nodes.writes(n-s, step) > 300 and availability(recent) < 90%
+      expect: shards.hottest > 90% and nodes.writes(n-s, step) > 150 and availability(recent) < 90%
       hint: + starts the writes.
       conclude: >
         A counter never collides, but its keys are neighbors: all begin with p, so shard n-s gets {shards.hottest}
         of the writes. They queue until they time out, and only {availability(recent)} succeed. Anybody can also
         guess the next link.
-      act: [{set: workload.rate 200}]
+      act: [{set: workload.rate $writes}]
     - say: >
         Choose another way to make the keys, so that all four shards take writes.
       offer:
@@ -120,7 +120,7 @@ lesson:
         from a random number: set workload.distribution uniform
       goal:
         "99% of new links are stored, now {availability(recent)}": availability(recent) >= 99%
-        at 200 links a second: settings.workload.rate >= 200
+        at $writes links a second: settings.workload.rate >= $writes
       for: 2s
       hint: Which keys don't rise with time?
       conclude: >
