@@ -73,10 +73,12 @@ extension LessonRunner {
   /// The indices of the replays that the conclusion draws as messages. Under traffic, two runs differ
   /// in nearly every message.
   var drawnReplays: [Int] {
-    guard step?.diagram == nil, start.isQuiet else { return [] }
+    // The other kinds of diagram pick a request, which a replay may not have.
+    let isGossip = step?.diagram == .gossip
+    guard step?.diagram == nil || isGossip, start.isQuiet else { return [] }
     return replays.indices.filter {
       let run = replays[$0].simulation
-      return !replays[$0].isOriginal && run.isQuiet && !run.requestsByHand.isEmpty
+      return !replays[$0].isOriginal && run.isQuiet && (isGossip || !run.requestsByHand.isEmpty)
     }
   }
 

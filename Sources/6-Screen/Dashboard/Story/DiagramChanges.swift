@@ -8,7 +8,7 @@ struct DiagramChanges {
   /// The states with which hosts ended the original, where they ended the changed run otherwise and
   /// have not changed since.
   let formerStates: [NodeID: HostLabel]
-  /// The original's last row of harm to a client, unless the changed run has it too.
+  /// The original's last row of harm to a client, or of a suspicion, unless the changed run has it too.
   let formerHarm: MessageRow?
 
   /// Compares the rows up to `end`.
@@ -22,9 +22,10 @@ struct DiagramChanges {
         newRows.insert(row.id)
       }
     }
+    let isGossip = if case .gossip = baseline.query.subject { true } else { false }
     formerHarm =
       unmatched.last {
-        $0.harm != nil || baseline.provingRows.contains($0.id) && $0.tone == .stale
+        $0.harm != nil || (isGossip || baseline.provingRows.contains($0.id)) && $0.tone == .stale
       }?.quoted
     let (compared, latest) = (
       diagram.states(before: rows.count), diagram.states(before: diagram.rows.count)
