@@ -79,10 +79,10 @@ import Testing
 
   /// After the prediction, K acts on the host that the step is about.
   @Test func prediction_selectsTheTarget() throws {
-    let (lesson, simulation) = try runner("the-old-address")
+    let (lesson, simulation) = try runner("three-knocks")
     var state = AppState()
     _ = commands(&state, .enter, lesson)
-    #expect(state.selectedHost.map { simulation.host($0).name } == "lb1")
+    #expect(state.selectedHost.map { simulation.host($0).name } == lesson.step?.act[0].action.host)
   }
 
   /// Keys leave the lesson alone while a dialog or the prompt is open, whichever key opened it.
@@ -109,7 +109,16 @@ import Testing
 
   /// The learner must find the fault, so nothing can undo it.
   @Test func drill_blocksHealing_andAllowsFaultsOnAnyServer() throws {
-    let (lesson, _) = try runner("yesterdays-price")
+    let text = """
+      path: {web: {servers: 2}}
+      lesson:
+        title: T
+        topic: C
+        steps: [{say: S, unguided: true, goal: {G: nodes.up = 0}, hint: H, conclude: C, act: [{kill: n1}]}]
+      """
+    let scenario = try Scenario.read(Array(text.utf8), file: "l.yaml")
+    let lesson = LessonRunner(
+      try #require(scenario.lesson), in: try Simulation(scenario.configuration))
     for key: Key in [.character("U"), .character("u"), .character("r"), .character("[")] {
       var state = AppState()
       #expect(commands(&state, key, lesson) == [], "\(key)")
@@ -156,7 +165,7 @@ import Testing
 
   /// The request path layout has no action cost panel, which is where messages usually appear.
   @Test func refusedKey_saysWhy_besideThePath() throws {
-    let (lesson, simulation) = try runner("the-old-address")
+    let (lesson, simulation) = try runner("three-knocks")
     var state = AppState()
     #expect(commands(&state, .character("q"), lesson) == [])
     let message = try #require(state.message).text

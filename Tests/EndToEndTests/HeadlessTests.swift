@@ -232,6 +232,19 @@ struct HeadlessTests {
     #expect(outcome.output == "1\n1\n", "\(outcome)")
   }
 
+  /// Early releases stored only a count. These lessons had one step, but `the-old-address` had two. A
+  /// count may also exceed the steps that a lesson has now.
+  @Test func rewrittenLessons_stayFinished() {
+    let outcome = Program.shell(
+      """
+      mkdir -p .local/state/clustertop
+      printf '%s\\n' 'by-author 1' 'three-cities 1' 'yesterdays-price 1' 'the-old-address 2' 'rumours 3' \\
+        > .local/state/clustertop/progress
+      "$CT" lessons | grep -cE ' (by-author|three-cities|yesterdays-price|the-old-address|rumours) .* min, done$'
+      """)
+    #expect(outcome.output == "5\n", "\(outcome)")
+  }
+
   @Test func themes_toAFile_haveNoColor() {
     let outcome = Program.run("themes")
     #expect(outcome.code == 0)

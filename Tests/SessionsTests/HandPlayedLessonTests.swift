@@ -19,6 +19,10 @@ import Testing
     ("my-comment-is-gone", "w +1 r +1 Enter Enter + +9", 2),
     ("half-a-second", "Enter Right w +1 Right w +1 r +1 Enter Enter 1 +11", 2),
     ("two-tills", "Enter w +1 Left w +1 G Enter +1 G Enter +1 Enter Enter + +11", 2),
+    ("yesterdays-price", "Enter w +1 r +1 Enter 4 +1 r +2", 2),
+    ("the-old-address", "Enter r +2 Enter Enter", 2), ("rumours", "Enter 1 +10", 1),
+    ("three-cities", "Enter 1 +1 2 +1 3 +1 Enter Enter", 2),
+    ("by-author", "Enter + +7 Enter Enter - +10", 2),
   ])
   func lesson_needsNoCommand(id: String, keys: String, steps: Int) throws {
     #expect(try stepsDone(id, keys) == steps)

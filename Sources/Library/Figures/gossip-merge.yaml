@@ -10,7 +10,7 @@ membership: {detector: heartbeat, gossip_interval: 1s, fanout: 1, suspect_after:
 cache: {enabled: false}
 workload: {rate: 0}
 story:
-  lesson: rumours
+  lesson: pass-it-on
   title: Merging heartbeats
   settings: fanout {settings.membership.fanout}
   ask: Each node keeps a heartbeat counter for every node, and sends that table to a random one. What does the receiver keep?

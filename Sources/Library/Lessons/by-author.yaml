@@ -1,7 +1,7 @@
 name: by-author
 about: Someone drops an index that looks unused. Who notices?
-cluster:
-  nodes: {dc1: 3}
+nodes: 1
+storage: {n: 1, r: 1, w: 1}
 cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 130}
@@ -13,22 +13,42 @@ lesson:
   review: [SQL Tuning]
   steps:
     - say: >
-        Each page of a feed picks twenty posts out of thousands, by author. The database is about 70% busy.
-        During a cleanup, someone drops the index on the author column. Do it.
+        1,000 authors wrote 10,000 posts. A reader follows 10 authors, and a page shows their 20 newest posts.
+        Without an index on the author, the database reads posts, newest first, until the page is full. Drop the index.
       control: {index on author: path.feed.index true false}
       predict:
-        ask: What happens to the page latency?
+        ask: How many rows does it scan for a page?
         choices:
-          it hardly changes: feed.page_time < 30ms
-          it triples, and stays there: feed.page_time >= 30ms and feed.page_time < 200ms
-          it keeps rising: feed.page_time >= 200ms
+          about 20: feed.rows_scanned < 60
+          about 200: feed.rows_scanned >= 60 and feed.rows_scanned < 600
+          about 2,000: feed.rows_scanned >= 600 and feed.rows_scanned < 6000
+          all 10,000: feed.rows_scanned >= 6000
       goal:
         the index is gone: settings.path.feed.index = false
-      for: 8s
-      expect: feed.page_time > 500ms
+      for: 6s
+      expect: feed.rows_scanned > 1000 and feed.page_time > 200ms
       hint: + turns the index off.
       conclude: >
-        Without the index, a request scans the table until it has twenty posts: {feed.rows_scanned} rows on
-        average. The database can't keep up, so requests queue, and even posting slows down. EXPLAIN shows such
-        plans before they hurt.
+        One post in 100 is by an author whom the reader follows, so finding 20 takes about 2,000 rows: here
+        {feed.rows_scanned}. The database can't keep up, so requests queue.
+        Q shows the plan, as EXPLAIN would.
       act: [{set: path.feed.index false}]
+    - say: >
+        The same readers keep coming, and {feed.waiting} requests are queued. With the index, the database was
+        keeping up, with time to spare. Create the index again.
+      control: {index on author: path.feed.index true false}
+      predict:
+        ask: When are pages fast again?
+        choices:
+          with the next request: time(step) < 1s
+          once the queue has drained: time(step) >= 1s and time(step) < 60s
+          only if traffic falls: time(step) >= 60s
+      goal:
+        the index is back: settings.path.feed.index = true
+        "a page takes under 50ms, now {feed.page_time}": feed.page_time < 50ms
+      expect: feed.rows_scanned < 100
+      hint: "- turns the index on."
+      conclude: >
+        The index leads straight to each author's posts, so the scans stopped at once. But only the spare time works
+        off a queue. Check the plans of your queries before you drop an index.
+      act: [{set: path.feed.index true}]

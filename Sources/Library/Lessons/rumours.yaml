@@ -1,10 +1,9 @@
 name: rumours
 about: A shorter timeout finds a crash sooner. What does it cost?
-cluster:
-  nodes: {dc1: 20}
+nodes: 2
+storage: {n: 2, r: 1, w: 1}
+membership: {detector: heartbeat, gossip_interval: 1s, suspect_after: 5s, dead_after: 10s, confirmers: 0}
 cache: {enabled: false}
-membership: {suspect_after: 1500ms}
-network: {loss: 10%}
 workload: {rate: 0}
 lesson:
   title: Why not suspect sooner?
@@ -14,23 +13,25 @@ lesson:
   show: gossip
   steps:
     - say: >
-        Each of 20 nodes watches the other 19, and suspects one after 1.5s without news. Gossip takes a few
-        hundred milliseconds, and 10% of it is lost. Lower the timeout to 500ms.
-      control: {suspect after: membership.suspect_after 500ms 1s 1.5s}
+        Each node sends a heartbeat every second, and suspects the other after 5s without a new one. Now congestion
+        delays every message between them by 6s. None is lost, and both stay healthy.
       predict:
-        ask: Nobody is dead. How many false suspicions in ten seconds?
+        ask: Does n1 suspect n2?
         choices:
-          none: false_suspicions(step) = 0
-          a handful: false_suspicions(step) > 0 and false_suspicions(step) < 100
-          hundreds: false_suspicions(step) >= 100
+          never, as every heartbeat arrives: false_suspicions(step) = 0
+          once, briefly: false_suspicions(step) > 0 and false_suspicions(step) <= 2
+          after every heartbeat: false_suspicions(step) > 2
+      offer: {delay the messages: delay n2 6s}
       goal:
-        "the timeout is 500ms; false suspicions so far: {false_suspicions(step)}":
-          settings.membership.suspect_after <= 500ms
-      for: 10s
-      expect: false_suspicions(step) >= 100
-      hint: "- shortens the timeout."
+        messages are 6s late: faults.active = 1 and nodes.up = 2
+      for: 9s
+      expect: false_suspicions(step) > 0 and false_suspicions(step) <= 2
+      hint: 1 delays them.
       conclude: >
-        There were {false_suspicions(step)} false suspicions, each dropped when a newer heartbeat arrived. Silence may
-        mean a dead node or a lost message. The shorter the timeout, the more often the failure detector is wrong.
+        The delay opened one gap of 7s, and then heartbeats came every second again. Such a gap, or a GC pause, looks
+        like a crash. A timeout of 10s outlasts it (press s), but finds every real crash 5s later.
       diagram: gossip
-      act: [{set: membership.suspect_after 500ms}]
+      replay:
+        a timeout of 5s: {}
+        a timeout of 10s: {membership: {suspect_after: 10s}}
+      act: [{delay: n2 6s}]

@@ -1,50 +1,56 @@
+# The health checks at 2s, 3s and 4s fail, so DNS drops lb1 after bob's write and before the learner's.
 name: the-old-address
 about: One load balancer dies, and another is up. Who finds it?
 cluster:
-  nodes: {east: 2, west: 1}
-storage: {n: 3, r: 1, w: 1}
+  nodes: {east: 0, west: 1}
+storage: {n: 1, r: 1, w: 1}
 cache: {enabled: false}
-observe: {verdict: false}
-workload: {rate: 300, read_share: 100%}
+workload: {rate: 0}
 path:
   dns: {ttl: 300s}
-  web: {servers: 2, workers: 16, queue: 64, service: exponential 3ms}
+  web: {servers: 1}
+actions:
+  - {at: 100ms, write: x as bob via east}
+  - {at: 300ms, read: x as alice via east}
+  - {at: 1.5s, kill: lb1}
+  - {at: 2.5s, write: x as bob via east}
 lesson:
   title: How fast is DNS failover?
   topic: DNS
   review: [DNS]
+  show: messages
   steps:
     - say: >
-        DNS sends the east's clients to load balancer lb1, and the west's to lb2. DNS drops a dead balancer
-        within seconds. Resolvers cache answers for five minutes, the time to live (TTL). Kill lb1.
+        The clients' resolver asked DNS, got load balancer lb1, and caches that for 5 minutes (the TTL). Then lb1 died,
+        and bob's write got no response. Since 00:04, after three failed checks, DNS answers lb2. Read as alice.
       predict:
-        ask: Which requests fail ten seconds later?
+        ask: Where does her read go?
         choices:
-          none: availability(recent) >= 90%
-          the east's half: availability(recent) >= 10% and availability(recent) < 90%
-          all: availability(recent) < 10%
+          to lb2: failed(step) = 0 and retries(step) = 0
+          to lb1, and then to lb2: failed(step) = 0 and retries(step) > 0
+          only to lb1: failed(step) > 0
+      offer: {read as alice: read x as alice via east}
       goal:
-        lb1 is dead: faults(step) >= 1 and faults.active = 1
-      for: 12s
-      expect: availability(east, recent) < 10%
-      hint: K kills lb1.
+        a request has been sent: dns.stale_answers(step) > 0
+      expect: failed(step) > 0 and dns.lookups(step) = 0
+      hint: Press 1.
       conclude: >
-        Half of all requests fail, and lb2 gets only the west's. The east's clients still send to lb1, because
-        its address is cached. DNS failover takes the time to detect the failure, plus up to one TTL.
-      act: [{kill: lb1}]
+        DNS has the right address, but nobody asks it. The resolver gives alice lb1 from its cache, and will until
+        the TTL ends.
+      act: [{read: x as alice via east}]
     - say: >
-        Now the TTL is two seconds. DNS checks each load balancer once a second, and drops it after three
-        failed checks. Kill lb1 again.
-      setup: {path: {dns: {ttl: 2s}}}
+        The run will be replayed with a TTL of 2s. bob wrote 1s after the crash, and alice read more than 4s after it.
+        DNS still needs three failed checks, one a second.
       predict:
-        ask: What share of all requests succeeds ten seconds later?
-        number: {metric: availability(recent), tolerance: 10%}
-      goal:
-        lb1 is dead: faults(step) >= 1 and faults.active = 1
-      for: 12s
-      expect: availability(east, recent) > 90%
-      hint: K kills lb1.
+        ask: Whose request still goes to lb1?
+        choices:
+          nobody's: failed = 0 and unknown = 0
+          only bob's: failed = 0 and unknown > 0
+          bob's and alice's: failed > 0
+      replay:
+        a TTL of 2s: {path: {dns: {ttl: 2s}}}
+      expect: failed = 0 and unknown > 0
+      hint: What does DNS answer 1s after the crash, and how long is that cached?
       conclude: >
-        Now lb2 gets every request. DNS dropped lb1 after three seconds, and within two more its cached
-        address expired. A crash gives no warning, so keep the TTL short. Some clients ignore it anyway.
-      act: [{kill: lb1}]
+        For bob, the resolver asked again, but DNS hadn't noticed the crash yet. alice got lb2. Failover takes the
+        time to detect the failure, plus up to one TTL. So keep the TTL short before you need it.

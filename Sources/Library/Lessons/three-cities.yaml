@@ -1,46 +1,57 @@
 name: three-cities
-about: Three regions, a small budget, and one will fail.
+about: Three regions have a replica each, and one goes down.
 cluster:
-  nodes: {lisbon: 2, oslo: 2, rome: 2}
-storage: {n: 3, r: 1, w: 2}
-ring: {spread: location}
+  nodes: {lisbon: 1, oslo: 1, rome: 1}
+storage: {n: 3, r: 1, w: 1}
 network: {between: 20ms}
 cache: {enabled: false}
-host: {workers: 1, queue: 50, read_service: exponential 4ms, write_service: exponential 4ms}
-workload: {rate: 150, read_share: 80%, keys: 400}
-actions:
-  - {at: 15s, set: workload.rate 300}
-  - {at: 30s, outage: oslo}
+workload: {rate: 0}
 lesson:
-  title: "Design: survive a region"
+  title: What survives a region?
   topic: Design framework
   review: [System Design Framework, Data Centers, CAP Theorem]
+  show: messages
   steps:
     - say: >
-        Design a shop in three regions, 20ms apart each way. 80% of requests are reads. Each goes to all 3
-        replicas of its key. A node serves 250 req/s. The load will double. Then Oslo goes down.
-      design:
-        budget: 60
-        for: 60s
-        parts:
-          - {name: nodes per region, set: servers, values: 1 2 3 4, price: 10}
-          - {name: spread replicas by, set: ring.spread, values: none location, start: none}
-          - {name: read quorum R, set: storage.r, values: 1 2 3}
-          - {name: write quorum W, set: storage.w, values: 1 2 3}
-        passes:
-          one replica per region: 2 location 1 2
-        fails:
-          quorum reads: 2 location 2 2
-          one node per region: 1 location 1 2
-          twice the money and replicas anywhere: 4 none 1 2
+        Lisbon (n1), Oslo (n2) and Rome (n3) each have a replica. With R=1 W=1, a request waits only for the nearest.
+        Order in Oslo, take Oslo down while the other two still lag, and read in Lisbon.
+      predict:
+        ask: What happens to the order?
+        choices:
+          it fails: write_availability(step) = 0%
+          it is acknowledged, and Lisbon reads it: write_availability(step) > 0% and stale_reads(step) = 0
+          it is acknowledged, and Lisbon finds nothing: write_availability(step) > 0% and stale_reads(step) > 0
+      offer:
+        order in Oslo: write order as alice via oslo holding replicas
+        take Oslo down: outage oslo
+        read in Lisbon: read order as bob via lisbon
       goal:
-        "98% available, so far {availability}": availability >= 98%
-        "99% available at the end, now {availability(recent)}": availability(recent) >= 99%
-        "median within 30ms, so far {p50}": p50 <= 30ms
-        # The share is shown with one decimal, so a rounded value never equals this limit.
-        "at most 0.25% stale, so far {stale_share}": stale_share <= 0.25%
-        "no write is lost, so far {lost_writes}": lost_writes = 0
-      hint: What must each region have to survive another's outage? And how many replicas can a fast read wait for?
+        only Oslo has it: nodes.writes(n2, step) > 0 and nodes.writes(n1, step) = 0 and nodes.writes(n3, step) = 0
+        Oslo is down: nodes.up(n2) = 0
+        Lisbon has read: stale_reads(lisbon, step) > 0
+      expect: write_availability(step) > 0%
+      hint: Press 1, 2 and 3, and leave the messages held.
       conclude: >
-        With a replica in each region, every key keeps two when one region fails, and the other nodes had room
-        for its load. R=1 reads locally, which is fast but can be stale. R=2 would wait for another region.
+        alice was told "ok" while only Oslo had her order. If the dashed messages are lost with Oslo, so is the order.
+        How much a disaster may lose is the recovery point objective (RPO).
+      act:
+        - {write: order as alice via oslo holding replicas}
+        - {at: 1s, outage: oslo}
+        - {at: 2s, read: order as bob via lisbon}
+    - say: >
+        Your actions will be replayed with R=2 W=2, so that a second region has the order before alice is told "ok".
+        The regions are 20ms apart, each way.
+      predict:
+        ask: How long does her write take then?
+        choices:
+          about 20ms: writes.p50 < 30ms
+          about 40ms: writes.p50 >= 30ms and writes.p50 < 65ms
+          about 80ms: writes.p50 >= 65ms
+      replay:
+        R=2 W=2: {storage: {r: 2, w: 2}}
+        R=1 W=2: {storage: {w: 2}}
+      expect: stale_reads = 0 and write_availability = 100%
+      hint: n2 sends to both regions at once, and waits for the first reply.
+      conclude: >
+        The write took {writes.p50}: one round trip is the price of surviving a region, and reads pay it too.
+        With R=1 W=2 (press s) the order also survives, but a read can miss it, because R+W is not above N.

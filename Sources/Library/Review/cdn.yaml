@@ -26,7 +26,8 @@ review:
       keywords: [stale pages, cache busting]
       takeaway: Changing a page doesn't change its cached versions.
       advice: Give a changed file a new URL, or purge the CDN.
-      try: x purge the CDN. How soon is it warm again?
+      try: K kill edge1. Who serves the next read?
+      select: edge1
   statements:
     - pro: A CDN serves distant users from nearby.
       id: cdn-serves-distant

@@ -32,9 +32,9 @@ review:
     three-cities:
       term: Multi-region
       keywords: [disaster recovery, geo-replication]
-      takeaway: To lose any one of three regions, keep a replica in each, W=2, and spare capacity.
+      takeaway: A write survives its region only if it waits for another.
       advice: Take a region down on purpose, at least once a year.
-      try: x take another region down. What does the last one serve?
+      try: U bring Oslo back. Who has the order now?
     village-bank:
       term: Fault tolerance
       keywords: [2f + 1, payments]

@@ -16,10 +16,10 @@ review:
   lessons:
     the-old-address:
       term: DNS failover
-      keywords: [DNS caching, TTL, GeoDNS]
+      keywords: [DNS caching, TTL]
       takeaway: An address that is cached everywhere can't be changed at once.
       advice: For failover, keep the TTL short, or move the address itself.
-      try: K restart lb1. How soon do its clients return?
+      try: K restart lb1. Where does the next read go?
       select: killed
   statements:
     - pro: Caching avoids most DNS lookups.
@@ -70,7 +70,7 @@ review:
       see: the-old-address
     GeoDNS:
       means: DNS that answers with the address nearest to the client.
-      see: the-old-address
+      see: review dns
     Anycast:
       means: >
         Announcing one IP address from several sites, so that the network routes each client to a nearby

@@ -23,7 +23,8 @@ review:
       keywords: [heartbeat, gossip, phi accrual]
       takeaway: Nobody can tell a dead node from a slow network.
       advice: "Choose the timeout by what costs more: a late alarm or a false one."
-      try: L lose more messages. Which healthy nodes are suspected now?
+      try: K kill n2. Can n1 tell this silence from the last one?
+      select: n2
   statements:
     - note: The sooner clients detect a dead node, the fewer requests fail.
       id: availability/sooner-clients-detect
@@ -95,10 +96,10 @@ review:
     Piggybacking:
       means: Adding information, such as membership updates, to messages that are sent anyway.
       synonyms: [piggyback]
-      see: rumours
+      see: pass-it-on
     Rumor:
       means: In gossip, a piece of news that each node passes on for a limited time.
-      see: rumours
+      see: pass-it-on
   questions:
     - ask: How soon do you detect a dead node? Why not sooner?
       answer: >

@@ -50,6 +50,7 @@ package struct LessonProgress {
   /// been counted ever since, so progress without a count is that of the shorter lesson.
   static let formerStepCounts = [
     "a-million-people": 1, "neither-cp-nor-ap": 2, "prove-cap": 2, "url-shortener": 7,
+    "by-author": 1, "three-cities": 1, "yesterdays-price": 1,
   ]
 
   /// Loads the saved progress; lines that cannot be read are ignored.
