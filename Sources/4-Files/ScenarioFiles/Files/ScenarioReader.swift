@@ -131,8 +131,10 @@ public struct ScenarioReader {
     let onCall = try fields["on_call"].map(OnCallReader(names: start).onCall)
     let written = try Assumption.list(fields["assumptions"])
     let assumptions = written.map(\.withoutPastedLines)
-    // A file from before clients had drivers says that they find the leader, which they now look for.
-    let current = assumptions.filter { $0.setting != "client.routing" || $0.value != "direct" }
+    // An old file of etcd assumes that clients avoid a member that can't serve them, unlike its driver.
+    let current = assumptions.filter {
+      $0.setting != "client.routing" || cluster.settings.client.discovery != .any
+    }
     let warning =
       "\(root.file) itself still quotes pasted lines under `assumptions`, which may hold a password"
     return Scenario(
