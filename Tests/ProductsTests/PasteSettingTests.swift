@@ -45,7 +45,8 @@ import Testing
 
   /// The last column has what differs from the scenario without the line.
   @Test(arguments: [
-    (patroni, "PATRONI_POSTGRESQL_USE_PG_REWIND=true", "replication.rejoin_diverged=true"),
+    (patroni, "use_pg_rewind: true", "replication.rejoin_diverged=true"),
+    (patroni, "PATRONI_TTL=20", ""),
     (patroni, "statement_timeout = 20s", "client.timeout=20s storage.timeout=20s"),
     (patroni, "statement_timeout = 15s", ""), (patroni, "statement_timeout = 0", ""),
     (patroni, #"{"ttl":30,"loop_wait":10}"#, ""), (ring, "max_hint_window: 180m", ""),

@@ -81,13 +81,13 @@ extension [SettingMention] {
 
 // Finds the values of settings, however files, commands and their replies spell them:
 //
-//     ttl: 20     "ttl": 20     -s ttl=20     PATRONI_TTL=20     1) "appendonly"
+//     ttl: 20     "ttl": 20     -s ttl=20     ETCD_PRE_VOTE=true 1) "appendonly"
 //     sentinel down-after-milliseconds mymaster 5000             2) "no"
 extension PastedLines {
   /// - Parameter names: for each spelling of a setting, its first name.
   func mentions(of names: [(spelling: String, name: String)], product: Product) -> [SettingMention]
   {
-    let known = SettingNames(names, variablePrefixes: [product.id.prefix(4).uppercased(), "PATR"])
+    let known = SettingNames(names, variablePrefixes: [product.id.prefix(4).uppercased()])
     let replaced = replacedLines
     var (found, isInitial) = ([SettingMention](), false)
     for index in lines.indices where !replaced.contains(index) {
