@@ -33,9 +33,7 @@ struct CacheReport {
   }
 
   private var assumptions: [String] {
-    let hasLFU = rows.contains { $0.policy == Settings.Policy.lfu.rawValue }
-    let lfu = "lfu never forgets a request, unlike Redis's LFU."
-    return workload.assumptions + omissions + (hasLFU ? [lfu] : [])
+    workload.assumptions + omissions
   }
 
   /// The number of reads. No other request is a hit or a miss.
