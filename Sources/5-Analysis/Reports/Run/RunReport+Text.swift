@@ -137,7 +137,7 @@ extension RunReport {
       + causes(diagnosis.staleReads)
       + [
         (lost.isExact && areWritesSettled ? "  " : lost.count == 0 ? "  So far, " : "  At least ")
-          + "\(counted(lost.count, "acknowledged write")) lost\(breakdown). "
+          + "\(counted(lost.count, "acknowledged write")) \(simulation.lossWord)\(breakdown). "
           + "Linearizable: \(linearizable)."
           + (missed == 0
             ? "" : " \(missed) of \(counted(run.objectives.count, "objective")) missed.")
@@ -281,7 +281,7 @@ extension RunReport {
     let unknown = simulation.untrackedWrites
     let isFinal = simulation.lostWrites.isExact && simulation.areLostWritesSettled
     return "replicas \(simulation.replicasConverged ? "equal" : "differ"), "
-      + "acknowledged writes lost: \(isFinal ? "" : "at least ")"
+      + "acknowledged writes \(simulation.lossWord): \(isFinal ? "" : "at least ")"
       + "\(NumberFormat.count(simulation.lostWrites.count)), "
       + (simulation.overwrittenWrites > 0
         ? "keys overwritten after a partition: \(NumberFormat.count(simulation.overwrittenWrites)), "

@@ -296,3 +296,10 @@ extension Simulation {
     }
   }
 }
+
+extension Simulation {
+  /// What became of the writes that are gone. Without any fault, concurrent ones only overwrite each other.
+  public var lossWord: String {
+    lostWrites.causes == [.conflict] && faults.isEmpty ? "overwritten" : "lost"
+  }
+}

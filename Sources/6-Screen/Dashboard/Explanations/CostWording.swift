@@ -103,7 +103,7 @@ struct CostWording {
     guard let lost = cost.lostWrites, !isEarly else { return [] }
     let span = NumberFormat.trimmed((lost.until - cost.at).seconds, 1)
     // The count includes a tier's own work, such as the bank's transfers.
-    let label = simulation.workLostInTiers.isEmpty ? "writes lost" : "lost"
+    let label = simulation.workLostInTiers.isEmpty ? "writes " + simulation.lossWord : "lost"
     return [
       Self.pair(label, lost.baseline, lost.actual)
         + .soft(lost.until > cost.at ? " in \(span)s" : "")

@@ -126,18 +126,20 @@ struct ClientFigures {
 
   private var plain: Style { scene.isMeasuring ? .soft : Style(.text, .bold) }
 
-  /// The run's lost writes. There is no figure where a zero would contradict the lost items or transfers
-  /// that panel 6 reports.
+  /// The lost writes of the incident that the headline counts, or else of the run. There is no figure where
+  /// a zero would contradict the lost items or transfers that panel 6 reports.
   private func lost(isBrief: Bool) -> [Phrase] {
     let simulation = scene.simulation
-    let (lost, isOpen) = (simulation.lostWrites.count, simulation.mayHaveLostMoreWrites)
+    let (recent, isOpen) = (scene.writesLostInIncident, simulation.mayHaveLostMoreWrites)
+    let lost = recent > 0 ? recent : simulation.lostWrites.count
     guard lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty else {
       return []
     }
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
     let figure = lost == 0 ? Phrase(count, plain) : .bold(count + (isOpen ? "+" : ""), .failed)
+    let word = simulation.lossWord
     let words =
-      (isBrief ? "" : " " + plural(lost, "write")) + " lost"
+      (isBrief || word.count > 4 ? "" : " " + plural(lost, "write")) + " " + word
       + (isOpen && lost == 0 ? " so far" : "")
     return [figure + .soft(words)]
   }
