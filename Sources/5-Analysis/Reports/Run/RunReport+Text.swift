@@ -99,7 +99,7 @@ extension RunReport {
     let answer = linearizable.rawValue + (isLuck ? ", but the settings don't guarantee it" : "")
     let linearizable =
       caveat != nil ? "not modeled" : outcomes.reads == 0 ? "no reads to check" : answer
-    let breakdown = lost.breakdown.map { " (\($0))" } ?? ""
+    let breakdown = lost.breakdown.flatMap { $0 == simulation.lossWord ? nil : " (\($0))" } ?? ""
     let items = simulation.items
     let (areWritesSettled, areItemsSettled) = (
       simulation.areLostWritesSettled, simulation.areLostItemsSettled
