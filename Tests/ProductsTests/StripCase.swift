@@ -1,8 +1,7 @@
-import ClusterSim
-import Consistency
 import TestSupport
 import Testing
 
+@testable import ClusterSim
 @testable import Products
 @testable import ScenarioFiles
 
@@ -94,11 +93,10 @@ struct StripCase {
       options + " --between 0.1ms",
       overrides: [
         "workload.rate=\(2 * Self.rate * cluster.locations.count)", "workload.read_share=50%",
-        "workload.keys=\(cluster.shards.count > 1 ? 300 : 1)", "workload.distribution=uniform",
+        "workload.keys=\(max(1, cluster.shards.count))", "storage.sharding=range",
+        "workload.distribution=uniform",
         "replication.ship_delay=0ms", "observe.traces=65536",
       ])
-    simulation.recordHistory(limit: 1 << 20, includeTraces: false)
-    var number = simulation.traces.count
     let (start, words) = (simulation.now, fault[...].words)
     let repair = ["kill": "restart \(words[1])", "freeze": "thaw \(words[1])"][words[0]] ?? "heal"
     for (actions, end) in [(RealFailoverTests.actions(of: fault), duration), (repair, seconds + 5)]
@@ -107,26 +105,14 @@ struct StripCase {
       simulation.run(until: start + .seconds(Double(end)))
     }
     var letters: [String: [String]] = [:]
-    var sent: [Int64: (time: Int64, location: UInt8, newest: UInt64)] = [:]
-    var newest: [String: UInt64] = [:]
-    for record in simulation.drainHistory() {
-      let (time, key) = (record.time!, record.key)
-      guard record.kind != .invoke else {
-        number += 1
-        sent[record.process] = (time, simulation.traces.trace(number)!.location, newest[key] ?? 0)
-        continue
-      }
-      guard let request = sent[record.process] else { continue }
-      let (isRead, value) = (
-        record.function == .read, record.value.flatMap { UInt64($0.text) } ?? 0
-      )
-      if record.kind == .ok, !isRead { newest[key] = max(newest[key] ?? 0, value) }
-      let kind = record.kind != .ok ? "fF" : isRead && value < request.newest ? "sS" : "ow"
-      let second = Int((request.time - start.nanoseconds) / 1_000_000_000)
-      guard second < seconds else { continue }
-      let name = simulation.locationNames[Int(request.location)] + (isRead ? " reads" : " writes")
+    simulation.traces.visit(since: start.nanoseconds) { request in
+      let second = Int((request.invoked - start.nanoseconds) / 1_000_000_000)
+      guard second < seconds, request.outcome != .pending else { return }
+      let name =
+        simulation.locationNames[Int(request.location)] + (request.isRead ? " reads" : " writes")
+      let kind = request.outcome != .ok ? "fF" : request.isStale ? "sS" : "ow"
       letters[name, default: Array(repeating: "", count: seconds)][second]
-        .append(time - request.time > 1_000_000_000 ? kind.last! : kind.first!)
+        .append(request.ended - request.invoked > 1_000_000_000 ? kind.last! : kind.first!)
     }
     simulated.strips = letters.mapValues(Strip.init)
     simulated.lostSeconds = Double(simulation.lostWrites.count) / Double(Self.rate)

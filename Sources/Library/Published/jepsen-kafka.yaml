@@ -36,7 +36,8 @@ client:
   attempt_timeout: 30s
   retries: 10
   routing: direct
-for: 150s
+  discovery: ask
+for: 205s
 workload: {rate: 7, read_share: 0%, keys: 1}
 actions:
   - {at: 10s, freeze: [n2, n3, n4, n5]}

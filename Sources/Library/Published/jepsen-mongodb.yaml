@@ -33,6 +33,7 @@ client:
   attempt_timeout: 30s
   retries: 10
   routing: direct
+  discovery: monitor
 for: 100s
 workload: {rate: 60, read_share: 0%, keys: 1}
 actions:

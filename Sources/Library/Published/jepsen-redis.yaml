@@ -33,6 +33,8 @@ host:
 client:
   timeout: 5s
   routing: direct
+  discovery: ask
+  pool: true
 for: 100s
 workload: {rate: 20, read_share: 0%, keys: 1}
 actions:

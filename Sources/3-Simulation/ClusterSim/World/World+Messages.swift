@@ -168,6 +168,10 @@ extension World {
     if settings.client.discovery == .any, !settings.client.hasPool, isDriverLink(from, to) {
       return backOff(handle)
     }
+    // A pool closes the connection of a request that it has given up on.
+    if isPooled(from, to), message.kind == .clientWrite, !operations.contains(message.operation) {
+      return false
+    }
     let first = settings.network.retransmit.nanoseconds
     let wait = message.attempt == 0 ? first : 2 * first
     let waited = message.attempt == 0 ? 0 : (2 * Int64(message.attempt) - 1) * first

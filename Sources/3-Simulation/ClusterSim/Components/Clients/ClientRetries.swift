@@ -55,6 +55,8 @@ extension Clients {
 
   static var searchTimedOut: UInt32 { 3 }
 
+  static var connectionClosed: UInt32 { 4 }
+
   /// Whether a failed attempt may still have taken effect. That is possible only if the operation
   /// is a write and a server may have started to apply it.
   func mayHaveHappened(_ operation: Operation, _ reason: FailureReason) -> Bool {
@@ -128,6 +130,9 @@ extension Clients {
   /// Called when a backoff ends, an attempt times out, or a search or the whole operation does.
   mutating func retryDue(_ event: Event, _ groups: inout ReplicaGroups, _ world: inout World) {
     if event.a == Self.searchTimedOut { return continueSearch(event.b, &world) }
+    if event.a == Self.connectionClosed {
+      return closeConnection(to: NodeID(event.node), location: Int(event.b), &world)
+    }
     guard world.operations.contains(event.b) else { return }
     if event.a == Self.backoffEnded {
       sendRetry(event.b, &groups, &world)

@@ -88,7 +88,24 @@ extension Clients {
     guard group < drivers.connections[location].count,
       drivers.connections[location][group].host.rawValue == operation.coordinator
     else { return }
+    // Kafka's producer has one connection to a broker, and closes it when a request times out.
+    let client = world.settings.client
+    if drivers.connections[location][group].isOpen, client.discovery == .ask, !client.hasPool,
+      reason == .noAnswer
+    {
+      world.queue.push(
+        time: world.now.nanoseconds, kind: .clientRetry, node: operation.coordinator,
+        a: Self.connectionClosed, b: UInt64(location))
+    }
     drivers.connections[location][group].isOpen = false
+  }
+
+  /// Ends the attempts that wait on a location's connection to a node.
+  mutating func closeConnection(to node: NodeID, location: Int, _ world: inout World) {
+    let stuck = world.operations.handles {
+      $0.location == location && !$0.isBackingOff && !$0.holds && $0.server == node.rawValue
+    }
+    for handle in stuck { failAttempt(handle, .noAnswer, &world) }
   }
 
   /// Finds another node for a request whose connection was refused. That is no retry, since nothing
@@ -191,21 +208,17 @@ extension Clients {
   /// it leads, and ends the requests that wait on a node that has stayed silent.
   @inline(never)
   mutating func checkServers(location: Int, _ groups: inout ReplicaGroups, _ world: inout World) {
-    let silent = world.pingServers(location: location).map(\.rawValue)
+    let silent = world.pingServers(location: location)
     guard world.settings.client.routing == .direct else { return }
     if world.hasLeaders { drivers.connect(location, &groups, &world) }
     guard world.settings.client.discovery == .monitor else { return }
-    if !silent.isEmpty {
-      let stuck = world.operations.handles {
-        $0.location == location && !$0.isBackingOff && !$0.holds && $0.server == $0.coordinator
-          && silent.contains($0.server)
-      }
-      for handle in stuck { failAttempt(handle, .noAnswer, &world) }
+    for node in silent where world.hosts[node.index].kind == .storage {
+      closeConnection(to: node, location: location, &world)
     }
     guard world.hasLeaders else { return }
     for group in groups.servers.groups.indices {
       var connection = drivers.connections[location][group]
-      if silent.contains(connection.host.rawValue) { connection.isOpen = false }
+      if silent.contains(connection.host) { connection.isOpen = false }
       connection.waiting.removeFirst(
         connection.waiting.prefix { !world.operations.contains($0) }.count)
       drivers.connections[location][group] = connection

@@ -61,6 +61,8 @@ extension GroupEngine {
     let node = NodeID(coordination.coordinator)
     guard let target else {
       world.traces.step(coordination.trace, .noLeader, by: node, at: world.now.nanoseconds)
+      // A member that forwards holds the request until it has a leader.
+      if world.routesDirectly, world.followersForward { scheduleRetry(handle, at: node, &world) }
       return
     }
     if target != node {
@@ -74,6 +76,12 @@ extension GroupEngine {
       world.traces.step(coordination.trace, .asked, by: node, to: target, at: world.now.nanoseconds)
     }
     let isRead = coordination.kind == .read
+    // A write that was passed on to a dead leader is gone, but a member repeats a read after an election.
+    if isRead, !isRetry, target != node, world.routesDirectly, world.followersForward {
+      let raft = world.settings.raft
+      world.setTimer(
+        node, .groupRetry, value: handle, after: (raft.electionMax + raft.heartbeat).nanoseconds)
+    }
     world.send(
       Message(
         kind: Self.request(isRead: isRead), from: node.rawValue,

@@ -78,6 +78,9 @@ extension Simulation.State {
   mutating func explainStall(of operation: Operation) -> Cause {
     expireRecentCauses()
     var cause = stallCause(of: operation)
+    if cause.kind == .noLeader, isTooFarToLead(for: operation.key) {
+      cause = Cause(.distance, fault: cause.fault).adding(.leadership)
+    }
     noteFailure(of: operation, &cause)
     cause.traits.insert(.stalled)
     world.metrics.explained(operation, by: cause)

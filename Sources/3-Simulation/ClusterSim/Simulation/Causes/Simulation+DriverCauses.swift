@@ -21,7 +21,9 @@ extension Simulation.State {
       let fault = faults(since: since).first { $0.hides(server, from: current.host) }
       return Cause(.formerLeader, host: server, fault: fault?.timeline.number)
     }
-    return databaseCause(inquiry, at: client, target: server, reason: reason) ?? Cause(.noLeader)
+    // To a coordinator, a server that doesn't lead says that it has too few replicas.
+    let refusal = reason == .notLeader ? .notEnoughReplicas : reason
+    return databaseCause(inquiry, at: client, target: server, reason: refusal) ?? Cause(.noLeader)
   }
 
   /// Finds the partition after which the request's connection was still waiting to send again.
