@@ -9,8 +9,10 @@ struct DisruptionRecord: Sendable {
     var sent = 0
     var succeeded = 0
     var disrupted = 0
-    /// When the last of the undisrupted requests was answered, counted from the start of the record.
-    var servedAt = SimDuration.zero
+    /// Those of the disrupted requests that a retry served before they stalled.
+    var retried = 0
+    /// The longest latency of a request that was served before it stalled, in nanoseconds.
+    var longestWait: Int64 = 0
   }
 
   private let start: Instant
@@ -33,12 +35,12 @@ struct DisruptionRecord: Sendable {
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     update(operation, at: now) { $0.succeeded += 1 }
-    guard operation.attempt == 0 else { return }
-    guard now - operation.invoked < Outcomes.stallAfter.nanoseconds else {
-      return attemptFailed(operation)
+    let wait = now - operation.invoked
+    guard wait < Outcomes.stallAfter.nanoseconds else { return attemptFailed(operation) }
+    update(operation, at: operation.invoked) {
+      $0.retried += operation.attempt > 0 ? 1 : 0
+      $0.longestWait = max($0.longestWait, wait)
     }
-    let servedAt = SimDuration(nanoseconds: now - start.nanoseconds)
-    update(operation, at: operation.invoked) { $0.servedAt = servedAt }
   }
 
   /// A request that was on its way at the start counts then, unless it had stalled before.

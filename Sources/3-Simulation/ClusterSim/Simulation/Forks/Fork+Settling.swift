@@ -64,8 +64,11 @@ extension Fork {
     // Check for recovery only at whole seconds, because the check is expensive.
     if start.now + elapsed == simulation.now || simulation.state.isOverloaded {
       let slices = disruptions
-      let ends = slices.indices.map {
-        Self.endOfDisruption(slices[$0], beyond: normalShares.dropFirst($0).first ?? 0)
+      let ends = slices.indices.map { location in
+        let (own, normal) = (slices[location], normalShares.dropFirst(location).first ?? 0)
+        // Retries that succeed in time are a disruption only if there is no other.
+        let end = Self.endOfDisruption(own, beyond: normal) { $0.disrupted - $0.retried }
+        return end > .zero ? end : Self.endOfDisruption(own, beyond: normal, \.disrupted)
       }
       let isQuiet = elapsed >= ends.max()! + Self.quietTime
       if ends.max()! > settings.settleLimit || simulation.state.isOverloaded
@@ -118,7 +121,8 @@ extension Fork {
   /// `normalShare`. The disruption ends when the requests are served that were sent just after the
   /// last disrupted one of the last such second.
   private static func endOfDisruption(
-    _ slices: [DisruptionRecord.Slice], beyond normalShare: Double
+    _ slices: [DisruptionRecord.Slice], beyond normalShare: Double,
+    _ disrupted: (DisruptionRecord.Slice) -> Int
   ) -> SimDuration {
     var end = SimDuration.zero
     for first in stride(from: 0, to: slices.count, by: slicesPerSecond) {
@@ -127,13 +131,16 @@ extension Fork {
       // Tolerate random variation of up to four standard deviations, and stray failures of up to 1
       // request in 500.
       let tolerance = max(4 * expected.squareRoot(), Double(second.total.sent) / 500)
-      guard Double(second.total.disrupted) > expected + tolerance else { continue }
+      let count = second.reduce(0) { $0 + disrupted($1) }
+      guard Double(count) > expected + tolerance else { continue }
       // Once the cluster has been calm for `quietTime`, ignore a second in which at most 2% of
       // requests are disrupted. That is random noise, not a continuation of the earlier disruption.
       let followsQuiet = OutcomeRecord.slice * first >= end + quietTime
-      if followsQuiet, 50 * second.total.disrupted <= second.total.sent { continue }
-      let last = second.lastIndex { $0.disrupted > 0 }!
-      end = max(OutcomeRecord.slice * (last + 1), slices[last].servedAt)
+      if followsQuiet, 50 * count <= second.total.sent { continue }
+      let last = second.lastIndex { disrupted($0) > 0 }!
+      let wait = slices[last...].prefix(2).map(\.longestWait).max()!
+      let rest = (Double(wait) / Double(OutcomeRecord.slice.nanoseconds)).rounded()
+      end = OutcomeRecord.slice * (last + 1 + Int(rest))
     }
     return end
   }
