@@ -52,10 +52,10 @@ import Testing
         run.configuration, first + run.actionLog, until: run.now, withPaths: true)
     }
 
-    /// The writes that the small side acknowledged during the partition, and those of the last 100ms before it.
+    /// The writes that the small side acknowledged since the partition began, and those of the last 100ms before it.
     func acknowledgedApart(in history: ExportedHistory) -> ClosedRange<Int> {
       let small = partition.sides.min { $0.count < $1.count }!.map { run.host($0).name }
-      let (start, end) = (partition.at.seconds, (partition.endedAt ?? run.now).seconds)
+      let (start, end) = (partition.at.seconds, run.now.seconds)
       func count(from: Double, to: Double) -> Int {
         history.requests("writes", in: from..<end).count {
           !$0.hasFailed && $0.began + ($0.latency ?? .infinity) <= to
@@ -89,9 +89,9 @@ import Testing
     var screen = try story.play("+3 P Enter +6")
     try story.expectTrueTotals(isLost: false, "\(screen)")
     let atRisk = try #require(story.dashboard.writeComparison).real.atRisk
-    #expect(screen.contains("Partitioned. \(atRisk) writes at risk.") == (atRisk > 0), "\(screen)")
+    #expect(screen.contains(" \(atRisk) writes at risk.") == (atRisk > 0), "\(screen)")
 
-    screen = try story.play("+34 U +8")
+    screen = try story.play("+34 U +14")
     try story.expectTrueTotals(isLost: true, "\(screen)")
     let before = try #require(story.dashboard.writeComparison)
     let other = try #require(before.other)

@@ -168,7 +168,7 @@ extension Simulation.State {
     case .links:
       world.network.heal(fault: number)
       world.divergentWrites.heal(world.network)
-      world.metrics.partitionWrites.end(number, at: world.now)
+      world.metrics.partitionWrites.end(number, at: world.now, lost: world.ledger.lost.count)
     case .degraded(let host, let end): end(&world.hosts[host.index], world.now.nanoseconds)
     case .load:
       if case .burst = fault.timeline.action { clients.burst = 1 }

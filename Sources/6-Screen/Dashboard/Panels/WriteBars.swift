@@ -20,7 +20,7 @@ struct WriteBars {
 
   /// The option with which the cluster began comes first.
   let rows: [Row]
-  /// What the stricter option costs, from long to short. Empty until the heal.
+  /// What the stricter option costs, from long to short. Empty until the heal has ended a split brain.
   private(set) var price: [Phrase] = []
   private let isHealed: Bool
 
@@ -36,7 +36,7 @@ struct WriteBars {
     ].prefix(simulation.canFork ? 2 : 1)
     rows = other.holds(in: simulation.configuration.settings) ? both.reversed() : Array(both)
     isHealed = scene.counterfactuals.comparedPartition(in: simulation)?.isActive == false
-    guard isHealed, let measured = comparison.price else { return }
+    guard isHealed, !simulation.hasSplitBrain, let measured = comparison.price else { return }
     let (strict, available) = (
       NumberFormat.duration(measured.strict), NumberFormat.duration(measured.available)
     )

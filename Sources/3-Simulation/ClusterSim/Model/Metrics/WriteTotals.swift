@@ -3,7 +3,7 @@ public struct WriteTotals: Equatable, Sendable {
   public internal(set) var sent = 0
   public internal(set) var acknowledged = 0
   public internal(set) var failed = 0
-  /// The writes that were acknowledged just before the partition, and at risk from its start.
+  /// The writes that were at risk from the partition's start, or that a deposed primary took after its end.
   public internal(set) var caught = 0
   /// These two are all that the run has gained since the partition began, so they include those `caught`.
   public internal(set) var lost = 0
@@ -22,6 +22,7 @@ struct PartitionWrites: Sendable {
     let start: Int64
     var end = Int64.max
     let earlierLosses: Int
+    var lossesAtEnd: Int?
     var totals: WriteTotals
   }
 
@@ -38,9 +39,9 @@ struct PartitionWrites: Sendable {
         totals: WriteTotals(caught: atRisk)))
   }
 
-  mutating func end(_ fault: Int, at now: Instant) {
+  mutating func end(_ fault: Int, at now: Instant, lost: Int) {
     for index in periods.indices where periods[index].fault == fault {
-      periods[index].end = now.nanoseconds
+      (periods[index].end, periods[index].lossesAtEnd) = (now.nanoseconds, lost)
     }
   }
 
@@ -58,6 +59,7 @@ struct PartitionWrites: Sendable {
     guard let period = periods.last(where: { $0.fault == fault }) else { return nil }
     var totals = period.totals
     totals.lost = max(0, lost - period.earlierLosses)
+    totals.caught += max(0, lost - (period.lossesAtEnd ?? lost))
     return totals
   }
 }
