@@ -126,7 +126,7 @@ import Testing
     }
       + RealFailoverTests.rows(of: "observed").map { row in
         // Some rows turn retries off only so that the failed requests measure a pause.
-        try SingleTrial(row.replacing("client.retries=0", with: "-"))
+        try SingleTrial(row.replacing("client.retries=0 client.discovery=reconnect", with: "-"))
       }.filter(\.agrees).map { trial in
         // An action that is refused, as it was by the real servers, is an event all the same.
         var simulation = try start(trial.scenario)

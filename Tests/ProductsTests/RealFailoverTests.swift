@@ -42,7 +42,7 @@ import Testing
         cells[0] + " --between 0.1ms",
         overrides: [
           "workload.read_share=0%", "replication.ship_delay=0ms", "storage.fsync=true",
-          "client.timeout=1s", "client.retries=0", "client.discovery=reconnect",
+          "client.timeout=1s", "client.retries=0", "client.discovery=ask", "client.pool=true",
         ],
         seed: seed)
       let fork = try ProductFailure.settled(simulation, after: actions)

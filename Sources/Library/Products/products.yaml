@@ -435,8 +435,7 @@ mongodb:
     - https://github.com/mongodb/specifications (server discovery and monitoring)
   known:
     - events:
-        crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy,
-        partition leader peers
+        crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy
       cluster: nodes=3 write=majority
       measured: MongoDB 8.3
     - events: pause leader, partition leader data-center, partition leader peers
@@ -779,24 +778,23 @@ etcd:
     - https://etcd.io/docs/latest/learning/design-client/
   known:
     - events:
-        crash leader, crash follower, outage leader no-majority, partition leader data-center,
-        partial-partition follower bridge, member-change leader remove,
+        crash follower, outage leader no-majority, member-change leader remove,
         member-change follower remove, crash follower > empty-return follower,
         crash follower > member-change-while-down add
       cluster: nodes=3
       measured: etcd 3.4
-    - events: outage leader, outage leader no-majority, outage follower > crash leader no-majority
+    - events: outage leader no-majority, outage follower > crash leader no-majority
       cluster: nodes=5
       measured: etcd 3.4
     - events: partition follower peers
       cluster: nodes=3
       measured: etcd 3.4
-    - events: partition follower data-center
-      cluster: nodes=3 read=serializable
-      measured: etcd 3.4
     - events: crash, outage, partition, crash|outage > crash|outage|restart, partition > heal
       cluster: read=linearizable
       documented: https://etcd.io/docs/latest/op-guide/failures
+    - events: pause, pause > heal
+      cluster: read=linearizable
+      documented: https://etcd.io/docs/latest/learning/design-client/
     - events: member-change, crash > member-change remove, crash > member-change remove > member-change add
       cluster: replicas=2+ read=linearizable
       documented: https://etcd.io/docs/latest/op-guide/runtime-configuration

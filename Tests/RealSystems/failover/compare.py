@@ -9,7 +9,7 @@ from record import HERE, read_lines
 PROGRAM = os.environ.get("CLUSTERTOP", f"{HERE}/../../../.build/release/clustertop")
 # The real servers share one machine, so they have no distance, almost no lag, and never lose power.
 # Redis had appendonly, and the client gave up after 1s and looked again.
-AS_MADE = "replication.ship_delay=0ms storage.fsync=true client.timeout=1s client.retries=0 client.discovery=reconnect"
+AS_MADE = "replication.ship_delay=0ms storage.fsync=true client.timeout=1s client.retries=0 client.discovery=ask client.pool=true"
 LOOPBACK = ["--between", "0.1ms"], [word for change in AS_MADE.split() for word in ("--set", change)]
 ACTIONS = {"partition": "partition data-center {}", "peers": "partition peers {}", "lossy": "lossy {} 100%",
            "empty": "wipe {0}, restart {0}"}
