@@ -26,7 +26,7 @@ struct SchemaTests {
 
   @Test func schema_acceptsEveryBuiltInAndGeneratedFile() {
     let outcome = rejected(
-      "*.yaml $(find '\(Program.package)/Sources/Library' -name '*.yaml' ! -name products.yaml)",
+      "*.yaml $(find '\(Program.package)/Sources/Library' -name '*.yaml' ! -path '*/Products/*')",
       setup: """
         "$CT" lessons --new mine > /dev/null
         "$CT" new --kind cassandra --nodes a=3,b=3 > new.yaml

@@ -229,6 +229,7 @@ static const unsigned char themes[] = {
 
 static const unsigned char products[] = {
 #embed "../../Library/Products/products.yaml" suffix(, 0,)
+#embed "../../Library/Products/setups.yaml" suffix(, 0,)
 };
 
 static const unsigned char manual_pages[] = {

@@ -255,6 +255,9 @@ public struct LessonRunner {
     stage = isAsked ? .asking : step.growth == nil ? .acting : .watching
   }
 
+  /// The ID of the database product that the cluster stands for.
+  public var database: String? { (step ?? lesson.steps.last)?.database }
+
   /// The dashboard panel to keep on screen. The current step's choice overrides the lesson's.
   public var instrument: Instrument? {
     (step ?? lesson.steps.last)?.instrument ?? lesson.instrument

@@ -14,6 +14,8 @@ public struct StepReplay {
   private(set) var reachesGoals = false
   /// What became of the learner's appends. A remedy has its verdict instead.
   public private(set) var items: ItemsLeft?
+  /// The writes of the latest partition, at the moment at which the learner's run ended.
+  public private(set) var writes: WriteTotals?
 
   /// How long after the step's end the effects of its actions are awaited.
   private static let patience = SimDuration.seconds(5)
@@ -41,6 +43,11 @@ public struct StepReplay {
       reachesGoals = goals.allSatisfy {
         $0.condition.status(in: replay.simulation, since: before).holdsNow
       }
+    }
+    if goals.isEmpty {
+      replay.run(until: end.now)
+      writes = replay.simulation.faults.last(where: \.action.isPartition)
+        .flatMap(replay.simulation.writes(sentDuring:))
     }
     replay.run(until: last)
     name = change.name

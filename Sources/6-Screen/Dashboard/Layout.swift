@@ -39,6 +39,8 @@ struct Layout: Equatable {
     var headerRows = 0
     /// The rows of nodes in the fullest box, if panel 2 is the picture of a cluster with one leader.
     var nodeRows: Int?
+    /// Whether a lesson's conclusion has a replay, which the cost panel compares with the run.
+    var hasReplay = false
   }
 
   private typealias Tiles = [(panel: PanelID, frame: Rect)]
@@ -50,7 +52,7 @@ struct Layout: Equatable {
   /// The area between the status line and the footer, excluding the lesson panel.
   let area: Rect
   /// The area of the lesson panel. It is normally on the left. It is at the bottom on a narrow
-  /// screen, or if the system diagram needs the full width.
+  /// screen, or if the picture needs the full width.
   let lesson: Rect
   private(set) var visibleTiles: [Tile] = []
   /// The room for one request, below the cost panel. Only a tall dashboard has it.
@@ -68,7 +70,8 @@ struct Layout: Equatable {
         showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
         isDesigning: DesignPicture.hidesCluster(lesson),
         headerRows: StoryHeader.rows(state, size),
-        nodeRows: lesson == nil ? LeaderPicture.nodeRows(simulation) : nil))
+        nodeRows: lesson?.showsDatabase != false ? LeaderPicture.nodeRows(simulation) : nil,
+        hasReplay: lesson?.replays.isEmpty == false))
   }
 
   init(
@@ -92,7 +95,9 @@ struct Layout: Equatable {
       return
     }
     let hasRoom = rest.width >= 76 && rest.height >= 19
-    if content.showsSystem, rest.width >= 72 {
+    let needsWidth =
+      content.showsSystem || withLesson && content.nodeRows != nil && rest.width < 120
+    if needsWidth, rest.width >= 72 {
       (area, lesson) = rest.splitBottom(min(rest.height, rest.height >= 30 ? 11 : 9))
     } else if withLesson, hasRoom || size.width >= 100 {
       (lesson, area) = rest.splitLeft(size.width >= 100 ? 42 : 40)
@@ -246,6 +251,15 @@ struct Layout: Equatable {
   /// panel gets all of them if there is room.
   private static func besideLesson(_ area: Rect, _ focus: PanelID, _ content: Content) -> Tiles {
     let isWide = area.width >= 76
+    if let nodeRows = content.nodeRows, area.height < 22 {
+      // The headline alone says more than some of the clients' figures without the others.
+      let (upper, below) = area.splitBottom(content.hasReplay ? 4 : 3)
+      let spare = upper.height - LeaderPicture.frameRows - max(2, nodeRows)
+      let (clients, picture) = upper.splitTop(spare >= 4 ? 4 : 1)
+      let (failover, votes) = below.splitLeft(below.width / 2)
+      return [(.clients, clients), (.ring, picture)]
+        + (content.hasReplay ? [(.cost, below)] : [(.nodes, failover), (.quorum, votes)])
+    }
     if content.hasSubject {
       let (subject, hosts) = area.splitBottom(area.width >= 70 ? 9 : area.height / 2)
       return [(.clients, subject), (.cache, hosts)]
@@ -275,6 +289,9 @@ struct Layout: Equatable {
 }
 
 extension LessonRunner {
+  /// Whether the step has a named database's own screen, because it asks for no other picture.
+  var showsDatabase: Bool { database != nil && instrument == nil && !showsSystem }
+
   /// Whether the learner grows a system or watches their design run, and the step names no picture.
   var showsSystem: Bool {
     lesson.isGrowth || step?.design != nil && step?.instrument == nil && stage != .asking

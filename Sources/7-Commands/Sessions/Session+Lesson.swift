@@ -71,7 +71,7 @@ struct ActiveLesson {
       let simulation = try Lesson.begin(configuration)
       self.id = entry.id
       identity = entry.identity
-      start = Timeline(simulation)
+      start = Timeline(simulation, product: entry.lesson.steps.first?.database)
       runner = LessonRunner(entry.lesson.drawn(forPlay: play), in: simulation)
     } catch { throw Failure("\(id): \(error.message)") }
   }
@@ -89,7 +89,7 @@ struct ActiveLesson {
     if runner.stage == .concluding, !runner.hasFailed { earlierSteps.append((runner, start)) }
     do {
       let fresh = try runner.next(in: timeline.simulation, hasDiagram: query != nil)
-      if let fresh { timeline = Timeline(fresh) }
+      if let fresh { timeline = Timeline(fresh, product: runner.database) }
     } catch { preconditionFailure("a lesson's cluster cannot be built: \(error.message)") }
     // A fork from an earlier step doesn't pass through the start of this one.
     timeline.savedForks = []

@@ -18,6 +18,7 @@ public struct EmbeddedFile: Sendable {
   public static let themes = split(embedded_themes(), namePrefix: "slug: \"")
   public static let manualPages = split(embedded_manual_pages(), namePrefix: "<!-- explain ")
   public static let products = split(embedded_products())[0]
+  static let databaseSetups = split(embedded_products())[1]
 
   private static func split(_ files: embedded_files, namePrefix: String = "name: ")
     -> [EmbeddedFile]

@@ -120,8 +120,8 @@ public struct ScenarioReader {
     // Include the nodes that the scenario's actions add later, because conditions may refer to
     // them.
     let names = ActionListReader.names(start, after: cluster.actions + recorded.map(\.done))
-    let lessons = LessonReader(names: start) { changes throws(ScenarioError) in
-      try self.cluster(fields, with: [changes])
+    let lessons = LessonReader(names: start) { database, changes throws(ScenarioError) in
+      try self.cluster(fields, on: database, with: changes)
     }
     let topics = ReviewReader(name: cluster.name, about: about) { changes throws(ScenarioError) in
       try self.cluster(fields, with: changes)
@@ -129,6 +129,7 @@ public struct ScenarioReader {
     let lesson = try fields["lesson"].map(lessons.lesson)
     let review = try fields["review"].map(topics.topic)
     let onCall = try fields["on_call"].map(OnCallReader(names: start).onCall)
+    let product = try fields["product"]?.line(limit: 64)
     let written = try Assumption.list(fields["assumptions"])
     let assumptions = written.map(\.withoutPastedLines)
     // An old file of etcd assumes that clients avoid a member that can't serve them, unlike its driver.
@@ -138,13 +139,13 @@ public struct ScenarioReader {
     let warning =
       "\(root.file) itself still quotes pasted lines under `assumptions`, which may hold a password"
     return Scenario(
-      name: cluster.name, about: about, configuration: cluster,
+      name: cluster.name, about: about, configuration: lesson?.steps.first?.cluster ?? cluster,
       duration: duration ?? Scenario.defaultDuration,
       objectives: try objectives(fields["objectives"], knowsNames ? names : nil),
       lesson: lesson, review: review, onCall: onCall,
       recording: try recording(fields, recorded),
       notes: traces.notes + (assumptions == written ? [] : [warning]),
-      product: try fields["product"]?.line(limit: 64),
+      product: lesson?.steps.first?.database ?? product,
       source: try source(fields),
       opening: try fields["opens"].map(Scenario.Opening.init),
       story: try story(fields, of: cluster),
@@ -178,11 +179,11 @@ public struct ScenarioReader {
   }
 
   /// Reads the cluster and its settings, but not its actions. Each element of `changes` overrides
-  /// individual fields of the file.
+  /// individual fields of the file, or of the `database` that takes its place.
   private func cluster(
-    _ root: YAMLFields, with changes: [YAMLNode] = []
+    _ root: YAMLFields, on database: DatabaseSetup? = nil, with changes: [YAMLNode] = []
   ) throws(ScenarioError) -> ClusterConfiguration {
-    var entries = try flattened(root)
+    var entries = try flattened(database?.fields ?? root)
     for changes in changes {
       for change in try flattened(try changes.fields(Self.setupFields)) {
         if let index = entries.firstIndex(where: { $0.key == change.key }) {

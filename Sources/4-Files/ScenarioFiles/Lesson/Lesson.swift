@@ -26,6 +26,9 @@ public struct Lesson: Equatable, Sendable {
   /// lesson chooses.
   public var ending: Int?
 
+  /// Whether it runs on several databases, and so ends on the table of all.
+  public var comparesDatabases: Bool { Set(steps.compactMap(\.database)).count > 1 }
+
   /// The lesson with the numbers of a play. The first play is number 0.
   public func drawn(forPlay play: Int) -> Lesson {
     var lesson = self
@@ -39,6 +42,8 @@ public struct Lesson: Equatable, Sendable {
     /// The new cluster that this lesson step starts. If nil, the step continues with the current
     /// cluster.
     public internal(set) var cluster: ClusterConfiguration?
+    /// The ID of the database product on which the step runs, if the latest `setup` names one.
+    public internal(set) var database: String?
     /// The question asked before the learner acts. The simulation is paused until it is answered.
     public var predict: Prediction?
     /// The setting that the learner can change in this step.

@@ -8,8 +8,8 @@ extension LessonReader {
     [
       Field("say", .text, "the instructions; {METRIC} inserts a metric's value", isRequired: true),
       Field(
-        "setup", .record(ScenarioReader.setupFields),
-        "starts this step on a new cluster, built from the scenario with these overrides",
+        "setup", .anyOf([.text, .record(ScenarioReader.setupFields)]),
+        "starts this step on a new cluster: a named database, or the scenario with these overrides",
         aliases: ["fresh"]),
       Field(
         "actions", .list(.record(ActionListReader.plannedFields)),
@@ -59,11 +59,12 @@ extension LessonReader {
     }
     var cluster: ClusterConfiguration?
     if let node = fields["setup"] {
-      guard !isFirst else {
+      guard !isFirst || database != nil else {
         throw node.fail(
-          "the first step can't have `setup`; it uses the cluster defined at the top level")
+          "the first step's `setup` can only name a database; write other settings at the top level"
+        )
       }
-      let fresh = try self.cluster(node)
+      let fresh = try build(database, database == nil ? [node] : [])
       names = ActionNames(of: fresh)
       cluster = fresh
     }

@@ -4,9 +4,14 @@ import ClusterSim
 struct LessonReader {
   /// The host and location names of the cluster that the lesson begins with.
   let names: ActionNames
-  /// Builds the cluster for a lesson step that has its own cluster settings. It starts from the
-  /// scenario's cluster and applies the step's YAML sections as overrides.
-  let cluster: (YAMLNode) throws(ScenarioError) -> ClusterConfiguration
+  /// Builds the scenario's cluster or a database's, with YAML sections as overrides.
+  let build: (DatabaseSetup?, [YAMLNode]) throws(ScenarioError) -> ClusterConfiguration
+  /// The database on which the step that is being read runs.
+  var database: DatabaseSetup?
+
+  func cluster(_ changes: YAMLNode) throws(ScenarioError) -> ClusterConfiguration {
+    try build(database, [changes])
+  }
 
   /// The system design topics that a lesson may list in its `review` field.
   static let review = [
@@ -75,8 +80,14 @@ struct LessonReader {
     _ node: YAMLNode, _ numbers: LessonNumbers
   ) throws(ScenarioError) -> [Lesson.Step] {
     var (names, numbers, steps) = (self.names, numbers, [Lesson.Step]())
+    var reader = self
     for item in try node.list("steps", limit: 32) {
-      var step = try step(try inserting(numbers, into: item), &names, isFirst: steps.isEmpty)
+      let item = try inserting(numbers, into: item)
+      if let setup = item["setup"] ?? item["fresh"] {
+        reader.database = setup.entries == nil ? try DatabaseSetup(setup) : nil
+      }
+      var step = try reader.step(item, &names, isFirst: steps.isEmpty)
+      step.database = reader.database?.id
       let followsRun = steps.last.map { !$0.endsWithAnswer && $0.design == nil && $0.growth == nil }
       if step.comparesTwin, followsRun != true {
         throw item.fail("a step with `twin` must follow one with a stale read")

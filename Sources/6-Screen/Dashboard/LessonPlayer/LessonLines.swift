@@ -55,7 +55,8 @@ struct LessonLines {
 
   var story: [Line] {
     guard let step = lesson.step else { return [] }
-    let notice = step.cluster == nil || step.design != nil ? [] : lines("A new cluster.", .soft)
+    let isNew = step.cluster != nil && step.design == nil && lesson.stepIndex > 0
+    let notice = !isNew ? [] : lines("A new cluster.", .soft)
     return notice + lines(lesson.text(step.say, in: lesson.start), .text)
       + (step.puzzle.map { lines("Fewest actions known: \($0.par).", .soft) } ?? [])
       + table(lesson.twinRuns.map(TwinTable.init(evidenceOf:)))

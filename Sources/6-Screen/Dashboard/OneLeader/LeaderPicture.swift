@@ -197,9 +197,9 @@ struct LeaderPicture {
 }
 
 extension Scene {
-  /// Whether panels 2 to 5 are those of a cluster with one leader. A lesson's text names the usual ones.
+  /// Whether panels 2 to 5 are those of a cluster with one leader.
   var showsLeaderPicture: Bool {
-    lesson == nil && !state.isZoomed && LeaderPicture.nodeRows(simulation) != nil
+    lesson?.showsDatabase != false && !state.isZoomed && LeaderPicture.nodeRows(simulation) != nil
   }
 
   /// The replica group of the followed key, counted from 0.

@@ -64,8 +64,9 @@ struct CostRows {
         Array(actions.dropFirst()), [.keys],
       ]
     if let writes {
-      // After the heal, the price stands where Why did.
-      let lead = writes.price.isEmpty ? (reasons.count > 0 ? claims.removeFirst() : []) : [.price]
+      // After the heal, the price stands where Why did. A lesson has its own words.
+      let hasWhy = reasons.count > 0 && !scene.isInLesson
+      let lead = writes.price.isEmpty ? (hasWhy ? claims.removeFirst() : []) : [.price]
       claims.insert(writes.rows.map { _ in .writes } + lead + [.writesHeading], at: 0)
     }
     var whyRows = 0

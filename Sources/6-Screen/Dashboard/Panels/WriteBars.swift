@@ -25,17 +25,23 @@ struct WriteBars {
   private let isHealed: Bool
 
   init?(_ scene: Scene) {
-    guard let comparison = scene.writeComparison, !scene.isInLesson else { return nil }
+    guard let comparison = scene.writeComparison else { return nil }
     let (choice, simulation) = (scene.capChoice, scene.simulation)
+    let own = Row(
+      name: choice.name(in: scene.settings), totals: comparison.real, mark: RunBars.inForce)
+    isHealed = scene.counterfactuals.comparedPartition(in: simulation)?.isActive == false
+    guard !scene.isInLesson else {
+      // Any other run than the step's own replay could give an answer away.
+      guard let replay = scene.lesson?.replays.first, replay.writes != nil else { return nil }
+      rows = [own, Row(name: replay.name, totals: replay.writes, mark: .soft("replayed"))]
+      return
+    }
     let other = choice.opposite(of: scene.settings)!
     // Any other `a` would not give what the row has.
     let key: Phrase = scene.status.canReplay ? .key("a") + .soft(" replay") : ""
-    let both = [
-      Row(name: choice.name(in: scene.settings), totals: comparison.real, mark: RunBars.inForce),
-      Row(name: other.name, totals: comparison.other, mark: key),
-    ].prefix(simulation.canFork ? 2 : 1)
+    let both = [own, Row(name: other.name, totals: comparison.other, mark: key)]
+      .prefix(simulation.canFork ? 2 : 1)
     rows = other.holds(in: simulation.configuration.settings) ? both.reversed() : Array(both)
-    isHealed = scene.counterfactuals.comparedPartition(in: simulation)?.isActive == false
     guard isHealed, !simulation.hasSplitBrain, let measured = comparison.price else { return }
     let (strict, available) = (
       NumberFormat.duration(measured.strict), NumberFormat.duration(measured.available)
