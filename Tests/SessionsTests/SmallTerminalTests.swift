@@ -91,7 +91,7 @@ import Testing
 
   @Test func primaryAndReplicas_opensWithOnePrimary() throws {
     var live = try LiveDashboard()
-    live.play("O Down Down Enter")
+    live.play("O p r i m a r y Space a n d Space r Enter")
     #expect(live.simulation.settings.storage.engine == .primaryReplica)
     #expect(live.simulation.replicaGroups.count == 1)
     live.play("+3")

@@ -60,19 +60,46 @@ extension Product {
 
   /// A small cluster with clients on both sides of a partition, which starts with the strict `choice`.
   public var typicalCluster: UserCluster {
+    cluster(nodes: typical.nodes, replicas: typical.replicas, ping: typical.ping)
+  }
+
+  /// Whether `DatabaseComparison` can give it one leader and two replicas.
+  public var fitsComparison: Bool { decider != .masters }
+
+  var comparedCluster: UserCluster? {
+    let sites = "east=1,west=2"
+    return fitsComparison
+      ? cluster(nodes: sites, replicas: typical.replicas == nil ? nil : sites, ping: nil) : nil
+  }
+
+  /// The options of the choice that applies when the leader is on the small side of a partition. `own` is
+  /// the one with which its name opens it.
+  public var comparedOptions: (own: CAPChoice.Option, other: CAPChoice.Option)? {
+    guard case .between(let strict, let available) = typical.writeChoice ?? choices().usual else {
+      return nil
+    }
+    let lines = typicalCluster.lines
+    let isStrict = lines.contains { ($0.path, $0.value) == strict.settings[0] }
+    return isStrict ? (strict, available) : (available, strict)
+  }
+
+  private func cluster(nodes: String, replicas: String?, ping: String?) -> UserCluster {
     var cluster = UserCluster()
     cluster.name = id
     // A test opens the cluster of every product.
     try! cluster.apply(product: id)
-    try! cluster.apply(nodes: typical.nodes)
-    if let replicas = typical.replicas { try! cluster.apply(replicas: replicas) }
+    try! cluster.apply(nodes: nodes)
+    if let replicas { try! cluster.apply(replicas: replicas) }
     if let shards = typical.shards { try! cluster.apply(shards: shards) }
-    if let ping = typical.ping { try! cluster.apply(ping: ping) }
+    if let ping { try! cluster.apply(ping: ping) }
     if let strict = typical.choice?.options.first {
       cluster.overrides += strict.settings.map { .init(path: $0, value: $1, meaning: strict.name) }
     }
     return cluster
   }
+
+  /// All products, in the order of the menus.
+  public static let listed = Kind.allCases.flatMap(\.products)
 
   /// What a menu calls the product. An entry without sources stands for a kind of database.
   public var title: String { sources.isEmpty ? kind.title : name }

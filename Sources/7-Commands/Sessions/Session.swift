@@ -1,6 +1,7 @@
 import ClusterSim
 import Dashboard
 import Lessons
+import Products
 import ScenarioFiles
 
 /// The user's clusters and lessons, and everything that can be done with them: inject, advance, fork
@@ -16,6 +17,7 @@ package class Session {
   var openedCount = 0
   /// The workspaces as `O` lists them.
   var openClusters: [OpenCluster] = []
+  var databaseResults: [DatabaseComparison.Run: DatabaseComparison.Result] = [:]
   /// The command that is being executed, which a question to the user may postpone.
   var runningCommand: AppCommand?
   /// Whether `state.learn` has been loaded with the learner's saved results and custom review
@@ -62,7 +64,7 @@ package class Session {
   init(copying other: Session) {
     (workspace, leftWorkspaces) = (other.workspace.copy(), other.leftWorkspaces.copy())
     (openedCount, openClusters) = (other.openedCount, other.openClusters)
-    (progress, seed) = (other.progress, other.seed)
+    (progress, seed, databaseResults) = (other.progress, other.seed, other.databaseResults)
     (hasLoadedCourse, preloadsLessons) = (other.hasLoadedCourse, other.preloadsLessons)
     (resumesLessons, keepsProgress) = (other.resumesLessons, other.keepsProgress)
   }
@@ -80,6 +82,7 @@ package class Session {
     status.trail = leftWorkspaces.trail(to: workspace)
     status.about = workspace.about
     status.product = timeline.product
+    status.databaseResults = databaseResults
     status.lessonID = activeLesson?.id
     if let ending = activeLesson?.ending { status.lessonEnding = ending }
     return status

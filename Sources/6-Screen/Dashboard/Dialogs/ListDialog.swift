@@ -39,10 +39,12 @@ struct ListDialog: Dialog {
     self.onEnter = onEnter
     let filter = overlay.filter.text
     table = overlay.cached(for: rows, filter, columns, rest) { Table(rows, filter, columns, rest) }
+    // Rows with a name column of their own have made room for their values.
+    let values = rows.contains { $0.nameWidth != nil } ? 0 : table.valueWidths.reduce(0, +)
     self.width = max(
       width,
       Self.nameColumn(table.widest.key) + min(Self.nameLimit, table.widest.name) + table.widest.text
-        + table.valueWidths.reduce(0, +) + 8)
+        + values + 8)
   }
 
   /// The filtered, measured and wrapped rows, which stay the same while the selection moves.
@@ -179,7 +181,7 @@ struct ListDialog: Dialog {
   /// is pushed to the right.
   private static let nameLimit = 44
   private func textStart(_ row: ListRow, _ width: Int) -> Int {
-    let column = min(table.widest.name, width < 90 ? 24 : Self.nameLimit)
+    let column = row.nameWidth ?? min(table.widest.name, width < 90 ? 24 : Self.nameLimit)
     return nameColumn + max(column, row.name.columns) + 2
   }
   /// Returns the screen column at which a list entry's text must end so as not to overlap the

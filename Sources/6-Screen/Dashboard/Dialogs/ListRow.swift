@@ -21,6 +21,8 @@ struct ListRow: Equatable {
   var otherTitles: [String] = []
   /// Whether the row was made for the filter, and so passes it.
   var isAlwaysFound = false
+  /// The columns before the text, in a group whose rows need more room than the others leave.
+  var nameWidth: Int?
 
   /// How well the row matches, or 0 if it doesn't. Its shortcut counts most, then its titles, and
   /// then all other text alike.

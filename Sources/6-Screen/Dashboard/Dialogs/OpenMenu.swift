@@ -55,14 +55,12 @@ public struct OpenMenuState: PageState {
   public var ownClusters: [ClusterEntry] = []
   /// The file of the cluster that the user last described or pasted.
   public var lastCluster: ClusterEntry?
-  /// What clients get from each engine during a partition.
-  public var engineResults: [Settings.Engine: ClientResults] = [:]
 
   public init() {}
 }
 
-/// Offers clusters to open: the current one with another engine, the user's own files,
-/// and the built-in clusters.
+/// Offers clusters to open: the user's own, the databases, the current cluster with another
+/// engine, and the built-in clusters.
 enum OpenMenu {
   /// The built-in clusters that the menu shows before the user searches. Each has a display name
   /// that says what it demonstrates, and a summary that fits beside it on 80 columns.
@@ -92,21 +90,21 @@ enum OpenMenu {
     return designs[Settings.Engine.allCases.firstIndex(of: settings.storage.engine)!]
   }
 
-  /// The rows, with the command and the description of each, and the columns of the engines.
+  /// The rows, with the command and the description of each.
   private static func rows(_ menu: OpenMenuState, _ scene: Scene)
-    -> (rows: [ListRow], commands: [AppCommand], descriptions: [String], columns: [OutcomeRow])
+    -> (rows: [ListRow], commands: [AppCommand], descriptions: [String])
   {
     var rows: [ListRow] = []
     var commands: [AppCommand] = []
     var descriptions: [String] = []
     func add(
       _ group: String, _ name: String, _ text: String, _ command: AppCommand,
-      about: String? = nil, metrics: [Phrase] = [], isHiddenUntilSearch: Bool = false,
+      about: String? = nil, isHiddenUntilSearch: Bool = false,
       id: String = "", alias: String? = nil
     ) {
       rows.append(
         ListRow(
-          group: group, name: name, text: text, values: metrics,
+          group: group, name: name, text: text,
           isHiddenUntilSearch: isHiddenUntilSearch,
           keywords: [about, alias].compactMap { $0 }.joined(separator: " "), id: id))
       descriptions.append(about ?? text)
@@ -131,29 +129,22 @@ enum OpenMenu {
     for own in menu.ownClusters {
       add("Your files", own.name, "", .open(own.name), about: own.about)
     }
-    let results = menu.engineResults
-    // A small screen has no room for the latency.
-    let columns = OutcomeRow.rows(comparing: Array(results.values)).filter { $0 != .p99 }
+    for product in Product.listed {
+      let row = DatabaseRow(product, scene.status)
+      rows.append(
+        ListRow(
+          group: DatabaseRow.heading, name: product.title, text: row.note, values: row.values,
+          keywords: product.aliases.joined(separator: " "), id: product.id,
+          nameWidth: DatabaseRow.nameWidth))
+      descriptions.append(row.details)
+      commands.append(.open(product.id))
+    }
     for engine in Settings.Engine.allCases {
       add(
-        "This cluster with another engine"
-          + (results.isEmpty ? "" : ", during a 20s partition"),
-        engine.title,
+        "This cluster with another engine", engine.title,
         engine == scene.settings.storage.engine ? "In use." : "", .openEngine(engine),
         about: engine.record?.about
-          ?? "Any node accepts writes, and reads use a quorum, as in Cassandra.",
-        metrics: results[engine].map { results in
-          columns.map { $0.figure(results) }.map { Phrase($0.text, Style($0.role ?? .soft)) }
-        } ?? [])
-    }
-    for product in Product.Kind.allCases.flatMap(\.products) {
-      let choices = product.choices()
-      let options = (choices.aboutWrites ?? choices.usual).options.map(\.name)
-      add(
-        "Databases, and their choice in a partition", product.title,
-        options.isEmpty ? "none" : options.joined(separator: " or "), .open(product.id),
-        about: "A typical cluster: " + product.typicalCluster.about, id: product.id,
-        alias: product.aliases.joined(separator: " "))
+          ?? "Any node accepts writes, and reads use a quorum, as in Cassandra.")
     }
     let clusters = ClusterEntry.builtIn
     for (file, name, summary) in featured {
@@ -172,17 +163,17 @@ enum OpenMenu {
     for (design, entry) in clusters where !featured.contains(where: { $0.file == entry.name }) {
       add(design, entry.name, "", .open(entry.name), about: entry.about, isHiddenUntilSearch: true)
     }
-    return (rows, commands, descriptions, columns)
+    return (rows, commands, descriptions)
   }
 
   static func dialog(_ overlay: Overlay, _ scene: Scene) -> ListDialog {
     let menu = overlay[OpenMenuState.self]
-    let (rows, commands, descriptions, columns) = overlay.cached(
-      for: menu, scene.status.openClusters, scene.settings.storage.engine
+    let (rows, commands, descriptions) = overlay.cached(
+      for: menu, scene.status.openClusters, scene.settings.storage.engine,
+      scene.status.databaseResults.count
     ) { Self.rows(menu, scene) }
     var dialog = ListDialog(
-      "Open", width: 96, columns: columns.map { $0 == .staleReads ? "stale (DB)" : $0.name },
-      overlay, rows: rows, enterLabel: "open"
+      "Open", width: 96, columns: DatabaseRow.columns, overlay, rows: rows, enterLabel: "open"
     ) { index, reducer in
       // Esc returns to the menu from a figure or a lesson.
       reducer.state.overlays.append(overlay)

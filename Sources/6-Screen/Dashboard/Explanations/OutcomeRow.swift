@@ -17,7 +17,7 @@ extension ClientResults {
   }
 }
 
-/// The rows by which `V`, the dials and the list of engines compare what clients get.
+/// The rows by which `V` and the dials compare what clients get.
 enum OutcomeRow: CaseIterable {
   /// The share of requests that failed or are still waiting after a second. If reads and writes
   /// differ, it is the share of the worse kind, and says so.

@@ -133,8 +133,7 @@ public struct UserClusterForm: Equatable, Sendable {
     isTyping = false
     switch field {
     case .product:
-      cluster.product = Product.Kind.allCases.flatMap(\.products).cycled(
-        from: cluster.product, by: step)
+      cluster.product = Product.listed.cycled(from: cluster.product, by: step)
     case .location(let index):
       let count = cluster.locations[index].nodes + step
       if cluster.isPasted, cluster.locations.count > 1 {

@@ -1,4 +1,5 @@
 import ClusterSim
+import Products
 
 /// What the screen needs to know of the session. No key changes it directly.
 public struct SessionStatus: Equatable, Sendable {
@@ -24,6 +25,8 @@ public struct SessionStatus: Equatable, Sendable {
   public var about = ""
   /// The ID of the database product that the cluster stands for, whose values the dials offer.
   public var product: String?
+  /// What has been measured so far for the table of databases.
+  public var databaseResults: [DatabaseComparison.Run: DatabaseComparison.Result] = [:]
 
   /// The ID of the lesson that is being played.
   public var lessonID: String?

@@ -1,21 +1,29 @@
 import ClusterSim
 import Dashboard
+import Products
 import ScenarioFiles
+import Synchronization
 
-/// Compares the storage engines for the list of clusters.
-struct EngineJob: BackgroundJob {
-  private var comparison: EngineComparison
+/// Measures the table of databases while a page shows it. No session can change what it measures, so
+/// a process does that once.
+struct DatabaseJob: BackgroundJob {
+  private static let comparison = Mutex(DatabaseComparison())
 
-  static func owner(in state: AppState) -> PageID? { state[page: .open]?.id }
-
-  init?(_ session: Session) {
-    guard session.timeline.simulation.canFork else { return nil }
-    comparison = EngineComparison(session.timeline.simulation.presentConfiguration())
+  static func owner(in state: AppState) -> PageID? {
+    (state[page: .open] ?? state[page: .lessonEnd])?.id
   }
 
-  mutating func advance(_ session: Session) -> JobProgress {
-    let hasMore = comparison.advance()
-    session.state[page: .open]?[OpenMenuState.self].engineResults = comparison.results
+  init?(_ session: Session) {
+    guard
+      session.state[page: .open] != nil
+        || session.activeLesson?.runner.lesson.comparesDatabases == true
+    else { return nil }
+  }
+
+  func advance(_ session: Session) -> JobProgress {
+    let urgent = session.activeLesson?.runner.lesson.steps.compactMap(\.database) ?? []
+    let (hasMore, results) = Self.comparison.withLock { ($0.advance(urgent: urgent), $0.results) }
+    session.databaseResults = results
     return hasMore ? .worked : .finished
   }
 }
@@ -57,7 +65,7 @@ struct WriteComparisonJob: BackgroundJob {
 
   func advance(_ session: Session) -> JobProgress {
     let workspace = session.workspace
-    guard
+    guard !workspace.hasUnfinishedLesson,
       workspace.replay != nil
         || workspace.timeline.comparedPartition != nil && workspace.timeline.simulation.canFork,
       workspace.advanceReplay() || workspace.replay?.measurePrice() == true

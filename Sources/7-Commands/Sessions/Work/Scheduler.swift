@@ -52,7 +52,7 @@ struct Scheduler {
     [
       MessageJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
       LessonEndJob.self,
-      FailureJob.self, ImprovementJob.self, EngineJob.self, WriteComparisonJob.self,
+      FailureJob.self, ImprovementJob.self, DatabaseJob.self, WriteComparisonJob.self,
       ExampleJob.self, RunAnalysisJob.self, PreloadJob.self,
     ]
   }
