@@ -108,8 +108,9 @@ public enum Screen {
   static func drawLesson(_ scene: Scene, _ area: Rect, _ canvas: inout Canvas) {
     canvas.inside(area) { part in
       part.fill()
-      part.phrase(1, 0, LessonPanel.heading(scene))
-      let top = part.height > 10 ? 2 : 1
+      let heading = LessonPanel.heading(scene, width: part.height > 10 ? part.width - 1 : .max)
+      part.lines(1, 0, heading)
+      let top = heading.count + (part.height > 10 ? 1 : 0)
       part.inside(part.bounds.inset(left: 1, top: top, right: 1)) { LessonPanel.draw(scene, &$0) }
       part.shade(part.bounds, .pop)
     }

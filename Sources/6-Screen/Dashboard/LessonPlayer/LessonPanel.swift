@@ -18,6 +18,14 @@ enum LessonPanel: Panel {
     return .strong(growth?.name ?? lesson.lesson.title) + .soft("  " + position)
   }
 
+  /// The heading, on two lines if the title alone is too wide.
+  static func heading(_ scene: Scene, width: Int) -> [Phrase] {
+    let parts = heading(scene).parts
+    guard let title = parts.first?.text, title.columns > width else { return [heading(scene)] }
+    let lines = TextWrap.lines(title, width: width).map(Phrase.strong)
+    return lines.dropLast() + [lines[lines.count - 1] + .soft(parts[1].text)]
+  }
+
   static func detail(_ scene: Scene) -> Overlay { Overlay(.lessons) }
 
   /// Selects another node without moving the focus away from the lesson panel. All four arrow keys
