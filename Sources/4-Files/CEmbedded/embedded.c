@@ -105,6 +105,7 @@ static const unsigned char lessons[] = {
 #embed "../../Library/Lessons/quorum-is-not-enough.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/any-three.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/neither-cp-nor-ap.yaml" suffix(, 0,)
+#embed "../../Library/Lessons/acknowledged-and-lost.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/which-is-it.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/one-big-server.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/who-scales-when.yaml" suffix(, 0,)

@@ -256,10 +256,10 @@ review:
       see: add-replica
     etcd:
       means: A key-value store for configuration and coordination, replicated with Raft.
-      see: new --kind etcd
+      see: etcd
     Consul:
       means: HashiCorp's service registry and key-value store, whose servers replicate with Raft.
-      see: new --kind consul
+      see: consul
     ZooKeeper:
       means: >
         A coordination service for locks, configuration and leader election, replicated with the consensus

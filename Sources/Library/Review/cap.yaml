@@ -1,6 +1,6 @@
 # Cassandra's levels: https://github.com/apache/cassandra (doc/modules/cassandra/pages/architecture/dynamo.adoc)
 name: cap
-about: Ten short lessons and a final round.
+about: Eleven short lessons and a final round.
 cluster:
   nodes: {east: 2, west: 1}
 network: {between: 30ms}
@@ -97,7 +97,16 @@ review:
       takeaway: Many systems are neither CP nor AP, and weaker guarantees are still useful.
       advice: Pin users to one replica for monotonic reads. Read their own data where they write.
       try: e deliver the held message. Can carol see the question now?
+      next: Those were designs. What do real databases do in a partition?
+    acknowledged-and-lost:
+      term: Writes at risk
+      keywords: [PostgreSQL, Patroni, synchronous_mode, etcd, acknowledged write]
+      takeaway: A write that only the leader has doesn't survive a failover.
+      advice: Find out whom your database waits for before it acknowledges a write.
+      try: O all databases, each with its other setting.
       next: Last, four real setups. Can you tell?
+      database: postgres
+      optional: true
     which-is-it:
       term: It depends
       keywords: [etcd, Cassandra, PostgreSQL, quiz]

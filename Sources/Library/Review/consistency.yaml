@@ -16,6 +16,7 @@ review:
   keywords: [Consistency, Consistency models]
   lessons:
     half-a-second:
+      database: cassandra
       term: Last write wins
       keywords: [LWW, clock skew, timestamp, NTP, conflict]
       takeaway: With skewed clocks, an earlier write can beat a later one.
@@ -182,14 +183,14 @@ review:
         A leaderless wide-column database, in which each request chooses its consistency level and the
         last write wins.
       synonyms: [Apache Cassandra]
-      see: new --kind cassandra
+      see: cassandra
     ScyllaDB:
       means: A database that is compatible with Cassandra, written in C++.
       synonyms: [Scylla]
-      see: new --kind scylladb
+      see: scylladb
     Riak:
       means: A leaderless key-value store modeled on Dynamo, with sloppy quorums.
-      see: new --kind riak
+      see: riak
     Speculative retry:
       means: "Cassandra's hedged read: if a replica is late, the coordinator asks another one."
       simulated: false
@@ -213,7 +214,7 @@ review:
       means: >
         An append-only log of writes. Cassandra calls its write-ahead log this, and by default syncs it
         periodically instead of for each write.
-      see: new --kind cassandra
+      see: cassandra
     Read write-back:
       means: >
         A read writes the value that it found back to a quorum before it returns, so that no later read
@@ -231,10 +232,10 @@ review:
       see: half-a-second
     Keyspace:
       means: In Cassandra, a group of tables that share a replication strategy and factor.
-      see: new --kind cassandra
+      see: cassandra
     nodetool:
       means: The command that inspects and administers a Cassandra or ScyllaDB node.
-      see: new --kind cassandra
+      see: cassandra
     Voldemort:
       means: LinkedIn's key-value store, modeled on Dynamo.
       see: predict --help

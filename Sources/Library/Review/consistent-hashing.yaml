@@ -136,7 +136,7 @@ review:
     Hash slot:
       means: One of Redis Cluster's 16,384 fixed divisions of the keys, each assigned to a primary.
       synonyms: [slot]
-      see: new --kind redis-cluster
+      see: redis-cluster
     Hash tag:
       means: >
         The part of a Redis Cluster key in braces. Only that part is hashed, so keys with the same tag

@@ -117,7 +117,7 @@ review:
         A partitioned, replicated log that consumers read at their own pace; acks and
         min.insync.replicas decide what a failure can lose.
       related: [ISR, acks, pub/sub]
-      see: new --kind kafka
+      see: kafka
     Producer:
       means: A program that sends messages to a queue or a log.
       see: the-letter-can-wait
@@ -154,7 +154,7 @@ review:
         A named stream of messages, which Kafka divides into partitions, each an ordered log with its own
         leader.
       synonyms: [topic]
-      see: new --kind kafka
+      see: kafka
     Consumer group:
       means: "Kafka consumers that share a topic's work: each partition is read by one of them."
       simulated: false
@@ -164,46 +164,46 @@ review:
         In-sync replicas: a Kafka partition's leader and the followers that keep up with it. A write with
         acks=all waits for all of them.
       synonyms: [in-sync replica, in-sync set]
-      see: new --kind kafka
+      see: kafka
     acks:
       means: >
         Acknowledgments: responses that confirm a message. As a Kafka setting, who must have a write
         before it counts as done: nobody (0), the leader (1) or every in-sync replica (all).
-      see: new --kind kafka
+      see: kafka
     min.insync.replicas:
       means: The fewest in-sync replicas with which Kafka accepts a write with acks=all.
       synonyms: [min ISR]
-      see: new --kind kafka
+      see: kafka
     Unclean leader election:
       means: >
         Making a replica the leader although it is not in sync, which restores service and can lose
         acknowledged writes.
       synonyms: [unclean election]
-      see: new --kind kafka
+      see: kafka
     High watermark:
       means: >
         The position up to which all in-sync replicas have a Kafka partition's log. Consumers can read
         only that far.
-      see: new --kind kafka
+      see: kafka
     Controller:
       means: >
         A Kafka server that keeps the cluster's metadata; the active one chooses each partition's leader.
       synonyms: [Kafka controller]
-      see: new --kind kafka
+      see: kafka
     KRaft:
       means: >
         The Raft-based protocol by which Kafka's controllers replicate its metadata, in place of
         ZooKeeper.
-      see: new --kind kafka
+      see: kafka
     Offset:
       means: A message's position in a Kafka partition, by which a consumer remembers how far it has read.
       simulated: false
-      see: new --kind kafka
+      see: kafka
     Kafka partition:
       means: >
         One of the ordered logs into which a Kafka topic is divided, with its own leader and replicas: a
         shard.
-      see: new --kind kafka
+      see: kafka
     Consumer lag:
       means: How far a consumer is behind the newest message, in messages or in time.
       see: the-letter-can-wait

@@ -138,20 +138,20 @@ review:
     MongoDB:
       means: A document database whose replica sets elect a primary by majority.
       synonyms: [Mongo]
-      see: new --kind mongodb
+      see: mongodb
     Redis:
       means: An in-memory key-value store with data structures, whose primary replicates asynchronously.
       synonyms: [Redis cache]
-      see: new --kind redis
+      see: redis
     Valkey:
       means: An open-source fork of Redis.
-      see: new --kind valkey
+      see: valkey
     Redis Cluster:
       means: Redis sharded by hash slots, in which a majority of the primaries approves each failover.
-      see: new --kind redis-cluster
+      see: redis-cluster
     CouchDB:
       means: A document database in which every replica accepts writes, and conflicting revisions are kept.
-      see: new --kind couchdb
+      see: couchdb
     NoSQL:
       means: >
         A loose name for databases that aren't relational, such as key-value, document, wide-column and

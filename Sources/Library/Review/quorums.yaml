@@ -106,12 +106,12 @@ review:
       see: which-is-it
     EACH_QUORUM:
       means: Cassandra's consistency level that waits for a majority of the replicas in every data center.
-      see: new --kind cassandra
+      see: cassandra
     LOCAL_ONE:
       means: >
         Cassandra's consistency level that waits for one replica in the coordinator's data center; the
         Java driver's default.
-      see: new --kind cassandra
+      see: cassandra
     Tunable consistency:
       means: Letting each request choose how many replicas must respond.
       see: pacelc

@@ -37,6 +37,7 @@ review:
       try: K restart n1. Does it get its role back?
       select: killed
     github-2018:
+      database: mysql
       term: Cross-region failover
       keywords: [GitHub, MySQL, Orchestrator, postmortem]
       takeaway: A failover takes seconds. Undoing it can take a day.
@@ -297,32 +298,32 @@ review:
       see: two-tills
     Voter:
       means: A node that has a vote on who is the primary, whether or not it holds data.
-      see: new --kind redis
+      see: redis
     Sentinel:
       means: >
         A process that monitors a Redis primary. When enough Sentinels find it down, one that a majority
         has authorized promotes a replica.
       synonyms: [Redis Sentinel]
-      see: new --kind redis
+      see: redis
     Arbiter:
       means: A member of a MongoDB replica set that votes in elections but holds no data.
-      see: new --kind mongodb
+      see: mongodb
     Replica set:
       means: MongoDB's group of one primary and its secondaries, which hold the same data.
-      see: new --kind mongodb
+      see: mongodb
     Write concern:
       means: >
         MongoDB's choice of how many members must have a write before it is acknowledged, such as 1 or
         majority.
-      see: new --kind mongodb
+      see: mongodb
     Read concern:
       means: >
         MongoDB's choice of which data a read may return, such as only what a majority has acknowledged.
       simulated: false
-      see: new --kind mongodb
+      see: mongodb
     Patroni:
       means: A failover manager for PostgreSQL, in which the primary holds a lease in a store such as etcd.
-      see: new --kind postgresql
+      see: postgresql
     Orchestrator:
       means: A tool that tracks MySQL's replication topology, and promotes a replica when a primary fails.
       see: github-2018
@@ -331,22 +332,22 @@ review:
         MySQL's replication in which a majority of members agrees on the order of transactions, with
         automatic failover.
       simulated: false
-      see: new --kind mysql
+      see: mysql
     Galera:
       means: >
         Multi-primary replication for MySQL and MariaDB, in which every node checks each transaction for
         conflicts at commit.
       simulated: false
-      see: new --kind mysql
+      see: mysql
     Streaming replication:
       means: >
         PostgreSQL's replication, in which the primary sends its write-ahead log to standbys as it is
         written.
-      see: new --kind postgresql
+      see: postgresql
     Binary log:
       means: MySQL's log of changes, which its replicas fetch and replay.
       synonyms: [binlog]
-      see: new --kind mysql
+      see: mysql
     Conflict resolution:
       means: The rule that turns concurrent versions of a key into one, such as last write wins or a merge.
       see: two-tills

@@ -149,10 +149,10 @@ review:
     CockroachDB:
       means: A distributed SQL database that divides its keys into ranges, and replicates each with Raft.
       synonyms: [Cockroach, CRDB]
-      see: new --kind cockroachdb
+      see: cockroachdb
     Leaseholder:
       means: The replica of a CockroachDB range that serves its reads and coordinates its writes.
-      see: new --kind cockroachdb
+      see: cockroachdb
     Shard split:
       means: Dividing one shard's keys into two shards, so that they can be served by different nodes.
       see: shard-split

@@ -222,15 +222,15 @@ review:
     PostgreSQL:
       means: An open-source relational database, whose primary streams its write-ahead log to standbys.
       synonyms: [Postgres]
-      see: new --kind postgresql
+      see: postgresql
     MySQL:
       means: >
         An open-source relational database, whose replicas replay the primary's binary log, by default
         asynchronously.
-      see: new --kind mysql
+      see: mysql
     MariaDB:
       means: A fork of MySQL.
-      see: new --kind mariadb
+      see: mariadb
     SQLite:
       means: >
         A relational database that runs inside the application and keeps its data in one file. The SQL

@@ -45,6 +45,8 @@ struct ReviewReader {
         "select", .text,
         "the host that this key acts on: a name, or `killed` or `slow` for the latest such host"),
       Field("next", .text, "a sentence that introduces the next lesson"),
+      Field("database", .text, "the database on whose dashboard the menu offers this lesson first"),
+      Field("optional", .flag, "whoever has finished all other lessons has finished the path"),
     ])
 
   private static let termFields = FieldTable(
@@ -155,7 +157,9 @@ struct ReviewReader {
       advice: try fields["advice"]?.line(limit: 200),
       tryNow: try fields["try"]?.line(limit: 200),
       target: try (fields["select"]?.line(limit: 200)).map(LessonCard.Target.init),
-      next: try fields["next"]?.line(limit: 200))
+      next: try fields["next"]?.line(limit: 200),
+      database: try fields["database"].map(DatabaseSetup.init)?.id,
+      isOptional: try fields["optional"]?.flag() ?? false)
   }
 
   /// Reads a glossary term. Its YAML value is either the definition or a mapping with more details.

@@ -84,6 +84,10 @@ public struct LessonCard: Equatable, Sendable {
   public let target: Target?
   /// A sentence that leads into the next lesson.
   public let next: String?
+  /// The ID of the database product that the lesson is about.
+  public let database: String?
+  /// Whether a path is finished without it. A lesson that joins a released path must be.
+  public let isOptional: Bool
 }
 
 /// An entry of the glossary.
@@ -114,8 +118,10 @@ public struct Term: Equatable, Sendable {
 
   /// The ID of the related lesson, if `see` names a lesson.
   public var lesson: String? { see.flatMap { Catalog.lessonNames.contains($0) ? $0 : nil } }
-  /// The name of the related scenario, or nil if the `see` field doesn't name a scenario.
-  public var scenario: String? { see.flatMap { Catalog.names.contains($0) ? $0 : nil } }
+  /// The name of the related scenario or database, if `see` names one.
+  public var scenario: String? {
+    see.flatMap { Catalog.names.contains($0) || DatabaseSetup(named: $0) != nil ? $0 : nil }
+  }
   /// The shell command that opens the lesson, scenario or subcommand named in the `see` field.
   public var command: String? {
     see.map { lesson == nil ? "clustertop \($0)" : "clustertop lesson \($0)" }

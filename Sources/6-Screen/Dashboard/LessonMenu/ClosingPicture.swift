@@ -3,6 +3,7 @@ import ClusterSim
 import Formatting
 import Lessons
 import Plots
+import Products
 import ScenarioFiles
 
 /// What has been replayed or measured for a lesson's last page.
@@ -25,6 +26,7 @@ struct ClosingPicture {
     case subject(LessonTrace)
     case panel(PanelID)
     case outcomes
+    case databases(SessionStatus)
   }
 
   private let kind: Kind
@@ -46,7 +48,9 @@ struct ClosingPicture {
     state.followedKey = present.state.followedKey
     scene = Scene(moment.simulation, state, lesson: lesson)
     let trace = lesson.trace
-    if let design = step.design {
+    if lesson.lesson.comparesDatabases {
+      kind = .databases(present.status)
+    } else if let design = step.design {
       kind = .designs(design)
     } else if lesson.replays.contains(where: { $0.items != nil }) {
       kind = .replays(lesson.replays.compactMap(\.items))
@@ -72,6 +76,7 @@ struct ClosingPicture {
 
   /// Says which step the picture is from, unless that is the last.
   var caption: String {
+    if case .databases = kind { return "" }
     let (number, count) = (lesson.stepIndex + 1, lesson.lesson.steps.count)
     return number < count ? "as it was after step \(number) of \(count)" : ""
   }
@@ -82,6 +87,7 @@ struct ClosingPicture {
     case .designs: 4...max(4, 3 + ending.losers.count)
     case .replays(let replays): replays.count + 1...replays.count + 2
     case .twins: 5...6
+    case .databases: 4...2 + Product.listed.count(where: \.fitsComparison)
     case .messages: 6...max(6, min(22, 3 + (ending.diagram?.content?.lines.count ?? 0)))
     case .subject, .outcomes: 5...10
     case .panel(.cluster): 9...14
@@ -98,6 +104,7 @@ struct ClosingPicture {
       drawRows("Your actions, replayed", lines.map(\.text), &canvas)
     case .twins(let table):
       drawRows("Two runs that look the same", table.lines(width: margins.width), &canvas)
+    case .databases(let status): drawDatabases(status, &canvas)
     case .messages:
       guard let view = ending.diagram else { return Page.rule("Messages", "", &canvas, y: 0) }
       if let index = view.replayIndex {
@@ -129,6 +136,21 @@ struct ClosingPicture {
   private func drawRows(_ title: String, _ lines: [Phrase], _ canvas: inout Canvas) {
     Page.rule(title, "", &canvas, y: 0)
     canvas.lines(1, canvas.height > lines.count + 1 ? 2 : 1, lines)
+  }
+
+  /// The lesson's own databases come first, and then as many others as fit.
+  private func drawDatabases(_ status: SessionStatus, _ canvas: inout Canvas) {
+    Page.rule(DatabaseRow.heading, "", &canvas, y: 0)
+    let own = lesson.lesson.steps.compactMap { $0.database.flatMap(Product.find) }
+    let rows = (own + Product.listed).uniqued(by: \.id).filter(\.fitsComparison).map { product in
+      let row = DatabaseRow(product, status)
+      let name = Phrase.strong(product.title.leftAligned(DatabaseRow.nameWidth) + "  ")
+      return (name + .soft(row.note), row.values)
+    }
+    for (y, (label, values)) in zip(1..., [("", DatabaseRow.columns.map(Phrase.soft))] + rows) {
+      canvas.phrase(1, y, label)
+      canvas.phrase(37, y, values.map { $0.rightAligned(13) }.joined(""))
+    }
   }
 
   private func drawLosers(_ design: Design, _ canvas: inout Canvas) {

@@ -262,10 +262,12 @@ extension Overlay {
 }
 
 extension AppState {
-  /// Closes other dialogs and opens the lesson menu, with the next lesson to play selected.
-  public mutating func openLessons(_ lessons: [LessonEntry]) {
+  /// Closes other dialogs and opens the lesson menu, with the next lesson to play selected. An
+  /// unfinished lesson about the `database` comes before the others.
+  public mutating func openLessons(_ lessons: [LessonEntry], about database: String? = nil) {
     let course = Course(lessons, userTopics: learn.userTopics)
-    let row = course.nextRow(on: learn.path, resuming: learn.lastLeft)
+    let own = lessons.first { database != nil && $0.card?.database == database && !$0.isDone }
+    let row = course.nextRow(on: learn.path, resuming: learn.lastLeft ?? own?.id)
     overlays = [Overlay(.lessons, row: row)]
     guard row >= course.firstTopicRow else { return }
     let topic = course.sectionIndex(of: row) - course.frontCount

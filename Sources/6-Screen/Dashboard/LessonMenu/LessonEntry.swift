@@ -171,6 +171,8 @@ extension [LessonEntry] {
 
   var progress: (done: Int, count: Int) {
     let lessons = filter { !$0.isOnCallShift }
-    return (lessons.count(where: \.isDone), lessons.count)
+    let done = lessons.count(where: \.isDone)
+    let isFinished = done > 0 && lessons.allSatisfy { $0.isDone || $0.card?.isOptional == true }
+    return (done, isFinished ? done : lessons.count)
   }
 }

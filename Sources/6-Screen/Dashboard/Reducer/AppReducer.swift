@@ -166,7 +166,8 @@ public struct AppReducer {
     case .messages where state.messageView != nil: break
     case .messages where state.stack[0].messages != nil: state.goHome()
     case .messages: openLikelyMessages()
-    case .lessons: state.openLessons(context.lessons)
+    case .lessons:
+      state.openLessons(context.lessons, about: hasLesson ? nil : context.status.product)
     case .open: commands.append(.listClusters)
     case .returnToCluster: commands.append(.returnToCluster)
     case .reset: commands.append(.openWith([]))

@@ -1,0 +1,65 @@
+# Patroni's replication modes: https://patroni.readthedocs.io/en/latest/replication_modes.html
+name: acknowledged-and-lost
+about: PostgreSQL and etcd lose their leader to a partition.
+lesson:
+  title: Can your database lose an acknowledged write?
+  topic: CAP theorem
+  review: [CAP Theorem, Replication, Databases]
+  steps:
+    - setup: postgres
+      say: >
+        PostgreSQL's primary, n1, acknowledges a write first, and replicates it later. In a partition, n1 stops
+        after {settings.replication.step_down}, and Patroni promotes a replica after {settings.replication.lease}.
+        Partition east from west.
+      predict:
+        ask: Which acknowledged writes does PostgreSQL lose?
+        choices:
+          none: lost_writes = 0
+          the few in flight: lost_writes > 0 and lost_writes < 50
+          all until n1 stops: lost_writes >= 50
+      goal:
+        east and west are partitioned: not reachable(n1, n2) and not reachable(n1, n3) and reachable(n2, n3)
+        a replica is promoted: promotions > 0
+      for: 2s
+      expect: lost_writes >= 50
+      hint: P, then Enter. Watch the writes that only n1 has.
+      conclude: >
+        {lost_writes} writes that clients were told are saved exist only on n1. The new primary has
+        never seen them, and goes on without them.
+      act: [{partition: data-center east}]
+    - say: >
+        Clients in the east waited only {writes.p50(east)} for a write. With synchronous_mode, n1 acknowledges
+        it once a replica has it. Both replicas are in the west. Your partition is replayed with that setting.
+      predict:
+        ask: What becomes of the east's writes?
+        choices:
+          acknowledged, and lost: lost_writes > 0
+          acknowledged, and kept: lost_writes = 0 and write_availability(east) > 90%
+          not acknowledged: lost_writes = 0 and write_availability(east) <= 90%
+      replay:
+        synchronous_mode: {replication: {mode: sync, max_in_sync: 2}}
+      expect: lost_writes = 0
+      hint: Which replica can n1 reach?
+      conclude: >
+        {lost_writes} writes are lost, because n1 acknowledged none that only it had. You pay without a partition,
+        too: every write waits for the west, and takes {writes.p50(east)} in the east.
+    - setup: etcd
+      say: >
+        Now etcd, in the same places. Its leader acknowledges a write once a majority has it, and
+        only a majority can elect a new leader. Partition east from west.
+      predict:
+        ask: Which acknowledged writes does etcd lose?
+        choices:
+          none: lost_writes = 0
+          the few in flight: lost_writes > 0 and lost_writes < 50
+          all until n1 stops: lost_writes >= 50
+      goal:
+        east and west are partitioned: not reachable(n1, n2) and not reachable(n1, n3) and reachable(n2, n3)
+        the west elects a leader: elections(step) > 0
+      for: 4s
+      expect: lost_writes = 0
+      hint: P, then Enter.
+      conclude: >
+        {lost_writes} writes are lost. Alone, n1 is no majority, so it acknowledges nothing. Any two majorities
+        share a node, so the new leader has every acknowledged write.
+      act: [{partition: data-center east}]
