@@ -44,6 +44,8 @@ public struct Assumption: Equatable, Sendable {
     }
     if setting == Self.leader { return configuration.firstGroup.first == value }
     if setting == Self.shards { return configuration.shards.first?.joined(separator: "+") == value }
+    // An old file of etcd assumes that clients avoid a member that can't serve them, unlike its driver.
+    if setting == "client.routing", configuration.settings.client.discovery == .any { return false }
     var assumed = configuration.settings
     return (try? assumed.set(setting, to: value)) != nil && assumed == configuration.settings
   }

@@ -132,10 +132,6 @@ public struct ScenarioReader {
     let product = try fields["product"]?.line(limit: 64)
     let written = try Assumption.list(fields["assumptions"])
     let assumptions = written.map(\.withoutPastedLines)
-    // An old file of etcd assumes that clients avoid a member that can't serve them, unlike its driver.
-    let current = assumptions.filter {
-      $0.setting != "client.routing" || cluster.settings.client.discovery != .any
-    }
     let warning =
       "\(root.file) itself still quotes pasted lines under `assumptions`, which may hold a password"
     return Scenario(
@@ -149,7 +145,7 @@ public struct ScenarioReader {
       source: try source(fields),
       opening: try fields["opens"].map(Scenario.Opening.init),
       story: try story(fields, of: cluster),
-      assumptions: current)
+      assumptions: assumptions)
   }
 
   private func story(
