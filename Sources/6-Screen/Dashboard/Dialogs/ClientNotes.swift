@@ -29,7 +29,7 @@ struct ClientNotes {
     let client = scene.settings.client
     let retries =
       client.retries > 0 ? ", or after " + counted(client.retries, "retry", "retries") : ""
-    return "Clients give up after \(client.timeout)\(retries)."
+    return "Clients wait \(client.timeout) for a response\(retries)."
   }
 
   private var staticFiles: String? {
