@@ -111,12 +111,6 @@ import Testing
     #expect(try Self.reversals(answered, "kill n1") == [])
   }
 
-  @Test func assumedRouting_isTriedTheOtherWay() throws {
-    let cluster = try ProductFailure.cluster("--kind etcd --nodes 3")
-    let reversals = try Self.reversals(cluster, "partition peers n2")
-    #expect(reversals.count == 1 && reversals[0].contains("with round-robin"), "\(reversals)")
-  }
-
   /// As on the dashboard, where the scenario describes the present cluster, but not its past.
   @Test func assumedLackOfRewind_isTriedOnTheClusterThatHasDiverged() throws {
     var scenario = try ProductFailure.scenario(

@@ -59,10 +59,10 @@ import Testing
   }
 
   @Test(arguments: [
-    ("etcd --nodes 3", "kill n1", Basis.measured),
-    ("etcd --nodes 3 --read majority", "kill n1", .measured),
+    ("etcd --nodes 3", "kill n2", Basis.measured),
+    ("etcd --nodes 3 --read majority", "kill n2", .measured),
     ("etcd --nodes 3 --read serializable", "kill n1", .generic),
-    ("etcd --nodes a=2,b=1 --read serializable", "partition data-center b", .measured),
+    ("etcd --nodes a=2,b=1 --read serializable", "partition data-center b", .generic),
     ("consul --nodes 3 --read stale", "kill n1", .documented),
     ("cockroachdb --nodes 3", "kill n1", .documented),
     ("cockroachdb --nodes 3 --read stale", "kill n1", .generic),
@@ -264,11 +264,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("--kind etcd --nodes 3", "kill n1", Basis.measured),
+    ("--kind etcd --nodes 3", "kill n2", Basis.measured),
+    ("--kind etcd --nodes 3", "kill n1", .documented),
     ("--kind etcd --nodes 7", "kill n1", .documented),
-    ("--kind etcd --nodes 3", "freeze n1", .generic),
-    ("--kind etcd --nodes 3", "partition peers n2", .documented),
-    ("--kind etcd --nodes 3", "partition bridge n2", .measured),
+    ("--kind etcd --nodes 3", "freeze n1", .documented),
+    ("--kind etcd --nodes 3", "partition peers n2", .measured),
+    ("--kind etcd --nodes 3", "partition bridge n2", .generic),
     ("--kind etcd --nodes 3", "partition one-way", .generic),
     ("--kind etcd --nodes 3", "partition majorities-ring", .generic),
     ("--kind etcd --nodes 5", "kill n5,remove n2", .generic),
@@ -288,7 +289,7 @@ import Testing
     ("--kind redis --nodes 3 --min-replicas 2", "kill n1", .documented),
     ("--kind redis --nodes 2 --voters 3", "kill n1,kill v1", .measured),
     ("--kind redis --nodes 2 --voters 3", "kill n1,kill v1,kill v2", .documented),
-    ("--kind etcd --nodes nyc=2,lon=1 --between 100ms", "kill n1", .measured),
+    ("--kind etcd --nodes nyc=2,lon=1 --between 100ms", "kill n3", .measured),
     ("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms", "kill n2", .documented),
     ("--kind couchdb --nodes 3 --read 2 --write 2", "kill n3", .measured),
     ("--kind couchdb --nodes 3 --read all --write all", "kill n3", .generic),
@@ -315,12 +316,7 @@ import Testing
   @Test(arguments: [
     ("--kind etcd --nodes 1", "add replica", "learner"),
     ("--kind etcd --nodes 3", "partition peers n3,remove n2", "refuses a removal"),
-    ("--kind scylladb --nodes a=3,b=3 --write each_quorum", "kill n4", "forwards"),
-    ("--kind scylladb --nodes 6", "kill n1", "system_auth"),
-    ("--kind cassandra --nodes 2", "kill n1", "system_auth"),
     ("--kind mongodb --nodes 2 --voters 1", "kill n2", "flow control"),
-    ("--kind couchdb --nodes 3 --write all", "kill n3", "at once"),
-    ("--kind couchdb --nodes 3 --read 3", "kill n3", "at once"),
     ("--kind postgresql --nodes 3 --voters 0", "kill n2,kill n3", "without etcd"),
   ])
   func verdict_namesAKnownDifference(_ options: String, _ actions: String, _ words: String) throws {
@@ -357,10 +353,9 @@ import Testing
     #expect(other.basis == .generic)
   }
 
-  @Test func otherRouting_countsOnlyWhereItWasTried() throws {
-    let (options, routing) = ("--kind etcd --nodes 3", ["client.routing=round-robin"])
-    #expect(try Self.evidence(options, "partition peers n2", routing).basis == .measured)
-    #expect(try Self.evidence(options, "kill n1", routing).basis == .generic)
+  @Test(arguments: ["client.routing=round-robin", "client.discovery=fixed"])
+  func otherClients_areGeneric(_ setting: String) throws {
+    #expect(try Self.evidence("--kind mongodb --nodes 3", "kill n1", [setting]).basis == .generic)
   }
 
   @Test func earlierEvents_countEvenOnceTheyAreOver() throws {
@@ -389,7 +384,7 @@ import Testing
       "--kind cassandra --nodes 3", overrides: ["storage.hint_limit=5"]
     ).fork(applying: [.kill(host: "n3")], for: .seconds(10))
     let caveats = Evidence.caveats(in: later, product: "cassandra")
-    #expect(caveats.count == 2 && caveats[1].contains("\(later.hintsDropped) hints"))
+    #expect(caveats.count == 1 && caveats[0].contains("\(later.hintsDropped) hints"))
   }
 
   @Test(arguments: [

@@ -24,7 +24,7 @@ import Testing
   @Test(arguments: [
     ("--kind mysql --nodes 3", "You can't lose the primary."),
     ("--kind etcd --nodes 2", "You can't lose even one node."),
-    ("--kind etcd --nodes a=2,b=1", "You can lose any one node, but not all of a."),
+    ("--kind consul --nodes a=2,b=1", "You can lose any one node, but not all of a."),
     ("--kind postgresql --nodes 3", "It recovers from losing any one node."),
   ])
   func verdict_saysWhatCanBeLost(_ options: String, _ expected: String) throws {
@@ -77,7 +77,7 @@ import Testing
   @Test func requestsInFlightToADeadNode_areCounted() throws {
     let scenario = try ProductFailure.scenario(
       "--kind cassandra --nodes a=3,b=3 --between 80ms --write quorum --read quorum",
-      overrides: ["workload.rate=600"])
+      overrides: ["workload.rate=600", "storage.relay_writes=false"])
     let cost = try #require(ProductFailure.study(scenario, of: "kill n2").results.risks[0].cost)
     #expect(cost.effect == "\(cost.clients.failed) requests fail")
   }
@@ -144,7 +144,8 @@ import Testing
       let evidence = try #require(
         ProductFailure.study(scenario, of: "kill n1").results.rows[0].evidence)
       #expect(evidence.basis == (targets == "all" ? .documented : .generic))
-      #expect(evidence.difference?.contains("speculative retries") == (targets == "quorum"))
+      #expect(
+        (evidence.difference?.contains("speculative retries") == true) == (targets == "quorum"))
     }
   }
 

@@ -35,14 +35,13 @@ import Testing
     #expect(effect.contains(isBack ? "service is back" : "from then on"), "\(effect)")
   }
 
-  /// A wait of 1.2s is no disruption for `recoveryTime`.
   @Test func lastingWait_getsAFix() throws {
     let scenario = try ProductFailure.scenario(
       "--kind postgresql --nodes 2 --write sync")
     var study = try ProductFailure.study(scenario, of: "delay n2 600ms")
     let row = study.results.rows[0]
     #expect(row.worst.cost?.effect == "100% of writes wait from then on")
-    #expect(row.worst.cost?.recoveryTime == .zero)
+    #expect(row.worst.cost?.recoveryTime == nil)
     while study.findFix(for: row, events: .max) {}
     guard case .found(let fix)? = study.results.fix(for: row) else {
       Issue.record("\(String(describing: study.results.fix(for: row)))")

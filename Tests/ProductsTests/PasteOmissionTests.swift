@@ -89,12 +89,15 @@ import Testing
   }
 
   @Test(arguments: [
-    (Paste.redisInfo("state=wait_bgsave,offset=0,lag=0"), "{acknowledges: false, lag: 60s}"),
+    (
+      Paste.redisInfo("state=wait_bgsave,offset=0,lag=0"),
+      "{acknowledges: false, lag: 60s, seeded: false}"
+    ),
     (
       Paste.redisInfo(
         "state=wait_bgsave,offset=0,lag=0,type=rdb-channel",
         more: "slave1:ip=10.0.0.2,port=6379,state=bg_transfer,offset=0,lag=0,type=main-channel"),
-      "{acknowledges: false, lag: 60s}"
+      "{acknowledges: false, lag: 60s, seeded: false}"
     ),
     (Paste.patroni("Replica | running | 2 | 0 |"), "{acknowledges: false, lag: 60s}"),
     (

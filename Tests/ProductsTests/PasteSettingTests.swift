@@ -32,7 +32,10 @@ import Testing
     (redis, "sentinels", "# Sentinel\nmaster0:name=a,status=ok,slaves=1,sentinels=@", "2", "5"),
     (redis, "quorum", "sentinel monitor a 10.0.0.1 6379 @", "2", "1"),
     (mongo, "w", "getLastErrorDefaults: {\n w: @,\n wtimeout: 0 }", "1", "3"),
-    (redis, "appendfsync", "$ redis-cli config set appendfsync @\nOK", "everysec", "sometimes"),
+    (
+      redis, "appendfsync", "appendonly yes\n$ redis-cli config set appendfsync @\nOK", "everysec",
+      "sometimes"
+    ),
     (etcd, "pre-vote", "pre-vote: true\npre-vote: @", "true", "false"),
     (patroni, "ttl", "ttl: 30\nttl: @", "30", "40"),
   ])

@@ -27,7 +27,7 @@ import Testing
   @Test(arguments: [
     ("cassandra \(quorum)", false, true), ("scylladb \(quorum)", true, true),
     ("kafka --nodes 3 --min-insync 2", false, true), ("etcd --nodes 3", false, false),
-    ("riak \(quorum)", false, true), ("redis --nodes 3", false, true),
+    ("riak \(quorum)", false, true), ("redis --nodes 3", true, true),
   ])
   func unsyncedWrites_areLostByACrashOrAPowerFailure(
     _ product: String, _ byCrash: Bool, _ byPowerFailure: Bool
@@ -52,7 +52,8 @@ import Testing
 
   @Test(arguments: ["redis --nodes 1", "mongodb --nodes 3", "kafka --nodes 3"])
   func wipingEveryDisk_losesEveryAcknowledgedWrite_once(_ product: String) throws {
-    let before = try Self.run("--kind \(product)", ["workload.read_share=0%"])
+    // Of two writes of a key that are acknowledged out of order, a wipe counts only the newer.
+    let before = try Self.run("--kind \(product)", ["workload.read_share=0%", "client.pool=false"])
     let names = before.storageNodes.map { before.host($0).name }
     let wipes = names.map { Action.wipe(host: $0) }
     let wiped = try before.fork(applying: wipes, for: .seconds(1))
@@ -170,7 +171,10 @@ import Testing
     func monotonicReads(_ highWatermark: Bool) throws -> Bool {
       let after = try Self.run(
         "--kind kafka --nodes 3 --shards 1 --write 1",
-        ["workload.keys=20", "replication.high_watermark=\(highWatermark)"],
+        [
+          "workload.keys=20", "replication.high_watermark=\(highWatermark)",
+          "client.discovery=monitor",
+        ],
         ("partition peers n1", 12)
       )
       return Self.verdict(after).monotonicReads == .yes

@@ -89,7 +89,8 @@ import Testing
       hazard: .droppedHints, broken: .durability, options: "riak --nodes a=3,b=3",
       overrides: ["storage.hint_window=2s", "storage.versions=vector"], steps: split),
     Case(
-      hazard: .partialQuorum, broken: .freshReads, options: "couchdb --nodes a=1,b=2", steps: split),
+      hazard: .partialQuorum, broken: .freshReads, options: "couchdb --nodes a=1,b=2",
+      steps: [("partition data-center a", 75)]),
     Case(
       hazard: .siblings, broken: .linearizability, options: "couchdb --nodes a=1,b=2", steps: split),
     Case(
@@ -107,7 +108,8 @@ import Testing
       steps: [("partition data-center a", 40), ("heal", 5)]),
     Case(
       hazard: .lateFencing, broken: .freshReads, options: "postgresql --nodes a=1,b=2 --write sync",
-      overrides: ["replication.lease=2s", "replication.voters=0"], steps: split),
+      overrides: ["replication.lease=2s", "replication.voters=0", "client.discovery=monitor"],
+      steps: split),
     Case(
       hazard: .forcedPromotion, broken: .durability, options: "mongodb --nodes 3",
       steps: [("partition isolate n3", 15), ("kill n1,heal", 1), ("promote n3", 30)]),
@@ -119,7 +121,7 @@ import Testing
       steps: [("outage here", 1), ("heal", 5)]),
     Case(
       hazard: .retriedWrite, broken: .linearizability, options: "mongodb --nodes 3",
-      overrides: ["workload.keys=1", "client.attempt_timeout=200ms"],
+      overrides: ["workload.keys=1", "client.attempt_timeout=200ms", "client.discovery=fixed"],
       steps: [("delay n2 150ms,delay n3 150ms", 10)]),
     Case(
       hazard: .noWriteBack, broken: .linearizability, options: "cassandra \(quorum)",

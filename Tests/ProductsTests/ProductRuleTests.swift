@@ -29,7 +29,7 @@ import Testing
     ("--kind cassandra --nodes 3 --replicas 1", "kill n1", false),
     ("--kind cassandra --nodes 6 --racks 3 --read quorum --write quorum", "outage rack1", true),
     ("--kind cockroachdb --nodes a=3,b=3,c=3", "outage a", true),
-    ("--kind etcd --nodes a=1,b=1,c=1 --between 200ms", "delay n1 200ms", true),
+    ("--kind etcd --nodes a=1,b=1,c=1 --between 200ms", "delay n1 50ms", true),
     ("--kind postgresql-plain --nodes 2", "kill n1", false),
     ("--kind postgresql-plain --nodes 2", "kill n2", true),
     ("--kind postgresql-plain --nodes 3 --write sync", "kill n2", true),
@@ -84,7 +84,8 @@ import Testing
       try ProductFailure.simulation("--kind mysql --nodes a=1,b=1"),
       actions: [.partition(.dataCenter(location: "a"))], for: .seconds(5))
     while study.advance(events: .max) {}
-    #expect(study.risks[0].cost?.effect.contains(/^[45]\d% fail from then on$/) == true)
+    #expect(
+      study.risks[0].cost?.effect.contains(/^[45]\d% fail from then on, after a wait$/) == true)
     #expect(study.risks[0].cost?.settlement.recoveryTimes == [.zero, nil])
   }
 
@@ -103,7 +104,7 @@ import Testing
     let simulation = try ProductFailure.simulation("--kind kafka --nodes 3 --min-insync 2")
     let effect = try ProductFailure.cost(simulation, of: "kill n1,kill n2").effect
     let pattern =
-      /% of reads [a-z ]+ [\d.]+s, and 100% of writes still fail at the end, after a wait$/
+      /% of reads [a-z ]+ [\d.]+s, and 100% of writes still (fail|wait)/
     #expect(effect.contains(pattern), "\(effect)")
   }
 

@@ -41,13 +41,14 @@ import Testing
     ("--kind cassandra --nodes a=1,b=1", "outage a", "Clients fail over"),
     ("--kind mongodb --nodes 3 --write 1", "partition peers n1", "(w:majority)"),
     ("--kind redis --nodes 3", "kill n1", "Lower down-after-milliseconds to 10000"),
-    ("--kind redis --nodes 3", "partition peers n1", "(min-replicas-to-write 1)"),
+    // Clients stay with the old master, so min-replicas-to-write turns the loss into an outage.
+    ("--kind redis --nodes 3", "partition peers n1", "Nothing that was tried"),
     (
       "--kind postgresql --nodes 2 --write sync", "kill n1",
       "Lower ttl to 20 and retry_timeout to 5"
     ),
     ("--kind mongodb --nodes 2 --voters 1 --write majority", "kill n2", "A data node in place of"),
-    ("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms", "kill n2", "Nothing that was tried"),
+    ("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms", "kill n1", "Nothing that was tried"),
     ("--kind etcd --nodes a=2,b=1 --between 100ms", "kill n1", "Nothing that was tried"),
     (
       "--kind etcd --nodes a=2,b=1 --between 40ms", "kill n1", "to 400 and heartbeat-interval to 40"
@@ -82,9 +83,9 @@ import Testing
   /// Each stall follows from the product's documented timer, less its interval between heartbeats.
   @Test(arguments: [
     ("redis --nodes 3", "10s"), ("redis-cluster --nodes 6", "5s"), ("kafka --nodes 3", "2s"),
-    ("mongodb --nodes 3", "1s"), ("patroni --nodes 3 --write sync", "5s"),
+    ("mongodb --nodes 3", "1.5s"), ("patroni --nodes 3 --write sync", "5s"),
     ("etcd --nodes 3", "270ms"),
-    ("consul --nodes 3", "800ms"),
+    ("consul --nodes 3", "900ms"),
   ])
   func shorterTimer_isPricedWithTheShortestStall(_ options: String, _ stall: String) throws {
     let scenario = try ProductFailure.scenario("--kind " + options)
@@ -201,7 +202,7 @@ import Testing
   @Test func timerThatBreaksTheHealthyCluster_isNotOffered() throws {
     let etcd = try ProductFailure.scenario("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms")
     let answer = try Self.answer(
-      Scenario(etcd.configuration, product: nil, assumptions: []), "kill n2")
+      Scenario(etcd.configuration, product: nil, assumptions: []), "kill n1")
     #expect(answer.hasPrefix("Nothing that was tried"), "\(answer)")
   }
 

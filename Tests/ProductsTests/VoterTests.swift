@@ -82,7 +82,7 @@ import Testing
   @Test func primaryThatStepsDownLate_isNotMistakenForLostWrites() throws {
     let after = try ProductFailure.simulation(
       "--kind postgresql --nodes a=1,b=2 --write sync",
-      overrides: ["replication.voters=0", "replication.lease=2s"]
+      overrides: ["replication.voters=0", "replication.lease=2s", "client.discovery=monitor"]
     ).fork(applying: ProductFailure.actions("partition data-center a"), for: .seconds(12))
     #expect(after.metrics.total.stale > 0 && after.lostWrites.count == 0)
     #expect(after.metrics.outcomes.totalCauses.allSatisfy { $0.cause.kind != .lostWrite })

@@ -58,7 +58,9 @@ import Testing
 
   /// The run without the removal loses as many writes, once its gray node is healed.
   @Test func conflictsThatARemovalDecides_areNotItsCost() throws {
-    var screen = try ScriptedScreen(product: "scylladb", nodes: "a=3,b=3", "workload.rate=600")
+    var screen = try ScriptedScreen(
+      product: "scylladb", nodes: "a=3,b=3", "workload.rate=600", "storage.relay_writes=false",
+      "client.discovery=reconnect", "client.down_after=1200ms")
     screen.expect("+2 Down Y +7", says: ["+ writes lost"])
     let before = screen.simulation.loss.writes
     screen.expect("D +6 6 z", says: ["D remove n2"])

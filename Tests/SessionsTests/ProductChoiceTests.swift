@@ -54,6 +54,8 @@ import Testing
   @Test(arguments: choosing, [true, false])
   func minority_isRejected_orReadsStaleData(id: String, isStrict: Bool) throws {
     var configuration = try Self.scenario(withLeaderSafe: id).configuration
+    // etcd's own client would also send the majority's requests to the minority.
+    if id == "etcd" { configuration.settings.client.discovery = .monitor }
     let options = try #require(Product.find(id)).choices().usual.options
     for (path, value) in isStrict ? [] : options[1].settings {
       try configuration.settings.set(path, to: value)

@@ -99,10 +99,13 @@ private struct Clause {
     let cost = try #require(study.risks[0].cost)
     let note = "\(configuration.nodes.count) nodes, \(failure): \(cost.effect)"
     let stop = 5 + Double(cost.seconds.count)
-    // The run goes on until the requests of the trial have timed out.
+    // The run goes on until the requests of the trial have timed out, at each node that a driver asks.
+    let patience = configuration.settings.client.timeout * (configuration.nodes.count + 1)
     let history = try ExportedHistory(
       configuration, actions.map { TimedAction(at: origin.now, action: $0) },
-      until: Instant.zero + .seconds(stop + 1) + configuration.settings.client.timeout)
+      until: Instant.zero + .seconds(stop + 1)
+        + (configuration.settings.client.retries > 0
+          ? configuration.settings.client.timeout : patience))
     func expectFew(_ verb: Substring, of nouns: [String], in period: Range<Double>, below: Double) {
       for noun in nouns {
         let percent = history.percent(verb, of: noun, in: period)
@@ -247,6 +250,7 @@ private struct Clause {
     var cluster = UserCluster()
     try cluster.apply(product: "consul")
     try cluster.apply(nodes: "5")
+    try cluster.apply(read: "consistent")
     let effect = try Self.checkRow(of: "delay n1 200ms", in: cluster.scenario().configuration)
     #expect(effect.contains("wait from then on"), "\(effect)")
   }
@@ -297,13 +301,14 @@ private struct Clause {
     let effect = try Self.checkRow(
       of: "partition peers n1", in: Self.cluster("mongodb", nodes: "a=4"))
     #expect(
-      effect.contains(/^(9\d|100)% of writes (fail or wait for|wait if sent in the first) 1\ds$/),
+      effect.contains(/^(9\d|100)% of writes (wait for|wait if sent in the first) 1\ds$/),
       "\(effect)")
   }
 
-  /// The isolated primary's writes time out after 30s, which is later than the study ends.
+  /// Writes that a node has passed on to the isolated primary time out after the study has ended.
   @Test func waitsThatOutlastTheStudy_areNoted() throws {
-    let configuration = try Self.cluster("mongodb", nodes: "a=4")
+    let configuration = try Self.cluster(
+      "mongodb", nodes: "a=4", load: ["workload.rate=60", "client.routing=round-robin"])
     var origin = try Simulation(configuration)
     origin.run(until: .second(5))
     let action = try ActionGrammar.parse("partition peers n1")

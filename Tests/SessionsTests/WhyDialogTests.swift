@@ -7,10 +7,10 @@ import Testing
 @Suite struct WhyDialogTests {
   @Test func requestsStrandedByAPartition_haveTheirOwnRow() throws {
     var screen = try ScriptedScreen(product: "postgresql-plain", nodes: "a=3,b=3")
-    // The partition strands the requests that were queued at n1, and only those of b.
+    // The partition strands only the requests of b, also those that were queued at n1.
     let text = screen.text(after: "+11 S +6 B +2 P Enter +8 w")
     let row = try #require(
-      text.firstMatch(of: /([\d,]+) +Server unreachable +0 +([\d,]+)/), "\(text)")
+      text.firstMatch(of: /([\d,]+) +Primary unreachable +0 +([\d,]+)/), "\(text)")
     #expect(row.1 == row.2 && text.contains("\(row.1) requests are waiting"), "\(text)")
   }
 

@@ -33,13 +33,14 @@ import Testing
       [.duplicate(host: "n1", share: 0.2), kill, .outage(location: "west")], simulation)
     #expect(costs[0].recoveryTime == .zero)
     #expect(costs[2].recoveryTime == nil)
-    // In a plain run, the last request fails in the time slice that ends at the recovery time.
+    // In a plain run, the last request to fail is sent in the time slice that ends at the recovery time.
     let pause = try #require(costs[1].recoveryTime)
     func failed(within span: SimDuration) throws -> Int {
       try simulation.fork(applying: [kill], for: span).loss.failed
     }
-    #expect(try failed(within: pause) == failed(within: .seconds(15)))
-    #expect(try failed(within: pause - OutcomeRecord.slice) < failed(within: pause))
+    let end = pause + simulation.settings.client.timeout
+    #expect(try failed(within: end) == failed(within: .seconds(15)))
+    #expect(try failed(within: pause - OutcomeRecord.slice) < failed(within: end))
   }
 
   /// The healthy cluster has about as many conflicts as the heal overwrites, and they must not cancel.

@@ -52,7 +52,8 @@ extension Product {
 
   /// The sections that describe the database, rather than its clients, machines and distances.
   private static let databasePaths = [
-    "storage.", "raft.", "replication.", "membership.", "ring.", "client.routing", "network.loss",
+    "storage.", "raft.", "replication.", "membership.", "ring.", "client.routing",
+    "client.discovery", "network.loss",
   ]
 
   /// No product's documentation depends on these.
