@@ -1,0 +1,177 @@
+import Testing
+
+@testable import ClusterSim
+@testable import Products
+@testable import ScenarioFiles
+@testable import Studies
+
+/// Clients and servers follow their products' documents. `RealStripTests` has the recorded cases.
+@Suite struct DriverTests {
+  /// The outcomes of the requests sent in the last `seconds` of a run. Each step is actions and a wait.
+  private static func outcomes(
+    _ options: String, _ overrides: [String] = [], last seconds: Double = 3,
+    _ steps: (String, Double)...
+  ) throws -> Outcomes {
+    var simulation = try ProductFailure.simulation(options, overrides: overrides)
+    for (actions, wait) in steps {
+      for action in try ProductFailure.actions(actions) { try simulation.inject(action) }
+      simulation.run(until: simulation.now + .seconds(wait))
+    }
+    return simulation.metrics.outcomes.recent(.seconds(seconds))
+  }
+
+  private static func cost(_ options: String, _ failure: String, _ overrides: [String] = []) throws
+    -> Risk.Cost
+  {
+    try ProductFailure.cost(ProductFailure.simulation(options, overrides: overrides), of: failure)
+  }
+
+  private static func pasted(_ text: String, _ options: String) throws -> Simulation {
+    let scenario = try ProductFailure.cluster(options, pasting: text).scenario()
+    return try Simulation(
+      scenario.applying(overrides: ["workload.rate=40", "workload.keys=5"]).configuration)
+  }
+
+  // MARK: Connections
+
+  @Test(arguments: [("kill n1", false), ("freeze n1", true), ("outage a", true)])
+  func onlyAKilledProcess_refuses(failure: String, isSilent: Bool) throws {
+    let got = try Self.outcomes("--kind postgresql --nodes a=1,b=2", (failure, 5))
+    #expect(got.fresh == 0 && (got.stalled > 0) == isSilent && (got.failed > 0) != isSilent)
+  }
+
+  @Test(arguments: Settings.Discovery.allCases)
+  func everyDriver_butAFixedAddress_findsTheNewPrimary(_ discovery: Settings.Discovery) throws {
+    let got = try Self.outcomes(
+      "--kind postgresql --nodes 3", ["client.discovery=\(discovery.rawValue)"], ("kill n1", 30),
+      ("restart n1", 15))
+    #expect(got.availability == (discovery == .fixed ? 0 : 1))
+  }
+
+  /// Against a TCP echo with 20% loss, 3% of pooled requests took over 1s, and over 92% on one connection.
+  @Test func lostPacket_delaysOnlyItsOwnRequest_inAPool() throws {
+    let shares = try [true, false].map { hasPool in
+      try Self.outcomes(
+        "--kind postgresql-plain --nodes 2", ["client.pool=\(hasPool)", "workload.rate=250"],
+        last: 10, ("lossy n1 20%", 15)
+      ).share(Harm.Kind.failedOrWaited.count)
+    }
+    #expect(shares[0] < 0.06 && shares[1] > 0.9, "\(shares)")
+  }
+
+  /// The Java driver waits for a heartbeat of 30s and its timeout of 5s. Kafka's producer gives up on a
+  /// connection after a `request.timeout.ms` of 30s.
+  @Test(arguments: [("cassandra --nodes 6", 35.0), ("kafka --nodes 3", 30)])
+  func frozenNode_isLeftWhenTheDriverNotices(options: String, seconds: Double) throws {
+    let time = try #require(Self.cost("--kind " + options, "freeze n1").recoveryTime)
+    #expect(abs(time.seconds - seconds) < 1.5, "\(time)")
+  }
+
+  @Test(arguments: [("etcd", Settings.Discovery.any), ("pg", .reconnect), ("mongodb", .monitor)])
+  func fileWithoutADriver_getsItsProducts(product: String, expected: Settings.Discovery) throws {
+    func discovery(_ client: String) throws -> Settings.Discovery {
+      try Scenario.read(Array("product: \(product)\nclient: {\(client)}".utf8), file: "old")
+        .configuration.settings.client.discovery
+    }
+    #expect(try discovery("routing: direct") == expected)
+    #expect(try discovery("routing: direct, discovery: fixed") == .fixed)
+  }
+
+  // MARK: Servers
+
+  /// With both real standbys unreachable for 40s, no write failed, and all committed later.
+  @Test func strictSynchronousMode_blocks() throws {
+    let got = try Self.outcomes(
+      "--kind postgresql --nodes 3 --write strict", ["workload.read_share=0%"], last: 17,
+      ("kill n2,kill n3", 10), ("restart n2", 7))
+    #expect(got.failed == 0 && got.late > 300)
+  }
+
+  /// The real node refused every connection from 11s of a partition until after the heal. Without etcd
+  /// alone, it still answered reads.
+  @Test(arguments: [("partition data-center a", false), ("kill v1,kill v2,kill v3", true)])
+  func demotedPatroniPrimary_answersReads_onlyBesideItsStandbys(failure: String, answers: Bool) throws {
+    let got = try Self.outcomes(
+      "--kind postgresql --nodes a=1,b=2 --read any", ["workload.read_share=100%"], (failure, 22))
+    #expect((got.share(Harm.Kind.failedOrWaited.count) == 0) == answers)
+  }
+
+  /// Without `appendonly`, a real master and its replica went from 2,000 keys to 0.
+  @Test(arguments: ["redis --nodes 3", "redis-cluster --nodes 3 --shards n1+n2+n3"])
+  func redisMasterThatRestartsAtOnce_takesItsReplicasWritesWithIt(_ options: String) throws {
+    let start = try ProductFailure.simulation("--kind " + options, overrides: ["workload.read_share=0%"])
+    let after = try start.fork(applying: ProductFailure.actions("kill n1,restart n1"), for: .seconds(10))
+    #expect(after.lostWrites.count > start.metrics.outcomes.total.fresh * 9 / 10)
+  }
+
+  /// A write from b picks one of a's three replicas as its forwarder, until gossip reports that one dead.
+  @Test func deadForwarder_failsAThirdOfTheOtherSitesWrites() throws {
+    let got = try Self.outcomes(
+      "--kind cassandra --nodes a=3,b=2 --replicas a=3,b=2 --write quorum",
+      ["workload.read_share=0%", "workload.rate=300"], last: 10, ("kill n1", 12))
+    #expect(abs(got.share(Harm.Kind.failedOrWaited.count) - 1.0 / 6) < 0.04)
+  }
+
+  @Test(arguments: ["consul", "cockroachdb"]) func defaultRead_asksNoMajority(_ product: String) throws {
+    let simulation = try ProductFailure.simulation(
+      "--kind \(product) --nodes 3", overrides: ["network.local=50ms"])
+    // The client's own round trip takes 100ms.
+    #expect(try #require(simulation.metrics.total.readLatency.milliseconds(0.5)) < 150)
+  }
+
+  /// A node exits at 80% of `--max-offset`, which is 500ms.
+  @Test(arguments: [("350ms", 3), ("450ms", 2)])
+  func cockroachDBNode_exitsIfItsClockIsTooFarOff(skew: String, running: Int) throws {
+    let after = try ProductFailure.simulation("--kind cockroachdb --nodes 3")
+      .fork(applying: ProductFailure.actions("skew n1 \(skew)"), for: .seconds(2))
+    #expect(after.storageViews.count { $0.state == .up } == running)
+  }
+
+  // MARK: Reads from replicas
+
+  @Test(arguments: [true, false]) func redisCluster_refusesReadsWhileDown(isAllowed: Bool) throws {
+    let got = try Self.outcomes(
+      "--kind redis-cluster --nodes 6 --shards n1+n4,n2+n5,n3+n6 --read any",
+      ["workload.read_share=100%", "replication.reads_when_down=\(isAllowed)"], ("kill n1,kill n4", 25))
+    #expect((got.fresh > 0) == isAllowed)
+  }
+
+  /// A real empty replica answered `(nil)` for five seconds.
+  @Test func emptyRedisReplica_answersThatKeysDoNotExist() throws {
+    let got = try Self.outcomes(
+      "--kind redis --nodes 3 --read any", ["workload.keys=5", "storage.clone_rate=1"],
+      ("wipe n3,restart n3", 3))
+    #expect(got.failed == 0 && got.stale > 10)
+  }
+
+  @Test func replica_refusesStaleReads_ifItIsToldTo() throws {
+    let text = Paste.redisInfo("state=online,offset=900000000,lag=0") + "replica-serve-stale-data no"
+    let after = try Self.pasted(text, "--read any").fork(applying: [], for: .seconds(2))
+      .fork(applying: ProductFailure.actions("kill master"), for: .seconds(6))
+    #expect(after.metrics.outcomes.recent(.seconds(3)).availability == 0)
+  }
+
+  /// The standby has every write, so a failover loses none, but it shows data that is 30s old.
+  @Test func pastedReplayLag_makesReadsStale() throws {
+    let text = """
+       application_name | state | sync_state | flush_lag | replay_lag
+       db2 | streaming | sync | 00:00:00.001021 | 00:00:29.871002
+      """
+    let total = try Self.pasted(text, "--read any").fork(applying: [], for: .seconds(20))
+      .metrics.outcomes.total
+    #expect(total.stale > total.reads / 3 && total.late == 0)
+  }
+
+  @Test(arguments: [true, false]) func hiddenMember_servesNoReads(isHidden: Bool) throws {
+    let text =
+      Paste.replicaSet("stateStr: 'SECONDARY'")
+      + "{ host: 'db3:27017', hidden: \(isHidden), priority: 0, secondaryDelaySecs: 3600, votes: 1 }"
+    let total = try Self.pasted(text, "--read nearest").fork(applying: [], for: .seconds(10))
+      .metrics.outcomes.total
+    #expect((total.stale > total.reads / 10) != isHidden)
+  }
+
+  @Test func readPreferenceThatIsNotModeled_isRefused() {
+    #expect(throws: (any Error).self) { try ProductFailure.cluster("--kind mongodb --read secondary") }
+  }
+}
