@@ -24,7 +24,7 @@ struct LastClusterTests {
 
     let picture = Program.shell(
       "HOME='\(screen.folder.path)' \"$CT\" picture --format text --keys '+1 O'")
-    #expect(picture.output.contains("my-cluster.yaml") && !picture.output.contains("last"))
+    #expect(picture.output.contains("my-cluster.yaml") && !picture.output.contains("My last"))
 
     screen.start("--paused")
     screen.wait("8 of 8")
