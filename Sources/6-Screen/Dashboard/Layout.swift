@@ -253,7 +253,7 @@ struct Layout: Equatable {
     let isWide = area.width >= 76
     if let nodeRows = content.nodeRows, area.height < 22 {
       // The headline alone says more than some of the clients' figures without the others.
-      let (upper, below) = area.splitBottom(content.hasReplay ? 4 : 3)
+      let (upper, below) = area.splitBottom(content.hasReplay && area.height >= 13 ? 4 : 3)
       let spare = upper.height - LeaderPicture.frameRows - max(2, nodeRows)
       let (clients, picture) = upper.splitTop(spare >= 4 ? 4 : 1)
       let (failover, votes) = below.splitLeft(below.width / 2)

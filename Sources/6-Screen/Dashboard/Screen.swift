@@ -93,7 +93,9 @@ public enum Screen {
   private static func drawMessage(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
     guard scene.state.line == nil, let message = scene.state.message else { return }
     let (cost, area) = (layout.tile(of: .cost), layout.area)
-    guard message.text.columns + 2 <= (cost?.frame ?? area).width,
+    // Above a lesson, a database's last row is the countdown to its failover.
+    let isRowTaken = cost == nil && scene.lesson != nil && scene.showsLeaderPicture
+    guard !isRowTaken, message.text.columns + 2 <= (cost?.frame ?? area).width,
       CostPanel.message(scene, height: cost?.frame.height ?? .max) != nil
     else {
       return drawMessage(scene, &canvas)
