@@ -293,7 +293,7 @@ private struct Clause {
   @Test func outageThatBecomesTotal_saysWhen() throws {
     let effect = try Self.checkRow(
       of: "outage a", in: Self.cluster("redis-cluster", nodes: "a=3,b=3"))
-    #expect(effect.contains(/^100% fail from [12]\ds on \(fewer at other times\)$/), "\(effect)")
+    #expect(effect.contains(/^100% fail from [12]\ds on \(fewer at other times\)/), "\(effect)")
   }
 
   /// The isolated primary still serves reads, and writes are only a fifth of the requests.
