@@ -36,7 +36,7 @@ import Testing
 
   @Test(arguments: [("kill n1", false), ("freeze n1", true), ("outage a", true)])
   func onlyAKilledProcess_refuses(failure: String, isSilent: Bool) throws {
-    let got = try Self.outcomes("--kind postgresql --nodes a=1,b=2", (failure, 5))
+    let got = try Self.outcomes("--kind postgresql --nodes a=1,b=2", [], (failure, 5))
     #expect(got.fresh == 0 && (got.stalled > 0) == isSilent && (got.failed > 0) != isSilent)
   }
 
@@ -90,7 +90,9 @@ import Testing
   /// The real node refused every connection from 11s of a partition until after the heal. Without etcd
   /// alone, it still answered reads.
   @Test(arguments: [("partition data-center a", false), ("kill v1,kill v2,kill v3", true)])
-  func demotedPatroniPrimary_answersReads_onlyBesideItsStandbys(failure: String, answers: Bool) throws {
+  func demotedPatroniPrimary_answersReads_onlyBesideItsStandbys(failure: String, answers: Bool)
+    throws
+  {
     let got = try Self.outcomes(
       "--kind postgresql --nodes a=1,b=2 --read any", ["workload.read_share=100%"], (failure, 22))
     #expect((got.share(Harm.Kind.failedOrWaited.count) == 0) == answers)
@@ -99,8 +101,10 @@ import Testing
   /// Without `appendonly`, a real master and its replica went from 2,000 keys to 0.
   @Test(arguments: ["redis --nodes 3", "redis-cluster --nodes 3 --shards n1+n2+n3"])
   func redisMasterThatRestartsAtOnce_takesItsReplicasWritesWithIt(_ options: String) throws {
-    let start = try ProductFailure.simulation("--kind " + options, overrides: ["workload.read_share=0%"])
-    let after = try start.fork(applying: ProductFailure.actions("kill n1,restart n1"), for: .seconds(10))
+    let start = try ProductFailure.simulation(
+      "--kind " + options, overrides: ["workload.read_share=0%"])
+    let after = try start.fork(
+      applying: ProductFailure.actions("kill n1,restart n1"), for: .seconds(10))
     #expect(after.lostWrites.count > start.metrics.outcomes.total.fresh * 9 / 10)
   }
 
@@ -112,7 +116,9 @@ import Testing
     #expect(abs(got.share(Harm.Kind.failedOrWaited.count) - 1.0 / 6) < 0.04)
   }
 
-  @Test(arguments: ["consul", "cockroachdb"]) func defaultRead_asksNoMajority(_ product: String) throws {
+  @Test(arguments: ["consul", "cockroachdb"]) func defaultRead_asksNoMajority(_ product: String)
+    throws
+  {
     let simulation = try ProductFailure.simulation(
       "--kind \(product) --nodes 3", overrides: ["network.local=50ms"])
     // The client's own round trip takes 100ms.
@@ -132,7 +138,8 @@ import Testing
   @Test(arguments: [true, false]) func redisCluster_refusesReadsWhileDown(isAllowed: Bool) throws {
     let got = try Self.outcomes(
       "--kind redis-cluster --nodes 6 --shards n1+n4,n2+n5,n3+n6 --read any",
-      ["workload.read_share=100%", "replication.reads_when_down=\(isAllowed)"], ("kill n1,kill n4", 25))
+      ["workload.read_share=100%", "replication.reads_when_down=\(isAllowed)"],
+      ("kill n1,kill n4", 25))
     #expect((got.fresh > 0) == isAllowed)
   }
 
@@ -145,7 +152,9 @@ import Testing
   }
 
   @Test func replica_refusesStaleReads_ifItIsToldTo() throws {
-    let text = Paste.redisInfo("state=online,offset=900000000,lag=0") + "replica-serve-stale-data no"
+    let text =
+      PasteSignTests.redisInfo("state=online,offset=900000000,lag=0")
+      + "replica-serve-stale-data no"
     let after = try Self.pasted(text, "--read any").fork(applying: [], for: .seconds(2))
       .fork(applying: ProductFailure.actions("kill master"), for: .seconds(6))
     #expect(after.metrics.outcomes.recent(.seconds(3)).availability == 0)
@@ -164,7 +173,7 @@ import Testing
 
   @Test(arguments: [true, false]) func hiddenMember_servesNoReads(isHidden: Bool) throws {
     let text =
-      Paste.replicaSet("stateStr: 'SECONDARY'")
+      PasteSignTests.replicaSet("stateStr: 'SECONDARY'")
       + "{ host: 'db3:27017', hidden: \(isHidden), priority: 0, secondaryDelaySecs: 3600, votes: 1 }"
     let total = try Self.pasted(text, "--read nearest").fork(applying: [], for: .seconds(10))
       .metrics.outcomes.total
@@ -172,6 +181,8 @@ import Testing
   }
 
   @Test func readPreferenceThatIsNotModeled_isRefused() {
-    #expect(throws: (any Error).self) { try ProductFailure.cluster("--kind mongodb --read secondary") }
+    #expect(throws: (any Error).self) {
+      try ProductFailure.cluster("--kind mongodb --read secondary")
+    }
   }
 }

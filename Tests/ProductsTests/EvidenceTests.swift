@@ -124,6 +124,14 @@ import Testing
       }
       return Situation(simulation, of: scenario.product)
     }
+      + StripCase.all.get().filter(\.agrees).flatMap { trial in
+        let scenario = try ProductFailure.cluster(trial.options).scenario()
+        var simulation = try start(scenario)
+        return try trial.actions.map { action in
+          try simulation.inject(action)
+          return Situation(simulation, of: scenario.product)
+        }
+      }
       + RealFailoverTests.rows(of: "observed").map { row in
         // Some rows turn retries off only so that the failed requests measure a pause.
         try SingleTrial(row.replacing("client.retries=0 client.discovery=reconnect", with: "-"))

@@ -60,7 +60,7 @@ import Testing
     for trial in try StripCase.all.get() where !trial.agrees {
       let scenario = try ProductFailure.cluster(trial.options).scenario()
       let evidence = try Evidence(
-        for: ProductFailure.actions(RealFailoverTests.actions(of: trial.fault)),
+        for: [trial.actions[0]],
         in: Simulation(scenario.configuration), product: scenario.product)
       #expect(evidence?.basis != .measured, "\(trial.options) | \(trial.fault)")
     }
@@ -95,6 +95,7 @@ import Testing
     #expect(manual.contains(picture.replacing("\n", with: " ")))
     #expect(manual.contains("\(shares.simulated) of the simulated strips agree"))
     #expect(manual.contains("agrees with the other two in \(shares.real)"))
-    #expect(RecordedFile("README.md").text.contains(" \(shares.simulated) "))
+    let isInReadme = RecordedFile("README.md").text.contains(" \(shares.simulated) ")
+    #expect(isInReadme, "\(shares)")
   }
 }

@@ -20,6 +20,16 @@ struct StripCase {
   private(set) var real: [Run] = []
   private(set) var simulated = Run()
 
+  /// The fault and its repair.
+  var actions: [Action] {
+    get throws {
+      let words = fault[...].words
+      let repair =
+        ["kill": "restart \(words[1])", "freeze": "thaw \(words[1])"][words[0]] ?? "heal"
+      return try ProductFailure.actions(RealFailoverTests.actions(of: fault) + "," + repair)
+    }
+  }
+
   var names: [String] { simulated.strips.keys.sorted() }
 
   func realStrips(_ name: String) -> [Strip] { real.map { $0.strips[name]! } }
@@ -97,11 +107,9 @@ struct StripCase {
         "workload.distribution=uniform",
         "replication.ship_delay=0ms", "observe.traces=65536",
       ])
-    let (start, words) = (simulation.now, fault[...].words)
-    let repair = ["kill": "restart \(words[1])", "freeze": "thaw \(words[1])"][words[0]] ?? "heal"
-    for (actions, end) in [(RealFailoverTests.actions(of: fault), duration), (repair, seconds + 5)]
-    {
-      for action in try ProductFailure.actions(actions) { try simulation.inject(action) }
+    let start = simulation.now
+    for (action, end) in try zip(actions, [duration, seconds + 5]) {
+      try simulation.inject(action)
       simulation.run(until: start + .seconds(Double(end)))
     }
     var letters: [String: [String]] = [:]

@@ -13,6 +13,7 @@ cassandra:
       sync_interval: 10s
       page_cache: true
       client_timestamps: true
+      relay_writes: true
       read_repair: false
       blocking_read_repair: true
       fill_new_replicas: false
@@ -34,6 +35,8 @@ cassandra:
       coordinators: 50000
     client:
       routing: direct
+      discovery: monitor
+      down_after: 35s
       timeout: 2s
       attempt_timeout: 2s
       retries: 1
@@ -54,6 +57,7 @@ scylladb:
       fsync: false
       sync_interval: 10s
       client_timestamps: true
+      relay_writes: true
       read_repair: false
       blocking_read_repair: true
       fill_new_replicas: false
@@ -76,6 +80,8 @@ scylladb:
       coordinators: 50000
     client:
       routing: direct
+      discovery: monitor
+      down_after: 35s
       timeout: 2s
       attempt_timeout: 2s
       retries: 1
@@ -113,6 +119,7 @@ riak:
       coordinators: 50000
     client:
       routing: direct
+      pool: true
       timeout: 60s
     workload:
       rate: 600
@@ -146,8 +153,10 @@ postgresql:
     host:
       coordinators: 50000
     client:
-      timeout: 15s
       routing: direct
+      timeout: 15s
+      discovery: reconnect
+      pool: true
     workload:
       rate: 600
       read_share: 80%
@@ -178,6 +187,8 @@ mysql:
     client:
       routing: direct
       timeout: 15s
+      discovery: reconnect
+      pool: true
     workload:
       rate: 600
       read_share: 80%
@@ -209,6 +220,9 @@ mongodb:
       coordinators: 50000
     client:
       routing: direct
+      discovery: monitor
+      down_after: 25s
+      pool: true
       timeout: 30s
       attempt_timeout: 30s
       retries: 10
@@ -251,7 +265,8 @@ kafka:
       coordinators: 50000
     client:
       routing: direct
-      timeout: 30s
+      discovery: ask
+      timeout: 120s
       attempt_timeout: 30s
       retries: 10
     workload:
@@ -267,8 +282,8 @@ redis:
       shards: 1
       engine: primary-replica
       fsync: false
-      sync_interval: 1s
-      page_cache: true
+      page_cache: false
+      sync_interval: 60s
       timeout: 5s
     replication:
       decider: sentinels
@@ -287,8 +302,10 @@ redis:
     host:
       coordinators: 50000
     client:
-      timeout: 5s
       routing: direct
+      timeout: 5s
+      discovery: ask
+      pool: true
     workload:
       rate: 600
       read_share: 80%
@@ -305,8 +322,8 @@ redis-cluster:
       n: 2
       engine: primary-replica
       fsync: false
-      sync_interval: 1s
-      page_cache: true
+      page_cache: false
+      sync_interval: 60s
       timeout: 5s
     replication:
       decider: masters
@@ -327,7 +344,12 @@ redis-cluster:
       coordinators: 50000
     client:
       routing: direct
-      timeout: 5s
+      discovery: ask
+      pool: true
+      attempt_timeout: 5s
+      retries: 10
+      retry_backoff: 5ms
+      timeout: 60s
     workload:
       rate: 600
       read_share: 80%
@@ -358,6 +380,8 @@ postgresql-plain:
     client:
       routing: direct
       timeout: 15s
+      discovery: reconnect
+      pool: true
     workload:
       rate: 600
       read_share: 80%
@@ -379,6 +403,7 @@ etcd:
       pre_vote: true
       ticks: true
       forwarding: true
+      sync_blocks: true
       rejoin_after_wipe: false
       strict_reconfig: true
       transfer_before_removal: false
@@ -391,10 +416,11 @@ etcd:
     host:
       coordinators: 50000
     client:
+      routing: direct
       timeout: 7s
       attempt_timeout: 7s
       retries: 10
-      routing: direct
+      discovery: any
     workload:
       rate: 600
       read_share: 80%
@@ -416,7 +442,7 @@ consul:
       step_down: 2500ms
       pre_vote: true
       forwarding: true
-      reads: index
+      reads: lease
     cache:
       enabled: false
     network:
@@ -425,10 +451,12 @@ consul:
     host:
       coordinators: 50000
     client:
+      routing: direct
       timeout: 7s
       attempt_timeout: 7s
       retries: 10
-      routing: direct
+      discovery: monitor
+      down_after: 5s
     workload:
       rate: 600
       read_share: 80%
@@ -452,8 +480,9 @@ cockroachdb:
       election_max: 6s
       pre_vote: true
       forwarding: true
+      max_offset: 500ms
       rejoin_after_wipe: false
-      reads: index
+      reads: lease
     cache:
       enabled: false
     ring:
@@ -464,10 +493,13 @@ cockroachdb:
     host:
       coordinators: 50000
     client:
+      routing: direct
       timeout: 15s
       attempt_timeout: 15s
       retries: 10
-      routing: direct
+      discovery: monitor
+      down_after: 6s
+      pool: true
     workload:
       rate: 600
       read_share: 80%
@@ -489,6 +521,9 @@ couchdb:
       enabled: false
     membership:
       detector: heartbeat
+      watch_connections: true
+      suspect_after: 60s
+      dead_after: 5s
     network:
       between: 7ms
       between_jitter: exponential 350us
@@ -497,6 +532,7 @@ couchdb:
     client:
       routing: direct
       timeout: 60s
+      pool: true
     workload:
       rate: 600
       read_share: 80%
