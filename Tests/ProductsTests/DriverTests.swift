@@ -98,6 +98,17 @@ import Testing
     #expect((got.share(Harm.Kind.failedOrWaited.count) == 0) == answers)
   }
 
+  /// Each attempt times out before its acknowledgment arrives, so every write is sent several times.
+  @Test(arguments: ["mongodb --nodes 3", "kafka --nodes 3 --shards 1"])
+  func retriedWrite_isAppliedOnce(_ options: String) throws {
+    let after = try ProductFailure.simulation(
+      "--kind " + options,
+      overrides: ["workload.keys=1", "client.attempt_timeout=200ms", "client.discovery=fixed"]
+    ).fork(applying: ProductFailure.actions("delay n2 150ms,delay n3 150ms"), for: .seconds(10))
+    #expect(after.metrics.total.retries > 50 && after.lostWrites.count == 0)
+    #expect(after.checker.concluded().verdict(name: after.keyName).linearizable == .yes)
+  }
+
   /// Without `appendonly`, a real master and its replica went from 2,000 keys to 0.
   @Test(arguments: ["redis --nodes 3", "redis-cluster --nodes 3 --shards n1+n2+n3"])
   func redisMasterThatRestartsAtOnce_takesItsReplicasWritesWithIt(_ options: String) throws {

@@ -120,8 +120,11 @@ import Testing
       hazard: .powerFailure, broken: .durability, options: "cassandra \(quorum)",
       steps: [("outage here", 1), ("heal", 5)]),
     Case(
-      hazard: .retriedWrite, broken: .linearizability, options: "mongodb --nodes 3",
-      overrides: ["workload.keys=1", "client.attempt_timeout=200ms", "client.discovery=fixed"],
+      hazard: .retriedWrite, broken: .linearizability, options: "postgresql --nodes 3 --write sync",
+      overrides: [
+        "workload.keys=1", "client.retries=10", "client.attempt_timeout=200ms",
+        "client.discovery=fixed",
+      ],
       steps: [("delay n2 150ms,delay n3 150ms", 10)]),
     Case(
       hazard: .noWriteBack, broken: .linearizability, options: "cassandra \(quorum)",

@@ -465,7 +465,6 @@ mongodb:
   differs:
     One replica set with equal priorities and journaled writes. No read concerns. A real deposed
     primary may briefly serve stale reads, and if it is silent, its successor may wait 10s more.
-    A real retryable write is applied once; here, a repeated write is applied twice.
   settings:
     storage.engine: primary-replica, a replica set
     replication.decider: members, a majority of members and arbiters elects the primary
@@ -526,8 +525,7 @@ kafka:
   differs:
     One topic, with broker.rack set. acks=0 loses more than
     shown. A restarted broker waits up to 9s for its old session, and leads again within 300s.
-    Consumer offsets, eligible leader replicas and controlled shutdown are not modeled. A real
-    broker recognizes a repeated write (enable.idempotence); here, it is applied twice.
+    Consumer offsets, eligible leader replicas and controlled shutdown are not modeled.
   settings:
     storage.engine: primary-replica, a leader and its followers for each partition
     ring.spread: location, broker.rack

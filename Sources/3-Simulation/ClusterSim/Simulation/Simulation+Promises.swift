@@ -17,7 +17,7 @@ extension Simulation {
   public var promisesOfRun: Promises {
     var record = state.injected.promiseRecord
     record.note(state.terms(settings))
-    if hasRepeatedWrites { record.incidents.insert(.repeatedWrite) }
+    if hasRepeatedWrites, !state.recognizesEveryRetry { record.incidents.insert(.repeatedWrite) }
     if siblingMetrics.truncations > 0 { record.incidents.insert(.truncatedVector) }
     if hintsDropped > 0 { record.incidents.insert(.droppedHint) }
     record.incidents.formUnion(groups.primaryReplica?.forcedPromotions ?? [])
@@ -27,6 +27,13 @@ extension Simulation {
 
 // These methods keep the record from which `promisesOfRun` is derived.
 extension Simulation.State {
+  /// A write that a queue repeats, or whose shard has moved, is applied again.
+  fileprivate var recognizesEveryRetry: Bool {
+    world.settings.replication.deduplicates && !world.settings.path.isEnabled
+      && groups.servers.moves.number == 0
+      && groups.primaryReplica?.loggedAttempts.hasForgotten == false
+  }
+
   func terms(_ settings: Settings) -> ReplicationTerms {
     var nodes = Array(repeating: 0, count: world.locationNames.count)
     for node in world.storageNodes where world.isMember(node) {

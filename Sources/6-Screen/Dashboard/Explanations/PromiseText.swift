@@ -63,7 +63,6 @@ enum PromiseText {
     // Where the product's reads are not modeled, only what its writes risk can be said.
     let hazards = (reads.unmodeled == nil ? reads : writes).hazards.filter {
       !(hidesFaults && [.skewedClock, .driftingClock].contains($0))
-        && !($0 == .retriedWrite && writes.unmodeled != nil)
     }
     if hazards.first == .failover, hazards.contains(.powerFailure) {
       return (.stale, ["failover or power loss can lose writes", "may lose writes"])

@@ -35,8 +35,11 @@ struct PromiseRecord: Sendable {
     if !storage.fsync { incidents.insert(storage.pageCache ? .powerFailure : .unsyncedCrash) }
     if terms.isSloppy(.write) { incidents.insert(.droppedHint) }
     if !terms.replication.failsOverByItself { incidents.insert(.forcedPromotion) }
-    // Raft remembers which writes it has applied.
-    if terms.retriesWrites, storage.engine != .raft { incidents.insert(.repeatedWrite) }
+    // Raft remembers which writes it has applied, and so do some primaries.
+    let deduplicates = storage.engine == .primaryReplica && terms.replication.deduplicates
+    if terms.retriesWrites, storage.engine != .raft, !deduplicates {
+      incidents.insert(.repeatedWrite)
+    }
   }
 
   mutating func note(_ present: ReplicationTerms) {
@@ -63,10 +66,8 @@ struct PromiseRecord: Sendable {
     let decider = engine == .primaryReplica ? present.replication.decider : .replicas
     let isAboutReads = guarantee != .durability
     if decider == .controllers, isAboutReads { return .consumerOffsets }
-    if decider == .members || decider == .controllers, hazards.allSatisfy({ $0 == .retriedWrite }) {
-      return isAboutReads ? .readConcerns : hazards.isEmpty ? nil : .deduplicatedRetries
-    }
     guard hazards.isEmpty, isAboutReads else { return nil }
+    if decider == .members { return .readConcerns }
     if !present.areReadsModeled { return .productReads }
     return guarantee == .linearizability && engine == .leaderless
       && present.storage.clientTimestamps ? .clientClocks : nil

@@ -107,7 +107,7 @@ public struct Promise: Equatable, Sendable {
 
 /// A rule of a real product that decides a guarantee, and that the simulation doesn't have.
 public enum UnmodeledRule: Sendable {
-  case consumerOffsets, readConcerns, productReads, clientClocks, deduplicatedRetries
+  case consumerOffsets, readConcerns, productReads, clientClocks
 
   public var reason: String {
     switch self {
@@ -116,8 +116,6 @@ public enum UnmodeledRule: Sendable {
       "Read concerns are not modeled; the default one can return writes that are rolled back."
     case .productReads: "The real product's reads can be stale in ways that are not modeled."
     case .clientClocks: "The clients' clocks order the writes, and they are not modeled."
-    case .deduplicatedRetries:
-      "The real product applies a retried write only once, which is not modeled."
     }
   }
 }

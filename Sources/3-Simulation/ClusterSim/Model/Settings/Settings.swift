@@ -524,6 +524,9 @@ extension Settings {
       decider == .controllers || decider.hasVoters && mode == .sync
     }
 
+    /// Whether a primary recognizes a write that it is sent again, as MongoDB and Kafka do by default.
+    var deduplicates: Bool { decider == .members || decider == .controllers }
+
     /// Whether a replica can take over without an operator.
     public var failsOverByItself: Bool { failover != .manual && decider != .nobody }
 

@@ -1,5 +1,5 @@
-// Reports to the ledger where each acknowledged write is logged, and when logs change. None of this
-// affects the simulation.
+// Reports to the ledger where each acknowledged write is logged, and when logs change. The ledger
+// never affects the simulation.
 extension PrimaryReplicaEngine {
   var reportsLogs: Bool { true }
 
@@ -7,6 +7,9 @@ extension PrimaryReplicaEngine {
     _ operation: Operation, _ write: Versioned, _ servers: inout GroupServers,
     _ world: inout World
   ) {
+    if world.settings.replication.deduplicates, !world.ledger.isRepeated(write.value) {
+      loggedAttempts.forget(write.value)
+    }
     let place = LogPosition(time: write.version.time)
     let shard = Int(world.sharded!.shardOfKey[Int(operation.key)])
     let (generation, current) = (Int(place.generation), world.sharded!.generation(of: shard))

@@ -91,16 +91,26 @@ extension PrimaryReplicaEngine {
   ) {
     let (server, host) = (request.server, servers[request.server].host)
     var generation: UInt8 = 0
-    let primary = nodes[server]
-    if servers.moves.number > 0, primary.serves(now: world.clock(of: host)) {
+    let (group, deduplicates) = (servers[server].group, world.settings.replication.deduplicates)
+    if deduplicates, nodes[server].serves(now: world.clock(of: host)),
+      let first = loggedAttempts.attempt(
+        of: write.value, in: nodes[server].disk.log, ofGroup: group)
+    {
+      // Until the first attempt is committed, the coordinator asks again.
+      let isCommitted = LogPosition(time: first.version.time).position <= nodes[server].applied
+      return isCommitted || nodes[server].options.highWatermark
+        ? servers.reply(request, first, &world) : servers.refuse(request, .notLeader, &world)
+    }
+    if servers.moves.number > 0, nodes[server].serves(now: world.clock(of: host)) {
       if let refusal = shardRefusal(request.key, isRead: false, server, &world) {
         servers.refuse(request, refusal, &world)
         return
       }
       let shard = Int(world.sharded!.shardOfKey[Int(request.key)])
-      generation = UInt8(primary.disk.log.holding(of: shard).generation)
+      generation = UInt8(nodes[server].disk.log.holding(of: shard).generation)
     }
     let tag = servers.pending.insert(request)
+    let position = nodes[server].last + 1
     var accepted = false
     act(server, &servers, &world) { node, now, effects in
       accepted = node.write(
@@ -108,6 +118,13 @@ extension PrimaryReplicaEngine {
         generation: generation, now: now, &effects)
     }
     if accepted {
+      if deduplicates {
+        let timeline = nodes[server].disk.timeline
+        let place = LogPosition(generation, timeline, position)
+        loggedAttempts.note(
+          Versioned(version: Version(time: place.time, node: host.rawValue), value: write.value),
+          inGroup: group)
+      }
       if world.traces.ledger != nil {
         world.traceReplication(ofCoordination: request.handle, by: host)
       }

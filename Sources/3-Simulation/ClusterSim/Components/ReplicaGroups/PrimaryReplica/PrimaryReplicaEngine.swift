@@ -24,6 +24,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
   var addresses: [ContiguousArray<Address>] = []
   package var payloads = SharedSlab<GroupServers.Payload<PrimaryReplicaMessage>>()
   var effects: [PrimaryReplicaEffect] = []
+  var loggedAttempts = LoggedAttempts()
   /// The recent failovers, oldest first.
   var failovers: [Failover] = []
   /// The round-robin counter that picks a replica when any replica may serve a read.
