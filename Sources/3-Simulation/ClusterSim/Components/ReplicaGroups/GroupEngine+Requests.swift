@@ -76,11 +76,10 @@ extension GroupEngine {
       world.traces.step(coordination.trace, .asked, by: node, to: target, at: world.now.nanoseconds)
     }
     let isRead = coordination.kind == .read
-    // A write that was passed on to a dead leader is gone, but a member repeats a read after an election.
+    // A write that was passed on to a dead leader is gone, but a member repeats a read to a new one.
     if isRead, !isRetry, target != node, world.routesDirectly, world.followersForward {
-      let raft = world.settings.raft
       world.setTimer(
-        node, .groupRetry, value: handle, after: (raft.electionMax + raft.heartbeat).nanoseconds)
+        node, .groupRetry, value: handle, after: world.settings.raft.electionMin.nanoseconds)
     }
     world.send(
       Message(
@@ -106,7 +105,10 @@ extension GroupEngine {
       world.coordinations.remove(handle)
       return
     }
-    if let refuser, target == refuser {
+    let coordination = world.coordinations[handle]
+    let isAwaited =
+      world.followersForward && !coordination.isRefused && target?.rawValue == coordination.suspect
+    if isAwaited || refuser != nil && target == refuser {
       scheduleRetry(handle, at: node, &world)
     } else {
       forward(target, in: group, handle, isRetry: true, &servers, &world)
