@@ -43,12 +43,9 @@ struct DisruptionRecord: Sendable {
     }
   }
 
-  /// A request that was on its way at the start counts then, unless it had stalled before.
   @inline(never)
   mutating func attemptFailed(_ operation: Operation) {
-    guard operation.attempt == 0, operation.invoked > (start - Outcomes.stallAfter).nanoseconds
-    else { return }
-    update(operation, at: max(start.nanoseconds, operation.invoked)) { $0.disrupted += 1 }
+    if operation.attempt == 0 { update(operation, at: operation.invoked) { $0.disrupted += 1 } }
   }
 
   private mutating func update(

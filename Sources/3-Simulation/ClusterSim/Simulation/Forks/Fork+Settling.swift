@@ -138,9 +138,11 @@ extension Fork {
       let followsQuiet = OutcomeRecord.slice * first >= end + quietTime
       if followsQuiet, 50 * count <= second.total.sent { continue }
       let last = second.lastIndex { disrupted($0) > 0 }!
-      let wait = slices[last...].prefix(2).map(\.longestWait).max()!
-      let rest = (Double(wait) / Double(OutcomeRecord.slice.nanoseconds)).rounded()
-      end = OutcomeRecord.slice * (last + 1 + Int(rest))
+      let served = slices.indices.dropFirst(last).prefix(slicesPerSecond + 1).map { index in
+        let wait = Int(slices[index].longestWait / OutcomeRecord.slice.nanoseconds)
+        return (wait > 0 ? index + wait : last) + 1
+      }
+      end = OutcomeRecord.slice * served.max()!
     }
     return end
   }
