@@ -157,8 +157,8 @@ import Testing
   /// A real empty replica answered `(nil)` for five seconds.
   @Test func emptyRedisReplica_answersThatKeysDoNotExist() throws {
     let got = try Self.outcomes(
-      "--kind redis --nodes 3 --read any", ["workload.keys=5", "storage.clone_rate=1"],
-      ("wipe n3,restart n3", 3))
+      "--kind redis --nodes 3 --read any", ["workload.keys=1000", "workload.rate=600"], last: 2,
+      ("wipe n3,restart n3", 2))
     #expect(got.failed == 0 && got.stale > 10)
   }
 

@@ -79,7 +79,7 @@ import Testing
       "--kind cassandra --nodes a=3,b=3 --between 80ms --write quorum --read quorum",
       overrides: ["workload.rate=600", "storage.relay_writes=false"])
     let cost = try #require(ProductFailure.study(scenario, of: "kill n2").results.risks[0].cost)
-    #expect(cost.effect == "\(cost.clients.failed) requests fail")
+    #expect(cost.effect.hasPrefix("\(cost.clients.failed) request") && cost.clients.failed > 0)
   }
 
   /// A gray n1 harms a larger share of the writes, and a gray n2 a larger share of all requests.

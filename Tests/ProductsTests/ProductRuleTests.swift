@@ -29,7 +29,7 @@ import Testing
     ("--kind cassandra --nodes 3 --replicas 1", "kill n1", false),
     ("--kind cassandra --nodes 6 --racks 3 --read quorum --write quorum", "outage rack1", true),
     ("--kind cockroachdb --nodes a=3,b=3,c=3", "outage a", true),
-    ("--kind etcd --nodes a=1,b=1,c=1 --between 200ms", "delay n1 50ms", true),
+    ("--kind etcd --nodes a=1,b=1,c=1 --between 50ms", "delay n1 100ms", true),
     ("--kind postgresql-plain --nodes 2", "kill n1", false),
     ("--kind postgresql-plain --nodes 2", "kill n2", true),
     ("--kind postgresql-plain --nodes 3 --write sync", "kill n2", true),

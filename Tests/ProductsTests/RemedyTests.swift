@@ -48,7 +48,7 @@ import Testing
       "Lower ttl to 20 and retry_timeout to 5"
     ),
     ("--kind mongodb --nodes 2 --voters 1 --write majority", "kill n2", "A data node in place of"),
-    ("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms", "kill n1", "Nothing that was tried"),
+    ("--kind etcd --nodes a=1,b=1,c=1 --between 300ms", "kill n1", "Nothing that was tried"),
     ("--kind etcd --nodes a=2,b=1 --between 100ms", "kill n1", "Nothing that was tried"),
     (
       "--kind etcd --nodes a=2,b=1 --between 40ms", "kill n1", "to 400 and heartbeat-interval to 40"
@@ -200,7 +200,8 @@ import Testing
 
   /// No rule of a product stands in the way here, so only the run without the fault can object.
   @Test func timerThatBreaksTheHealthyCluster_isNotOffered() throws {
-    let etcd = try ProductFailure.scenario("--kind etcd --nodes a=1,b=1,c=1 --between 1500ms")
+    let etcd = try ProductFailure.scenario(
+      "--kind etcd --nodes a=1,b=1,c=1 --between 450ms", overrides: ["client.discovery=reconnect"])
     let answer = try Self.answer(
       Scenario(etcd.configuration, product: nil, assumptions: []), "kill n1")
     #expect(answer.hasPrefix("Nothing that was tried"), "\(answer)")

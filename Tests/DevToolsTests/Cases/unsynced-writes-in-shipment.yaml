@@ -9,7 +9,7 @@ storage: {n: 3, shards: 1, engine: primary-replica, timeout: 15s, clone_rate: 3}
 replication: {decider: nobody, failover: manual, fencing: false, reads: primary, mode: async, ship_delay: 20ms, replica_validity: 10s}
 cache: {enabled: false}
 host: {coordinators: 50000}
-client: {timeout: 15s, routing: direct}
+client: {timeout: 15s, routing: direct, discovery: fixed}
 workload: {rate: 20, read_share: 50%, keys: 20, read_modify_write: true}
 ring: {move_rate: 1}
 seed: 97192
