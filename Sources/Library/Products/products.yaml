@@ -295,8 +295,13 @@ postgresql:
     - events: crash follower
       cluster: nodes=2 voters=1+ write=strict
       measured: Patroni 4.1 with PostgreSQL 18
-    - events: crash follower
+    - events:
+        crash leader, crash follower, pause leader, partition leader data-center, partition leader peers,
+        pause leader > heal leader, partition leader data-center > heal, partition leader peers > heal
       cluster: nodes=3 voters=1+ write=async
+      measured: Patroni 4.1 with PostgreSQL 18
+    - events: partition leader data-center, partition leader data-center > heal
+      cluster: nodes=3 voters=1+ write=sync
       measured: Patroni 4.1 with PostgreSQL 18
     - events: crash follower
       cluster: nodes=3 voters=1+ write=strict
@@ -435,10 +440,11 @@ mongodb:
     - https://github.com/mongodb/specifications (server discovery and monitoring)
   known:
     - events:
-        crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy
+        crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy,
+        partition leader data-center > heal
       cluster: nodes=3 write=majority
       measured: MongoDB 8.3
-    - events: pause leader, partition leader data-center, partition leader peers
+    - events: pause leader, partition leader data-center, partition leader peers, partition leader data-center > heal
       cluster: nodes=3 write=1
       measured: MongoDB 8.3
     - events: crash leader, crash follower
@@ -582,7 +588,9 @@ redis:
     - events:
         crash leader, crash follower, outage leader no-majority, outage follower, outage follower no-majority,
         pause leader, partition leader data-center, partition leader data-center no-majority,
-        partition leader lossy, crash leader > empty-return leader
+        partition leader lossy, partition leader peers, crash leader > empty-return leader,
+        crash leader > restart leader, pause leader > heal leader, partition leader data-center > heal,
+        partition leader peers > heal
       cluster: nodes=3
       measured: Redis 8.8
     - events: crash leader no-majority
@@ -594,7 +602,7 @@ redis:
     - events: crash follower
       cluster: nodes=2 voters=1+ replication.min_replicas=1 replication.in_sync_timeout=10s
       measured: Redis 8.8
-    - events: crash follower
+    - events: crash follower, partition leader data-center, partition leader data-center > heal
       cluster: nodes=3 replication.min_replicas=1 replication.in_sync_timeout=10s
       measured: Redis 8.8
     - events: lagging-failover leader
@@ -656,7 +664,8 @@ redis-cluster:
   known:
     - events:
         crash leader, crash follower, outage leader, outage leader no-majority,
-        outage leader whole-shard, outage follower, partition leader data-center
+        outage leader whole-shard, outage follower, partition leader data-center, partition leader peers,
+        pause leader, partition leader data-center > heal
       cluster: nodes=6 replicas=2 shards=3
       measured: Redis 8.8
     - events: crash leader whole-shard
@@ -784,7 +793,12 @@ etcd:
     - events: outage leader no-majority, outage follower > crash leader no-majority
       cluster: nodes=5
       measured: etcd 3.4
-    - events: partition follower peers
+    - events: partition leader data-center, partition leader data-center > heal
+      cluster: nodes=3 read=serializable
+      measured: etcd 3.4
+    - events:
+        partition follower peers, partition leader peers, pause follower, partition leader data-center,
+        partition leader data-center > heal
       cluster: nodes=3
       measured: etcd 3.4
     - events: crash, outage, partition, crash|outage > crash|outage|restart, partition > heal
