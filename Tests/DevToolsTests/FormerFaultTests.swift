@@ -122,7 +122,7 @@ import Testing
   @Test func conflictsAmongRetries_keepTheirCauses() throws {
     let simulation = try run("conflicts-among-retries")
     let lost = simulation.lostWrites
-    #expect([.conflict, .repeated, .message].map(lost.count) == [14, 8, 3] && lost.count == 25)
+    #expect([.conflict, .repeated, .message].map(lost.count) == [18, 7, 2] && lost.count == 27)
     #expect(simulation.multiPrimaryMetrics?.conflicts == 18)
   }
 

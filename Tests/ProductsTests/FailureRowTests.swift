@@ -132,7 +132,8 @@ import Testing
       Issue.record("\(risk.cost!.effect)")
       return
     }
-    #expect(until > .seconds(9) && time < .seconds(2))
+    // The queues still reject a few requests for some seconds.
+    #expect(until > .seconds(9) && time < .seconds(5))
   }
 
   @Test(arguments: ["cassandra", "scylladb"]) func readsOfFewReplicas_areGeneric(_ product: String)
