@@ -28,7 +28,7 @@ struct ClientNotes {
     guard scene.diagnosis.stalledCount > 0 else { return nil }
     let client = scene.settings.client
     let retries =
-      client.retries > 0 ? ", or after " + counted(client.retries, "retry", "retries") : ""
+      client.retries > 0 ? ", and send up to " + counted(client.retries, "retry", "retries") : ""
     return "Clients wait \(client.timeout) for a response\(retries)."
   }
 
