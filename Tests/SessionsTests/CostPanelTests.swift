@@ -92,7 +92,9 @@ import Testing
     let text = screen.text(after: "U +60 6 z")
     let partition = try #require(screen.simulation.faults.first)
     let inRow = try #require(text.firstMatch(of: /writes lost \d+ → (\d+)/), "\(text)").1
-    #expect(partition.lostWrites > before && Int(inRow)! >= partition.lostWrites - before)
+    // The count at the recovery also has the few overwrites that happen without any fault.
+    let lost = partition.lostWrites - before
+    #expect(lost > 50 && Int(inRow)! >= lost - 5)
   }
 
   @Test func headlineAndCost_beginWithTheSameRequests() throws {
