@@ -588,7 +588,10 @@ redis:
     - events:
         crash leader, crash follower, outage leader no-majority, outage follower, outage follower no-majority,
         pause leader, partition leader data-center, partition leader data-center no-majority,
-        partition leader lossy, partition leader peers, crash leader > empty-return leader,
+        partition leader lossy, partition leader peers, crash leader > empty-return leader
+      cluster: nodes=3
+      measured: Redis 8.8
+    - events:
         crash leader > restart leader, pause leader > heal leader, partition leader data-center > heal,
         partition leader peers > heal
       cluster: nodes=3
