@@ -60,6 +60,7 @@ import Testing
     ),
     (.leaderOutOfReach(one, locations: [1]), "clients {in west} can't reach the {primary n1}"),
     (.tookOver(one[0], at: .second(22)), "{n1} took over only at {00:22.0}"),
+    (.usesFormerLeader(one), "clients still use the former {primary n1}"),
     (.replaysLog(one), "{n1} took over, and had to replay the log first"),
     (.lostCoverage, "all shards stop while one has no {primary}"),
     (

@@ -136,7 +136,9 @@ enum Definitions {
     ("timeout", "too few replicas responded in time. The write may still have been applied."),
     ("no-answer", "the client got no response at all. The write may still have been applied."),
     ("overloaded", "the server's queue was full."),
-    ("no-coordinator", "no server answered the client's pings."),
+    ("no-coordinator", "the client found no server to send the request to."),
+    ("disconnected", "the connection was refused or closed."),
+    ("not-leader", "the server answered that it doesn't lead."),
     ("no-web-server", "the load balancer had no healthy web server left."),
   ].map { Entry(group: "Why a request fails", term: $0.0, meaning: $0.1) }
 }
