@@ -53,6 +53,10 @@ extension KeyTopic {
     let isWrite = message.kind.isWriteRequest
     let (from, to) = (NodeID(message.from), NodeID(message.to))
     let receiver = simulation.speaker(to)
+    guard !simulation.isResolver(to) else {
+      let question = "\(simulation.speaker(from)) asks \(receiver) for a load balancer's address."
+      return MessageDraft(MessageRow("address?", because: question))
+    }
     var row = request(toWrite: isWrite ? message.entry.value : nil, simulation)
     row.explanation =
       "\(simulation.speaker(from)) asks \(receiver) to "
