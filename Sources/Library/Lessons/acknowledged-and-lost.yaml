@@ -24,8 +24,8 @@ lesson:
       expect: lost_writes >= 50
       hint: P, then Enter. Watch the writes that only n1 has.
       conclude: >
-        {lost_writes} writes that clients were told are saved exist only on n1. The new primary has
-        never seen them, and goes on without them.
+        {lost_writes} writes that clients were told are saved exist only on n1. The new primary goes
+        on without them. Clients find it only when their connections to n1 time out.
       act: [{partition: data-center east}]
     - say: >
         Clients in the east waited only {writes.p50(east)} for a write. With synchronous_mode, n1 acknowledges

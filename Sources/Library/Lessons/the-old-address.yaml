@@ -39,8 +39,8 @@ lesson:
         the TTL ends.
       act: [{read: x as alice via east}]
     - say: >
-        The run will be replayed with a TTL of 2s. bob wrote 1s after the crash, and alice read more than 4s after it.
-        DNS still needs three failed checks, one a second.
+        The run will be replayed with a TTL of 2s. bob wrote at 00:02.5, and alice read after 00:05.
+        DNS still answers lb1 until 00:04.
       predict:
         ask: Whose request still goes to lb1?
         choices:
@@ -50,7 +50,7 @@ lesson:
       replay:
         a TTL of 2s: {path: {dns: {ttl: 2s}}}
       expect: failed = 0 and unknown > 0
-      hint: What does DNS answer 1s after the crash, and how long is that cached?
+      hint: What does DNS answer at 00:02.5, and how long is that cached?
       conclude: >
         For bob, the resolver asked again, but DNS hadn't noticed the crash yet. alice got lb2. Failover takes the
         time to detect the failure, plus up to one TTL. So keep the TTL short before you need it.

@@ -34,7 +34,7 @@ lesson:
       expect: cdn.fetches(step) = 0
       hint: Press 1, and then 2.
       conclude: >
-        The write passed through edge1, but left its cache alone. The read was a hit, and never reached the
+        edge1 doesn't know which of its pages a write changes. The read was a hit, and never reached the
         database. Every reader of this edge gets the old price until the TTL ends.
       act: [{write: price as shop}, {at: 1s, read: price as alice}]
     - say: The shop can't wait an hour. Get the new price to alice.
