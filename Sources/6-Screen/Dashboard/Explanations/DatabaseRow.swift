@@ -44,7 +44,7 @@ struct DatabaseRow {
 
   /// All that was measured with each of its options.
   var details: String {
-    let opens = "Enter opens \(product.typicalCluster.about)"
+    let opens = "Enter opens its usual cluster: \(product.typicalCluster.about)"
     guard product.fitsComparison else { return "It needs a primary for each shard. " + opens }
     guard let options else {
       guard case .lacking(let reason) = product.choices().usual else { return opens }
