@@ -209,11 +209,3 @@ struct DNS: Tier {
     }
   }
 }
-
-extension Simulation {
-  /// Whether the host is a DNS resolver. A request that passes one stands for the client's lookup.
-  package func isResolver(_ id: NodeID) -> Bool {
-    let host = world.hosts[id.index]
-    return host.kind == .tier && TierCatalog.types[Int(host.tier)] == DNS.self
-  }
-}

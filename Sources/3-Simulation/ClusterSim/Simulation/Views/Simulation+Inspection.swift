@@ -79,6 +79,12 @@ extension Simulation {
   public var readRepairs: Int { quorum.readRepairs }
   /// The acknowledged writes that are permanently lost.
   public var lostWrites: LostWrites { world.ledger.lost }
+
+  /// Whether the host is a DNS resolver. A request that passes one stands for the client's lookup.
+  package func isResolver(_ id: NodeID) -> Bool {
+    let host = world.hosts[id.index]
+    return host.kind == .tier && TierCatalog.types[Int(host.tier)] == DNS.self
+  }
   public var hintsStored: Int { world.hintsStored }
   public var hintsDelivered: Int { world.hintsDelivered }
   public var hintsDropped: Int { world.hintsDropped }
