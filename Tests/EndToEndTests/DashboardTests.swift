@@ -176,13 +176,13 @@ struct DashboardTests {
     #expect(Program.shell("ls \(screen.folder.path)/.config").code != 0)
   }
 
-  @Test func open_engines_areMeasuredAndCanBeChosen() {
+  @Test func open_measuresTheDatabases_andAnEngineCanBeChosen() {
     let screen = TmuxScreen(120, 40)
     screen.start("--seed 1")
     screen.wait("8 of 8 nodes up")
     screen.type("O")
-    screen.wait("Raft's metrics") { lines in
-      lines.contains { $0.contains("Raft") && $0.contains("% ") }
+    screen.wait("Cassandra's figures") { lines in
+      lines.contains { $0.contains("Cassandra") && $0.contains("% ") }
     }
     screen.type("elect")
     screen.key("Enter")
