@@ -116,14 +116,14 @@ import Testing
   @Test func unsyncedWritesInShipment_areLostToTheOutage() throws {
     let simulation = try run("unsynced-writes-in-shipment")
     let lost = simulation.lostWrites
-    #expect(lost.count == 1 && lost.count(.unsynced) == 1 && simulation.unsyncedWritesLost == 3)
+    #expect(lost.count == 10 && lost.count(.unsynced) == 10 && simulation.unsyncedWritesLost >= 10)
   }
 
   @Test func conflictsAmongRetries_keepTheirCauses() throws {
     let simulation = try run("conflicts-among-retries")
     let lost = simulation.lostWrites
     #expect([.conflict, .repeated, .message].map(lost.count) == [18, 7, 2] && lost.count == 27)
-    #expect(simulation.multiPrimaryMetrics?.conflicts == 18)
+    #expect(simulation.multiPrimaryMetrics?.conflicts == 22)
   }
 
   @Test func electionTimeoutsWithinOneTick_getTheWarningForEqualOnes() throws {

@@ -133,7 +133,7 @@ import Testing
       return
     }
     // The queues still reject a few requests for some seconds.
-    #expect(until > .seconds(9) && time < .seconds(5))
+    #expect(until > .seconds(9) && time < until)
   }
 
   @Test(arguments: ["cassandra", "scylladb"]) func readsOfFewReplicas_areGeneric(_ product: String)

@@ -1,5 +1,4 @@
-# An outage destroys three unsynced writes while they are being shipped. Only one was acknowledged, because the
-# replies to the others were lost and are not sent again. There is no failover.
+# An outage destroys ten unsynced writes while a lossy primary is shipping them. There is no failover.
 name: my-cluster
 about: MySQL, 3 in a.
 product: mysql
@@ -18,6 +17,6 @@ actions:
 - {at: 520ms, do: kill n3}
 - {at: 520ms, do: add replica}
 - {at: 6540ms, do: lossy n3 40%}
-- {at: 7540ms, do: lossy n1 40%}
+- {at: 7540ms, do: lossy n1 20%}
 - {at: 9540ms, do: set storage.fsync false}
-- {at: 12541ms, do: outage a}
+- {at: 11541ms, do: outage a}
