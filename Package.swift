@@ -300,7 +300,7 @@ let package = Package(
     .testTarget(
       name: "ProductsTests",
       dependencies: [
-        "ClusterSim", "Consistency", "FileFormats", "Platform", "Products", "Reports",
+        "ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform", "Products", "Reports",
         "ScenarioFiles", "Studies", "TestSupport",
       ], exclude: ["Pasted"], swiftSettings: tests),
     .testTarget(
