@@ -107,6 +107,7 @@ struct RisksCommand {
     let (simulation, tested, refused) = try prepare()
     var study = try study(of: simulation, tested)
     let events = 100_000
+    try measureInParts(&study, events: events)
     try ProgressBar.repeating("risks of \(scenario.name)") {
       study.measure(events: events) ? study.risks.progress : nil
     }
@@ -146,6 +147,26 @@ struct RisksCommand {
       try Descriptor.print(lines.map { $0 + "\n" }.joined())
     }
     return missed.isEmpty ? ExitCode.success : ExitCode.checkFailed
+  }
+
+  /// Shares the failures among the cores. Each part repeats the run up to the failure and the baseline,
+  /// which pays only if it has several failures.
+  private func measureInParts(_ whole: inout FailureStudy, events: Int) throws(Failure) {
+    let count = min(SystemThread.cores, whole.risks.remaining / 4)
+    guard count > 1 else { return }
+    let shares = WorkerPool.Shares(count: count)
+    try WorkerPool.run(
+      "risks of \(scenario.name)", count: count, progress: { shares.mean },
+      job: { index throws(Failure) in
+        var part: RiskStudy = try study(of: prepare().0)
+        part.keep(part: index, of: count)
+        let all = Double(part.remaining)
+        while part.advance(events: events) {
+          shares.set(1 - Double(part.remaining) / all, of: index)
+          try StopSignal.check()
+        }
+        return part.risks
+      }, each: { risks, _ in whole.adopt(risks) })
   }
 
   /// The cluster at the time of the failure, with the scenario that has only the actions until then.

@@ -6,7 +6,6 @@ import Platform
 import Products
 import Reports
 import Studies
-import Synchronization
 
 /// `clustertop risks A B C`: a row for each failure, by role, and a column for each cluster.
 struct RisksComparison {
@@ -22,11 +21,6 @@ struct RisksComparison {
     var missedObjectives: [String] = []
   }
 
-  /// How far each cluster has been measured.
-  private final class Shares: Sendable {
-    let values = Mutex([Int: Double]())
-  }
-
   private var columns: [Column] = []
 
   static func run(_ arguments: Arguments) throws(Failure) -> Int32 {
@@ -40,16 +34,14 @@ struct RisksComparison {
       Column(name: Sanitized.line(name), command: try RisksCommand(arguments, operand))
     }
     var comparison = RisksComparison()
-    let (shares, isOneFailure) = (Shares(), arguments.has(.failure))
+    let (shares, isOneFailure) = (WorkerPool.Shares(count: blank.count), arguments.has(.failure))
     StopSignal.watch()
     // With a thread for each, no core idles while the last of three clusters is measured.
     try WorkerPool.run(
       "risks", count: blank.count, threads: blank.count,
-      progress: { shares.values.withLock { $0.values.reduce(0, +) } / Double(blank.count) },
+      progress: { shares.mean },
       job: { index throws(Failure) in
-        try measure(blank[index], isOneFailure: isOneFailure) { share in
-          shares.values.withLock { $0[index] = share }
-        }
+        try measure(blank[index], isOneFailure: isOneFailure) { shares.set($0, of: index) }
       }, each: { column, _ in comparison.columns.append(column) })
     if comparison.columns.allSatisfy({ $0.results == nil }) {
       throw Failure(comparison.columns[0].refusal!)

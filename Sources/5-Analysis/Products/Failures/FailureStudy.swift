@@ -73,6 +73,9 @@ public struct FailureStudy {
     return true
   }
 
+  /// Takes over what another study of the same failures has measured. Call `measure` afterwards.
+  public mutating func adopt(_ others: [Risk]) { risks.adopt(others) }
+
   private mutating func collect() {
     results.risks = risks.risks
     for (position, index) in indices.enumerated() where results.failures[position].risk.cost == nil

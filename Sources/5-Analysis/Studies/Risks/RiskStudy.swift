@@ -156,6 +156,18 @@ public struct RiskStudy {
   /// How many failures have neither been measured nor refused yet.
   public var remaining: Int { pending.count + (trial == nil ? 0 : 1) }
 
+  /// Leaves every `count`th failure to measure, so that `count` such studies measure them all.
+  public mutating func keep(part: Int, of count: Int) {
+    pending = pending.enumerated().filter { $0.offset % count == part }.map(\.element)[...]
+  }
+
+  /// Takes over what another study of the same failures has measured.
+  public mutating func adopt(_ others: [Risk]) {
+    let known = pending.filter { others[$0].cost != nil || others[$0].isRefused }
+    for index in known { risks[index] = others[index] }
+    pending.removeAll(where: Set(known).contains)
+  }
+
   /// Simulates about `events` more events. Returns false if there was nothing left to measure.
   public mutating func advance(events: Int = Fork.slice) -> Bool {
     guard let baselineClients else {

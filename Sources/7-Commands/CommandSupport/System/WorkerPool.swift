@@ -4,6 +4,15 @@ import Synchronization
 /// Runs jobs on several threads and returns their results in order. Each job has its own
 /// simulation, so threads share only the next job's number and the results.
 public enum WorkerPool {
+  /// How far each of a few long jobs has come, from 0 to 1.
+  public final class Shares: Sendable {
+    private let values: Mutex<[Double]>
+
+    public init(count: Int) { values = Mutex(Array(repeating: 0, count: count)) }
+    public func set(_ share: Double, of job: Int) { values.withLock { $0[job] = share } }
+    public var mean: Double { values.withLock { $0.reduce(0, +) / Double($0.count) } }
+  }
+
   /// Runs jobs `0..<count` behind a progress bar, and passes each result to `each`, in order, on the
   /// calling thread. `each` must clear the bar before it prints.
   ///
