@@ -16,7 +16,8 @@ import Testing
     }
     #expect(lost[1].count > lost[0].count)
     #expect(
-      lost[1].text.contains("writes lost \(lost[0].count) → \(lost[1].count)"), "\(lost[1].text)")
+      lost[1].text.contains("writes overwritten \(lost[0].count) → \(lost[1].count)"),
+      "\(lost[1].text)")
   }
 
   @Test func lostWrites_stayWhenTheBaselineFallsBehind() throws {

@@ -56,7 +56,9 @@ import Testing
     if [.raft, .primaryReplica].contains(cluster.settings.storage.engine) {
       // A failover loses what the east acknowledged, and the few writes that were on their way.
       let least = acknowledged[1].isEmpty ? 0 : acknowledged[0].count
-      #expect((least...least + 15).contains(whole.lostWrites.count))
+      // Sentinel's old master also takes writes for up to 10s after the heal.
+      let late = cluster.settings.replication.decider == .sentinels ? least / 4 : 0
+      #expect((least...least + late + 15).contains(whole.lostWrites.count))
     }
     return (shares, whole.lostWrites.count)
   }

@@ -30,6 +30,8 @@ struct ExportedHistory {
   }
 
   private var requests: [Request] = []
+  /// The writes that a late attempt of an older one overwrote, which no line of the history shows.
+  let overwrittenByRetries: Int
 
   init(
     _ configuration: ClusterConfiguration, _ actions: [TimedAction], until end: Instant,
@@ -42,6 +44,7 @@ struct ExportedHistory {
       try? run.inject(timed.action)
     }
     run.run(until: end)
+    overwrittenByRetries = run.lostWrites.count(.repeated)
     var writes: [String: [Write]] = [:]
     // For each process, its request, and how many writes of the key had been acknowledged when that began.
     var open: [Int64: (index: Int, due: Int)] = [:]

@@ -95,7 +95,7 @@ import Testing
   @Test func aRequestThatItsServerLost_waitsForThatServer() throws {
     var killed = try Self.product("couchdb", nodes: "a=3,b=3", "workload.rate=600")
     var healed = try Self.product("etcd")
-    let orphan = try #require(Self.row(after: "+3 ':outage a' Enter +10 .", &killed))
+    let orphan = try #require(Self.row(after: "+3 ':outage a' Enter +3 .", &killed))
     #expect(orphan.harm == .waiting && orphan.explanation.contains("n1 is dead"), "\(killed.text)")
     let dropped = try #require(Self.row(after: "+2 Y +3 U +2 .", &healed))
     #expect(dropped.explanation.contains("n1 lost the request"), "\(healed.text)")

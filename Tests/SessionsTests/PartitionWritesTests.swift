@@ -76,7 +76,8 @@ import Testing
         #expect(totals.failed == writes.count(where: \.hasFailed), note)
         #expect(totals.waiting == writes.count { $0.latency == nil }, note)
         let apart = acknowledgedApart(in: history)
-        #expect(apart.contains(totals.lost + totals.atRisk), "\(totals) \(apart) \(note)")
+        let destroyed = totals.lost + totals.atRisk - history.overwrittenByRetries
+        #expect(apart.contains(destroyed), "\(totals) \(apart) \(note)")
         // With its synchronous standby beside the primary, the other run has no failover.
         #expect((isLost ? totals.atRisk : totals.lost) == 0 || isOther && totals.lost == 0, note)
       }
@@ -137,7 +138,7 @@ import Testing
   @Test func writesAtRisk_outlastTheStepDown_andAnEarlyHealSavesThem() throws {
     var story = try Story("postgresql", isStrict: false)
     let screen = try story.play("+3 P Enter +20")
-    #expect(screen.contains("n1 stepped down, and nobody has taken over"), "\(screen)")
+    #expect(screen.contains("n1, silent for 20s, has stepped down"), "\(screen)")
     try story.expectTrueTotals(isLost: false, "\(screen)")
     try story.play("U +5")
     #expect(story.run.writesAtRisk.isEmpty && story.run.lostWrites.count == 0)
