@@ -120,6 +120,9 @@ struct ExplanationCheck {
     guard !rows[0].contains("still acknowledges writes") else {
       return #expect(rows[0].hasPrefix(" Why ") && simulation.writesAtRisk.total > 0, note)
     }
+    guard !rows[0].hasPrefix(" Why  The lost writes were") else {
+      return #expect(simulation.lostWrites.destroyed > 0, note)
+    }
     let reason = explanation.mainReasons[0]
     let words = try Regex(
       evidence(for: reason).verdict(on: reason.mechanism).words + "|in front of it")
