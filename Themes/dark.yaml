@@ -24,6 +24,6 @@ palette:
 clustertop:
   pop: "#131a25"
   track: "#1c2532"
-  newestArea: "#0e3f40 #34d1a9"
-  oldArea: "#a8701c #f0b23e"
-  noneArea: "#5f1830 #c92f56"
+  freshArea: "#0e3f40 #34d1a9"
+  staleArea: "#a8701c #f0b23e"
+  failedArea: "#5f1830 #c92f56"

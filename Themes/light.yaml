@@ -24,6 +24,6 @@ palette:
 clustertop:
   pop: "#f5f8fc"
   track: "#e3e9f1"
-  newestArea: "#a6e6d3 #3fc7a2"
-  oldArea: "#f7d584 #f0b640"
-  noneArea: "#e58aa0 #c22f54"
+  freshArea: "#a6e6d3 #3fc7a2"
+  staleArea: "#f7d584 #f0b640"
+  failedArea: "#e58aa0 #c22f54"

@@ -22,9 +22,9 @@ palette:
   base0E: "#e4e4e4"
   base0F: "#a8a8a8"
 clustertop:
-  newest: base0B
-  old: base0A
-  noAnswer: base08
-  newestArea: "#505050 #909090"
-  oldArea: "#d8d8d8 #ffffff"
-  noneArea: "#262626 #3a3a3a"
+  fresh: base0B
+  stale: base0A
+  failed: base08
+  freshArea: "#505050 #909090"
+  staleArea: "#d8d8d8 #ffffff"
+  failedArea: "#262626 #3a3a3a"

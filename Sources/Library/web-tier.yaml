@@ -15,6 +15,6 @@ actions:
   - {at: 15s, kill: web2}
   - {at: 35s, restart: web2}
 objectives:
-  - web.unanswered > 800
+  - web.no_response > 800
   - web.used = 4
   - availability(recent) > 99.9%

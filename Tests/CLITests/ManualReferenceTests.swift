@@ -154,7 +154,7 @@ struct ManualReferenceTests {
             ([metric.part].compactMap { $0 } + metric.windows.map { code($0.rawValue) })
           let isOptional = metric.form.contains("[") || !metric.form.contains("(")
           return [
-            code(isOptional ? metric.standardName : metric.standardForm), metric.meaning,
+            code(isOptional ? metric.name : metric.form), metric.meaning,
             isOptional ? arguments.joined(separator: ", ") : "",
           ]
         })
@@ -167,7 +167,7 @@ struct ManualReferenceTests {
         ["setting and default", "meaning", "allowed"],
         settings.map { setting in
           [
-            code("\(setting.standardPath) = \(setting.text(in: Settings()))"),
+            code("\(setting.path) = \(setting.text(in: Settings()))"),
             setting.meaning + (setting.live ? "" : " (fixed at the start)"),
             setting.kind == .distribution ? "a distribution" : setting.kind.range,
           ]
@@ -278,7 +278,7 @@ struct ManualReferenceTests {
   }
 
   private static func section(of setting: SettingDefinition) -> String {
-    setting.standardPath.split(separator: ".").dropLast().joined(separator: ".")
+    setting.path.split(separator: ".").dropLast().joined(separator: ".")
   }
 
   private static func heading(_ entry: (group: String, binding: KeyBinding)) -> String {

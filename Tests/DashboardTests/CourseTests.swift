@@ -164,13 +164,13 @@ import TextSearch
     let statement = try #require(
       Catalog.review.flatMap(\.statements).first { $0.id == "cache/cache-lowers-latency" })
     let values = StatementValues(first: "3ms", last: "1ms")
-    for (key, shown) in [
-      (statement.id, values), ("A cache lowers latency.", values),
-      ("It makes answers faster.", nil),
+    for (seen, shown) in [
+      ([statement.id: values], values), ([statement.id: .unmeasured], nil),
+      ([statement.id: .unmeasured, "A cache lowers latency.": values], values),
     ] {
       var state = LearnState()
-      state.seen = [key: values]
-      #expect(state.mark(of: statement) != nil && state.values(statement) == shown, "\(key)")
+      state.seen = seen
+      #expect(state.mark(of: statement) != nil && state.values(statement) == shown, "\(seen)")
     }
     #expect(LearnState().mark(of: statement) == nil)
   }

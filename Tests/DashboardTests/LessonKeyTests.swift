@@ -188,7 +188,7 @@ import Testing
       var state = AppState()
       state.focus = panel
       let turned = commands(&state, .character("+"), lesson)
-      #expect(turned == [.inject(.set(path: "path.posts.question", value: "average"))], "\(panel)")
+      #expect(turned == [.inject(.set(path: "path.posts.query", value: "average"))], "\(panel)")
     }
   }
 

@@ -59,7 +59,7 @@ import Testing
 
   @Test func clustertopMapping_overridesRoles() throws {
     let theme = try theme(
-      Self.scheme + "clustertop:\n  newest: base0C\n  noAnswer: \"#ff0000\"\n"
+      Self.scheme + "clustertop:\n  fresh: base0C\n  failed: \"#ff0000\"\n"
         + "  oldArea: \"base01 #00ff00\"\n")
     #expect(theme[.fresh] == RGB(hex: 0x86C1B9) && theme[.failed] == RGB(hex: 0xFF0000))
     #expect(theme[.staleArea] == RGB(hex: 0x181818) && theme[.staleArea, 15] == RGB(hex: 0x00FF00))

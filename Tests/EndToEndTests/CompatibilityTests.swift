@@ -56,7 +56,7 @@ struct CompatibilityTests {
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
-      for (role, color) in zip(["newest", "old", "noAnswer"], colors) {
+      for (role, color) in zip(["fresh", "stale", "failed"], colors) {
         #expect(outcome.output.contains("  \(role): \"#\(color)\"\n"), "\(file): \(outcome.output)")
       }
     }
@@ -100,55 +100,63 @@ struct CompatibilityTests {
   }
 
   /// Each command ends with the exit code that it had in the release.
-  @Test(arguments: [
-    "run scenarios/cassandra.yaml --for 2s", "run scenarios/kafka.yaml --for 2s",
-    "run scenarios/kafka-from-paste.yaml --for 2s", "run state/my-cluster.yaml --for 2s",
-    "replay --plain state/recording-default-0m17s.yaml", "verify-lessons ./lesson.yaml",
-    "verify-lessons ./statement.yaml", "cache trace.txt",
-  ])
-  func storedFiles_stillSucceed(command: String) {
-    let outcome = Self.shell("844bc33", "\"$CT\" \(command)")
-    #expect(outcome.code == 0, "\(outcome)")
+  @Test(arguments: versions) func storedFiles_stillSucceed(version: String) {
+    let outcome = Self.shell(
+      version,
+      """
+      shopt -s nullglob
+      try() { "$CT" "$@" 2>&1 < /dev/null || echo "FAILED: $*"; }
+      for file in scenarios/*.yaml state/*-cluster.yaml; do
+        case $file in
+          *failing-order*) ;;
+          *given-ring* | *story*) try run $file ;;
+          *) try run $file --for 2s ;;
+        esac
+      done
+      for file in state/recording-*; do try replay --plain $file; done
+      for file in *.yaml; do
+        case $file in
+          config.yaml) ;;
+          interview.yaml | orders.yaml) try lesson ./$file --plain ;;
+          *) try verify-lessons ./$file ;;
+        esac
+      done
+      for file in *.txt; do try cache $file; done
+      """)
+    #expect(outcome.output.contains(": holds"), "\(outcome)")
+    #expect(!outcome.output.contains(/FAILED|is read as/), "\(outcome)")
   }
 
-  @Test(
-    arguments: [
-      "from-sequences", "kafka-assumptions", "mongodb-from-paste", "postgresql-from-paste",
-    ].map { "run scenarios/\($0).yaml --for 2s" } + [
-      "run state/my-cluster.yaml --for 2s", "replay --plain state/recording-default-0m01s.yaml",
-      "verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt",
-    ])
-  func storedFiles_ofFormat4_stillSucceed(command: String) {
-    let outcome = Self.shell("f87d2ca", "\"$CT\" \(command)")
-    #expect(outcome.code == 0, "\(outcome)")
+  /// The recording is of the release, and sets two settings under their earlier names.
+  @Test func earlierNames_areRead_andNeverWritten() {
+    let outcome = Self.shell(
+      "97b8ea4/old-names",
+      """
+      "$CT" replay --headless recording.yaml || exit
+      {
+        "$CT" scenario.yaml --plain --record ~/again <<< 'run 3s'; cat ~/again
+        "$CT" run scenario.yaml --format json | grep -o '"settings": {[^}]*'
+        "$CT" new --kind redis-cluster --nodes 6; "$CT" schema; "$CT" --print-theme
+      } 2> /dev/null
+      """)
+    #expect(outcome.output.contains("matches the recording"), "\(outcome)")
+    #expect(outcome.output.contains("set: path.services.cpus 2"), "\(outcome)")
+    let old =
+      /rumour_mult|canvass|patience|\.processors|\.exchange|posts\.shape|\.people|: data-centre west|turned_away|noAnswer|"formerly"|"proof"/
+    #expect(outcome.output.matches(of: old).map(\.0) == [])
   }
 
-  @Test(
-    arguments: [
-      "etcd-learner-from-paste", "members-by-hand", "mongodb-members", "postgresql-from-paste",
-      "redis-min-replicas",
-    ].map { "run scenarios/\($0).yaml --for 2s" } + [
-      "run state/my-cluster.yaml --for 2s", "replay --plain state/recording-default-0m01s.yaml",
-      "verify-lessons ./lesson.yaml", "verify-lessons ./cart.yaml", "verify-lessons ./puzzle.yaml",
-      "cache trace.txt",
-    ])
-  func storedFiles_ofFormat5_stillSucceed(command: String) {
-    let outcome = Self.shell("936e86a", "\"$CT\" \(command)")
-    #expect(outcome.code == 0, "\(outcome)")
-  }
-
-  @Test(
-    arguments: [
-      "cassandra-tokens-from-paste", "etcd-learner-from-paste", "mongodb-members",
-      "redis-from-paste",
-    ].map { "run scenarios/\($0).yaml --for 2s" } + [
-      "run scenarios/given-ring.yaml", "run state/my-cluster.yaml --for 2s",
-      "replay --plain state/recording-stale-set-0m08s.yaml", "verify-lessons ./lesson.yaml",
-      "lesson ./interview.yaml --plain", "cache trace.txt",
-    ])
-  func storedFiles_ofFormat6_stillSucceed(command: String) {
-    let outcome = Self.shell("42d6293", "\"$CT\" \(command)")
-    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
+  @Test func earlierNames_inTheHomeFolder_areRead() {
+    let outcome = Self.shell(
+      ".",
+      """
+      mkdir -p ~/.local/state/clustertop; cd ~/.local/state/clustertop
+      echo colorblind > theme; "$CT" --print-theme | grep name:
+      printf '1\\t2\\tIt makes answers faster.\\n' > statements
+      "$CT" picture --format text --size 120x40 --keys "t / 'cache lowers latency'" | grep 'A cache lowers'
+      """)
+    #expect(outcome.output.lowercased().contains("blind"), "\(outcome)")
+    #expect(outcome.output.contains("✓"), "\(outcome)")
   }
 
   /// A new recording repeats all that was read from the file.
@@ -185,20 +193,6 @@ struct CompatibilityTests {
     ] {
       #expect(outcome.output.contains(part), "\(part): \(outcome.output)")
     }
-  }
-
-  @Test(
-    arguments: [
-      "scenarios/cassandra-from-paste", "scenarios/etcd", "scenarios/postgresql",
-      "state/my-cluster", "state/fixed-cluster",
-    ].map { "run \($0).yaml --for 2s" }
-      + ["lesson", "twin", "offers"].map { "verify-lessons ./\($0).yaml" } + [
-        "run scenarios/story.yaml", "replay --plain state/recording-three-0m05s.yaml",
-        "cache trace.txt",
-      ])
-  func storedFiles_ofFormat7_stillSucceed(command: String) {
-    let outcome = Self.shell("ee93e32", "\"$CT\" \(command)")
-    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
   }
 
   /// The hashes show that each number still means the same held message.
@@ -269,15 +263,6 @@ struct CompatibilityTests {
     }
   }
 
-  @Test(
-    arguments: ["etcd", "postgresql", "sandbox"].map { "run scenarios/\($0).yaml --for 2s" } + [
-      "verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt",
-    ])
-  func storedFiles_ofFormat8_stillSucceed(command: String) {
-    let outcome = Self.shell("64bf942", "\"$CT\" \(command)")
-    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
-  }
-
   /// A replay reaches the state hash in the file only if it has every action. The appended recording
   /// has its typed actions after its planned ones, and `for` after both.
   @Test(arguments: [
@@ -298,15 +283,6 @@ struct CompatibilityTests {
     let outcome = Self.shell(
       "64bf942", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
-  }
-
-  @Test(
-    arguments: ["consul", "postgresql", "sandbox", "vault"].map {
-      "run scenarios/\($0).yaml --for 2s"
-    } + ["verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt"])
-  func storedFiles_ofFormat9_stillSucceed(command: String) {
-    let outcome = Self.shell("494774f", "\"$CT\" \(command)")
-    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
   }
 
   @Test(arguments: [
@@ -330,15 +306,6 @@ struct CompatibilityTests {
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
   }
 
-  @Test(
-    arguments: ["patroni", "postgresql", "riak", "sandbox"].map {
-      "run scenarios/\($0).yaml --for 2s"
-    } + ["verify-lessons ./lesson.yaml", "verify-lessons ./puzzle.yaml", "cache trace.txt"])
-  func storedFiles_ofFormat10_stillSucceed(command: String) {
-    let outcome = Self.shell("c1ad173", "\"$CT\" \(command)")
-    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
-  }
-
   @Test(arguments: [
     ("recordings/appended", "b856ca1928608e98"), ("recordings/sandbox", "78c183cfa43ecb7e"),
     ("state/recording-sandbox-0m17s", "0078aba2b2fc19a8"),
@@ -357,14 +324,6 @@ struct CompatibilityTests {
     let outcome = Self.shell(
       "c1ad173", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
-  }
-
-  @Test(
-    arguments: ["etcd-serializable", "patroni-settings"].map { "run scenarios/\($0).yaml --for 2s" }
-      + ["verify-lessons ./lesson.yaml", "cache trace.txt"])
-  func storedFiles_ofFormat11_stillSucceed(command: String) {
-    let outcome = Self.shell("97b8ea4", "\"$CT\" \(command)")
-    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
   }
 
   /// These runs have changed, because their clients have got their product's driver.
@@ -430,22 +389,6 @@ struct CompatibilityTests {
       cp lesson.yaml ~/course/own-lesson.yaml; "$CT" lessons ~/course | grep own-lesson
       """)
     #expect(outcome.output.hasSuffix(", done\n"), "\(outcome)")
-  }
-
-  /// Each released name in other words has a standard name that does the same.
-  @Test(arguments: [
-    ("run bigger-server --for 2s --set path.services.NAME=4", "processors", "cpus"),
-    ("explain membership.NAME", "rumour_mult", "rumor_mult"),
-    ("explain balancer.NAME", "turned_away", "rejected"),
-    (
-      "picture --format text --keys '+1 : NAME Enter +2'", "c o p i e s",
-      "t o g g l e - q u o r u m"
-    ),
-  ])
-  func standardName_meansTheSameAsTheReleasedName(command: String, old: String, standard: String) {
-    let outcomes = [old, standard].map { Program.run(command.replacing("NAME", with: $0)) }
-    #expect(outcomes[0].code == 0 && outcomes[1].code == 0, "\(outcomes)")
-    #expect(outcomes[0].output == outcomes[1].output)
   }
 
   @Test(arguments: versions)

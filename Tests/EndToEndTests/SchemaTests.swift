@@ -38,7 +38,7 @@ struct SchemaTests {
   /// The reader and the schema must agree on both lists.
   @Test func schema_agreesWithTheReader() {
     let valid = [
-      "{duration: 1m30s, nodes: 5, replication_factor: 5, storage: {r: QUORUM}}",
+      "{for: 1m30s, nodes: 5, replication_factor: 5, storage: {r: QUORUM}}",
       "{cache: {enabled: True}, path: {proxy.tls: 1.3, web: {servers: 2}}}",
       "actions: [{at: 1s, kill: [n1, n2]}, {at: 2s, heal: }, {at: 3s, partition: [n1]}]",
     ]

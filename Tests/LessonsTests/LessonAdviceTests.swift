@@ -89,7 +89,7 @@ import Testing
     Experiment(
       lesson: "three-knocks", script: "kill web2, +10",
       advice: "path.health.interval=500ms path.health.unhealthy=2",
-      outcome: "web.unanswered > 50 and web.unanswered < 200"),
+      outcome: "web.no_response > 50 and web.no_response < 200"),
     Experiment(
       lesson: "github-2018", script: "partition data-center east, +10, heal, +10",
       advice: "replication.failover=manual",

@@ -28,7 +28,7 @@ import Testing
           - say: Let one copy confirm. Then kill n1, and start it again.
             predict:
               ask: How many writes get no answer?
-              number: {figure: unknown(step), near: 5, most: 500}
+              number: {metric: unknown(step), tolerance: 5, max: 500}
             goal:
               one copy is enough: settings.storage.w = 1
               n1 died, and runs again: faults(step) >= 1 and faults.active = 0
@@ -94,7 +94,7 @@ import Testing
             design:
               \(budget)
               for: 8s
-              parts: [{what: servers, set: servers, values: 3 4 8, price: 10}]
+              parts: [{name: servers, set: servers, values: 3 4 8, price: 10}]
               wins: {four: 4}
             goal:
               everybody is served: availability(recent) > 95%

@@ -310,31 +310,6 @@ import Testing
     }
   }
 
-  @Test func earlierFieldNames_meanTheSame() throws {
-    var earlier = Self.twoSteps
-    for (name, alias) in [
-      ("metric:", "figure:"), ("tolerance:", "near:"), ("max:", "most:"), ("setup:", "fresh:"),
-    ] {
-      try #require(earlier.contains(name))
-      earlier.replace(name, with: alias)
-    }
-    #expect(try scenario(earlier).lesson == scenario(Self.twoSteps).lesson)
-    #expect(throws: ScenarioError.self) {
-      try scenario(Self.twoSteps.replacing("max: 3", with: "max: 3, most: 4"))
-    }
-  }
-
-  @Test func mergedLessons_openTheirSuccessors() throws {
-    for (id, successor) in [
-      ("everybody-signs", "nobody-noticed"), ("the-late-copy", "my-comment-is-gone"),
-      ("the-fair-porter", "one-slow-counter"), ("slower-every-day", "by-author"),
-      ("the-dark-shelf", "empty-shelf"), ("one-door", "one-big-server"),
-      ("bank-cart-feed", "pacelc"),
-    ] {
-      #expect(try Catalog.builtIn(id)?.name == successor)
-    }
-  }
-
   @Test func firstLesson_getsToItsActionQuickly() throws {
     let lessons = try Catalog.lessons().compactMap(\.scenario.lesson)
     // At 150 words per minute, the very first action comes within 20 seconds.

@@ -37,7 +37,6 @@ import Testing
     ("partition majority-minority", .partition(.majorityMinority)),
     ("partition bridge n2", .partition(.bridge(node: "n2"))),
     ("partition majorities-ring", .partition(.majoritiesRing)),
-    ("partition data-centre west", .partition(.dataCenter(location: "west"))),
     ("partition nodes n1 n3", .partition(.nodes(["n1", "n3"]))),
     ("outage east", .outage(location: "east")),
     ("wipe n2", .wipe(host: "n2")),

@@ -137,7 +137,7 @@ import Testing
     #expect(try holds("faults.active = 2 and nodes.up < 3 and settings.storage.r = 1", simulation))
     #expect(try holds("not reachable(n1, n3) and reachable(n1, n2)", simulation))
     #expect(try holds("reachable(n1, n3) = false", simulation))
-    #expect(try holds("answerable_reads(west) <= 100%", simulation))
+    #expect(try holds("readable_keys(west) <= 100%", simulation))
   }
 
   @Test func status_reportsEveryClause() throws {

@@ -50,13 +50,16 @@ import Testing
   }
 
   /// Before statements had IDs, marks were stored under these sentences. Whoever rewords one must
-  /// list it under `formerly`.
+  /// add it to `Renames.statements`.
   @Test func releasedSentences_stillNameAStatement() throws {
     let folder = #filePath.split(separator: "/").dropLast().reduce("") { $0 + "/" + $1 }
     let bytes = try FileBytes.read(folder + "/released-statements.txt")
     let released = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map(String.init)
-    let known = Catalog.review.flatMap(\.statements).flatMap { [$0.sentence] + $0.formerSentences }
-    #expect(released.count == 174 && Set(released).subtracting(known) == [])
+    let statements = Catalog.review.flatMap(\.statements)
+    let lost = released.filter { sentence in
+      !statements.contains { $0.sentence == sentence || $0.id == Migration.statementID(sentence) }
+    }
+    #expect(released.count == 174 && lost == [])
   }
 
   @Test func repeatedID_isRejected() {

@@ -54,7 +54,7 @@ public struct DesignNeighbors {
   /// Returns false if there was nothing left to do.
   public mutating func advance() -> Bool {
     guard let walk = walks.first, let value = walk.values.first else { return false }
-    let change = "\(design.parts[walk.part].what): \(value)"
+    let change = "\(design.parts[walk.part].name): \(value)"
     guard run != nil else {
       begin(change, value, of: walk.part)
       return true

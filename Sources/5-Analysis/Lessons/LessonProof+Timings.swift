@@ -11,10 +11,9 @@ extension LessonProof {
   /// moment every time. Every second play also uses another seed. Each step must end in all plays,
   /// and each question must have an answer that is graded as correct in all of them.
   ///
-  /// Returns nil if the scenario has no lesson, or one in the legacy format, whose actions don't
-  /// belong to steps. Throws `ActionError` if the cluster cannot be built.
+  /// Returns nil if the scenario has no lesson. Throws `ActionError` if the cluster cannot be built.
   public init?(_ scenario: Scenario, timings: Int) throws(ActionError) {
-    guard let lesson = scenario.lesson, lesson.proof == nil else { return nil }
+    guard let lesson = scenario.lesson else { return nil }
     self.init(unplayed: lesson)
     var grades = lesson.steps.map { _ in Grades() }
     guard lesson.steps.contains(where: { $0.design == nil && !$0.endsWithAnswer }) else {

@@ -91,10 +91,6 @@ public struct LessonProof: Equatable, Sendable {
     guard let lesson = scenario.lesson else { return nil }
     self.init(unplayed: lesson)
     doubts = lesson.calculationDoubts
-    if let proof = lesson.proof {
-      try play(scenario, lesson, proof, seeds: seeds)
-      return
-    }
     // For the first seed, save the state at the start of each lesson step. Later tests start from
     // these states to check what happens when a learner does something unexpected.
     var stepStarts: [StepStart] = []
@@ -272,7 +268,7 @@ public struct LessonProof: Equatable, Sendable {
     }
     // A design that only runs the learner's estimate passes if the estimate is right.
     let estimated = before.knownEstimates.map(\.label)
-    if seedIndex == 0, !design.parts.allSatisfy({ estimated.contains($0.what) }) {
+    if seedIndex == 0, !design.parts.allSatisfy({ estimated.contains($0.name) }) {
       let values = design.values(before.designChoice)
       trials += 1
       if design.isAffordable(values, locations: simulation.locationNames.count),

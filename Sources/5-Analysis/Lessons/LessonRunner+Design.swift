@@ -29,7 +29,7 @@ extension LessonRunner {
       throw ActionError(error.message)
     }
     let simulation = try Simulation(cluster)
-    for (part, value) in zip(design.parts, values) { figures[part.what] = value }
+    for (part, value) in zip(design.parts, values) { figures[part.name] = value }
     attempt.answers = values
     start = simulation
     since = simulation

@@ -97,8 +97,7 @@ extension LessonRunner {
     if let puzzle = step.puzzle {
       let actions = simulation.actionLog.dropFirst(start.actionLog.count).map(\.action)
       detour = actions.first { !puzzle.allows($0) }.map { .did($0) }
-    } else if lesson.proof == nil {
-      // The legacy format doesn't list the actions of each step, so it accepts any.
+    } else {
       let changes = LessonChanges(from: start, to: simulation)
       detour =
         step.detour(changes, in: simulation) ?? step.disturbance(from: start.now, in: simulation)
@@ -114,7 +113,7 @@ extension LessonRunner {
         text: goal.text.text(in: simulation, since: since, isGoal: true),
         holds: holds(simulation) && (isOnTrack || holds(start)))
     }
-    if lesson.proof == nil, step.isGuided || step.puzzle != nil {
+    if step.isGuided || step.puzzle != nil {
       let before = goals
       attempt.goals.setbacks.update(from: before, to: statuses, of: step, simulation)
     }

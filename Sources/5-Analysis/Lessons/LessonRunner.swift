@@ -215,7 +215,7 @@ public struct LessonRunner {
     begin(fresh ?? simulation)
     if fresh == nil { attempt.earlierQuotes = quotes }
     guard let design = step?.design, design.runsAtOnce,
-      design.parts.contains(where: { figures[$0.what] != nil })
+      design.parts.contains(where: { figures[$0.name] != nil })
     else { return fresh }
     let values = design.values(designChoice)
     guard design.isAffordable(values, locations: start.locationNames.count) else { return fresh }

@@ -49,12 +49,12 @@ public struct LessonSubject: Sendable {
       "The queue",
       [
         ("arrivals/s", "queue.in", true), ("queued", "queue.waiting", false),
-        ("processed/s", "queue.answered", true),
+        ("processed/s", "queue.succeeded", true),
       ], main: 1, isBacklog: true),
     LessonSubject(
       "The payments",
       [
-        ("processed/s", "queue.answered", true),
+        ("processed/s", "queue.succeeded", true),
         ("redelivered", "queue.redelivered", false),
         ("processed twice", "queue.done_twice", false),
       ], main: 2),
@@ -83,12 +83,12 @@ public struct LessonSubject: Sendable {
       [
         ("page latency", "feed.page_time", false),
         ("post latency", "feed.post_time", false),
-        ("stale pages", "feed.old_pages", false),
+        ("stale pages", "feed.stale_pages", false),
       ], main: 1),
     LessonSubject(
       "The queries",
       [
-        ("query latency", "posts.answer_time", false),
+        ("query latency", "posts.query_time", false),
         ("kB read per query", "posts.kilobytes", false),
       ], main: 0),
     LessonSubject(
@@ -107,7 +107,7 @@ public struct LessonSubject: Sendable {
       "The calls",
       [
         ("calls/s", "services.calls", true),
-        ("skipped/s", "services.not_asked", true),
+        ("skipped/s", "services.short_circuited", true),
       ], main: 0),
   ]
 }

@@ -24,7 +24,7 @@ public struct OnCallProof: Equatable, Sendable {
   public init?(_ scenario: Scenario, seeds: [UInt64] = [1, 2, 3]) throws(ActionError) {
     guard let onCall = scenario.onCall else { return nil }
     for (index, incident) in onCall.incidents.enumerated() {
-      var row = Row(what: incident.what)
+      var row = Row(what: incident.cause)
       for seed in seeds {
         guard let played = scenario.onCallShift(seed, incidentIndex: index),
           let shift = played.lesson?.steps.first?.shift
@@ -38,7 +38,7 @@ public struct OnCallProof: Equatable, Sendable {
       let best = row.best.reduce(0, +)
       if Double(best) > Double(baseline) * Self.maxImpactShare {
         problems.append(
-          "'\(incident.what)': the fix is not effective enough; "
+          "'\(incident.cause)': the fix is not effective enough; "
             + "it changes the number of failed, stale or lost requests from \(baseline) to \(best)")
       }
       rows.append(row)

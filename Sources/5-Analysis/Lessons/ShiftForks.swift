@@ -14,7 +14,7 @@ struct ShiftForks {
     withoutResponse = Fork(simulation, keepsPlan: true)
     withBestResponse = withoutResponse
     let time = shift.fault.at + OnCall.reactionTime
-    for action in shift.best { withBestResponse.schedule(TimedAction(at: time, action: action)) }
+    for action in shift.fix { withBestResponse.schedule(TimedAction(at: time, action: action)) }
   }
 
   public mutating func run(until now: Instant) {

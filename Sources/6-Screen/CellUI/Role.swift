@@ -22,19 +22,10 @@ public enum Role: UInt8, CaseIterable, Sendable {
   case freshArea, staleArea, failedArea
 
   /// The role's name in theme files.
-  public var name: String { Role.releasedNames[self] ?? "\(self)" }
-
-  /// The names that theme files use for roles, where they differ from the Swift case names.
-  private static let releasedNames: [Role: String] = [
-    .fresh: "newest", .stale: "old", .failed: "noAnswer",
-    .location1: "place1", .location2: "place2", .location3: "place3",
-    .freshArea: "newestArea", .staleArea: "oldArea", .failedArea: "noneArea",
-  ]
+  public var name: String { "\(self)" }
 
   public init?(name: String) {
-    guard let role = Role.allCases.first(where: { $0.name == name || "\($0)" == name }) else {
-      return nil
-    }
+    guard let role = Role.allCases.first(where: { $0.name == name }) else { return nil }
     self = role
   }
 

@@ -140,7 +140,7 @@ public enum PlainText {
       lines += step.goals.map { "Goal: \($0.text.plain)." }
       lines += design.parts.map { part in
         let price = part.price > 0 ? ", at \(NumberFormat.trimmed(part.price, 6)) each" : ""
-        return "\(part.what): \(part.values.listed(with: "or"))\(price)."
+        return "\(part.name): \(part.values.listed(with: "or"))\(price)."
       }
       if let budget = design.budget { lines.append("Budget: \(MetricUnit.count.words(budget)).") }
       let example = design.values(lesson.designChoice).joined(separator: ", ")

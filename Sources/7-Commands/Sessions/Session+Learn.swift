@@ -3,6 +3,7 @@ import CommandSupport
 import Dashboard
 import FileFormats
 import MessageDiagrams
+import ScenarioFiles
 
 /// Runs the simulations that test the statements of the open review page, and the preview of the
 /// lesson that is selected in the menu.
@@ -76,6 +77,10 @@ enum SeenStatements {
     for line in try StateFolder.lines(file) {
       let parts = line.split(separator: "\t").map { Sanitized.line(String($0)) }
       if parts.count == 3 { seen[parts[2]] = StatementValues(first: parts[0], last: parts[1]) }
+    }
+    // The experiment may have changed with the wording, so such a mark keeps no values.
+    for id in seen.keys.compactMap(Migration.statementID) where seen[id] == nil {
+      seen[id] = .unmeasured
     }
     return seen
   }

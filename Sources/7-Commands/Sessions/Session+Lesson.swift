@@ -288,7 +288,7 @@ extension Session {
   package func startLesson(_ id: String, missedStep: Int? = nil) {
     let onPath = LessonStore.lesson(onPath: id, progress)
     if onPath != nil { state.learn.path = id }
-    let id = onPath ?? Catalog.canonicalName(id)
+    let id = onPath ?? id
     state.learn.lastLeft = nil
     if activeLesson != nil { state.overlays = [] }
     if activeLesson?.id == id, workspace.hasUnfinishedLesson, missedStep == nil { return }

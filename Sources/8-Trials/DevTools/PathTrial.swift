@@ -80,7 +80,7 @@ struct PathTrial: Sendable {
         ("path.health.checks", "false"),
       ])
     let dns = TierCatalog.all.first { $0.name == "dns" }!
-    let oldAnswers = dns.definitions.first { $0.name == "old_answers" }!
+    let oldAnswers = dns.definitions.first { $0.name == "stale_answers" }!
     var stream = RandomStream(seed: 4, purpose: 1)
     var old = [Double](repeating: 0, count: 6)
     var all = old

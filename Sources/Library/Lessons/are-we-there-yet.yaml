@@ -8,7 +8,7 @@ cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 10}
 path:
-  realtime: {mode: polling, people: 100, interval: 5s, rate: 0.25}
+  realtime: {mode: polling, clients: 100, interval: 5s, rate: 0.25}
 lesson:
   title: Polling or WebSocket?
   topic: "Networking, WebSockets"

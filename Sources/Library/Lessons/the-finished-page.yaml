@@ -15,7 +15,7 @@ lesson:
     - say: >
         To show a feed, the database joins the posts of the ten people you follow. Precompute each feed instead,
         and add new posts later, once a second. The first build stalls the database.
-      control: {precomputed feeds: path.feed.copy none later}
+      control: {precomputed feeds: path.feed.denormalize none later}
       predict:
         ask: Afterward, what happens to the page latency?
         choices:
@@ -23,19 +23,19 @@ lesson:
           it hardly changes: feed.page_time >= 3ms and feed.page_time < 20ms
           it rises: feed.page_time >= 20ms
       goal:
-        feeds are precomputed: settings.path.feed.copy = later
+        feeds are precomputed: settings.path.feed.denormalize = later
       for: 32s
-      expect: feed.page_time < 3ms and feed.post_time < 3ms and feed.old_pages(step) > 0
+      expect: feed.page_time < 3ms and feed.post_time < 3ms and feed.stale_pages(step) > 0
       hint: + selects "later".
       conclude: >
         The spike was that first build. Now a page is one lookup: denormalization. Posts are faster only because
-        they no longer queue behind joins; their fan-out runs later. The price so far: {feed.old_pages(step)}
+        they no longer queue behind joins; their fan-out runs later. The price so far: {feed.stale_pages(step)}
         pages were stale.
-      act: [{set: path.feed.copy later}]
+      act: [{set: path.feed.denormalize later}]
     - say: >
         A post takes {feed.post_time}. To end the stale pages, write it to each follower's feed before you
         acknowledge it. An author has about ten followers.
-      control: {precomputed feeds: path.feed.copy later with_post}
+      control: {precomputed feeds: path.feed.denormalize later with_post}
       predict:
         ask: What happens to the post latency?
         choices:
@@ -43,7 +43,7 @@ lesson:
           it hardly changes: feed.post_time >= 1ms and feed.post_time < 2ms
           it rises several times over: feed.post_time >= 2ms
       goal:
-        feeds are updated with each post: settings.path.feed.copy = with_post
+        feeds are updated with each post: settings.path.feed.denormalize = with_post
       for: 24s
       expect: feed.page_time < 3ms and feed.post_time > 3ms and feed.post_time < 20ms
       hint: + selects "with post".
@@ -51,4 +51,4 @@ lesson:
         Pages no longer go stale, or wait behind the batch that ran each second. But a post takes {feed.post_time}:
         fan-out on write. More followers cost more, so real sites fan out later, and merge celebrities' posts
         on reading.
-      act: [{set: path.feed.copy with_post}]
+      act: [{set: path.feed.denormalize with_post}]

@@ -18,15 +18,15 @@ lesson:
         seconds, and ejects one that fails three checks in a row. Kill web2.
       predict:
         ask: How many requests go to the dead server?
-        number: {metric: web.unanswered(step), tolerance: 200, max: 2000}
+        number: {metric: web.no_response(step), tolerance: 200, max: 2000}
       goal:
-        "the server is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
+        "the server is ejected; unanswered so far: {web.no_response(step)}": web.used = 3
       for: 1s
-      expect: web.unanswered(step) > 300
+      expect: web.no_response(step) > 300
       hint: K kills web2.
       conclude: >
         Three checks, two seconds apart, take four to six seconds to fail. Until then, the dead server got its
-        quarter of the requests, {web.unanswered(step)} in all. It has only just been ejected, so the last
+        quarter of the requests, {web.no_response(step)} in all. It has only just been ejected, so the last
         seconds still show those failures.
       act: [{kill: web2}]
       instead:
@@ -38,16 +38,16 @@ lesson:
       predict:
         ask: How many requests go to it, compared with round robin?
         choices:
-          far fewer: web.unanswered(step) < 200
-          about as many: web.unanswered(step) >= 200 and web.unanswered(step) < 800
-          far more: web.unanswered(step) >= 800
+          far fewer: web.no_response(step) < 200
+          about as many: web.no_response(step) >= 200 and web.no_response(step) < 800
+          far more: web.no_response(step) >= 800
       goal:
-        "the server is ejected; unanswered so far: {web.unanswered(step)}": web.used = 3
+        "the server is ejected; unanswered so far: {web.no_response(step)}": web.used = 3
       for: 1s
-      expect: web.unanswered(step) < 200
+      expect: web.no_response(step) < 200
       hint: K kills web2.
       conclude: >
-        Only {web.unanswered(step)}, so hardly any requests failed: a few open requests made the dead server
+        Only {web.no_response(step)}, so hardly any requests failed: a few open requests made the dead server
         look busiest. But a server that returns errors instantly looks idle, and attracts most requests. You
         still need health checks.
       act: [{kill: web2}]

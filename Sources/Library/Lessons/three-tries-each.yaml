@@ -40,7 +40,7 @@ lesson:
       control: {circuit breaker: path.services.breaker false true}
       goal:
         service3 still fails: settings.path.services.errors = 100%
-        "calls are skipped, {services.not_asked(step)} so far": services.not_asked(step) > 50
+        "calls are skipped, {services.short_circuited(step)} so far": services.short_circuited(step) > 50
       for: 3s
       hint: + turns the breaker on.
       conclude: >

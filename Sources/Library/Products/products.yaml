@@ -694,7 +694,7 @@ redis-cluster:
     replication.full_coverage: true, cluster-require-full-coverage
     replication.lease: 18750ms, cluster-node-timeout is 15s, with a ping every 7.5s
     replication.step_down: 18750ms, a master without a majority stops after the node timeout
-    replication.canvass: 750ms, a replica waits 0.5 to 1s before it asks for votes
+    replication.election_timeout: 750ms, a replica waits 0.5 to 1s before it asks for votes
     replication.trust_empty_primary: true, a master that keeps nodes.conf keeps its slots
     storage.fsync: false, appendonly is no
     storage.page_cache: false, without appendonly a restart has only the last snapshot

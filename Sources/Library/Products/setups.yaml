@@ -330,7 +330,7 @@ redis-cluster:
       full_coverage: true
       lease: 18750ms
       step_down: 18750ms
-      canvass: 750ms
+      election_timeout: 750ms
       trust_empty_primary: true
       reads: primary
       mode: async

@@ -28,7 +28,6 @@ review:
   statements:
     - pro: A service scales without the web servers.
       id: service-scales-without
-      formerly: ["You can add services without adding web servers."]
       why: Only the bottleneck gets more pods.
       setup: {workload: {rate: 300}}
       measure: {availability: availability}
@@ -39,7 +38,6 @@ review:
       larger: 6 pods
     - con: Each service in a chain adds a round trip.
       id: service-chain-adds
-      formerly: ["Each service on the way takes time."]
       why: >
         The total work is the same 8ms in both runs. A function call is free, but a call to another
         service crosses the network.
@@ -63,7 +61,6 @@ review:
       larger: three attempts each
     - pro: A circuit breaker stops calls to a failing service.
       id: circuit-breaker-stops
-      formerly: ["A circuit breaker stops calls to a broken service."]
       why: When most calls fail, callers stop for a few seconds. Then one call probes the service.
       setup:
         workload: {rate: 10}
@@ -76,9 +73,6 @@ review:
       larger: no breaker
     - con: Retries can keep an overloaded service down.
       id: retries-keep-overloaded
-      formerly:
-        - "Clients that keep retrying hold an overloaded service down."
-        - "Retries keep an overloaded service down."
       why: The burst ends after five seconds. With retries, the queues stay full.
       setup:
         cluster: {nodes: {shop: 3}}
@@ -117,7 +111,6 @@ review:
       why: It does one thing, and can be deployed without the others.
     - con: There is more to deploy, to monitor and to understand.
       id: more-deploy-monitor
-      formerly: ["There is more to deploy, to watch and to understand."]
       why: Start with a monolith, and split it when it hurts.
   terms:
     Microservice:

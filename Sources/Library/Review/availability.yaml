@@ -43,7 +43,6 @@ review:
   statements:
     - pro: With three replicas, a dead node costs almost nothing.
       id: three-replicas-dead
-      formerly: ["With three copies, a dead server hardly costs anything."]
       why: >
         Two of three replicas are left, and two are a quorum. Only requests sent to the dead node fail,
         until it is detected.
@@ -55,7 +54,6 @@ review:
       varies: [storage.n, storage.r, storage.w]
     - con: A strict quorum refuses requests that healthy nodes could take.
       id: strict-quorum-refuses
-      formerly: ["A strict quorum refuses requests that healthy servers could take."]
       why: >
         Three of six nodes are dead. A strict quorum insists on each key's own replicas, and a sloppy
         one uses the next healthy nodes.
@@ -67,7 +65,6 @@ review:
       tradeoff: {stale reads: stale_share}
     - pro: Hinted handoff delivers the writes that a dead node missed.
       id: hinted-handoff-delivers
-      formerly: ["Hinted handoff: others keep the writes that a dead server missed."]
       why: >
         The node was down for five seconds. When it returns, the others replay their hints. Hints expire,
         so a long outage needs a repair.
@@ -106,7 +103,6 @@ review:
       assumed: A cold standby takes 5s to start.
     - pro: "Active-passive: the standby takes over the address."
       id: active-passive-standby
-      formerly: ["Active-passive: the standby takes over the address (failover)."]
       why: Clients keep using the same virtual IP, and don't have to know.
       setup:
         cluster: {nodes: {shop: 3}}
@@ -118,7 +114,6 @@ review:
       larger: a standby
     - note: "Active-active: both servers share the load."
       id: active-active-both
-      formerly: ["Active-active: both servers work, and share the load."]
       why: If one dies, the other must be able to take everything.
       setup:
         cluster: {nodes: {shop: 3}}

@@ -50,7 +50,6 @@ review:
   statements:
     - pro: A cache lowers latency.
       id: cache-lowers-latency
-      formerly: ["It makes answers faster."]
       why: A hit is served from memory, without the database.
       measure: {median latency: p50}
       compare:
@@ -61,7 +60,6 @@ review:
       try: C flush the cache. How long is it slow?
     - pro: A cache takes load off the database.
       id: cache-takes-load
-      formerly: ["It takes load off the database."]
       why: Most clients want the same keys, so most reads never reach the database.
       measure: {database reads: nodes.reads}
       compare:
@@ -70,7 +68,6 @@ review:
       larger: no cache
     - pro: A cache scales without the database.
       id: cache-scales-without
-      formerly: ["It can scale without the database."]
       why: Each server adds memory. The database stays as it is.
       setup: {cache: {capacity: 40}, workload: {distribution: uniform, read_share: 100%}}
       warm_up: 5s
@@ -82,7 +79,6 @@ review:
       larger: 4 servers
     - note: It pays off if data is read often and rarely written.
       id: pays-off-data
-      formerly: ["It pays off if data is read often and rarely changes."]
       why: Each write invalidates a key, and the next read has to fetch it again.
       measure: {hit ratio: hit_ratio}
       compare:
@@ -91,7 +87,6 @@ review:
       larger: 1% writes
     - con: A short TTL sends the load back to the database.
       id: short-ttl-sends
-      formerly: ["If copies expire too soon, the database does the work again."]
       why: Keys expire although nobody has changed them.
       measure: {database reads: nodes.reads}
       compare:
@@ -101,7 +96,6 @@ review:
       larger: TTL 200ms
     - con: A long TTL serves stale data.
       id: long-ttl-serves
-      formerly: ["If copies expire too late, people see old data."]
       why: Without invalidation, the cache doesn't know that the data has changed.
       setup: {cache: {invalidate: none}}
       measure: {stale reads: stale_share}
@@ -113,7 +107,6 @@ review:
       tradeoff: {hit ratio: hit_ratio}
     - con: Every write has to invalidate the cache.
       id: every-write-invalidate
-      formerly: ["Cache and database have to be kept in sync."]
       why: If your code forgets that in one place, clients read stale data.
       measure: {stale reads: stale_share}
       compare:
@@ -122,7 +115,6 @@ review:
       larger: no invalidation
     - con: A single cache server can be a single point of failure.
       id: single-cache-server
-      formerly: ["A single cache server is a single point of failure."]
       why: >
         One cache server dies in each run. The database was large enough only because the cache served
         most reads.
@@ -136,7 +128,6 @@ review:
       varies: [cache.servers, do]
     - note: A full cache must evict something. LRU usually beats FIFO.
       id: full-cache-must
-      formerly: ["A full cache has to evict something. LRU usually beats FIFO."]
       why: >
         What was read recently will probably be read again, so LRU keeps it. FIFO evicts the oldest key,
         even if everybody wants it.
@@ -149,7 +140,6 @@ review:
       larger: LRU
     - con: After a flush, the misses go to the database.
       id: after-flush-misses
-      formerly: ["Read-through: the cache fetches what it lacks."]
       why: The first read of each key misses, until the cache is warm again.
       measure: {database reads: nodes.reads}
       compare:

@@ -116,7 +116,6 @@ review:
   statements:
     - con: "CP: during a partition, some requests fail."
       id: cp-during-partition
-      formerly: ["CP: while the network is cut, some people get no answer."]
       why: >
         The west has one of three replicas, and a quorum is two. It refuses, because it can't know what
         the east has written.
@@ -128,9 +127,6 @@ review:
       try: a switch to R=1 W=1.
     - con: "AP: during a partition, requests succeed, but reads may be stale."
       id: ap-during-partition
-      formerly:
-        - "AP: while it is cut, everybody gets an answer, but many are old."
-        - "AP: during a partition, requests succeed, but reads are stale."
       why: Each side knows only its own writes.
       measure: {stale reads: stale_share}
       compare:
@@ -141,9 +137,6 @@ review:
       varies: [storage.r, storage.w]
     - note: While nothing fails, a quorum is both fresh and available.
       id: without-partition-quorum
-      formerly:
-        - "While the network works, you get both."
-        - "Without a partition, a quorum is both fresh and available."
       why: >
         It refuses only when too few replicas respond, and is fresh while clocks agree. So it isn't "pick
         two of three", but "which do you give up during a partition?"
@@ -156,7 +149,6 @@ review:
       tradeoff: {stale reads: stale_share}
     - con: "PACELC: consistency costs latency on all other days."
       id: pacelc-consistency-costs
-      formerly: ["Consistency costs time on all other days, too."]
       why: >
         The regions are 30ms apart. CAP says nothing about latency, but your users feel it on every
         request.
@@ -169,7 +161,6 @@ review:
       tradeoff: {stale reads: stale_share}
     - note: "\"CA\" is not a choice: a slow network acts like a partition."
       id: ca-not-choice
-      formerly: ['"CA" is not an option: every network breaks at some point.']
       why: >
         No message is lost here, but the round trip exceeds the 400ms timeout. That can happen inside
         one data center, too. Only a single server avoids it.

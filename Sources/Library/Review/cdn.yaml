@@ -31,7 +31,6 @@ review:
   statements:
     - pro: A CDN serves distant users from nearby.
       id: cdn-serves-distant
-      formerly: ["People far from your servers get fast pages from a CDN nearby."]
       why: The origin is in Oslo, 150ms away. The CDN caches in Sydney.
       measure: {median read in Sydney: "reads.p50(sydney)"}
       compare:
@@ -52,7 +51,6 @@ review:
       larger: no CDN
     - note: "Pull CDN: the first reader waits, and the others don't."
       id: pull-cdn-first
-      formerly: ["Pull CDN: the first reader waits, the others don't."]
       why: The edge fetches a file when somebody first asks for it.
       setup: {workload: {read_share: 100%, keys: 20}}
       measure: {p99 read in Sydney: "reads.p99(sydney)"}
@@ -64,7 +62,6 @@ review:
       for: 3s
     - con: A short TTL refetches files that haven't changed.
       id: short-ttl-refetches
-      formerly: ["If copies expire too soon, unchanged files are fetched again."]
       why: After a second the file expires, whether it has changed or not.
       warm_up: 5s
       measure: {origin fetches: cdn.fetches}
@@ -74,7 +71,6 @@ review:
       larger: TTL 1s
     - con: A long TTL serves stale files.
       id: long-ttl-serves
-      formerly: ["If copies expire too late, people see old files."]
       why: The edge sees a change only when it fetches the file again.
       warm_up: 5s
       measure: {stale reads: stale_share}
@@ -84,9 +80,6 @@ review:
       larger: TTL 60s
     - pro: "Push CDN: a new file reaches the edges without a request."
       id: push-cdn-new
-      formerly:
-        - "Push CDN: a new file is on all edges at once."
-        - "Push CDN: you also upload what nobody will read."
       why: >
         You upload each change, instead of waiting for the TTL. The price is uploading files that nobody
         there may read.
@@ -99,7 +92,6 @@ review:
       tradeoff: {uploads: cdn.pushes}
     - con: If the edge dies, its whole load hits the origin.
       id: edge-dies-whole
-      formerly: ["If the CDN fails, send readers to your own servers."]
       why: Clients fall back to the origin here. That is slower, and the origin must be large enough.
       measure: {requests at the origin: web.requests}
       compare:
@@ -110,15 +102,11 @@ review:
       warm_up: 10s
     - note: Give a changed file a new URL, and no cache has its old version.
       id: give-changed-file
-      formerly:
-        - "Give a changed file a new name, and no cache can be wrong."
-        - "Give a changed file a new URL, and no cache can be stale."
       why: >
         Put a version into the name, such as style.7.css; a CDN may ignore a query string like ?v=7. The
         page that links to the file can still be stale.
     - con: You pay for the traffic, and rarely read files gain nothing.
       id: pay-traffic-rarely
-      formerly: ["You pay for the traffic. Keep rarely used files off the CDN."]
       why: A file that is read once a month is fetched from the origin each time anyway.
   terms:
     CDN:

@@ -25,10 +25,6 @@ review:
   statements:
     - pro: If reads go through consensus too, none is stale.
       id: consensus-no-read
-      formerly:
-        - "Strong consistency: nobody reads an old value. Banks need it."
-        - "Strong consistency costs a trip to other copies."
-        - "With consensus, no read is stale."
       why: >
         A majority acknowledges each write, and the leader checks that it still leads before it serves a
         read. A read that skips this check, such as etcd's serializable read, can be stale.
@@ -54,7 +50,6 @@ review:
       larger: last write wins
     - note: "Eventual consistency: once writes stop, the replicas converge."
       id: eventual-consistency
-      formerly: ["Eventual consistency: once writes stop, all copies become equal."]
       why: That is all it promises. It doesn't say when, or what you read until then.
       setup: {storage: {r: 1, w: 1}, network: {local: 50ms}}
       measure: {divergent keys: divergent_keys}
@@ -64,7 +59,6 @@ review:
       larger: writes continue
     - con: A read from an asynchronous replica may be stale.
       id: read-asynchronous
-      formerly: ["Weak consistency: a read may miss the last write."]
       why: The replica may not have the write yet. For a news feed, that is good enough.
       setup: {storage: {engine: primary-replica, shards: 1}}
       measure: {stale reads: stale_reads}

@@ -36,7 +36,6 @@ review:
   statements:
     - pro: When a node joins, few keys move.
       id: node-joins-few
-      formerly: ["When a server is added, few keys move."]
       why: >
         On the ring, the new node takes over only its own arcs. With hash mod N, nearly every remainder
         changes.
@@ -47,7 +46,6 @@ review:
       larger: hash mod N
     - note: With k keys and n nodes, about k / n keys move.
       id: k-keys-n
-      formerly: ["With k keys and n servers, about k / n keys move."]
       why: >
         The new node takes its fair share, and all other keys stay. 1,000 / 4 is 250, and 1,000 / 20 is
         50.
@@ -68,7 +66,6 @@ review:
       larger: 1 token each
     - pro: A larger node can get more keys.
       id: larger-node-get
-      formerly: ["A stronger server can get more keys."]
       why: It gets three times as many tokens.
       measure: {keys on n1: nodes.keys(n1)}
       compare:
@@ -77,7 +74,6 @@ review:
       larger: weight 3
     - pro: Nodes can join under load.
       id: nodes-join-under
-      formerly: ["Servers can be added while people use the site."]
       why: Keys are streamed one by one. Until a key has moved, its previous owner serves it.
       measure: {availability: availability}
       compare:
@@ -86,7 +82,6 @@ review:
       larger: neither
     - note: Any hash that spreads keys evenly will do.
       id: any-hash-spreads
-      formerly: ["Any hash that spreads keys evenly will do, such as SHA-1."]
       why: It doesn't have to be cryptographic. Cassandra uses Murmur3, which is faster.
   terms:
     Consistent hashing:

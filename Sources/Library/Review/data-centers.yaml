@@ -21,9 +21,6 @@ review:
   statements:
     - pro: With a replica in each of three data centers, one may fail.
       id: replica-data-center
-      formerly:
-        - "If one data center burns down, the others go on."
-        - "With a replica in each data center, one may fail."
       why: A quorum of two survives only if no outage can reach two of the three replicas.
       measure: {availability: availability}
       compare:
@@ -32,7 +29,6 @@ review:
       larger: one per data center
     - pro: Users are served by the nearest data center.
       id: users-served-nearest
-      formerly: ["Visitors are served by the nearest one."]
       why: "DNS answers with the address nearest to the client: GeoDNS."
       setup:
         storage: {r: 1, w: 1}
@@ -45,7 +41,6 @@ review:
       larger: any data center
     - pro: When one is down, DNS sends its users to another.
       id: one-down-dns
-      formerly: ["When one is down, its visitors go to another one."]
       why: >
         Rome's load balancer is dead. If DNS checks its health, clients find another as soon as their
         cached address expires.
@@ -61,7 +56,6 @@ review:
       larger: TTL 2s
     - con: Replicating between data centers takes time.
       id: replicating-between-data
-      formerly: ["Data has to be copied between them, and that takes time."]
       why: >
         A write waits until another data center has it. If it doesn't wait, an outage loses the last
         writes.
@@ -72,7 +66,6 @@ review:
       larger: three data centers
     - note: Deploy everywhere alike, and test from every region.
       id: deploy-everywhere-alike
-      formerly: ["Test your site from each place, and deploy it everywhere alike."]
       why: Automate it. By hand, you will miss one.
   terms:
     Failure domain:

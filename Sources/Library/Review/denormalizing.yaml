@@ -21,7 +21,6 @@ review:
   statements:
     - pro: Denormalizing makes reads faster.
       id: denormalizing-reads
-      formerly: ["Reading gets faster."]
       why: The feed is precomputed, so nothing has to be joined.
       measure: {feed latency: feed.page_time}
       compare:
@@ -31,7 +30,6 @@ review:
       tradeoff: {post latency: feed.post_time}
     - con: Denormalizing makes writes slower.
       id: denormalizing-writes
-      formerly: ["Writing gets slower."]
       why: Each post is written to the feed of every follower.
       measure: {post latency: feed.post_time}
       compare:
@@ -40,9 +38,8 @@ review:
       larger: fan-out on write
     - con: Denormalized data may be stale.
       id: denormalized-data-stale
-      formerly: ["The copies may be out of date."]
       why: If a write doesn't wait for the fan-out, some readers get stale data.
-      measure: {stale feeds: feed.old_pages}
+      measure: {stale feeds: feed.stale_pages}
       compare:
         updated at once: {path.feed.denormalize: with_post}
         updated later: {path.feed.denormalize: later}
@@ -52,13 +49,11 @@ review:
       why: Each write becomes several. Duplicate only what is read far more often than it changes.
     - pro: It avoids joins across shards.
       id: avoids-joins-across
-      formerly: ["It avoids joins between shards."]
       why: >
         A join across servers is slow, if the database supports it at all. So store together what is
         read together.
     - note: A materialized view stores the result of a query.
       id: materialized-view-stores
-      formerly: ["Materialized views: the database keeps such copies for you."]
       why: >
         Some databases keep it fresh for you. In PostgreSQL you refresh it yourself, with REFRESH
         MATERIALIZED VIEW.

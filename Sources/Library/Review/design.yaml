@@ -65,17 +65,14 @@ review:
         times the users.
     - note: Think aloud, and ask for hints.
       id: think-aloud-ask
-      formerly: ["Think aloud, ask for hints, and never give up."]
       why: Offer more than one way, and say what each costs. An interviewer can't follow your silence.
     - note: "Estimate first: a million requests a day is about 12 a second."
       id: estimate-first-million
-      formerly: ["Estimate first: a million visits a day is about 12 a second."]
       why: >
         A day has 86,400 seconds, but users don't come evenly. State your assumption, and ask whether it
         is fair.
     - note: Plan for the peak, not for the average.
       id: plan-peak-not
-      formerly: ["Plan for the busiest minute, not for the average day."]
       why: The same nodes get three times the load, and must be large enough for that.
       measure: {p99 latency: p99}
       compare:

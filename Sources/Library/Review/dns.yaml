@@ -24,16 +24,14 @@ review:
   statements:
     - pro: Caching avoids most DNS lookups.
       id: caching-avoids-most
-      formerly: ["Each lookup takes time. Caching the answer avoids most of them."]
       why: A resolver asks once, and keeps the answer for its time to live (TTL).
-      measure: {lookups at the name server: dns.asked}
+      measure: {lookups at the name server: dns.lookups}
       compare:
         TTL 1s: {path.dns.ttl: 1s}
         TTL 60s: {}
       larger: TTL 1s
     - con: A long TTL keeps a dead address alive.
       id: long-ttl-keeps
-      formerly: ["If an address is cached for long, it stays wrong for long."]
       why: One of two load balancers dies. Everybody who has cached its address still goes there.
       setup: {workload: {rate: 100}}
       for: 20s
@@ -45,7 +43,6 @@ review:
       try: 9 select the other load balancer, and kill it with K.
     - pro: "Geolocation: clients get the nearest address."
       id: geolocation-clients-get
-      formerly: ["Geolocation: visitors get the address nearest to them."]
       why: The other region is 40ms away, each way.
       measure: {median latency: p50}
       compare:
@@ -54,11 +51,9 @@ review:
       larger: round robin
     - note: "Latency-based: clients get the address that responds fastest."
       id: latency-based-clients
-      formerly: ["Latency-based: visitors get the address that answers fastest."]
       why: Usually that is the nearest one, but it is measured, not looked up on a map.
     - note: "Weighted: you choose each server's share of the clients."
       id: weighted-choose-servers
-      formerly: ["Weighted: you choose what share of visitors each server gets."]
       why: Use 0 during maintenance, more for the larger cluster, or 5% to try a new version.
   terms:
     DNS:

@@ -30,7 +30,6 @@ review:
       varies: [storage.shards, storage.sharding]
     - pro: Several databases write in parallel.
       id: several-databases-write
-      formerly: ["Several databases can write at the same time."]
       why: One leader handles all writes in turn. Three leaders share them.
       measure: {median write: writes.p50}
       compare:
@@ -40,7 +39,6 @@ review:
       varies: [storage.shards, storage.sharding]
     - pro: More of a smaller database fits in memory.
       id: more-smaller-database
-      formerly: ["A smaller database fits into memory."]
       why: The same memory holds a larger part of a smaller database.
       setup:
         cluster: {nodes: {dc1: 3}}
@@ -66,7 +64,6 @@ review:
       varies: [workload.users_share, workload.orders_share]
     - con: "Joins are harder: a page has to query several databases."
       id: joins-harder-page
-      formerly: ["Joins are harder: a page has to ask several databases."]
       why: >
         A join across servers is slow, if the database supports it at all. Usually your code queries
         each one and combines the results.
@@ -81,7 +78,6 @@ review:
       varies: [storage.shards, storage.sharding]
     - con: Your code has to know which database has what.
       id: code-know-which
-      formerly: ["Your program has to know which database has what."]
       why: There are also more servers to run, to monitor and to pay for.
   terms:
     Federation:

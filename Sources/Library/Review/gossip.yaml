@@ -28,7 +28,6 @@ review:
   statements:
     - note: The sooner clients detect a dead node, the fewer requests fail.
       id: availability/sooner-clients-detect
-      formerly: ["Heartbeats: a server that is silent for too long counts as dead."]
       why: Clients ping the nodes, and keep sending requests to a silent one until their timeout expires.
       do: [{kill: n2}]
       measure: {failed requests: failed}
@@ -38,7 +37,6 @@ review:
       larger: after 5s
     - con: A short timeout suspects healthy nodes.
       id: availability/short-timeout-suspects
-      formerly: ["Timeouts that are too short declare healthy servers dead."]
       why: One message in five is lost, and a lost heartbeat looks just like a dead node.
       setup: {cluster: {nodes: {shop: 12}}, network: {loss: 20%}, workload: {rate: 20}}
       measure: {false suspicions: false_suspicions}

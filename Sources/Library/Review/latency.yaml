@@ -28,9 +28,8 @@ review:
   statements:
     - note: Latency is the time per request; throughput is requests per second.
       id: latency-time-per
-      formerly: ["Latency: how long one answer takes. Throughput: how many a second."]
       why: Below saturation, throughput equals the offered load. Latency rises with it.
-      measure: {requests served in 10s: answered}
+      measure: {requests served in 10s: succeeded}
       compare:
         100 req/s: {}
         300 req/s: {workload.rate: 300}
@@ -39,7 +38,6 @@ review:
       assumed: The offered load is a setting, so only the latency is a result.
     - con: The higher the utilization, the higher the latency.
       id: higher-utilization
-      formerly: ["The busier a server is, the longer everybody waits."]
       why: Requests don't arrive evenly. A server with headroom catches up, and a busy one hardly ever does.
       measure: {median latency: p50}
       compare:
@@ -50,7 +48,6 @@ review:
       try: B send a burst for ten seconds.
     - note: More workers add capacity, but don't speed up one request.
       id: more-workers-add
-      formerly: ["More workers serve more people, but nobody gets an answer sooner."]
       why: Nothing queues here, so more workers have nothing to do. Only faster work lowers the latency.
       setup: {workload: {rate: 40}}
       measure: {median latency: p50}

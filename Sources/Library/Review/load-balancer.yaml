@@ -30,7 +30,6 @@ review:
   statements:
     - pro: Round robin spreads requests evenly.
       id: round-robin-spreads
-      formerly: ["It spreads the requests evenly."]
       why: Each request goes to the next server, so each of the three gets a third.
       measure: {requests at web1: web.requests(web1)}
       compare:
@@ -40,7 +39,6 @@ review:
       tradeoff: {requests at all servers: web.requests}
     - pro: It stops sending requests to a dead server.
       id: stops-sending-requests
-      formerly: ["It stops sending people to a dead server."]
       why: It probes each server twice a second, and ejects it after two failures.
       measure: {failed requests: failed}
       compare:
@@ -58,7 +56,6 @@ review:
       larger: three servers
     - pro: When the load grows, add servers behind it.
       id: load-grows-add
-      formerly: ["When more people come, add servers behind it."]
       why: Clients know only the load balancer's address, so you can add servers at any time.
       setup:
         workload: {rate: 900}
@@ -72,7 +69,6 @@ review:
       try: 9 open the diagram. There A adds a web server, and ) raises the load.
     - note: Least connections routes around a slow server.
       id: least-connections-routes
-      formerly: ["Send requests to the shortest queue, not to the next server."]
       why: One of three servers is ten times slower. Round robin still gives it a third of the requests.
       measure: {p99 latency: p99}
       compare:
@@ -81,7 +77,6 @@ review:
       larger: round robin
     - note: It has the public address. The servers have only private ones.
       id: public-address-servers
-      formerly: ["It has the public address. The servers only have private ones."]
       why: So nobody outside can reach a web server directly.
   terms:
     Load balancer:

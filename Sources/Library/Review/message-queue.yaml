@@ -30,9 +30,6 @@ review:
   statements:
     - pro: Producers keep working while all consumers are dead.
       id: producers-keep-working
-      formerly:
-        - "People can still place orders while all workers are dead."
-        - "The work isn't lost. It waits in the queue."
       why: The queue accepts the messages and keeps them until the consumers are back.
       measure: {messages accepted: queue.in}
       compare:
@@ -42,7 +39,6 @@ review:
       tradeoff: {backlog: queue.waiting}
     - pro: If the backlog grows, add consumers.
       id: backlog-grows-add
-      formerly: ["If the queue grows, add workers."]
       why: You can add and remove consumers without touching the producers.
       setup: {path: {queue: {rate: 300}}}
       measure: {age of the oldest message: queue.age}
@@ -53,17 +49,15 @@ review:
       larger: 4 consumers
     - pro: If the queue is mostly empty, fewer consumers will do.
       id: queue-mostly-empty
-      formerly: ["If the queue is mostly empty, fewer workers will do."]
       why: Two consumers do as much as eight, because there is nothing more to do.
       setup: {path: {queue: {rate: 20}}}
-      measure: {messages processed: queue.answered}
+      measure: {messages processed: queue.succeeded}
       compare:
         8 consumers: {path.queue.consumers: 8}
         2 consumers: {path.queue.consumers: 2}
       larger: neither
     - con: A late acknowledgment gets a message processed twice.
       id: late-acknowledgment-gets
-      formerly: ["If a worker reports back too late, its job is done twice."]
       why: "The queue can't tell slow from dead, so it redelivers the message: at-least-once delivery."
       setup: {path: {queue: {rate: 40, service: constant 60ms, visibility: 500ms}}}
       measure: {processed twice: queue.done_twice}
@@ -73,7 +67,6 @@ review:
       larger: one is slow
     - con: An in-memory queue loses its messages when it dies.
       id: memory-queue-loses
-      formerly: ["A queue that is only in memory loses its jobs when it dies."]
       why: A queue is durable only if it writes messages to a disk, or to other nodes.
       setup: {path: {queue: {rate: 300}}}
       measure: {messages lost: queue.lost}

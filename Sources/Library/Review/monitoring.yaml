@@ -23,7 +23,6 @@ review:
   statements:
     - note: The median hides the slow requests.
       id: median-hides-slow
-      formerly: ["An average hides the few who wait for long."]
       why: The median barely moves, while the p99 explodes. Watch both.
       setup: {storage: {r: 1, w: 1, read_targets: quorum}}
       measure: {p99 latency: p99}
@@ -34,7 +33,6 @@ review:
       tradeoff: {median latency: p50}
     - con: A node can report healthy and serve nothing.
       id: node-report-healthy
-      formerly: ["A server can say that it is healthy, and answer nobody."]
       why: Both nodes still send heartbeats. So measure what clients get, too.
       measure: {availability: availability}
       compare:
@@ -44,7 +42,6 @@ review:
       tradeoff: {nodes up: nodes.up}
     - note: Watch each server's CPU, memory and disk.
       id: watch-servers-cpu
-      formerly: ["Watch each server: its processor, memory and disk."]
       why: Utilization shows how much headroom is left, before anybody has to wait.
     - note: Watch each tier as a whole, such as all caches together.
       id: watch-tier-whole
@@ -59,7 +56,6 @@ review:
       for: 2s
     - pro: A rolling restart hurts less than restarting all at once.
       id: rolling-restart-hurts
-      formerly: ["Automation: a scripted restart, one by one, hardly hurts."]
       why: The same three nodes are down for two seconds each. One at a time, every key keeps its quorum.
       setup: {cluster: {nodes: {shop: 3}}}
       measure: {failed requests: failed}

@@ -7,7 +7,7 @@ cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 10}
 path:
-  realtime: {mode: polling, people: 100, interval: 5s, rate: 0.25}
+  realtime: {mode: polling, clients: 100, interval: 5s, rate: 0.25}
 review:
   topic: Networking, WebSockets
   keywords: [Networking HTTP Web Sockets, Networking, HTTP, Web Sockets]
@@ -26,7 +26,6 @@ review:
   statements:
     - con: "Polling: if updates are rare, most requests bring nothing new."
       id: polling-most-requests
-      formerly: ["Polling: most requests bring nothing new."]
       why: A hundred browsers ask every five seconds, whether there is an update or not.
       setup: {path: {realtime: {rate: 0.05}}}
       for: 30s
@@ -37,7 +36,6 @@ review:
       larger: polling
     - pro: "WebSocket: updates arrive at once."
       id: websocket-updates-arrive
-      formerly: ["WebSocket: news arrives at once."]
       why: The connection stays open, and the server can send first.
       for: 60s
       measure: {update delay: realtime.delay}
@@ -47,7 +45,6 @@ review:
       larger: polling
     - pro: "Long polling: the server responds when there is an update."
       id: long-polling-server
-      formerly: ["Long polling: the server answers when there is news."]
       why: The browser asks once, and the server holds the request until it has something.
       for: 60s
       measure: {update delay: realtime.delay}
@@ -57,7 +54,6 @@ review:
       larger: polling
     - con: Long polling still needs a request for each update.
       id: long-polling-still
-      formerly: ["Long polling still needs a new request for each answer."]
       why: After each response, or half a minute without one, the browser asks again.
       for: 60s
       measure: {messages: realtime.messages}
@@ -67,7 +63,6 @@ review:
       larger: long polling
     - pro: "Keep-alive: one connection serves many requests."
       id: keep-alive-one
-      formerly: ["Keep-alive: one connection for many requests."]
       why: A new connection starts with handshakes, which are round trips before the first request.
       setup:
         network: {local: 5ms}
@@ -94,7 +89,6 @@ review:
       not_simulated: Fast retransmit, which recovers sooner on a busy connection.
     - con: "UDP: what is lost stays lost."
       id: udp-what-lost
-      formerly: ["UDP: what gets lost stays lost."]
       why: >
         Nobody retransmits. That suits calls and video, where late data is worthless, and DNS, where
         asking again is cheap.

@@ -12,7 +12,7 @@ cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 10}
 path:
-  posts: {rate: 20, shape: documents}
+  posts: {rate: 20, data_model: documents}
 review:
   topic: NoSQL
   keywords:
@@ -26,30 +26,25 @@ review:
   statements:
     - pro: "Key-value store: one lookup finds a value by its key."
       id: key-value-store
-      formerly: ["Key-value store: finds a value by its key, however many there are."]
       why: >
         The key alone says where the value is. That suits sessions, carts and counters. Redis and
         DynamoDB are examples.
     - con: A pure key-value store can't search inside values.
       id: key-value-store-cant
-      formerly:
-        - "Key-value store: can't search inside values."
-        - "Key-value store: it can't search inside values."
       why: >
         It doesn't know what is in a value, so it has to read them all. Some, such as DynamoDB, add
         secondary indexes for this.
-      measure: {query by tag: posts.answer_time}
+      measure: {query by tag: posts.query_time}
       compare:
         key-value: {path.posts.data_model: key_value, path.posts.query: tag}
         tables: {path.posts.data_model: tables, path.posts.query: tag}
       larger: key-value
     - pro: "Document store: one read returns a whole page."
       id: document-store-one
-      formerly: ["Document store: one read brings a whole page."]
       why: >
         A document holds an object with all its parts. That suits profiles and products. MongoDB is an
         example.
-      measure: {profile page: posts.answer_time}
+      measure: {profile page: posts.query_time}
       compare:
         columns: {path.posts.data_model: columns}
         documents: {path.posts.data_model: documents}
@@ -67,7 +62,7 @@ review:
     - pro: "Column store: reports over everything are fast."
       id: column-store-reports
       why: All likes are stored side by side, and nothing else is read. That suits analytics.
-      measure: {average of all likes: posts.answer_time}
+      measure: {average of all likes: posts.query_time}
       compare:
         tables: {path.posts.data_model: tables, path.posts.query: average}
         columns: {path.posts.data_model: columns, path.posts.query: average}
@@ -79,14 +74,11 @@ review:
         column stores are ClickHouse and Amazon Redshift.
     - note: "Graph store: for two hops, indexed tables can be just as fast."
       id: graph-store-two
-      formerly:
-        - "Graph store: finds friends of friends by following links."
-        - "Graph store: for two hops, indexed tables are just as fast."
       why: >
         Both look up each person's friends. A graph store such as Neo4j is built for deep traversals of
         unknown length.
-      setup: {path: {posts: {question: friends}}}
-      measure: {friends of friends: posts.answer_time}
+      setup: {path: {posts: {query: friends}}}
+      measure: {friends of friends: posts.query_time}
       compare:
         tables: {path.posts.data_model: tables}
         graph: {path.posts.data_model: graph}

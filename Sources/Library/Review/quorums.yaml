@@ -27,7 +27,6 @@ review:
   statements:
     - note: R=1 W=N makes reads fast and writes slow.
       id: consistency/r-1-w
-      formerly: ["R = 1, W = N: reading is fast.", "W = 1, R = N: writing is fast."]
       why: A read takes the first response. A write waits for all three replicas.
       setup: {cluster: {nodes: {here: 1, there: 1, far: 1}}, network: {between: 20ms}}
       measure: {median read: reads.p50}
@@ -39,7 +38,6 @@ review:
       varies: [storage.r, storage.w]
     - note: "R+W > N: a read sees the last acknowledged write."
       id: consistency/r-w-n
-      formerly: ["R + W > N: a read sees the last write."]
       why: >
         Two of three replicas have the write, and two are asked, so one of them has it. That needs a
         strict quorum and clocks that agree. And it is not yet linearizable: during a write, reads may
@@ -54,7 +52,6 @@ review:
       tradeoff: {p99 latency: p99}
     - con: The larger the quorum, the fewer failures you survive.
       id: consistency/larger-quorum-fewer
-      formerly: ["The more copies must answer, the fewer failures you survive."]
       why: One node is dead. With W=3, keys that have a replica there can't be written.
       measure: {availability: availability}
       compare:
@@ -63,7 +60,6 @@ review:
       larger: W=2
     - note: The coordinator asks the replicas and counts their responses.
       id: consistency/coordinator-asks
-      formerly: ["The coordinator asks the copies, and counts their answers."]
       why: >
         In a leaderless database, any node can coordinate any request, so none is a single point of
         failure.

@@ -58,7 +58,6 @@ review:
   statements:
     - pro: More replicas serve more reads.
       id: more-replicas-serve
-      formerly: ["More replicas answer more readers."]
       why: Writes go to the primary, and reads to any node. Most requests are reads.
       setup:
         host: {queue: 100, read_service: exponential 4ms}
@@ -72,7 +71,6 @@ review:
       tradeoff: {stale reads: stale_share}
     - con: The more reads go to replicas, the more are stale.
       id: more-reads-go
-      formerly: ["More replicas, more lag: more answers are old."]
       why: >
         With one replica, half of the reads reach the primary, which is never behind. With eight, only
         one in nine does.
@@ -100,7 +98,6 @@ review:
       larger: 50% writes
     - pro: If a node is lost, its data is still on the others.
       id: node-lost-data
-      formerly: ["If a server is lost, its data is still on the others."]
       why: One of three nodes is gone. Without replication, a third of the data is gone with it.
       setup:
         storage: {engine: leaderless, r: 1, w: 1}
@@ -113,7 +110,6 @@ review:
       larger: N=3
     - con: When the primary dies, writes that it hadn't shipped are lost.
       id: primary-dies-writes
-      formerly: ["When the primary dies, writes that it hadn't passed on are lost."]
       why: The new primary knows only what it was sent. A semi-synchronous write waits for one replica.
       setup: {workload: {read_share: 50%}, host: {workers: 8}}
       measure: {acknowledged writes lost: lost_writes}
@@ -132,7 +128,6 @@ review:
       larger: synchronous
     - note: When a replica dies, the other nodes take over its reads.
       id: replica-dies-other
-      formerly: ["When a replica dies, the other servers take over its reads."]
       why: >
         Reads can go to any node. Those sent to the dead one fail until clients notice, after about a
         second.
@@ -145,7 +140,6 @@ review:
       larger: neither
     - note: When the primary dies, a replica is promoted.
       id: primary-dies-replica
-      formerly: ["When the primary dies, a replica takes its place."]
       why: This is a failover. Writes fail for the seconds that it takes.
       setup: {host: {workers: 8}, workload: {read_share: 50%}}
       measure: {availability: availability}
@@ -155,7 +149,6 @@ review:
       larger: automatic failover
     - pro: With several primaries, writes don't wait for a failover.
       id: several-primaries-writes
-      formerly: ["With several primaries, writing goes on when one dies."]
       why: The others already take writes, so nothing has to be promoted.
       setup: {host: {workers: 8}, workload: {read_share: 50%}}
       do: [{kill: n1}]
@@ -167,7 +160,6 @@ review:
       tradeoff: {write conflicts: conflicts}
     - con: Two primaries can write the same key, and one write is lost.
       id: two-primaries-write
-      formerly: ["Two primaries can change the same row, and one change is lost."]
       why: Both acknowledge a write before hearing of the other's. Then one of the two is discarded.
       setup:
         cluster: {nodes: {here: 1, there: 1}}
@@ -180,7 +172,6 @@ review:
       larger: two primaries
     - con: Consensus loses no write, and is slower.
       id: consensus-loses-no
-      formerly: ["Primaries that agree first lose nothing, and are slower."]
       why: >
         Each write travels to the leader, which is often in another data center, and then waits for a
         round trip to a follower. It is safe as long as a majority keeps its disks.

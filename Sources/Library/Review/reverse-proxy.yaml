@@ -22,7 +22,6 @@ review:
   statements:
     - pro: It caches responses, which helps even a single web server.
       id: caches-responses-which
-      formerly: ["It caches answers, which helps even a single web server."]
       why: It can also serve images, styles and scripts itself.
       measure: {requests at the web server: web.requests}
       compare:
@@ -32,7 +31,6 @@ review:
       tradeoff: {median latency: p50}
     - pro: It compresses responses.
       id: compresses-responses
-      formerly: ["It compresses answers."]
       why: Text often shrinks to a fraction of its size, and the web servers are spared that CPU work.
     - pro: It keeps connections open for the next request.
       id: keeps-connections-open
@@ -45,9 +43,6 @@ review:
       tradeoff: {median latency: p50}
     - pro: TLS 1.3 saves a round trip on every full handshake.
       id: tls-1-3
-      formerly:
-        - "TLS ends here, so there is one place for certificates and upgrades."
-        - "TLS 1.3 saves a round trip on every new connection."
       why: >
         TLS terminates at the proxy, so one upgrade there helps every client, and the web servers need
         no certificates.
@@ -59,7 +54,6 @@ review:
       larger: TLS 1.2
     - pro: Rate limiting protects other clients from a greedy one.
       id: rate-limiting-protects
-      formerly: ["It limits how much one client may ask for."]
       why: >
         One client sends 500 req/s, twice the capacity. The proxy rejects its excess before it can fill
         the queues.
@@ -93,7 +87,6 @@ review:
       why: Clients see only the proxy's address, so you can change what is behind it.
     - note: A load balancer needs several servers. A proxy helps even one.
       id: load-balancer-needs
-      formerly: ["A balancer needs several servers. A proxy helps even one."]
       why: A load balancer spreads requests over equivalent servers. nginx and HAProxy do both.
   terms:
     Reverse proxy:

@@ -30,7 +30,6 @@ review:
   statements:
     - pro: At low load, one fast CPU beats eight slow ones.
       id: low-load-one
-      formerly: ["With few visitors, one strong server answers soonest."]
       why: >
         The total capacity is the same, but a request runs on one CPU. A big server that only has more
         cores doesn't lower the latency.
@@ -52,9 +51,6 @@ review:
       try: 9 select the other one, and kill it with K.
     - con: Past some point, more CPUs can make one server slower.
       id: past-some-point
-      formerly:
-        - "One server has a limit. Past it, more processors make it slower."
-        - "Past some point, more CPUs make one server slower."
       why: >
         CPUs that share data have to coordinate. The more there are, the longer that takes, until it
         costs more than they add.
@@ -62,19 +58,18 @@ review:
         workload: {rate: 5}
         path:
           web: {workers: 50}
-          services: {count: 1, pods: 1, service: constant 400ms, serial: 2%, exchange: 0.1%, timeout: 10s}
+          services: {count: 1, pods: 1, service: constant 400ms, serial: 2%, coherence: 0.1%, timeout: 10s}
       measure: {median latency: p50}
       compare:
-        32 CPUs: {path.services.processors: 32}
-        128 CPUs: {path.services.processors: 128}
-        400 CPUs: {path.services.processors: 400}
+        32 CPUs: {path.services.cpus: 32}
+        128 CPUs: {path.services.cpus: 128}
+        400 CPUs: {path.services.cpus: 400}
       larger: 400 CPUs
       assumed: >
         2% of the work is serial, and each CPU adds 0.1% for coherence. Without that cost, more CPUs are
         always faster.
     - pro: More servers serve more requests.
       id: more-servers-serve
-      formerly: ["More servers serve more people."]
       why: Each server handles about 185 req/s, and 800 arrive. So five are needed.
       setup:
         workload: {rate: 800}
@@ -89,7 +84,6 @@ review:
       try: I measure which change would add the most capacity.
     - pro: More database nodes share the reads and writes.
       id: more-database-nodes
-      formerly: ["More database servers read and write faster."]
       why: Each key still has three replicas. With more nodes, each holds fewer keys and gets fewer requests.
       setup:
         cluster: {nodes: {shop: 3}}
@@ -105,7 +99,6 @@ review:
       larger: 3 nodes
     - pro: Many ordinary servers often cost less than one huge one.
       id: many-ordinary-servers
-      formerly: ["Many ordinary servers usually cost less than one huge one."]
       why: >
         Compare prices for the same number of CPUs, and count the work of running them. In
         `clustertop grow` you choose between the two on a budget.

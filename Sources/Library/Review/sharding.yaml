@@ -35,7 +35,6 @@ review:
   statements:
     - pro: Shards let several nodes share one large table.
       id: shards-let-several
-      formerly: ["Shards let several servers share one large table."]
       why: Each shard has one leader. Six shards can have their leaders on six nodes.
       measure: {availability: availability}
       compare:
@@ -44,7 +43,6 @@ review:
       larger: 6 shards
     - note: The shard key decides how evenly the load spreads.
       id: shard-key-decides
-      formerly: ["The sharding key decides how evenly the load spreads."]
       why: Neighboring keys are often popular together. A hash spreads them out.
       setup: {workload: {distribution: zipf, zipf_theta: 0.7}}
       measure: {busiest shard's share: shards.hottest}
@@ -55,7 +53,6 @@ review:
       assumed: The most popular keys are next to each other.
     - con: One hot key can overload a shard.
       id: one-hot-key
-      formerly: ["One celebrity can overload a shard."]
       why: All requests for one key go to one shard. More shards don't help.
       setup: {workload: {distribution: hot, hot_share: 5%}}
       measure: {p99 latency: p99}
@@ -65,7 +62,6 @@ review:
       larger: 90% want it
     - note: A hot key can be split over more nodes.
       id: hot-key-split
-      formerly: ["A hot key can get more copies of its own."]
       why: Only one key is too popular, so only that key is spread out. The others stay where they are.
       setup:
         cluster: {nodes: {dc1: 8}}

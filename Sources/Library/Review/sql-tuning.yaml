@@ -30,7 +30,6 @@ review:
       try: Q compare the plans of both queries.
     - con: Each index makes writes slower.
       id: index-makes-writes
-      formerly: ["Each index makes writing slower."]
       why: Each new row goes into the table and into every index.
     - note: First find the slow query, and look at what it reads.
       id: first-find-slow
@@ -62,7 +61,6 @@ review:
         chosen the wrong plan.
     - note: A B-tree index finds ranges. A hash index finds only equal values.
       id: b-tree-index
-      formerly: ["A B-tree index finds ranges. A hash index only finds equal values."]
       why: That is why most indexes are B-trees.
   terms:
     Index:

@@ -28,19 +28,16 @@ review:
   statements:
     - pro: "Atomic: a transfer happens completely or not at all."
       id: atomic-transfer-happens
-      formerly: ["Atomic: a transfer happens completely, or not at all."]
       why: >
         A transfer is two writes. If the power fails between them, recovery discards the first, so the
         total stays the same.
     - pro: "Consistent: a write that breaks a constraint is rejected."
       id: consistent-write-breaks
-      formerly: ["Consistent: a change that breaks a rule of the table is refused."]
       why: >
         For example, no balance may fall below zero. This is about one database, and has nothing to do
         with the C in CAP.
     - pro: "Isolated: PostgreSQL's repeatable read prevents lost updates."
       id: isolated-postgresqls
-      formerly: ["Isolated: transactions don't get in each other's way."]
       why: >
         Two buyers read the same number, and both write the next. PostgreSQL aborts one of them. MySQL's
         repeatable read does not, as clustertop isolation shows.
@@ -66,7 +63,6 @@ review:
       larger: serializable
     - pro: "Durable: an acknowledged write survives a power failure."
       id: durable-acknowledged
-      formerly: ["Durable: what was confirmed survives a power failure."]
       why: Only what is on the disk survives. A durable database waits for fsync before it acknowledges.
       measure: {acknowledged transfers lost: bank.vanished}
       compare:
@@ -80,20 +76,18 @@ review:
         that time.
     - pro: Tables can answer queries that nobody planned for.
       id: tables-answer-queries
-      formerly: ["Tables can answer questions that nobody thought of at first."]
       why: >
         You can join tables, and search by any column. A key-value store finds values only by key,
         so here it reads everything.
       setup:
-        path: {bank: {rate: 0}, posts: {rate: 20, question: tag}}
-      measure: {query by tag: posts.answer_time}
+        path: {bank: {rate: 0}, posts: {rate: 20, query: tag}}
+      measure: {query by tag: posts.query_time}
       compare:
         key-value: {path.posts.data_model: key_value}
         tables: {path.posts.data_model: tables}
       larger: key-value
     - note: "To scale: tuning, replicas, federation, denormalizing, shards."
       id: scale-tuning-replicas
-      formerly: ["To scale: replicas, federation, shards, denormalizing, tuning."]
       why: Each of these is a topic here. Start with tuning, because it needs no new server.
   terms:
     Transaction:

@@ -29,7 +29,6 @@ review:
   statements:
     - pro: "Stateless: a web server dies, and nobody has to log in again."
       id: stateless-web-server
-      formerly: ["Stateful: removing a server logs its visitors out."]
       why: >
         Sessions are in a shared store, so any other server can continue. That also makes autoscaling
         safe.
@@ -40,7 +39,6 @@ review:
       larger: sticky sessions
     - con: A shared session store adds a round trip to each request.
       id: shared-session-store
-      formerly: ["A shared session store is one more trip for each request."]
       why: The web server has to look up the session. That is why it is usually a fast key-value store.
       setup: {network: {local: 2ms}}
       measure: {median latency: p50}
@@ -50,7 +48,6 @@ review:
       larger: shared store
     - con: Sticky sessions keep users on a slow server.
       id: sticky-sessions-keep
-      formerly: ["Stateful: each visitor has to go to the same server every time."]
       why: One server is slow, but the load balancer can't send its users elsewhere.
       measure: {requests at the slow server: web.requests(web2)}
       compare:

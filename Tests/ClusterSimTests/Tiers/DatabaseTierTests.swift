@@ -99,7 +99,7 @@ import Testing
   /// be.
   @Test func feed_isStaleOnlyWithDeferredDenormalization() throws {
     for (mode, isStale) in [("none", false), ("with_post", false), ("later", true)] {
-      var sim = try cluster([("path.feed.rate", "130"), ("path.feed.copy", mode)])
+      var sim = try cluster([("path.feed.rate", "130"), ("path.feed.denormalize", mode)])
       sim.run(seconds: 8)
       let feed: FeedDatabase = tier(sim)
       #expect(feed.shown > 200 && (feed.stalePages > 0) == isStale, "\(mode): \(feed.stalePages)")
@@ -136,7 +136,7 @@ import Testing
   @Test func posts_queryIsFastest_inTheMatchingDataModel() throws {
     func time(_ question: String, _ shape: String) throws -> Double {
       var sim = try cluster([
-        ("path.posts.rate", "20"), ("path.posts.question", question), ("path.posts.shape", shape),
+        ("path.posts.rate", "20"), ("path.posts.query", question), ("path.posts.data_model", shape),
       ])
       sim.run(seconds: 3)
       let store: PostStore = tier(sim)

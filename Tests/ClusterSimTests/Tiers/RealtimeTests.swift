@@ -43,7 +43,7 @@ import Testing
   @Test func longPolling_withoutUpdates_pollsEvery30Seconds() throws {
     var sim = try Clusters.one([
       ("workload.rate", "0"), ("path.realtime.mode", "long-polling"),
-      ("path.realtime.rate", "0.001"), ("path.realtime.people", "50"),
+      ("path.realtime.rate", "0.001"), ("path.realtime.clients", "50"),
     ])
     sim.run(seconds: 600)
     let tier = sim.tiers.lazy.compactMap { $0 as? Realtime }.first!

@@ -6,13 +6,13 @@ import Testing
 @Suite struct ScalingTests {
   /// The calls per second that a pod with this many CPUs serves under constant load.
   private func throughput(
-    _ cpus: Int, work: String, serial: String, exchange: String = "0%"
+    _ cpus: Int, work: String, serial: String, coherence: String = "0%"
   ) throws -> Double {
     var sim = try Clusters.one([
       ("path.web.servers", "1"), ("path.web.queue", "0"), ("workload.rate", "2500"),
       ("path.services.count", "1"), ("path.services.pods", "1"), ("path.services.timeout", "60s"),
       ("path.services.service", "constant \(work)"), ("path.services.serial", serial),
-      ("path.services.processors", "\(cpus)"), ("path.services.exchange", exchange),
+      ("path.services.cpus", "\(cpus)"), ("path.services.coherence", coherence),
     ])
     func passed() -> Int { sim.tiers.lazy.compactMap { $0 as? Services }.first!.flow.passed }
     sim.run(seconds: 1)
@@ -27,7 +27,7 @@ import Testing
     let one = try throughput(1, work: "10ms", serial: "5%")
     for (cpus, times) in [(2, 1.90), (4, 3.48), (8, 5.93), (16, 9.14), (64, 15.4)] {
       let measured = try throughput(cpus, work: "10ms", serial: "5%") / one
-      #expect(abs(measured / times - 1) < 0.01, "\(cpus) processors: \(measured)")
+      #expect(abs(measured / times - 1) < 0.01, "\(cpus) CPUs: \(measured)")
     }
   }
 
@@ -36,7 +36,7 @@ import Testing
   /// throughput falls beyond 96 CPUs.
   @Test func cpus_withCoherenceCost_followTheUniversalScalabilityLaw() throws {
     func measure(_ cpus: Int) throws -> Double {
-      try throughput(cpus, work: "11.111ms", serial: "2.77%", exchange: "0.0104%")
+      try throughput(cpus, work: "11.111ms", serial: "2.77%", coherence: "0.0104%")
     }
     let one = try measure(1)
     #expect(abs(one / 90 - 1) < 0.01)
@@ -44,9 +44,9 @@ import Testing
     // Two equations a(n-1) + bn(n-1) = loss.
     let (few, many) = (32.0, 216.0)
     let (little, much) = (try loss(few) / (few - 1), try loss(many) / (many - 1))
-    let exchange = (much - little) / (many - few)
-    #expect(abs(exchange / 0.000104 - 1) < 0.02, "\(exchange)")
-    #expect(abs((little - exchange * few) / 0.0277 - 1) < 0.02, "\(little - exchange * few)")
+    let coherence = (much - little) / (many - few)
+    #expect(abs(coherence / 0.000104 - 1) < 0.02, "\(coherence)")
+    #expect(abs((little - coherence * few) / 0.0277 - 1) < 0.02, "\(little - coherence * few)")
     let peak = try measure(96)
     #expect(try measure(72) < peak && measure(130) < peak)
   }

@@ -21,7 +21,7 @@ actions:
   - {at: 1.188s, do: "set client.ping_interval 50ms"}
   - {at: 1.223s, do: "duplicate c-east 30%"}
   - {at: 2.517s, do: "duplicate n2 5%"}
-  - {at: 2.554s, do: "set membership.rumour_mult 1"}
+  - {at: 2.554s, do: "set membership.rumor_mult 1"}
   - {at: 2.916s, do: "set raft.snapshot_after 100"}
   - {at: 3.701s, do: "partition one-way"}
   - {at: 5.17s, do: "duplicate n2 100%"}

@@ -14,7 +14,7 @@ ring: {move_rate: 20, ranges: one}
 host: {queue: 1024}
 workload: {rate: 10.0, keys: 100, distribution: uniform}
 actions:
-  - {at: 41ms, do: "set replication.canvass 60ms"}
+  - {at: 41ms, do: "set replication.election_timeout 60ms"}
   - {at: 953ms, do: "remove n2"}
   - {at: 5.981s, do: "partition one-way"}
   - {at: 26.182s, do: "set network.between 80ms"}

@@ -2,8 +2,6 @@
 
     interface.py PROGRAM > interface.txt    records the interface of a release
     interface.py PROGRAM interface.txt      prints the recorded names that PROGRAM has lost
-
-A name that PROGRAM no longer lists still counts if `explain` knows it, since names can have aliases.
 """
 
 import json
@@ -64,7 +62,7 @@ def found(pattern, line):
 
 
 def commands():
-    for command in ["", "swarm"] + found(r"^\.SS clustertop ([a-z\\-]+)", "man"):
+    for command in [""] + found(r"^\.SS clustertop ([a-z\\-]+)", "man"):
         command = command.replace("\\", "")
         if run(f"{command} --help").returncode == 0:
             yield "commands", command or "clustertop"
@@ -103,7 +101,7 @@ def fields(schema, node, path, seen):
     for name, child in node.get("properties", {}).items():
         yield f"yaml {path or '.'}", name
         # These fields repeat the settings or the actions of the top level.
-        if not path or name not in ("setup", "fresh", "act", "do", "load", "actions", "set"):
+        if not path or name not in ("setup", "act", "do", "load", "actions", "set"):
             yield from fields(schema, child, f"{path}.{name}", seen)
     for child in node.get("allOf", []) + node.get("anyOf", []) + node.get("oneOf", []):
         yield from fields(schema, child, path, seen)
@@ -136,12 +134,6 @@ def outputs():
             yield from keys(value, f"json of {line.split()[0]} ")
 
 
-def is_alias(group, name):
-    if group == "lessons":
-        return run(f"lesson {name} --plain").stdout.count("Step 1 of") > 0
-    return group in ("settings", "metrics", "actions", "pages") and run(f"explain {name}").returncode == 0
-
-
 schema = json.loads(run("schema").stdout)
 interface = {}
 for group, name in (*commands(), *names(), *fields(schema, schema, "", set()), *outputs()):
@@ -152,6 +144,6 @@ if len(sys.argv) == 2:
 else:
     with open(sys.argv[2], encoding="utf-8") as recorded:
         for group, released in (line.rsplit(": ", 1) for line in recorded):
-            lost = [name for name in released.split() if name not in interface.get(group, ()) and not is_alias(group, name)]
+            lost = [name for name in released.split() if name not in interface.get(group, ())]
             if lost:
                 print(f"{group}:", *lost)

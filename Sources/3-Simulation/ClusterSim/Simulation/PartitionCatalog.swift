@@ -69,10 +69,9 @@ public enum PartitionShape: Hashable, Sendable {
     ]
   }
 
-  /// Returns the kind of network partition that `word` names, in American or British spelling.
+  /// Returns the kind of network partition that `word` names.
   public static func form(named word: String) -> Form? {
-    let word = word == "data-centre" ? "data-center" : word
-    return forms().first { $0.word == word }
+    forms().first { $0.word == word }
   }
 
   public var text: String {

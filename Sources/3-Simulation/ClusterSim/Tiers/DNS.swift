@@ -13,8 +13,11 @@ struct DNS: Tier {
       "how DNS chooses a load balancer: by weighted round robin, lowest latency or geolocation"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
-    .count("asked", "queries that reached the name server", \.queries),
-    .count("old_answers", "requests routed with a stale cached DNS record", \.staleRoutes),
+    .count(
+      "lookups", key: "asked", metric: "asked", "queries that reached the name server", \.queries),
+    .count(
+      "stale_answers", key: "old_answers", metric: "old_answers",
+      "requests routed with a stale cached DNS record", \.staleRoutes),
   ]
   static let actions = [
     TierAction<Self>(

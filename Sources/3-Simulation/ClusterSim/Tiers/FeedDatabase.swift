@@ -12,14 +12,16 @@ struct FeedDatabase: Tier {
     SettingCatalog.flag(
       "path.feed.index", \.tiers.feed.index, "whether posts are indexed by author"),
     SettingCatalog.choice(
-      "path.feed.copy", \.tiers.feed.denormalization,
+      "path.feed.denormalize", \.tiers.feed.denormalization,
       "when precomputed feeds are updated. with_post: on each post; later: once a second; "
         + "none: feeds are not precomputed"
     ),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("pages_shown", "feed pages shown to users", \.shown),
-    .count("old_pages", "stale feed pages (missing a published post)", \.stalePages),
+    .count(
+      "stale_pages", key: "old_pages", metric: "old_pages",
+      "stale feed pages (missing a published post)", \.stalePages),
     .init(
       "page_time", .milliseconds,
       "mean latency of the last 100 feed page loads, including queueing time", \.pageTime.mean),

@@ -10,14 +10,16 @@ struct PostStore: Tier {
       "queries per second to the example database of users and posts; 0 disables the database",
       live: false),
     SettingCatalog.choice(
-      "path.posts.shape", \.tiers.posts.shape, "data model of the posts database"),
+      "path.posts.data_model", \.tiers.posts.dataModel, "data model of the posts database"),
     SettingCatalog.choice(
-      "path.posts.question", \.tiers.posts.question,
+      "path.posts.query", \.tiers.posts.query,
       "what each query asks for: a user's page, the posts with a tag, friends of friends, or the "
         + "average number of likes"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
-    .init("answer_time", .milliseconds, "mean latency of the last 20 queries", \.queryLatency.mean),
+    .init(
+      "query_time", .milliseconds, key: "answer_time_ms", metric: "answer_time_ms",
+      "mean latency of the last 20 queries", \.queryLatency.mean),
     .init("kilobytes", .count, "mean kB read per query, over the last 20 queries") {
       $0.kilobytes.mean?.rounded()
     },
@@ -44,8 +46,8 @@ struct PostStore: Tier {
   struct Options: TierOptionSet {
     typealias Owner = PostStore
     var rate = 0
-    var shape = Layout.tables
-    var question = Question.page
+    var dataModel = Layout.tables
+    var query = Question.page
   }
   enum TierMessage: UInt8 { case query }
   enum Timer: UInt8 { case arrival, done }
@@ -89,8 +91,8 @@ struct PostStore: Tier {
   ) {
     flow.enter()
     let options = world.settings.tiers.posts
-    let shape = Self.shapes[Layout.allCases.firstIndex(of: options.shape)!]
-    let cost = DataModels.run(options.question.query, of: shape, about: Int(message.tag)).cost
+    let shape = Self.shapes[Layout.allCases.firstIndex(of: options.dataModel)!]
+    let cost = DataModels.run(options.query.query, of: shape, about: Int(message.tag)).cost
     kilobytes.add(Double(cost.bytes) / 1000)
     let time = Int64(cost.milliseconds * 1e6) * Int64(world.hosts[server.index].slowFactor)
     world.setTimer(server, Timer.done, UInt64(time), after: time)

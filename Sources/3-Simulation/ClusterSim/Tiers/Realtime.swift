@@ -9,7 +9,7 @@ struct Realtime: Tier {
       "how browsers get updates: polling, long polling or a WebSocket",
       live: false),
     SettingCatalog.integer(
-      "path.realtime.people", \.tiers.realtime.browserCount, 1...10_000,
+      "path.realtime.clients", \.tiers.realtime.browserCount, 1...10_000,
       "number of browsers that subscribe to updates",
       live: false),
     SettingCatalog.span(

@@ -17,13 +17,13 @@ extension Services {
       "path.services.service", \.tiers.services.service,
       "service time of a call on one CPU"),
     SettingCatalog.integer(
-      "path.services.processors", \.tiers.services.cpus, 1...1000,
+      "path.services.cpus", \.tiers.services.cpus, 1...1000,
       "CPUs per pod; the work of each call is divided among them"),
     SettingCatalog.share(
       "path.services.serial", \.tiers.services.serial,
       "share of a call's work that can't run in parallel (the serial fraction in Amdahl's law)"),
     SettingCatalog.share(
-      "path.services.exchange", \.tiers.services.exchange,
+      "path.services.coherence", \.tiers.services.coherence,
       "coordination overhead that each extra CPU adds, as a share of a call's single-CPU time"
     ),
     SettingCatalog.share(
@@ -53,7 +53,9 @@ extension Services {
   static let metrics: [MetricDefinition<Self>] = [
     .count("calls", "calls sent to services", \.callsMade),
     .count("retries", "calls that were retried", \.retries),
-    .count("not_asked", "calls blocked by an open circuit breaker", \.shortCircuited),
+    .count(
+      "short_circuited", key: "not_asked", metric: "not_asked",
+      "calls blocked by an open circuit breaker", \.shortCircuited),
     .count("opened", "times a circuit breaker opened", \.opened),
     .gauge("pods", "running pods", \.pods),
   ]
@@ -65,7 +67,7 @@ extension Services {
     var service = Distribution.exponential(.milliseconds(2))
     var cpus = 1
     var serial = 0.0
-    var exchange = 0.0
+    var coherence = 0.0
     var errors = 0.0
     var timeout = SimDuration.milliseconds(100)
     var retries = 1
@@ -80,7 +82,7 @@ extension Services {
     func time(for work: Int64) -> Int64 {
       if cpus == 1 { return work }
       let count = Double(cpus)
-      return Int64(Double(work) * (serial + (1 - serial) / count + exchange * (count - 1)))
+      return Int64(Double(work) * (serial + (1 - serial) / count + coherence * (count - 1)))
     }
   }
   enum Calls: String, CaseIterable, Sendable {

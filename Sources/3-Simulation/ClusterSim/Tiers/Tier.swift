@@ -153,7 +153,9 @@ public struct Flow: Sendable, Equatable {
 
   public static let definitions: [MetricDefinition<Flow>] = [
     .gauge("in", metric: "", "requests received", \.entered),
-    .gauge("answered", metric: "requests{state=answered}", "requests the tier served", \.served),
+    .gauge(
+      "succeeded", key: "answered", metric: "requests{state=answered}", "requests the tier served",
+      \.served),
     .gauge("passed", metric: "requests{state=passed}", "requests forwarded", \.passed),
     .gauge("refused", metric: "requests{state=refused}", "requests rejected on arrival", \.refused),
     .gauge("lost", metric: "requests{state=lost}", "requests accepted but never served", \.lost),

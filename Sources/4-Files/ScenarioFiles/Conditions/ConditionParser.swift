@@ -208,7 +208,7 @@ extension ConditionParser {
   private mutating func unknownMetric(_ text: String) -> String {
     let word = Sanitized.line(text)
     let joined = tokens.optional().map { ["\(word)_\($0.text)"] } ?? []
-    let all = MetricCatalog.all.map(\.standardName)
+    let all = MetricCatalog.all.map(\.name)
     let near = Nearest.name(to: word, among: all).map { [$0] } ?? []
     let meant = [joined, Self.metricGuesses[word] ?? [], near].map {
       $0.filter { MetricCatalog.find($0) != nil }

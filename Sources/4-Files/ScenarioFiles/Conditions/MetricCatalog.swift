@@ -110,40 +110,16 @@ extension ConditionMetric {
   }
 }
 
-extension ConditionMetric {
-  /// Some metric names in reports contain nonstandard words. This maps each such word to the
-  /// standard term that the manual uses.
-  private static let standardWords: [Substring: Substring] = [
-    "answer_time": "query_time", "answerable_reads": "readable_keys",
-    "answerable_writes": "writable_keys", "answered": "succeeded", "asked": "lookups",
-    "left_out": "ejected", "not_asked": "short_circuited", "old_answers": "stale_answers",
-    "old_pages": "stale_pages", "parts": "subqueries", "turned_away": "rejected",
-    "unanswered": "no_response", "unsynced_copies": "unsynced_writes",
-  ]
-
-  /// The metric's name in the standard terms that the manual uses, such as `rejected` for
-  /// `turned_away`. Reports use `name` instead.
-  public var standardName: String {
-    name.split(separator: ".").map { Self.standardWords[$0] ?? $0 }.joined(separator: ".")
-  }
-
-  /// The metric's syntax as in `form`, but with `name` replaced by `standardName`.
-  public var standardForm: String { standardName + form.dropFirst(name.count) }
-}
-
 /// The metrics that conditions can refer to. Conditions can also refer to settings, as in
 /// `settings.storage.r`.
 public enum MetricCatalog {
   public static let all: [ConditionMetric] =
     clients + others + verdicts + cluster + queries + families + greedy + servers + tiers
 
-  /// Finds a metric by name. Accepts both the name that reports use and the `standardName` that the
-  /// manual uses.
   public static func find(_ name: String) -> ConditionMetric? { byName[name] }
 
   private static let byName = Dictionary(
-    all.map { ($0.name, $0) } + all.map { ($0.standardName, $0) },
-    uniquingKeysWith: { first, _ in first })
+    all.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
 
   private static let servers = ServerKind.all.flatMap { kind in
     kind.definitions.map { definition in
@@ -264,11 +240,11 @@ public enum MetricCatalog {
 
   private static let others = [
     ConditionMetric(
-      name: "answerable_reads", unit: .share,
+      name: "readable_keys", unit: .share,
       meaning: "share of the location's reads that can reach a read quorum",
       source: .location { $0.availableShare(location: $1).reads }),
     ConditionMetric(
-      name: "answerable_writes", unit: .share,
+      name: "writable_keys", unit: .share,
       meaning: "share of the location's writes that can reach a write quorum",
       source: .location { $0.availableShare(location: $1).writes }),
     ConditionMetric(

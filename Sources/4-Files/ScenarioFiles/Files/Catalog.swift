@@ -15,36 +15,13 @@ public enum Catalog {
   /// Names of the built-in lessons in the order of the menu.
   public static var lessonNames: [String] { EmbeddedFile.lessons.map(\.name) }
 
-  /// Maps names from earlier releases to their current names.
-  private static let renamed = ["partition-cost": "two-coasts"]
-
-  /// For each removed lesson, the lesson that now teaches the same material, and the number of steps
-  /// that the removed lesson had.
-  private static let merged: [String: (successor: String, steps: Int)] = [
-    "everybody-signs": ("nobody-noticed", 2), "the-late-copy": ("my-comment-is-gone", 1),
-    "the-fair-porter": ("one-slow-counter", 1), "slower-every-day": ("by-author", 1),
-    "the-dark-shelf": ("empty-shelf", 1), "one-door": ("one-big-server", 2),
-    "bank-cart-feed": ("pacelc", 2),
-  ]
-
-  /// Returns the current name of a built-in scenario or lesson. `name` may be an old name, from
-  /// before the scenario or lesson was renamed or merged into another.
-  public static func canonicalName(_ name: String) -> String {
-    merged[name]?.successor ?? renamed[name] ?? name
-  }
-
-  /// Whether `name` is a lesson that was merged into another, and `steps` are all that it had.
-  public static func isFinishedMergedLesson(_ name: String, steps: Int) -> Bool {
-    merged[name].map { steps >= $0.steps } == true
-  }
-
   /// A built-in scenario or lesson; nil if there is none with that name.
   ///
   /// Throws `ScenarioError` if the built-in file is invalid. A test ensures that all are valid.
   public static func builtIn(_ name: String) throws(ScenarioError) -> Scenario? {
     if let known = preloaded.withLock({ $0.scenarios[name] }) { return known }
     guard let bytes = bytes(of: name) else { return nil }
-    return try Scenario.read(bytes, file: "built-in:\(name)")
+    return try Scenario.read(builtIn: bytes, named: name)
   }
 
   private static let preloaded = Mutex((scenarios: [String: Scenario](), topics: [ReviewTopic?]()))
@@ -67,7 +44,6 @@ public enum Catalog {
 
   /// The YAML source of a built-in scenario or lesson, for users to copy and edit.
   public static func bytes(of name: String) -> [UInt8]? {
-    let name = canonicalName(name)
     func find(_ files: [EmbeddedFile]) -> [UInt8]? { files.first { $0.name == name }?.bytes }
     return find(EmbeddedFile.scenarios) ?? find(EmbeddedFile.lessons) ?? find(EmbeddedFile.figures)
       ?? find(EmbeddedFile.published)
@@ -90,7 +66,7 @@ public enum Catalog {
     let known = preloaded.withLock { $0.topics }
     if index < known.count { return known[index] }
     let file = EmbeddedFile.reviewTopics[index]
-    return (try? Scenario.read(file.bytes, file: "built-in:\(file.name)"))?.review
+    return (try? Scenario.read(builtIn: file.bytes, named: file.name))?.review
   }
 
   /// The built-in scenarios that have on-call exercises.

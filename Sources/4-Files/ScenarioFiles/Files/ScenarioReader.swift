@@ -5,7 +5,15 @@ extension Scenario {
   /// Reads a scenario from a file's bytes. `file` is the file name to use in messages. Throws
   /// a `ScenarioError` that holds all of the file's mistakes.
   public static func read(_ bytes: [UInt8], file: String) throws(ScenarioError) -> Scenario {
-    let root = try YAMLParser.parse(bytes, file: file)
+    try read(Migration.scenario(YAMLParser.parse(bytes, file: file)))
+  }
+
+  /// A built-in file needs no migration, which a test checks.
+  static func read(builtIn bytes: [UInt8], named name: String) throws(ScenarioError) -> Scenario {
+    try read(YAMLParser.parse(bytes, file: "built-in:\(name)"))
+  }
+
+  static func read(_ root: YAMLNode) throws(ScenarioError) -> Scenario {
     let reader = ScenarioReader()
     do { return try reader.scenario(root) } catch {
       var search = MistakeSearch(root, reader)
@@ -54,7 +62,7 @@ public struct ScenarioReader {
       Field("opens", .record(Scenario.Opening.fields), "where the dashboard opens it"),
       Field("story", .record(Story.fields), "the header of a figure: its question and its result"),
       Field("seed", .seed, "the random seed"),
-      Field("for", .duration, "how long `run` simulates (default 60s)", aliases: ["duration"]),
+      Field("for", .duration, "how long `run` simulates (default 60s)"),
     ] + clusterFields + [
       Field("actions", .list(.record(ActionListReader.plannedFields)), "what happens, and when"),
       Field("objectives", .list(.text), "conditions that must hold, such as availability >= 99%"),

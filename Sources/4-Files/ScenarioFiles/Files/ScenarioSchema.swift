@@ -22,19 +22,12 @@ public struct ScenarioSchema {
   }
 
   private mutating func keywords(of table: FieldTable) -> Keywords {
-    var properties: Keywords = []
-    for field in table.fields {
-      let value = JSONValue.object(
-        [("description", .string(field.help))] + keywords(of: field.type))
-      properties += ([field.name] + field.aliases).map { ($0, value) }
-    }
-    let required = table.fields.filter(\.isRequired).map { field -> JSONValue in
-      let spellings = ([field.name] + field.aliases).map { [("required", Self.strings([$0]))] }
-      return .object(Self.anyOf(spellings))
+    let properties: Keywords = table.fields.map { field in
+      (field.name, .object([("description", .string(field.help))] + keywords(of: field.type)))
     }
     return Self.type("object")
       + [("properties", .object(properties)), ("additionalProperties", .bool(false))]
-      + (required.isEmpty ? [] : [("allOf", .array(required))])
+      + (table.required.isEmpty ? [] : [("required", Self.strings(table.required))])
   }
 
   private mutating func keywords(of type: FieldType) -> Keywords {

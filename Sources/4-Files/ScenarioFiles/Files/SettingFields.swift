@@ -14,7 +14,7 @@ enum SettingFields {
   /// Returns advice on how to write a setting that is misnamed or in the wrong section.
   static func advice(for path: String) -> String? {
     let meant =
-      SettingCatalog.find(path).map { [$0.standardPath] } ?? SettingCatalog.meant(by: path)
+      SettingCatalog.find(path).map { [$0.path] } ?? SettingCatalog.meant(by: path)
     return forms(of: meant)
   }
 
@@ -32,7 +32,7 @@ enum SettingFields {
         })
     }
     let (prefix, wanted) = (section + ".", stems(word))
-    let overlaps = SettingCatalog.all.map(\.standardPath).filter { $0.hasPrefix(prefix) }.map {
+    let overlaps = SettingCatalog.all.map(\.path).filter { $0.hasPrefix(prefix) }.map {
       (path: $0, count: stems($0.dropFirst(prefix.count)).intersection(wanted).count)
     }
     let most = max(1, overlaps.map(\.count).max() ?? 0)
@@ -72,13 +72,13 @@ enum SettingFields {
   }
 
   private static func settings(below prefix: String) -> [Field] {
-    SettingCatalog.all.filter { $0.path.hasPrefix(prefix) }.map { setting in
-      let names = setting.spellings.map { String($0.dropFirst(prefix.count)) }
+    SettingCatalog.all.filter { $0.path.hasPrefix(prefix) }.flatMap { setting in
       let kinds = [setting.kind] + (setting.level.map { [$0.kind] } ?? [])
-      return Field(
-        names[0], .anyOf(kinds.map(FieldType.setting)),
-        "\(setting.meaning) (default \(setting.text(in: defaults)))",
-        aliases: Array(names.dropFirst()))
+      return setting.spellings.map {
+        Field(
+          String($0.dropFirst(prefix.count)), .anyOf(kinds.map(FieldType.setting)),
+          "\(setting.meaning) (default \(setting.text(in: defaults)))")
+      }
     }
   }
 

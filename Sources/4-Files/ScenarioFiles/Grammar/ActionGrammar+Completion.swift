@@ -67,7 +67,7 @@ extension ActionGrammar {
     case (.transfer, 2), (.promote, 2): return [("group", "choose a replica group")]
     case (.transfer, 3), (.promote, 3): return [("1", "the first replica group")]
     case (.set, 1):
-      return SettingCatalog.all.filter(\.live).map { ($0.standardPath, $0.meaning) }
+      return SettingCatalog.all.filter(\.live).map { ($0.path, $0.meaning) }
     case (.set, 2): return SettingCatalog.find(words[1]).map(values) ?? []
     case (.split, 2): return [("8", "default number of subkeys"), ("1", "undo the split")]
     case (.append, 2): return [("milk", "the item to add: any one word")]

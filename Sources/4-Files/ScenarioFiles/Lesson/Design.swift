@@ -16,7 +16,7 @@ public struct Design: Equatable, Sendable {
       /// per user and the peak factor. Together they determine the request rate.
       case users, requestsPerUser, peak
     }
-    public let what: String
+    public let name: String
     public let targets: [Target]
     public let values: [String]
     /// The unit price. The cost is this price times the chosen value. If the value is a number of
@@ -58,7 +58,7 @@ public struct Design: Equatable, Sendable {
   /// the nearest value that it offers.
   public func choice(following figures: [String: String]) -> [Int] {
     zip(parts, initialChoice).map { part, initial in
-      guard let figure = figures[part.what] else { return initial }
+      guard let figure = figures[part.name] else { return initial }
       if let index = part.values.firstIndex(of: figure) { return index }
       let numbers = part.values.compactMap { Double($0) }
       guard let wanted = Double(figure), numbers.count == part.values.count else { return initial }
@@ -171,17 +171,15 @@ struct DesignReader {
         "for", .duration, "how long the cluster runs before its goals are checked", isRequired: true
       ),
       Field(
-        "passes", .map(.text), "named example designs that must meet the goals",
-        aliases: ["wins"]),
+        "passes", .map(.text), "named example designs that must meet the goals"),
       Field(
-        "fails", .map(.text), "named example designs that must not meet the goals",
-        aliases: ["loses"]),
+        "fails", .map(.text), "named example designs that must not meet the goals"),
     ])
 
   private static let partFields = FieldTable(
     "a part",
     [
-      Field("name", .text, "the label of this design choice", aliases: ["what"], isRequired: true),
+      Field("name", .text, "the label of this design choice", isRequired: true),
       Field("set", .text, "setting paths, or `servers` for the server count", isRequired: true),
       Field(
         "values", .text, "the values to choose from, such as `1 2 4` or `1..8`", isRequired: true),
@@ -228,8 +226,8 @@ struct DesignReader {
     for word in try words(set) {
       switch word {
       case "servers": targets.append(.servers)
-      case "users", "people": targets.append(.users)
-      case "requests_per_user", "clicks": targets.append(.requestsPerUser)
+      case "users": targets.append(.users)
+      case "requests_per_user": targets.append(.requestsPerUser)
       case "peak": targets.append(.peak)
       default:
         guard SettingCatalog.find(word) != nil else {
@@ -252,7 +250,7 @@ struct DesignReader {
       }
     }
     return Design.Part(
-      what: try fields.require("name").line(limit: 40), targets: targets, values: try words(values),
+      name: try fields.require("name").line(limit: 40), targets: targets, values: try words(values),
       price: price, start: start)
   }
 }

@@ -17,9 +17,6 @@ public struct Lesson: Equatable, Sendable {
   /// An explanation of why each scaling change, such as adding a cache, helps. Each is shown after
   /// the learner makes that change.
   public var explanations: [ChangeExplanation] = []
-  /// The automated test for the whole lesson. It is set only for lessons in the legacy format,
-  /// where a single test covers all steps.
-  public var proof: Proof?
   /// The steps with each set of the lesson's numbers. Empty if it has no such sets.
   public var draws: [[Step]] = []
   /// The number of the step whose picture the last page shows, or 0 for no picture. Nil unless the
@@ -93,6 +90,8 @@ public struct Lesson: Equatable, Sendable {
     /// Whether the step compares the run so far with its twin, which lacks the writes across the
     /// partition. It then has no goals, and its question comes from the two runs.
     public var comparesTwin = false
+
+    static let maxGoals = 6
 
     /// Whether the lesson can play the step on the learner's behalf.
     public var hasSolution: Bool { shift == nil && design?.trials.contains(where: \.wins) != false }
@@ -178,13 +177,6 @@ public struct Lesson: Equatable, Sendable {
       self.name = name
       self.actions = actions
     }
-  }
-
-  public struct Proof: Equatable, Sendable {
-    public let length: SimDuration
-    /// The actions to apply. Their times are relative to the start of the lesson.
-    public let actions: [TimedAction]
-    public let bypasses: [Bypass]
   }
 }
 

@@ -14,17 +14,17 @@ extension LessonReader {
       Field("number", .record(numberFields), "a numeric answer, chosen on a slider"),
     ])
 
-  static let numberFields = FieldTable(
+  private static let numberFields = FieldTable(
     "`number`",
     [
       Field(
-        "metric", .text, "the metric whose value is the correct answer", aliases: ["figure"],
+        "metric", .text, "the metric whose value is the correct answer",
         isRequired: true),
       Field(
         "tolerance", .text, "the largest prediction error that still counts as correct",
-        aliases: ["near"], isRequired: true),
-      Field("max", .text, "the slider's maximum value", aliases: ["most"]),
-      Field("start", .text, "the slider's initial value", aliases: ["first"]),
+        isRequired: true),
+      Field("max", .text, "the slider's maximum value"),
+      Field("start", .text, "the slider's initial value"),
     ])
 
   func prediction(
@@ -61,10 +61,8 @@ extension LessonReader {
     return choices
   }
 
-  /// - Parameter derivesMaximum: whether a missing `max` field defaults to 20 times the tolerance,
-  ///   as in the legacy format.
-  public func number(
-    _ node: YAMLNode, _ ask: LessonText, _ names: ActionNames, derivesMaximum: Bool = false
+  private func number(
+    _ node: YAMLNode, _ ask: LessonText, _ names: ActionNames
   ) throws(ScenarioError) -> Lesson.Prediction {
     let fields = try node.fields(Self.numberFields)
     let metricNode = try fields.require("metric")
@@ -80,12 +78,7 @@ extension LessonReader {
       return value
     }
     let tolerance = try amount("tolerance")
-    var maximum = 1.0
-    if fields["max"] != nil {
-      maximum = try amount("max")
-    } else if metric.unit != .share {
-      maximum = derivesMaximum ? tolerance * 20 : try amount("max")
-    }
+    let maximum = fields["max"] == nil && metric.unit == .share ? 1 : try amount("max")
     return .init(
       ask: ask, kind: .number(metric, tolerance: tolerance, maximum: maximum),
       initialValue: fields["start"] == nil ? nil : min(maximum, try amount("start")))

@@ -9,8 +9,7 @@ extension LessonReader {
       Field("say", .text, "the instructions; {METRIC} inserts a metric's value", isRequired: true),
       Field(
         "setup", .anyOf([.text, .record(ScenarioReader.setupFields)]),
-        "starts this step on a new cluster: a named database, or the scenario with these overrides",
-        aliases: ["fresh"]),
+        "starts this step on a new cluster: a named database, or the scenario with these overrides"),
       Field(
         "actions", .list(.record(ActionListReader.plannedFields)),
         "with `setup`: actions on the new cluster, which runs for 6s before the step begins"),
@@ -18,7 +17,7 @@ extension LessonReader {
       Field("control", .anyOf([.text, .map(.text)]), "a setting that the + and - keys adjust"),
       Field("offer", .map(.text), "up to 9 actions for the digit keys, as `LABEL: ACTION` pairs"),
       Field("goal", .map(.text), "the goals, as `DESCRIPTION: CONDITION` pairs"),
-      Field("for", .duration, "how long the goals must hold", aliases: ["duration"]),
+      Field("for", .duration, "how long the goals must hold"),
       Field("expect", .text, "what the conclusion asserts; the step ends only when it is true"),
       Field("hint", .text, "the keys to press, shown on request", isRequired: true),
       Field("conclude", .text, "the conclusion shown after the step", isRequired: true),
@@ -41,8 +40,7 @@ extension LessonReader {
       Field("stage", .record(stageFields), "a load increase to handle within a cost budget"),
       showField,
       Field(
-        "unguided", .flag, "if true, the learner must diagnose the fault, and undo is disabled",
-        aliases: ["alone"]),
+        "unguided", .flag, "if true, the learner must diagnose the fault, and undo is disabled"),
     ])
 
   /// Reads a step. `names` holds the names valid at the start of the step, and is updated to those
@@ -97,7 +95,7 @@ extension LessonReader {
     var predict: Lesson.Prediction?
     if let node = fields["predict"] { predict = try prediction(node, known) }
     let control = try fields["control"].map(control)
-    let holdDuration = try fields["for"]?.span(in: .milliseconds(100) ... .seconds(600)) ?? .zero
+    let holdDuration = try fields["for"]?.span(in: .zero ... .seconds(3600)) ?? .zero
     var puzzle: Puzzle?
     if let node = fields["puzzle"] { puzzle = try self.puzzle(node, solvedBy: act) }
     var expectation: Condition?
@@ -189,8 +187,9 @@ extension LessonReader {
     _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> [Lesson.Goal] {
     let entries = try node.mapping(example: "two servers are dead")
-    guard (1...6).contains(entries.count) else {
-      throw node.fail("`goal` needs 1 to 6 entries of the form `DESCRIPTION: CONDITION`")
+    guard (1...Lesson.Step.maxGoals).contains(entries.count) else {
+      throw node.fail(
+        "`goal` needs 1 to \(Lesson.Step.maxGoals) entries of the form `DESCRIPTION: CONDITION`")
     }
     return try entries.map { entry throws(ScenarioError) in
       let condition = try condition(entry.value, "a goal", names)

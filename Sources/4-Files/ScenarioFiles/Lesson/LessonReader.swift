@@ -23,7 +23,7 @@ struct LessonReader {
     "Networking HTTP Web Sockets", "Logging Metrics and Automation",
   ]
 
-  static let type = FieldType.anyOf([.record(lessonFields), .record(legacyFields)])
+  static let type = FieldType.record(lessonFields)
   public static let actions = FieldType.list(.record(ActionListReader.stepFields))
 
   static let showField = Field(
@@ -50,7 +50,6 @@ struct LessonReader {
     ])
 
   func lesson(_ node: YAMLNode) throws(ScenarioError) -> Lesson {
-    if node["proof"] != nil { return try legacyLesson(node) }
     let fields = try node.fields(Self.lessonFields)
     let title = try fields.require("title").line(limit: 60)
     let topic = try fields.require("topic").line(limit: 60)
@@ -83,7 +82,7 @@ struct LessonReader {
     var reader = self
     for item in try node.list("steps", limit: 32) {
       let item = try inserting(numbers, into: item)
-      if let setup = item["setup"] ?? item["fresh"] {
+      if let setup = item["setup"] {
         reader.database = setup.entries == nil ? try DatabaseSetup(setup) : nil
       }
       var step = try reader.step(item, &names, isFirst: steps.isEmpty)
@@ -120,12 +119,17 @@ struct LessonReader {
 }
 
 extension YAMLNode {
-  /// Reads a lesson text, which may embed metrics in braces (`{…}`).
+  /// Reads a lesson text, which may embed metrics in braces (`{…}`). `{{` is a brace itself.
   func lessonText(_ what: String? = nil, names: ActionNames) throws(ScenarioError) -> LessonText {
     let text = try text(what, limit: 600)
     var parts: [LessonText.Part] = []
     var rest = text[...]
     while let open = rest.firstIndex(of: "{") {
+      if rest[open...].hasPrefix("{{") {
+        parts.append(.text(String(rest[...open])))
+        rest = rest[open...].dropFirst(2)
+        continue
+      }
       let column = text.distance(from: text.startIndex, to: open) + 1
       guard let close = rest[open...].firstIndex(of: "}") else {
         let message = "'{' starts a {METRIC} placeholder, but the '}' is missing"

@@ -8,10 +8,10 @@ public struct OnCall: Equatable, Sendable {
   /// server that the exercise picks.
   public struct Incident: Equatable, Sendable {
     /// A description of what happened. It is revealed at the end of the on-call exercise.
-    public let what: String
+    public let cause: String
     public let fault: String
     /// The actions that make up the best known response to the incident.
-    public let best: [String]
+    public let fix: [String]
   }
   public let say: String
   public let incidents: [Incident]
@@ -31,9 +31,9 @@ public struct OnCall: Equatable, Sendable {
 /// One on-call exercise: the fault that the learner has to handle, and the best known response.
 public struct Shift: Equatable, Sendable {
   public let number: UInt64
-  public let what: String
+  public let cause: String
   public let fault: TimedAction
-  public let best: [Action]
+  public let fix: [Action]
 
   /// Scores the learner's response. 100 means as good as the best known response, 0 means as bad as
   /// doing nothing, and a negative score means worse than doing nothing.
@@ -45,9 +45,9 @@ public struct Shift: Equatable, Sendable {
   public func summary(you: Int, baseline: Int, best: Int) -> String {
     let words = MetricUnit.count.words
     let seconds = Int((fault.at - Instant.zero).seconds)
-    let move = self.best.map(\.text).joined(separator: ", ")
+    let move = self.fix.map(\.text).joined(separator: ", ")
     return "Night \(number): \(Self.score(you: you, baseline: baseline, best: best)) points. "
-      + "\(what) The incident began after \(seconds)s. "
+      + "\(cause) The incident began after \(seconds)s. "
       + "Failed, stale or lost requests totaled \(words(Double(you))), "
       + "vs. \(words(Double(baseline))) with no action "
       + "and \(words(Double(best))) with the best known fix (\(move))."
@@ -74,8 +74,8 @@ extension Scenario {
       }
     }
     let shift = Shift(
-      number: number, what: OnCall.fill(chosen.what, host),
-      fault: TimedAction(at: at, action: action(chosen.fault)), best: chosen.best.map(action))
+      number: number, cause: OnCall.fill(chosen.cause, host),
+      fault: TimedAction(at: at, action: action(chosen.fault)), fix: chosen.fix.map(action))
     var scenario = self
     scenario.configuration.seed = number
     scenario.configuration.actions = [shift.fault]
@@ -102,7 +102,7 @@ extension Scenario {
 extension OnCall {
   /// A shift's hint. It lists the remedies of all incidents, so it doesn't tell which has happened.
   fileprivate var runbook: String {
-    let remedies = incidents.flatMap(\.best).uniqued.map { ":" + Self.fill($0, "NODE") }
+    let remedies = incidents.flatMap(\.fix).uniqued.map { ":" + Self.fill($0, "NODE") }
     return (["One of these helps. Type it:"] + remedies).joined(separator: "\n")
   }
 
@@ -122,19 +122,19 @@ struct OnCallReader {
         "say", .text, "what the learner is told when the on-call shift begins", isRequired: true),
       Field(
         "incidents", .list(.record(incidentFields)), "the possible incidents; one occurs per shift",
-        aliases: ["troubles"], isRequired: true),
+        isRequired: true),
     ])
 
   private static let incidentFields = FieldTable(
     "an incident",
     [
       Field(
-        "cause", .text, "what happened, revealed after the shift", aliases: ["what"],
+        "cause", .text, "what happened, revealed after the shift",
         isRequired: true),
       Field(
         "fault", .text, "the action that causes the incident; HOST stands for the affected server",
         isRequired: true),
-      Field("fix", .list(.text), "the best known response", aliases: ["best"], isRequired: true),
+      Field("fix", .list(.text), "the best known response", isRequired: true),
     ])
 
   func onCall(_ node: YAMLNode) throws(ScenarioError) -> OnCall {
@@ -145,10 +145,10 @@ struct OnCallReader {
 
   private func incident(_ node: YAMLNode) throws(ScenarioError) -> OnCall.Incident {
     let fields = try node.fields(Self.incidentFields)
-    let best = try fields.require("fix").list(limit: 8).map(action)
+    let fix = try fields.require("fix").list(limit: 8).map(action)
     return OnCall.Incident(
-      what: try fields.require("cause").line(limit: 160),
-      fault: try action(fields.require("fault")), best: best)
+      cause: try fields.require("cause").line(limit: 160),
+      fault: try action(fields.require("fault")), fix: fix)
   }
 
   /// Reads an incident's action and returns its text. Validates the action by parsing it with the

@@ -17,7 +17,7 @@ struct ReviewReader {
     [
       Field("topic", .text, "the topic's name in the menu", isRequired: true),
       Field(
-        "keywords", .list(.text), "additional search terms for the menu", aliases: ["also"]),
+        "keywords", .list(.text), "additional search terms for the menu"),
       Field("path", .text, "the learning path's ID; start it with `clustertop lesson ID`"),
       Field("lessons", .map(.record(cardFields)), "the topic's lessons, by name"),
       Field(
@@ -26,8 +26,7 @@ struct ReviewReader {
       Field("summary", .list(.text), "the paragraphs shown at the end of the learning path"),
       Field("statements", .list(.record(statementFields)), "claims to test by experiment"),
       Field(
-        "terms", .map(.anyOf([.text, .record(termFields)])), "terms with their definitions",
-        aliases: ["words"]),
+        "terms", .map(.anyOf([.text, .record(termFields)])), "terms with their definitions"),
       Field("questions", .list(.anyOf([.text, .record(questionFields)])), "interview questions"),
     ])
 
@@ -35,11 +34,11 @@ struct ReviewReader {
     "a lesson's entry",
     [
       Field("term", .text, "the term that the lesson teaches", isRequired: true),
-      Field("teaser", .text, "menu text to show instead of `about`", aliases: ["line"]),
+      Field("teaser", .text, "menu text to show instead of `about`"),
       Field(
-        "keywords", .list(.text), "additional search terms for the menu", aliases: ["also"]),
-      Field("takeaway", .text, "the lesson's main point", aliases: ["keep"]),
-      Field("advice", .text, "how to apply the lesson at work", aliases: ["work"]),
+        "keywords", .list(.text), "additional search terms for the menu"),
+      Field("takeaway", .text, "the lesson's main point"),
+      Field("advice", .text, "how to apply the lesson at work"),
       Field("try", .text, "an experiment to try after the lesson, beginning with its key"),
       Field(
         "select", .text,
@@ -54,8 +53,7 @@ struct ReviewReader {
     [
       Field("means", .text, "the definition, in one sentence", isRequired: true),
       Field(
-        "synonyms", .list(.text), "other names for the same thing, which get this definition",
-        aliases: ["keywords"]),
+        "synonyms", .list(.text), "other names for the same thing, which get this definition"),
       Field("related", .list(.text), "words whose search lists this term, but only as related"),
       Field("see", .text, "the most closely related lesson, scenario or command"),
       Field("simulated", .flag, "false if the simulator doesn't model this concept"),
@@ -74,12 +72,10 @@ struct ReviewReader {
     Statement.Kind.allCases.map { Field($0.rawValue, .text, "the sentence, as a \($0.rawValue)") }
       + [
         Field("id", .text, "a name that keeps the learner's mark when the sentence is reworded"),
-        Field("formerly", .list(.text), "the sentences that it had before it had an `id`"),
         Field("why", .text, "the explanation", isRequired: true),
         Field(
           "setup", .record(ScenarioReader.setupFields),
-          "changes to the scenario's cluster and settings, applied to every cluster in `compare`",
-          aliases: ["fresh"]),
+          "changes to the scenario's cluster and settings, applied to every cluster in `compare`"),
         Field("do", LessonReader.actions, "actions to run in each cluster in `compare`"),
         Field("measure", .map(.text), "the metric to compare, as `label: metric`"),
         Field("compare", .map(.record(sideFields)), "2 to 5 named clusters to compare"),
@@ -88,14 +84,12 @@ struct ReviewReader {
           "the differences between the first and last clusters; required if there are several"),
         Field("larger", .text, "the cluster for which `measure` should be larger, or `neither`"),
         Field(
-          "tradeoff", .map(.text), "a second metric that shows the trade-off, as `label: metric`",
-          aliases: ["beside"]),
+          "tradeoff", .map(.text), "a second metric that shows the trade-off, as `label: metric`"),
         Field(
-          "warm_up", .duration, "how long to run before measuring (default 3s)",
-          aliases: ["after"]),
-        Field("for", .duration, "the measurement period (default 10s)", aliases: ["duration"]),
+          "warm_up", .duration, "how long to run before measuring (default 3s)"),
+        Field("for", .duration, "the measurement period (default 10s)"),
         Field("assumed", .text, "an assumption on which the result depends"),
-        Field("not_simulated", .text, "what the simulation leaves out", aliases: ["missing"]),
+        Field("not_simulated", .text, "what the simulation leaves out"),
         Field("try", .text, "what to try after opening the cluster in the dashboard"),
       ])
 
@@ -216,7 +210,7 @@ struct ReviewReader {
     let trial = fields["measure"] == nil ? nil : try trial(fields)
     let labels = trial.map { [$0.label] + $0.sides.map(\.name) } ?? []
     return Statement(
-      kind: kind, id: id, sentence: sentence, formerSentences: try lines(fields, "formerly"),
+      kind: kind, id: id, sentence: sentence,
       why: why, trial: trial, assumed: try fields["assumed"]?.line(limit: 200),
       notSimulated: try fields["not_simulated"]?.line(limit: 200),
       tryLive: try fields["try"]?.line(limit: 200),
@@ -255,7 +249,7 @@ struct ReviewReader {
       warmUp: try fields["warm_up"]?.span(in: spans) ?? .seconds(3),
       length: try fields["for"]?.span(in: spans) ?? .seconds(10),
       differences: first.differences(from: last, paths: paths),
-      declared: try lines(fields, "varies").map { SettingCatalog.find($0)?.standardPath ?? $0 })
+      declared: try lines(fields, "varies").map { SettingCatalog.find($0)?.path ?? $0 })
   }
 
   /// Reads a label and its metric, as in `{stale reads: stale_share}`.

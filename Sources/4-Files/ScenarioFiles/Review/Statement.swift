@@ -11,8 +11,6 @@ public struct Statement: Equatable, Sendable {
   /// `id`, as in `cache/long-ttl`. If the file gives no `id`, it is the sentence.
   public let id: String
   public let sentence: String
-  /// Earlier wordings, under which marks were stored before the statement had an ID.
-  public let formerSentences: [String]
   /// An explanation of why the claim is true. If the claim can't be measured, this explanation is
   /// the only evidence for it.
   public let why: String
@@ -113,11 +111,11 @@ extension Statement.Side {
     }
     for setting in paths.compactMap(SettingCatalog.find)
     where setting.get(cluster.settings) != setting.get(other.cluster.settings)
-      && !differences.contains(where: { $0.name == setting.standardPath })
+      && !differences.contains(where: { $0.name == setting.path })
     {
       differences.append(
         .init(
-          name: setting.standardPath, first: setting.text(in: cluster.settings),
+          name: setting.path, first: setting.text(in: cluster.settings),
           last: setting.text(in: other.cluster.settings)))
     }
     if actions != other.actions {

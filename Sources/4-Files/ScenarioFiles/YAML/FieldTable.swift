@@ -20,9 +20,7 @@ package final class FieldTable: Sendable {
     init(_ fields: [Field]) {
       self.fields = fields
       required = fields.filter(\.isRequired).map(\.name)
-      indexByName = fields.indices.reduce(into: [:]) { indices, index in
-        for name in [fields[index].name] + fields[index].aliases { indices[name] = index }
-      }
+      indexByName = fields.indices.reduce(into: [:]) { $0[fields[$1].name] = $1 }
     }
   }
 
@@ -48,14 +46,10 @@ package final class FieldTable: Sendable {
   /// The names of the fields that must be given.
   var required: [String] { contents.required }
 
-  /// The field with this name or alias.
   subscript(name: String) -> Field? {
     let contents = contents
     return contents.indexByName[name].map { contents.fields[$0] }
   }
-
-  /// The name of the field with this name or alias.
-  func ownName(of name: String) -> String? { self[name]?.name }
 }
 
 package struct Field: Sendable {
@@ -63,18 +57,12 @@ package struct Field: Sendable {
   let type: FieldType
   /// A phrase that explains the field. It appears in editors and in the error for a missing field.
   let help: String
-  /// Other names that are accepted for the field.
-  let aliases: [String]
   let isRequired: Bool
 
-  package init(
-    _ name: String, _ type: FieldType, _ help: String, aliases: [String] = [],
-    isRequired: Bool = false
-  ) {
+  package init(_ name: String, _ type: FieldType, _ help: String, isRequired: Bool = false) {
     self.name = name
     self.type = type
     self.help = help
-    self.aliases = aliases
     self.isRequired = isRequired
   }
 }

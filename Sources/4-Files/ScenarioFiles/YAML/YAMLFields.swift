@@ -8,24 +8,21 @@ public struct YAMLFields {
   public let entries: [YAMLNode.Entry]
   /// The table that declares the fields. Without one, any name is accepted.
   private let table: FieldTable?
-  /// The first entry of each field, by the field's own name.
   private let byName: [String: YAMLNode.Entry]
 
   package init(_ entries: [YAMLNode.Entry], of owner: YAMLNode, table: FieldTable? = nil) {
     (self.owner, self.entries, self.table) = (owner, entries, table)
-    byName = Dictionary(
-      entries.map { (table?.ownName(of: $0.key) ?? $0.key, $0) },
-      uniquingKeysWith: { first, _ in first })
+    byName = Dictionary(entries.map { ($0.key, $0) }, uniquingKeysWith: { first, _ in first })
   }
 
-  /// The value of a field, under its name or any of its aliases. Errors call the value `name`.
+  /// The value of a field. Errors call the value `name`.
   public subscript(name: String) -> YAMLNode? {
     var node = entry(name)?.value
     node?.label = name
     return node
   }
 
-  func entry(_ name: String) -> YAMLNode.Entry? { byName[table?.ownName(of: name) ?? name] }
+  func entry(_ name: String) -> YAMLNode.Entry? { byName[name] }
 
   public func require(_ name: String) throws(ScenarioError) -> YAMLNode {
     if let node = self[name] { return node }
@@ -56,16 +53,12 @@ public struct YAMLFields {
 }
 
 extension YAMLNode {
-  /// The fields of a mapping. Throws if a field is not in `table`, if a field is given twice, or if
-  /// a required field is missing.
+  /// The fields of a mapping. Throws if a field is not in `table`, or a required one is missing.
   package func fields(_ table: FieldTable) throws(ScenarioError) -> YAMLFields {
     let entries = try mapping(table.what, example: table.fields[0].name)
     let fields = YAMLFields(entries, of: self, table: table)
-    for entry in entries {
-      guard table[entry.key] != nil else { throw entry.fail(table.message(forUnknown: entry.key)) }
-      if let first = fields.entry(entry.key), first.key != entry.key {
-        throw entry.duplicates(first)
-      }
+    if let entry = entries.first(where: { table[$0.key] == nil }) {
+      throw entry.fail(table.message(forUnknown: entry.key))
     }
     for name in table.required { _ = try fields.require(name) }
     return fields
@@ -94,6 +87,6 @@ extension FieldTable {
       : names.prefix(6).joined(separator: ", ")
         + " and \(names.count - 6) more, which `clustertop schema` lists"
     return Nearest.message(
-      what, word, among: fields.flatMap { [$0.name] + $0.aliases }, otherwise: "known: " + known)
+      what, word, among: fields.map(\.name), otherwise: "known: " + known)
   }
 }

@@ -96,9 +96,10 @@ extension YAMLNode {
   /// scalar, it is the start of the value.
   func fail(_ error: LineError, offset: Int = 0) -> ScenarioError {
     var position = position
+    let index = indexInFile(offset + error.column - 1)
     switch content {
-    case .scalar(_, .plain): position.column += offset + error.column - 1
-    case .scalar(_, .quoted): position.column += offset + error.column
+    case .scalar(_, .plain): position.column += index
+    case .scalar(_, .quoted): position.column += index + 1
     case .scalar(_, .block), .sequence, .mapping: break
     }
     return ScenarioError(file: file, at: position, error.message)

@@ -7,6 +7,14 @@ public struct YAMLNode: Equatable, Sendable {
   public let content: Content
   /// What error messages call the value. `YAMLFields` sets it to the field's name.
   var label = "a value"
+  /// The edits by which a scalar's text differs from the file's, in the order in which they were made.
+  private(set) var edits: [Edit] = []
+
+  /// Replaces some characters of a text.
+  struct Edit: Equatable, Sendable {
+    let range: Range<Int>
+    let text: String
+  }
 
   public enum Content: Equatable, Sendable {
     /// A scalar's text, with quotes removed and escapes decoded.
@@ -58,6 +66,26 @@ extension YAMLNode {
     YAMLNode(file: file, position: position, content: content)
   }
 
+  /// The text of a scalar; nil for any other node.
+  var scalarText: String? { if case .scalar(let text, _) = content { text } else { nil } }
+
+  /// A scalar after `edits`, which must be in order and not overlap. Mistakes in it are still
+  /// reported at their columns in the file.
+  func applying(_ edits: [Edit]) -> YAMLNode {
+    guard case .scalar(let text, let style) = content, !edits.isEmpty else { return self }
+    var edited = with(.scalar(text.applying(edits), style))
+    edited.edits = self.edits + edits.reversed()
+    return edited
+  }
+
+  /// The index that a character of the text had before any edit.
+  func indexInFile(_ index: Int) -> Int {
+    edits.reversed().reduce(index) { index, edit in
+      let end = edit.range.lowerBound + edit.text.count
+      return index >= end ? index - end + edit.range.upperBound : min(index, edit.range.lowerBound)
+    }
+  }
+
   /// The number of nodes in this subtree, including this one.
   var size: Int {
     switch content {
@@ -65,6 +93,13 @@ extension YAMLNode {
     case .sequence(let items): items.reduce(1) { $0 + $1.size }
     case .mapping(let entries): entries.reduce(1) { $0 + $1.value.size }
     }
+  }
+}
+
+extension String {
+  func applying(_ edits: [YAMLNode.Edit]) -> String {
+    String(
+      edits.reversed().reduce(into: Array(self)) { $0.replaceSubrange($1.range, with: $1.text) })
   }
 }
 

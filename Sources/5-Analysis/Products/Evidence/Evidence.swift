@@ -134,7 +134,7 @@ extension Evidence {
       covering[$0].source
     }
     let objection = objections.compactMap { $0 }.last.map {
-      "\($0.standardPath) \($0.text(in: settings))"
+      "\($0.path) \($0.text(in: settings))"
     }
     let uncovered = source == nil ? objection.map { "no source covers \($0)" } : nil
     differences =

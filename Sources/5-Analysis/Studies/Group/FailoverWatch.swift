@@ -89,7 +89,7 @@ public struct FailoverWatch {
   ) {
     let replication = simulation.settings.replication
     if let contact = simulation.contacts[primary.index] {
-      let limit = contact.timeout + replication.canvass
+      let limit = contact.timeout + replication.electionTimeout
       outlook = .ifSilent(limit...limit)
       guard isMissed || contact.isSilent else { return }
       silence = contact.silence

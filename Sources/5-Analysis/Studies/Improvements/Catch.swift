@@ -276,7 +276,7 @@ public enum Catch: Equatable, Sendable {
       $0.get(before) != $0.get(after) && !inventory.contains($0.path.split(separator: ".").last!)
         && $0.ignored(in: after) == nil && !$0.path.hasPrefix("observe.")
         && !$0.path.hasPrefix("workload.")
-    }.map { .alsoSets(path: $0.standardPath, value: $0.text(in: after)) }
+    }.map { .alsoSets(path: $0.path, value: $0.text(in: after)) }
   }
 
   /// Reports how many more requests failed while the change was being made than fail without it.

@@ -86,7 +86,7 @@ struct HelpSearch {
       add(row, names + asked) { $0.command("open " + id, LineEntry(.command)) }
     }
     for setting in SettingCatalog.all where setting.ignored(in: settings) == nil {
-      let last = String(setting.standardPath.split(separator: ".").last!)
+      let last = String(setting.path.split(separator: ".").last!)
       add(SettingName(setting), setting.meaning, setting.spellings + [last])
     }
     for lesson in lessons where !lesson.isOnCallShift {

@@ -17,10 +17,10 @@ public struct DialSelection: Equatable, Sendable {
       panel.dials(simulation).map { (panel: panel.id, dial: $0) }
     }
     let offered = Self.settings(in: simulation)
-    let advice = "this cluster has dials for " + offered.map(\.standardPath).joined(separator: ", ")
+    let advice = "this cluster has dials for " + offered.map(\.path).joined(separator: ", ")
     guard !path.isEmpty else { throw SettingError("'dial' needs a setting; \(advice)") }
     guard let setting = SettingCatalog.find(path) else {
-      throw SettingError(Nearest.message("setting", path, among: offered.map(\.standardPath)))
+      throw SettingError(Nearest.message("setting", path, among: offered.map(\.path)))
     }
     // A cluster without a cache has one dial in place of the cache's, which adds it.
     let isMissing = setting.path.hasPrefix("cache.") && !simulation.settings.cache.enabled
@@ -102,6 +102,6 @@ extension LessonRunner {
     }
     let dialed = paths.isEmpty ? [] : DialSelection.settings(in: simulation).map(\.path)
     return paths.compactMap { SettingCatalog.find($0) }.last { dialed.contains($0.path) }?
-      .standardPath
+      .path
   }
 }

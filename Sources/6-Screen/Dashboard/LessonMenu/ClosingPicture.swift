@@ -155,7 +155,7 @@ struct ClosingPicture {
 
   private func drawLosers(_ design: Design, _ canvas: inout Canvas) {
     Page.rule("Similar designs that fail", ending.isMeasuring ? "measuring…" : "", &canvas, y: 0)
-    let own = zip(design.parts, design.values(lesson.designChoice)).map { "\($0.what) \($1)" }
+    let own = zip(design.parts, design.values(lesson.designChoice)).map { "\($0.name) \($1)" }
     canvas.phrase(
       1, 1, .bold("✓ ", .fresh) + .strong("Passes: " + own.joined(separator: ", ")),
       end: canvas.width)

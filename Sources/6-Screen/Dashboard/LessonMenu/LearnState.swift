@@ -44,15 +44,15 @@ public struct StatementValues: Equatable, Sendable {
   }
 
   /// The mark of a statement that was seen, but has no values to show.
-  static let unmeasured = StatementValues(first: "-", last: "-")
+  public static let unmeasured = StatementValues(first: "-", last: "-")
 }
 
 extension LearnState {
-  /// What was stored when the user last viewed the statement; nil if they never did. A mark under a
-  /// former sentence has no values, because the experiment may have changed with the wording.
+  /// What was stored when the user last viewed the statement; nil if they never did. A mark is
+  /// under the sentence if the statement had no ID then.
   func mark(of statement: Statement) -> StatementValues? {
-    seen[statement.id] ?? seen[statement.sentence]
-      ?? (statement.formerSentences.contains { seen[$0] != nil } ? .unmeasured : nil)
+    [seen[statement.id], seen[statement.sentence]].compactMap { $0 }
+      .max { $0 == .unmeasured && $1 != .unmeasured }
   }
 
   func result(_ statement: Statement, _ side: Int) -> StatementRun.Result? {

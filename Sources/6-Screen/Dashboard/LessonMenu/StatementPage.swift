@@ -169,7 +169,7 @@ extension StatementPage {
   private func isOutcome(_ trial: Statement.Trial) -> Bool {
     guard case .measured(let name, _) = trial.metric else { return false }
     return [
-      "availability", "old_share", "old_reads", "stale_reads", "stale_share", "failed", "answered",
+      "availability", "old_share", "old_reads", "stale_reads", "stale_share", "failed", "succeeded",
     ].contains(name)
   }
 

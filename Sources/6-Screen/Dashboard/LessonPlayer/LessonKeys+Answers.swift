@@ -137,6 +137,6 @@ extension AppReducer {
       (state.lessonStep.design, state.lessonStep.typed) = (choice, typed)
       return
     }
-    say(.note, "No value of \(part.what) begins with \(key). ← and → go through them.")
+    say(.note, "No value of \(part.name) begins with \(key). ← and → go through them.")
   }
 }

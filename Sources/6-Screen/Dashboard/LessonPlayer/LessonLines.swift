@@ -136,7 +136,7 @@ struct LessonLines {
       let plain = Int(values[index]).map { MetricUnit.count.words(Double($0)) } ?? values[index]
       let value = isChosen ? "‹ \(plain) ›" : "  \(plain)  "
       let labelWidth = width - value.columns - (design.budget == nil ? 0 : 5)
-      let label = part.what.prefix(max(0, labelWidth)).leftAligned(labelWidth)
+      let label = part.name.prefix(max(0, labelWidth)).leftAligned(labelWidth)
       let text =
         Phrase(label, isChosen ? .strong : .text) + .strong(value) + .soft(price.rightAligned(5))
       second.append(Line(text: text, mark: isChosen ? "▸" : nil))

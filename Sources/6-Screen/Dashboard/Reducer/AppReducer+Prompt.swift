@@ -68,7 +68,7 @@ extension AppReducer {
       case "lesson": add(lessons.map { ($0.id, $0.title) }, after: head, parts[1])
       case "dial":
         let settings = DialSelection.settings(in: simulation)
-        add(settings.map { ($0.standardPath, $0.meaning) }, after: head, parts[1])
+        add(settings.map { ($0.path, $0.meaning) }, after: head, parts[1])
       case "messages": add(MessageText.subjects, after: head, parts[1])
       case "set":
         let names = SettingName.all(simulation, product: nil)
@@ -298,7 +298,6 @@ extension AppReducer {
     case "open":
       if !isRefused(.open) { commands.append(rest.isEmpty ? .listClusters : .open(rest)) }
     default:
-      let rest = Catalog.canonicalName(rest)
       guard context.lessons.contains(where: { $0.id == rest || $0.paths.contains(rest) }) else {
         return Nearest.message("lesson", rest, among: context.lessons.map(\.id))
       }

@@ -38,7 +38,7 @@ struct SettingName {
     self.paths = paths.map { $0.split(separator: " ").map(String.init) }
   }
 
-  init(_ setting: SettingDefinition) { self.init(setting.standardPath, setting.path) }
+  init(_ setting: SettingDefinition) { self.init(setting.path, setting.path) }
 
   /// The product's words, and then the plain names.
   static func all(_ simulation: Simulation, product: Product?) -> [SettingName] {
@@ -182,7 +182,7 @@ struct SettingName {
       guard others[0].path != setting.path, let value = try? others[0].kind.parse(typed) else {
         continue
       }
-      let sentence = "Set \(others.map(\.standardPath).listed(with: "and")) to \(value.text)"
+      let sentence = "Set \(others.map(\.path).listed(with: "and")) to \(value.text)"
       return Change(
         sentence: sentence + " (now \(others[0].text(in: settings))).",
         actions: sets(others.map { ($0.path, value.text) }))

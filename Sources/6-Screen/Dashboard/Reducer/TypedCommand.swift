@@ -141,7 +141,7 @@ enum TypedCommand {
 
   /// The settings by the ends of their paths, such as `read repair` and `cache ttl`.
   private static let byEnding = SettingCatalog.all.reduce(into: [String: [SettingDefinition]]()) {
-    let parts = $1.standardPath.split(separator: ".")
+    let parts = $1.path.split(separator: ".")
     for ending in parts.indices.map({ parts[$0...].joined(separator: " ") }) {
       for text in Set([ending, ending.replacing("_", with: " ")]) {
         $0[text, default: []].append($1)

@@ -33,7 +33,7 @@ public struct ClusterName: Equatable, Sendable {
     let words =
       setting.path == "ring.vnodes"
       ? counted(chosen.ring.vnodes, "token")
-      : "\(setting.standardPath.split(separator: ".").last ?? "") \(setting.text(in: chosen))"
+      : "\(setting.path.split(separator: ".").last ?? "") \(setting.text(in: chosen))"
     settings.removeAll { $0.path == setting.path }
     settings.append(Choice(path: setting.path, words: words))
   }

@@ -40,7 +40,7 @@ struct Base16Scheme {
         for color in colors { try readSlot(color) }
       case ("clustertop", .mapping(let roles)):
         for role in roles {
-          if let known = Self.role(role.key) {
+          if let known = Role(name: Migration.role(role.key)) {
             self.roles.append((known, try Self.value(role, "a color or a palette entry (base0B)")))
           } else {
             unknown.append(role.key)
@@ -87,14 +87,6 @@ struct Base16Scheme {
     }
     return (text, entry.value.position)
   }
-
-  /// Role names from earlier versions, mapped to the current roles.
-  private static let aliases: [String: Role] = [
-    "background": .page, "dim": .soft, "title": .strong, "selection": .chip, "statusBar": .bar,
-    "ok": .fresh, "stale": .stale, "error": .failed,
-  ]
-
-  private static func role(_ name: String) -> Role? { Role(name: name) ?? aliases[name] }
 
   /// Parses a color name from `base00` to `base17` into its index, 0 to 23. The digits are
   /// hexadecimal, and case is ignored.

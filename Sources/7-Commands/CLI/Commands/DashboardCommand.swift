@@ -195,9 +195,12 @@ extension Command {
     _ arguments: Arguments, _ preferences: Preferences
   ) throws(Failure) -> ThemeStore.Entry? {
     let last = (try? StateFolder.lines(ThemeStore.stateFile))?.first.map(String.init)
-    guard let name = arguments.text(.theme) ?? preferences.theme ?? last,
-      !ThemeStore.isAutomatic(name)
-    else { return nil }
+    let stored = (preferences.theme ?? last).map {
+      (try? ThemeStore.source(of: $0)) == nil ? Migration.theme($0) : $0
+    }
+    guard let name = arguments.text(.theme) ?? stored, !ThemeStore.isAutomatic(name) else {
+      return nil
+    }
     return try ThemeStore.find(name)
   }
 

@@ -76,11 +76,11 @@ enum Explanation {
     if let topic = Topic.find(name) { return topic.text }
     if let setting = SettingCatalog.find(name) {
       let value = setting.text(in: Settings())
-      return "\(setting.standardPath): \(setting.meaning)\n  default \(value), allowed: "
+      return "\(setting.path): \(setting.meaning)\n  default \(value), allowed: "
         + "\(setting.kind.range)"
         + (setting.live ? "" : "\n  can't be changed while the cluster is running")
     }
-    if let metric = MetricCatalog.find(name) { return "\(metric.standardForm): \(metric.meaning)" }
+    if let metric = MetricCatalog.find(name) { return "\(metric.form): \(metric.meaning)" }
     if let action = FaultCatalog.find(name) {
       let undo = action.undo.map { "\n  `\($0)` ends it" } ?? ""
       return "\(action.syntax)\n  \(action.summary)\(undo)"

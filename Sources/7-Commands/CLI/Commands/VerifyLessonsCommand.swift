@@ -105,7 +105,7 @@ extension Command {
   }
 
   private static func draws(_ id: String, _ scenario: Scenario) -> [Draw] {
-    let isBuiltIn = Catalog.lessonNames.contains(id) || Catalog.canonicalName(id) != id
+    let isBuiltIn = Catalog.lessonNames.contains(id)
     let count = max(1, scenario.lesson?.draws.count ?? 1)
     return (0..<count).map { play in
       var drawn = scenario
@@ -134,9 +134,7 @@ extension Command {
   /// Returns the review topic with this name, or nil if there is none or if `name` is a lesson or a
   /// file path.
   private static func topic(_ name: String) -> ReviewTopic? {
-    guard !Catalog.lessonNames.contains(Catalog.canonicalName(name)), !name.contains("/") else {
-      return nil
-    }
+    guard !Catalog.lessonNames.contains(name), !name.contains("/") else { return nil }
     return Catalog.review.first { ReviewSearch(name).isName([$0.names]) }
   }
 

@@ -51,7 +51,7 @@ public enum ScenarioLoader {
       let paths = changes.map { String($0.prefix { $0 != "=" }) }
       for (setting, reason) in isUserDefined ? scenario.ignoredSettings : []
       where !paths.contains(where: { SettingCatalog.find($0)?.path == setting.path }) {
-        messages.append("\(setting.standardPath) has no effect here: \(reason)")
+        messages.append("\(setting.path) has no effect here: \(reason)")
       }
       for warning in scenario.configuration.warnings
       where isUserDefined || paths.contains(where: warning.paths.contains) {

@@ -32,7 +32,7 @@ package struct SwarmCase: Sendable {
     let written = changedSettings + [SettingCatalog.find("membership.suspect_after")!]
     var sections: [(name: Substring, entries: [String])] = []
     for setting in SettingCatalog.all where written.contains(where: { $0.path == setting.path }) {
-      let parts = setting.standardPath.split(separator: ".", maxSplits: 1)
+      let parts = setting.path.split(separator: ".", maxSplits: 1)
       if !sections.contains(where: { $0.name == parts[0] }) { sections.append((parts[0], [])) }
       sections[sections.firstIndex { $0.name == parts[0] }!].entries
         .append("\(parts[1]): \(setting.text(in: configuration.settings))")

@@ -30,7 +30,7 @@ package struct LessonProgress {
   /// for each answer. Earlier releases stored none.
   private var stepRecords: [String: [Int: StepRecord]] = [:]
 
-  /// How often a lesson was begun, if it has several sets of numbers or has grown. Stored like `steps`.
+  /// How often a lesson was begun. Stored like `steps`.
   private var plays: [String: Int] = [:]
   /// The user's lesson that each key belongs to. A line has the key, the path, the title and the
   /// fingerprint. A key that isn't listed was stored by an earlier release.
@@ -45,13 +45,6 @@ package struct LessonProgress {
     case files = "lesson-files"
     case stepRecords = "steps"
   }
-
-  /// The lessons that have grown, with the number of steps that they had before. Their plays have
-  /// been counted ever since, so progress without a count is that of the shorter lesson.
-  static let formerStepCounts = [
-    "a-million-people": 1, "neither-cp-nor-ap": 2, "prove-cap": 2, "url-shortener": 7,
-    "by-author": 1, "three-cities": 1, "yesterdays-price": 1,
-  ]
 
   /// Loads the saved progress; lines that cannot be read are ignored.
   package static func load() -> LessonProgress {
@@ -71,14 +64,13 @@ package struct LessonProgress {
       progress.plays[id] = count
     }
     for (name, steps) in lines(.progress).compactMap(count) {
-      let id = Catalog.canonicalName(name)
+      let id = Migration.lesson(name)
       progress.record(steps, of: id)
-      if Catalog.isFinishedMergedLesson(name, steps: steps) { progress.finished.insert(id) }
-      if let former = formerStepCounts[id], steps >= former, progress.plays[id] == nil {
+      if progress.plays[name] == nil, Migration.wasFinished(name, steps: steps) {
         progress.finished.insert(id)
       }
     }
-    progress.finished.formUnion(lines(.finished).map { Catalog.canonicalName(String($0)) })
+    progress.finished.formUnion(lines(.finished).map { Migration.lesson(String($0)) })
     for line in lines(.predictions) {
       let fields = line.split(separator: "\t").map { Sanitized.line(String($0)) }
       guard fields.count == 6, let step = Int(fields[1]),
@@ -123,7 +115,7 @@ package struct LessonProgress {
     let parts = field.split(separator: " ", maxSplits: 1)
     guard parts.count == 2, let time = Int64(parts[0]),
       (0...Scenario.maxDuration.nanoseconds).contains(time),
-      let action = try? ActionGrammar.parse(String(parts[1]))
+      let action = try? ActionGrammar.parse(Migration.action(String(parts[1])))
     else { return nil }
     return TimedAction(at: .zero + SimDuration(nanoseconds: time), action: action)
   }

@@ -57,7 +57,7 @@ package enum LessonStore {
   /// Whether an operand means a folder. A built-in lesson or path of that name comes first.
   package static func isFolder(_ operand: String) -> Bool {
     FileSystem.status(operand)?.kind == .folder
-      && !Catalog.lessonNames.contains(Catalog.canonicalName(operand))
+      && !Catalog.lessonNames.contains(operand)
       && !Catalog.review.contains { $0.path == operand }
   }
 
@@ -96,7 +96,6 @@ package enum LessonStore {
     {
       return try own.lesson.get()
     }
-    if let renamed = all.first(where: { $0.id == Catalog.canonicalName(id) }) { return renamed }
     guard id.contains("/") || id.contains(".") else {
       if let next = lesson(onPath: id, LessonProgress.load()) { return try find(next) }
       throw Failure(

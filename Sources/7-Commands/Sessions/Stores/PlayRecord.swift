@@ -12,7 +12,7 @@ struct StepRecord: Equatable {
 struct PlayRecord: Equatable {
   var steps = 0
   var isFinished = false
-  /// How often the lesson has been begun, counting this play, if it has several sets of numbers.
+  /// How often the lesson has been begun, counting this play.
   var plays = 0
   /// The first answer to each step's question, by step index.
   var predictions: [Int: PredictionRecord] = [:]
@@ -39,8 +39,7 @@ extension PlayRecord {
     let runner = lesson.runner
     self.init(steps: runner.stepsDone, isFinished: runner.isComplete, design: lesson.changes)
     isSecondTry = lesson.isSecondTry
-    let hasGrown = LessonProgress.formerStepCounts[lesson.id] != nil
-    if steps > 0, hasGrown || !runner.lesson.draws.isEmpty { plays = lesson.play + 1 }
+    if steps > 0 { plays = lesson.play + 1 }
     for (step, result) in runner.results.enumerated()
     where result.answers != nil || lesson.skippedSteps.contains(step) {
       stepRecords[step] = StepRecord(

@@ -42,12 +42,6 @@ package enum ThemeStore {
   /// through them.
   package static var bundledNames: [String] { EmbeddedFile.themes.map(\.name) }
 
-  /// Alternative spellings of the bundled themes' names.
-  private static let aliases = Dictionary(
-    uniqueKeysWithValues: ["colorblind", "color-blind", "color-blind-safe", "colourblind"].map {
-      ($0, "colour-blind-safe")
-    })
-
   /// Loads a theme. `text` is a file path, the name of a theme in the user's theme folder, or the
   /// name of a bundled theme. Throws `Failure` if the theme doesn't exist or can't be read.
   package static func find(_ text: String) throws(Failure) -> Entry {
@@ -75,9 +69,7 @@ package enum ThemeStore {
       }
       // Where there is no terminal to ask, the automatic theme is the dark one.
       let name = text.lowercased() == automatic ? Self.name(for: .dark) : text.lowercased()
-      if let index = bundledNames.firstIndex(of: aliases[name] ?? name) {
-        return .bundled(index)
-      }
+      if let index = bundledNames.firstIndex(of: name) { return .bundled(index) }
     }
     if text.contains("/") || suffixes.contains(where: text.hasSuffix) {
       throw Failure("\(text): can't be read: \(SystemError.notFound)")

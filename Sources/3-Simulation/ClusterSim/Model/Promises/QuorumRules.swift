@@ -128,7 +128,7 @@ extension QuorumRules {
       let hosts = terms.groups.joined().map(\.host)
       if voters < 3 || Set(hosts).count < hosts.count { spare = 0 }
       // The voters poll, so the promotion can come up to two polls after it is due.
-      let promotion = settings.lease + settings.canvass + .seconds(1)
+      let promotion = settings.lease + settings.electionTimeout + .seconds(1)
       if settings.replicaValidity > .zero, settings.replicaValidity < promotion { spare = 0 }
     case .leaseStore, .sentinels, .controllers:
       if settings.voterCount == 0 { spare = min(spare, voters - votesNeeded) }

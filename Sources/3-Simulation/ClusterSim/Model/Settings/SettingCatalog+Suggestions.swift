@@ -33,7 +33,7 @@ extension SettingCatalog {
     guard let word = parts.last else { return [] }
     let candidates =
       guesses.first { $0.words.contains(word) }?.paths
-      ?? all.filter { $0.spellings.contains { $0.hasSuffix(".\(word)") } }.map(\.standardPath)
+      ?? all.filter { $0.spellings.contains { $0.hasSuffix(".\(word)") } }.map(\.path)
     if parts.count == 1 { return candidates }
     // When suggesting a setting name, treat these sections as interchangeable. Users can't know
     // which of them holds a given database setting.
@@ -46,7 +46,7 @@ extension SettingCatalog {
   public static func message(forUnknown path: String) -> String {
     let meant = meant(by: path)
     return Nearest.message(
-      "setting", path, among: all.map(\.standardPath),
+      "setting", path, among: all.map(\.path),
       otherwise: meant.isEmpty
         ? "run `clustertop explain settings` to list all settings"
         : "did you mean \(meant.map { "'\($0)'" }.joined(separator: " or "))?")

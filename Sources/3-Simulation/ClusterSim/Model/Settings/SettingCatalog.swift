@@ -10,14 +10,8 @@ public struct SettingDefinition: Sendable {
   public let get: @Sendable (Settings) -> SettingValue
   let put: @Sendable (inout Settings, SettingValue) -> Void
 
-  /// The setting's dotted name as the manual shows it. Reports and stored files use `path` instead.
-  public var standardPath: String { SettingCatalog.standardPaths[path] ?? path }
-
   /// All names that are accepted for this setting. The name that the manual uses comes first.
-  public var spellings: [String] {
-    (standardPath == path ? [path] : [standardPath, path])
-      + SettingCatalog.synonyms[path, default: []]
-  }
+  public var spellings: [String] { [path] + SettingCatalog.synonyms[path, default: []] }
 
   /// The canonical text of the setting's value in `settings`.
   public func text(in settings: Settings) -> String { get(settings).text }
@@ -31,20 +25,6 @@ public enum SettingCatalog {
     + client
     + workload
     + observe
-
-  /// Maps the old name of each renamed setting to its current name. Both names are accepted
-  /// everywhere.
-  static let standardPaths = [
-    "membership.rumour_mult": "membership.rumor_mult",
-    "path.feed.copy": "path.feed.denormalize",
-    "path.posts.question": "path.posts.query",
-    "path.posts.shape": "path.posts.data_model",
-    "path.realtime.people": "path.realtime.clients",
-    "path.services.exchange": "path.services.coherence",
-    "path.services.processors": "path.services.cpus",
-    "replication.canvass": "replication.election_timeout",
-    "storage.shard_patience": "storage.shard_move_timeout",
-  ]
 
   public static func find(_ path: String) -> SettingDefinition? {
     indexByPath[path].map { all[$0] }
@@ -286,7 +266,7 @@ public enum SettingCatalog {
       "membership.swim_order", \.membership.swimOrder,
       "swim: the order in which a node pings its peers, either shuffled round robin or random"),
     integer(
-      "membership.rumour_mult", \.membership.rumorMult, 1...32,
+      "membership.rumor_mult", \.membership.rumorMult, 1...32,
       "swim: retransmission multiplier (m). In a cluster of n nodes, "
         + "each membership update is sent `m * ceil(log10(n + 1))` times"),
     integer(
@@ -647,7 +627,7 @@ extension SettingCatalog {
     span(
       "replication.heartbeat", \.replication.heartbeat, "time between a primary's heartbeats"),
     span(
-      "replication.canvass", \.replication.canvass,
+      "replication.election_timeout", \.replication.electionTimeout,
       "how long a failover waits for replicas to report their log positions; doubles while they are late"
     ),
     span(
@@ -694,7 +674,7 @@ extension SettingCatalog {
       "storage.shard_copy_rate", \.storage.shardCopyRate, 1...1_000_000,
       "keys copied per second while a shard moves"),
     span(
-      "storage.shard_patience", \.storage.shardMoveTimeout,
+      "storage.shard_move_timeout", \.storage.shardMoveTimeout,
       "a shard move that stalls for this long is canceled, unless it is too late to roll it back"),
     integer(
       "storage.clone_rate", \.storage.cloneRate, 1...1_000_000,

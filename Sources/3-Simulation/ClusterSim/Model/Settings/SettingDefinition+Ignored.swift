@@ -106,7 +106,7 @@ extension SettingDefinition {
     (
       [
         "membership.swim_period", "membership.ping_timeout", "membership.indirect",
-        "membership.swim_order", "membership.rumour_mult", "membership.suspicion_mult",
+        "membership.swim_order", "membership.rumor_mult", "membership.suspicion_mult",
         "membership.suspicion_max_mult", "membership.piggyback", "membership.lifeguard",
       ], .setting("membership.detector", ["swim"])
     ),
@@ -203,7 +203,7 @@ extension Settings.Engine {
   }
 
   private static let usedWithGroups = [
-    "storage.shards", "storage.sharding", "storage.shard_copy_rate", "storage.shard_patience",
+    "storage.shards", "storage.sharding", "storage.shard_copy_rate", "storage.shard_move_timeout",
     "storage.clone_rate", "workload.query_all_groups",
   ]
   private static let usedWithoutGroups = [

@@ -500,7 +500,7 @@ extension Settings {
     public var heartbeat = SimDuration.milliseconds(100)
     /// How long a failover waits for the group's members to report their last log index before it
     /// promotes one of them.
-    public var canvass = SimDuration.milliseconds(200)
+    public var electionTimeout = SimDuration.milliseconds(200)
     /// The delay between a node learning of a new primary and starting to use it.
     public var redirect = SimDuration.milliseconds(500)
     /// Log entries kept for lagging replicas. A replica that needs older ones gets a full snapshot.
@@ -532,7 +532,7 @@ extension Settings {
 
     /// Whether a primary stops serving before a failover replaces it.
     var fencesInTime: Bool {
-      fencing && (!decider.hasVoters || !failsOverByItself || stepDown <= lease + canvass)
+      fencing && (!decider.hasVoters || !failsOverByItself || stepDown <= lease + electionTimeout)
     }
 
     /// Whether a write is acknowledged at once, but can be read only when the in-sync replicas have

@@ -165,7 +165,7 @@ extension Settings {
       time = time + replication.lease + replication.redirect
       if replication.decider.hasVoters {
         let longest = max(replication.stepDown, replication.fetchTimeout)
-        time = time + replication.canvass + max(.zero, longest - replication.lease)
+        time = time + replication.electionTimeout + max(.zero, longest - replication.lease)
       }
       if replication.mode == .async, replication.minReplicas > 0 {
         time = max(time, replication.inSyncTimeout + .seconds(1))

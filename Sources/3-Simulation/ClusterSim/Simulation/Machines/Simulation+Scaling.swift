@@ -19,7 +19,7 @@ extension Simulation.State {
     }
     for setting in SettingCatalog.all
     where setting.get(world.settings) != setting.get(before.world.settings) {
-      let set = Action.set(path: setting.standardPath, value: setting.text(in: world.settings))
+      let set = Action.set(path: setting.path, value: setting.text(in: world.settings))
       world.note(setting.path.hasPrefix("path.") ? .path : .storage, set.text)
     }
   }

@@ -6,7 +6,7 @@ extension ClientMetrics {
   private static let outcomes: [MetricDefinition<ClientMetrics>] = [
     .count("operations", metric: "", "finished operations", \.operations),
     .count(
-      "answered", key: "ok", metric: "operations{outcome=ok}", "operations that succeeded", \.ok),
+      "succeeded", key: "ok", metric: "operations{outcome=ok}", "operations that succeeded", \.ok),
     .count(
       "failed", key: "fail", metric: "operations{outcome=fail}",
       "operations that failed and had no effect", \.fail),
@@ -97,12 +97,12 @@ extension QueryMetrics {
       .init(
         "queries.availability", .share, key: "availability",
         "share of finished queries that succeeded", \.availability),
-      .count("parts", key: "parts", "subqueries issued by finished queries", \.parts),
-      .count("parts.answered", key: "parts_ok", "subqueries that succeeded", \.partsOk),
+      .count("subqueries", key: "parts", "subqueries issued by finished queries", \.parts),
+      .count("subqueries.succeeded", key: "parts_ok", "subqueries that succeeded", \.partsOk),
     ]
     + MetricDefinition.latencies("queries.", key: "latency_ms", "latency of queries", \.latency)
     + MetricDefinition.latencies(
-      "parts.", key: "part_latency_ms", "latency of subqueries", \.partLatency)
+      "subqueries.", key: "part_latency_ms", "latency of subqueries", \.partLatency)
     + [
       .init(
         "queries.hops", .count, key: "hops", "mean number of network messages per successful query"

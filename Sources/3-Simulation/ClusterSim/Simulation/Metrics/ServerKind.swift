@@ -124,7 +124,9 @@ public struct ServerKind: Sendable {
       "refused", metric: "requests{outcome=refused}",
       "requests rejected because a web server's queue was full"
     ) { $0.web.sum(\.refused) },
-    .count("answered", metric: "requests{outcome=answered}", "requests that succeeded") {
+    .count(
+      "succeeded", key: "answered", metric: "requests{outcome=answered}", "requests that succeeded"
+    ) {
       $0.web.sum(\.succeeded)
     },
     .count("failed", metric: "requests{outcome=failed}", "requests that failed") {
@@ -139,11 +141,17 @@ public struct ServerKind: Sendable {
     .count("forwarded", "requests that a load balancer sent to a web server") {
       $0.web.sum(\.forwarded)
     },
-    .count("unanswered", "requests that a web server never responded to") {
+    .count(
+      "no_response", key: "unanswered", metric: "unanswered",
+      "requests that a web server never responded to"
+    ) {
       $0.web.sum(\.noResponse)
     },
     .count("checks_failed", "failed health checks of web servers") { $0.web.sum(\.checksFailed) },
-    .count("left_out", "times a load balancer took a web server out of rotation") {
+    .count(
+      "ejected", key: "left_out", metric: "left_out",
+      "times a load balancer took a web server out of rotation"
+    ) {
       $0.web.sum(\.ejections)
     },
   ]
@@ -153,13 +161,21 @@ public struct ServerKind: Sendable {
     definitions: [
       .gauge("servers_used", "web servers in rotation") { $0.balancers.sum(\.used) },
       .count("forwarded", "requests sent to web servers") { $0.balancers.sum(\.forwarded) },
-      .count("answered", "requests that a web server responded to") {
+      .count(
+        "succeeded", key: "answered", metric: "answered", "requests that a web server responded to"
+      ) {
         $0.balancers.sum(\.responded)
       },
-      .count("unanswered", "requests that no web server responded to") {
+      .count(
+        "no_response", key: "unanswered", metric: "unanswered",
+        "requests that no web server responded to"
+      ) {
         $0.balancers.sum(\.noResponse)
       },
-      .count("turned_away", "requests rejected because of overload or a lack of healthy servers") {
+      .count(
+        "rejected", key: "turned_away", metric: "turned_away",
+        "requests rejected because of overload or a lack of healthy servers"
+      ) {
         $0.balancers.sum(\.rejected)
       },
       .gauge("open", "requests in flight to web servers") { $0.balancers.sum(\.open) },

@@ -45,7 +45,8 @@ extension Simulation {
       "reads that wrote their result back to a quorum of replicas before returning",
       \.readsWrittenBack),
     .count(
-      "unsynced_copies", "replica writes lost because a node was killed before they were synced",
+      "unsynced_writes", key: "unsynced_copies", metric: "unsynced_copies",
+      "replica writes lost because a node was killed before they were synced",
       \.unsyncedWritesLost),
   ]
 

@@ -287,7 +287,7 @@ extension PrimaryReplicaEngine {
       electionBegan[group] = now
       world.note(inGroup: group, "the voters declare \(world.name(host)) failed")
     }
-    guard silence >= settings.lease + settings.canvass else { return }
+    guard silence >= settings.lease + settings.electionTimeout else { return }
     promoteByVote(best, syncSet: SlotSet(inSync.map(slot(of:))), &servers, &world)
   }
 

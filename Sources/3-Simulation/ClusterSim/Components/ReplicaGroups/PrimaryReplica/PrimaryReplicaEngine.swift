@@ -248,7 +248,7 @@ extension Settings.Replication {
     options.heartbeat = heartbeat.nanoseconds
     options.fencing = fencing && decider == .replicas
     options.lease = lease.nanoseconds
-    options.electionTimeout = canvass.nanoseconds
+    options.electionTimeout = electionTimeout.nanoseconds
     options.failBack = failBack
     options.logLimit = logLimit
     return options
