@@ -13,8 +13,8 @@ extension Simulation.State {
     world.hash.mix(UInt64(injected.actionLog.count))
   }
 
-  /// Applies an action in a fork that nobody looks at. It is no past action, because measuring the
-  /// cluster for that record would take most of an order search's time.
+  /// Applies an action without recording it, because measuring the cluster for the record would
+  /// take most of an order search's time.
   mutating func injectUnrecorded(_ action: Action) throws(ActionError) {
     makeTablesUnique()
     try perform(action, by: .you)

@@ -25,7 +25,7 @@ public struct WorstHarm: Equatable, Sendable {
   public let end: Fact?
   /// The time for which the requests were observed.
   public let observed: SimDuration
-  /// Whether a lasting share will go on changing after that time.
+  /// Whether the harmed share may still be changing when the test ends.
   public let isUnsettled: Bool
   /// The requests of a period that is over which had no response yet when the run ended.
   let stillWaiting: Int
