@@ -71,7 +71,7 @@ let package = Package(
     .systemLibrary(
       name: "CSQLite", path: "Sources/3-Simulation/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(
-      name: "CCompression", path: "Sources/4-Files/CCompression",
+      name: "CCompression", path: "Sources/1-Foundations/CCompression",
       providers: [.apt(["zlib1g-dev", "liblzma-dev", "libzstd-dev"])]),
     .systemLibrary(name: "CMalloc", path: "Sources/1-Foundations/CMalloc"),
     .systemLibrary(name: "CPrefetch", path: "Sources/3-Simulation/CPrefetch"),
@@ -100,13 +100,13 @@ let package = Package(
       name: "Isolation", dependencies: ["Formatting"], path: "Sources/3-Simulation/Isolation",
       swiftSettings: hotPath),
     .target(
-      name: "Database", dependencies: ["CSQLite", "Formatting", "Platform"],
+      name: "Database", dependencies: ["CSQLite", "Containers", "Formatting", "Platform"],
       path: "Sources/3-Simulation/Database", swiftSettings: hotPath),
     .target(
       name: "ClusterSim",
       dependencies: [
-        "CDigest", "CPrefetch", "Consistency", "Containers", "Database", "Formatting", "Isolation",
-        "Platform",
+        "CCompression", "CDigest", "CPrefetch", "Consistency", "Containers", "Database",
+        "Formatting", "Isolation", "Platform",
       ], path: "Sources/3-Simulation/ClusterSim",
       swiftSettings: hotPath),
     .target(
@@ -123,7 +123,8 @@ let package = Package(
       name: "PastedText", dependencies: ["Formatting"], path: "Sources/4-Files/PastedText",
       swiftSettings: hotPath),
     .target(
-      name: "Traces", dependencies: ["ClusterSim", "FileFormats", "Formatting", "Platform"],
+      name: "Traces",
+      dependencies: ["ClusterSim", "Containers", "FileFormats", "Formatting", "Platform"],
       path: "Sources/4-Files/Traces",
       swiftSettings: hotPath),
     .target(
@@ -153,7 +154,8 @@ let package = Package(
     .target(
       name: "Products",
       dependencies: [
-        "ClusterSim", "FileFormats", "Formatting", "PastedText", "ScenarioFiles", "Studies",
+        "ClusterSim", "FileFormats", "Formatting", "PastedText", "Platform", "ScenarioFiles",
+        "Studies",
       ],
       path: "Sources/5-Analysis/Products",
       swiftSettings: coldPath),
@@ -212,8 +214,9 @@ let package = Package(
     .target(
       name: "Sessions",
       dependencies: [
-        "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
-        "Lessons", "MessageDiagrams", "Platform", "Products", "ScenarioFiles", "Studies",
+        "CellUI", "ClusterSim", "CommandSupport", "Containers", "Dashboard", "FileFormats",
+        "Formatting", "Lessons", "MessageDiagrams", "Platform", "Products", "ScenarioFiles",
+        "Studies",
       ], path: "Sources/7-Commands/Sessions", swiftSettings: coldPath),
     .target(
       name: "CLI",

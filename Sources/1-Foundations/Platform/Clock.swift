@@ -13,6 +13,14 @@ public enum Clock {
 
   public static func sleep(milliseconds: Int) { usleep(useconds_t(milliseconds * 1000)) }
 
+  /// Converts a year, month, day, hour, minute and second, in that order, to Unix time.
+  public static func secondsSinceEpoch(utc parts: [Int32]) -> Int {
+    var date = tm()
+    (date.tm_year, date.tm_mon, date.tm_mday) = (parts[0] - 1900, parts[1] - 1, parts[2])
+    (date.tm_hour, date.tm_min, date.tm_sec) = (parts[3], parts[4], parts[5])
+    return timegm(&date)
+  }
+
   private static func read(_ clock: clockid_t) -> Int64 {
     var time = timespec()
     clock_gettime(clock, &time)

@@ -1,4 +1,5 @@
 import Consistency
+import Formatting
 
 /// Reads the events of a history file and detects the file's format.
 ///
@@ -260,7 +261,7 @@ extension HistoryReader {
 // This extension detects the format of a history file.
 extension HistoryReader {
   mutating func detectFormat(isEnd: Bool) throws(HistoryProblem) {
-    if pending.starts(with: [0xef, 0xbb, 0xbf]) { pending.removeFirst(3) }
+    pending.removeFirst(pending.byteOrderMarkLength)
     let start = Array(pending.lazy.filter { $0 > 0x20 }.prefix(64))
     guard let first = start.first else {
       if isEnd {

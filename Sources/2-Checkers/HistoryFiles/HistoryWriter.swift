@@ -1,4 +1,5 @@
 import Consistency
+import Formatting
 
 /// Writes history records as JSON Lines or as EDN. `HistoryReader` can read both formats.
 public enum HistoryWriter {
@@ -6,7 +7,7 @@ public enum HistoryWriter {
   public static func json(_ record: OperationRecord) -> String {
     var line = "{\"process\": \(record.process), \"type\": \"\(record.kind.rawValue)\""
     line += ", \"f\": \"\(record.function.rawValue)\", \"key\": "
-    quote(record.key, to: &line)
+    line.appendQuoted(record.key)
     line += ", \"value\": "
     if record.function == .cas, record.hasValue {
       line += "["
@@ -23,7 +24,7 @@ public enum HistoryWriter {
     if record.isUnordered { line += ", \"unordered\": true" }
     if let clock = record.clock {
       line += ", \"clock\": "
-      quote(clock.text, to: &line)
+      line.appendQuoted(clock.text)
     }
     if record.attempts > 1 { line += ", \"attempts\": \(record.attempts)" }
     if !record.steps.isEmpty {
@@ -44,13 +45,13 @@ public enum HistoryWriter {
     line += start
     for (index, step) in steps.enumerated() {
       line += (index > 0 ? between : "") + "{\(names[0])\(step.time)\(names[1])"
-      quote(step.by, to: &line)
+      line.appendQuoted(step.by)
       if let to = step.to {
         line += names[2]
-        quote(to, to: &line)
+        line.appendQuoted(to)
       }
       line += names[3]
-      quote(step.what, to: &line)
+      line.appendQuoted(step.what)
       line += "}"
     }
     line += "]"
@@ -63,7 +64,7 @@ public enum HistoryWriter {
     line += ", :f :\(record.function.rawValue), :value "
     if !record.key.isEmpty {
       line += "["
-      quote(record.key, to: &line)
+      line.appendQuoted(record.key)
       line += " "
     }
     if record.function == .cas, record.hasValue {
@@ -82,7 +83,7 @@ public enum HistoryWriter {
     if record.isUnordered { line += ", :unordered true" }
     if let clock = record.clock {
       line += ", :clock "
-      quote(clock.text, to: &line)
+      line.appendQuoted(clock.text)
     }
     if record.attempts > 1 { line += ", :attempts \(record.attempts)" }
     if !record.steps.isEmpty {
@@ -120,27 +121,8 @@ public enum HistoryWriter {
     switch value {
     case nil: line += "\(none)"
     case .integer(let number): line += "\(number)"
-    case .text(let text): quote(text, to: &line)
+    case .text(let text): line.appendQuoted(text)
     }
-  }
-
-  /// Writes a string in quotes. The escape sequences that it uses are valid in both JSON and EDN.
-  static func quote(_ text: String, to line: inout String) {
-    line += "\""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "\"": line += "\\\""
-      case "\\": line += "\\\\"
-      case "\n": line += "\\n"
-      case "\r": line += "\\r"
-      case "\t": line += "\\t"
-      case _ where scalar.value < 0x20 || scalar.value == 0x7f:
-        let digits = String(scalar.value, radix: 16)
-        line += "\\u" + String(repeating: "0", count: 4 - digits.utf8.count) + digits
-      default: line.unicodeScalars.append(scalar)
-      }
-    }
-    line += "\""
   }
 }
 
@@ -190,7 +172,7 @@ extension HistoryWriter {
     mutating func text(_ name: String, _ text: String?, _ line: inout String) {
       guard let text else { return }
       key(name, &line)
-      quote(text, to: &line)
+      line.appendQuoted(text)
     }
 
     mutating func number(_ name: String, _ number: Int64?, _ line: inout String) {

@@ -1,3 +1,5 @@
+import Containers
+
 /// Files on a disk that loses unsynced writes in a power failure.
 ///
 /// This is a value type, so a copy is a snapshot. Blocks are copy-on-write.
@@ -258,9 +260,7 @@ extension Disk {
   /// differ too.
   var fingerprint: UInt64 {
     let work = [usage.randomReads, usage.sequentialReads, usage.bytesWritten, usage.syncs]
-    return (files.map(\.content.size) + work).reduce(0xcbf2_9ce4_8422_2325) {
-      ($0 ^ UInt64($1)) &* 0x100_0000_01b3
-    }
+    return (files.map(\.content.size) + work).fnv1a
   }
 }
 

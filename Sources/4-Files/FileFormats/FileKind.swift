@@ -1,3 +1,5 @@
+import Formatting
+
 /// Recognizes files that are not plain text by their first bytes.
 public enum FileKind {
   /// Returns error text that says what kind of file this is and how to convert it, such as `is
@@ -20,6 +22,6 @@ public enum FileKind {
     throws(ReadError) -> Int
   {
     if let problem = problem(start, mayBeFenced: mayBeFenced) { throw ReadError(problem, line: 1) }
-    return start.starts(with: [0xef, 0xbb, 0xbf]) ? 3 : 0
+    return start.byteOrderMarkLength
   }
 }

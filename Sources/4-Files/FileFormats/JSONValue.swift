@@ -1,3 +1,5 @@
+import Formatting
+
 /// A JSON value whose keys keep their order, so that identical runs produce byte-for-byte identical
 /// output.
 public indirect enum JSONValue: Equatable, Sendable {
@@ -48,19 +50,8 @@ public indirect enum JSONValue: Equatable, Sendable {
   }
 
   private static func quoted(_ value: String) -> String {
-    var text = "\""
-    for scalar in value.unicodeScalars {
-      switch scalar {
-      case "\"": text += "\\\""
-      case "\\": text += "\\\\"
-      case "\n": text += "\\n"
-      case "\r": text += "\\r"
-      case "\t": text += "\\t"
-      case _ where !Sanitized.isSafe(scalar):
-        text += "\\u" + YAMLText.hexadecimal(scalar.value, 4).lowercased()
-      default: text.unicodeScalars.append(scalar)
-      }
-    }
-    return text + "\""
+    var text = ""
+    text.appendQuoted(value)
+    return text
   }
 }

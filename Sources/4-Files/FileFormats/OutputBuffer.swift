@@ -1,3 +1,5 @@
+import Formatting
+
 /// Buffers standard output in large chunks, for results with millions of lines.
 package struct OutputBuffer {
   package private(set) var bytes: [UInt8] = []
@@ -16,12 +18,11 @@ package struct OutputBuffer {
 
   /// Appends a UTF-8 key as a JSON string, escaping quotes, backslashes and all control characters.
   package mutating func appendQuoted(_ key: UnsafeRawBufferPointer) {
-    bytes.append(UInt8(ascii: "\""))
-    if key.allSatisfy({ $0 >= 0x20 && $0 < 0x7f && $0 != 0x22 && $0 != 0x5c }) {
-      bytes.append(contentsOf: key)
-    } else {
-      for scalar in String(decoding: key, as: UTF8.self).unicodeScalars { appendEscaped(scalar) }
+    guard key.allSatisfy({ $0 >= 0x20 && $0 < 0x7f && $0 != 0x22 && $0 != 0x5c }) else {
+      return append(JSONValue.string(String(decoding: key, as: UTF8.self)).text.utf8)
     }
+    bytes.append(UInt8(ascii: "\""))
+    bytes.append(contentsOf: key)
     bytes.append(UInt8(ascii: "\""))
   }
 
@@ -51,11 +52,10 @@ package struct OutputBuffer {
       return
     }
     for scalar in String(decoding: key, as: UTF8.self).unicodeScalars {
-      let text = String(scalar)
       if scalar == "\\" {
         append(#"\\"#)
-      } else if Sanitized.line(text) == text {
-        append(text.utf8)
+      } else if scalar.safeSubstitute == nil {
+        append(String(scalar).utf8)
       } else {
         append("\\u{\(String(scalar.value, radix: 16))}".utf8)
       }
@@ -65,20 +65,4 @@ package struct OutputBuffer {
   package var isFull: Bool { bytes.count >= Self.limit }
 
   package mutating func removeAll() { bytes.removeAll(keepingCapacity: true) }
-
-  private mutating func appendEscaped(_ scalar: Unicode.Scalar) {
-    switch scalar {
-    case "\"": append(#"\""#)
-    case "\\": append(#"\\"#)
-    case "\n": append(#"\n"#)
-    case "\r": append(#"\r"#)
-    case "\t": append(#"\t"#)
-    case _ where scalar.value < 0x20 || (0x7f..<0xa0).contains(scalar.value):
-      let digits = String(scalar.value, radix: 16)
-      append(#"\u00"#)
-      if digits.utf8.count == 1 { append("0") }
-      bytes.append(contentsOf: digits.utf8)
-    default: bytes.append(contentsOf: String(scalar).utf8)
-    }
-  }
 }

@@ -1,3 +1,5 @@
+import Formatting
+
 /// Makes text from untrusted files safe to show: control characters become visible symbols and
 /// never reach the terminal.
 public enum Sanitized {
@@ -23,31 +25,13 @@ public enum Sanitized {
     return end.map { url[...$0] + "…" } ?? String(url)
   }
 
-  /// Whether a character is safe to output. It is unsafe if a terminal would treat it as a control
-  /// code, if it changes the writing direction, or if XML or YAML forbids it.
-  package static func isSafe(_ scalar: Unicode.Scalar) -> Bool { symbol(for: scalar) == nil }
-
   private static func replaced(_ text: String, keeps kept: String) -> String {
     if text.utf8.allSatisfy({ (0x20..<0x7f).contains($0) }) { return text }
     func isPlain(_ scalar: Unicode.Scalar) -> Bool {
-      isSafe(scalar) || kept.unicodeScalars.contains(scalar)
+      scalar.safeSubstitute == nil || kept.unicodeScalars.contains(scalar)
     }
     if text.unicodeScalars.allSatisfy(isPlain) { return text }
-    let scalars = text.unicodeScalars.map { isPlain($0) ? $0 : symbol(for: $0)! }
+    let scalars = text.unicodeScalars.map { isPlain($0) ? $0 : $0.safeSubstitute! }
     return String(String.UnicodeScalarView(scalars))
-  }
-
-  /// Returns a safe replacement if the character is unsafe in a terminal, XML or YAML. Returns nil
-  /// if it is already safe.
-  private static func symbol(for scalar: Unicode.Scalar) -> Unicode.Scalar? {
-    switch scalar.value {
-    case 0..<0x20: Unicode.Scalar(0x2400 + scalar.value)
-    case 0x7f: "\u{2421}"
-    // C1 controls, line and paragraph separators, and characters that change the writing direction.
-    case 0x80..<0xa0, 0x200e, 0x200f, 0x2028...0x202e, 0x2066...0x2069, 0xfeff: "\u{fffd}"
-    // Replace the Unicode noncharacters U+FFFE and U+FFFF, which XML and YAML forbid.
-    case 0xfffe, 0xffff: "\u{fffd}"
-    default: nil
-    }
   }
 }

@@ -31,7 +31,7 @@ public enum YAMLText {
     }
   }
 
-  package static func hexadecimal(_ value: UInt32, _ digits: Int) -> String {
+  private static func hexadecimal(_ value: UInt32, _ digits: Int) -> String {
     let text = String(value, radix: 16, uppercase: true)
     return String(repeating: "0", count: max(0, digits - text.count)) + text
   }

@@ -1,4 +1,5 @@
 import ClusterSim
+import Containers
 import FileFormats
 
 /// Follows which keys exist on a Redis server that starts empty and never evicts, and translates its
@@ -154,11 +155,7 @@ struct RedisKeyspace {
   ) -> Bool {
     let (name, key) = (command.name, keys[0])
     func members(from start: Int, step: Int = 1) -> [UInt64] {
-      stride(from: start, to: command.arguments.count, by: step).map { index in
-        command.arguments[index].reduce(0xcbf2_9ce4_8422_2325) {
-          ($0 ^ UInt64($1)) &* 0x100_0000_01b3
-        }
-      }
+      stride(from: start, to: command.arguments.count, by: step).map { command.arguments[$0].fnv1a }
     }
     switch name {
     case "SADD": update(key, &trace) { $0.members.formUnion(members(from: 1)) }

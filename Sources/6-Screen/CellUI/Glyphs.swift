@@ -52,11 +52,7 @@ public enum Glyphs: String, CaseIterable, Sendable {
   /// wide. Returns nil for a zero-width scalar, which has no cell of its own.
   func shown(_ scalar: Unicode.Scalar) -> Unicode.Scalar? {
     if scalar.value >= 0x20 && scalar.value < 0x7F { return scalar }
-    if scalar.isControl {
-      if isASCII { return "?" }
-      if scalar.value < 0x20 { return Unicode.Scalar(0x2400 + scalar.value) }
-      return scalar.value == 0x7F ? "\u{2421}" : "\u{FFFD}"
-    }
+    if scalar.isControl { return isASCII ? "?" : scalar.safeSubstitute }
     if scalar.columns == 0 { return nil }
     return isASCII ? Glyphs.sevenBit(scalar) : scalar
   }

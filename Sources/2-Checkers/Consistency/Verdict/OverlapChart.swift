@@ -1,3 +1,5 @@
+import Formatting
+
 /// Draws operations as bars in rows, to show which of them overlapped.
 ///
 /// The horizontal axis shows the order of the events and is not a time scale: every invocation and
@@ -70,19 +72,11 @@ public enum OverlapChart {
   /// shortened to `limit` characters.
   public static func visible(_ text: String, limit: Int = 60) -> String {
     var result = String.UnicodeScalarView()
-    for scalar in text.unicodeScalars.prefix(limit) { result.append(visible(scalar)) }
+    for scalar in text.unicodeScalars.prefix(limit) {
+      result.append(scalar.safeSubstitute ?? scalar)
+    }
     if text.unicodeScalars.count > limit { result.append("\u{2026}") }
     return String(result)
-  }
-
-  /// Replaces control characters, which a terminal would execute, with visible ones.
-  private static func visible(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
-    switch scalar.value {
-    case 0..<0x20: Unicode.Scalar(0x2400 + scalar.value) ?? "?"
-    case 0x7f: "\u{2421}"
-    case 0x80..<0xa0, 0x200e, 0x200f, 0x2028...0x202e, 0x2066...0x2069, 0xfeff: "\u{fffd}"
-    default: scalar
-    }
   }
 
   private static func times(_ operation: Violation.Operation) -> String {

@@ -1,5 +1,6 @@
 import CYAML
 import FileFormats
+import Formatting
 
 /// Builds a tree from libyaml's events and records each node's position in the text. The parser
 /// enforces limits, because the file may be untrusted.
@@ -26,8 +27,7 @@ public struct YAMLParser {
     guard bytes.count <= YAMLLimits.bytes else {
       throw ScenarioError(file: file, message: "the file exceeds the size limit of 1 MiB")
     }
-    let mark: [UInt8] = [0xef, 0xbb, 0xbf]
-    let text = bytes.starts(with: mark) ? Array(bytes.dropFirst(mark.count)) : bytes
+    let text = Array(bytes.dropFirst(bytes.byteOrderMarkLength))
     if let (position, message) = YAMLText.firstProblem(in: text) {
       throw ScenarioError(file: file, at: position, message)
     }

@@ -1,6 +1,7 @@
 import ClusterSim
 import Formatting
 import PastedText
+import Platform
 import ScenarioFiles
 
 // Parses the output of MongoDB's `rs.status()`, as mongosh, the old shell or a driver prints it.
@@ -192,13 +193,9 @@ extension PastedCluster {
   /// output have the same time zone, so it is ignored.
   private static func seconds(sinceEpoch text: String) -> Double? {
     if let milliseconds = Int(text) { return Double(milliseconds) / 1000 }
-    let parts = text.split { !$0.isNumber }.prefix(6).compactMap { UInt16($0).map(Int.init) }
+    let parts = text.split { !$0.isNumber }.prefix(6).compactMap { UInt16($0).map(Int32.init) }
     guard parts.count == 6, (1...12).contains(parts[1]), parts[0] > 1900 else { return nil }
-    // A year that begins in March has its leap day at the end.
-    let (year, month) = (parts[0] - (parts[1] < 3 ? 1 : 0), (parts[1] + 9) % 12)
-    let leapDays = year / 4 - year / 100 + year / 400
-    let days = 365 * year + leapDays + (153 * month + 2) / 5 + parts[2] - 719_469
-    return Double(86_400 * days + 3600 * parts[3] + 60 * parts[4] + parts[5])
+    return Double(Clock.secondsSinceEpoch(utc: parts))
   }
 
   /// Returns every object in JSON or JavaScript text, in the order in which they end. An object that

@@ -1,5 +1,6 @@
 import ClusterSim
 import FileFormats
+import Formatting
 
 extension PlacementNode {
   private static let weights = 1...1_000_000
@@ -48,8 +49,7 @@ extension PlacementNode {
   }
 
   private static func isPlain(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.value > 0x20 && !(0x7f...0xa0).contains(scalar.value)
-      && !",;".contains(Character(scalar))
-      && !scalar.properties.isWhitespace && Sanitized.line(String(scalar)) == String(scalar)
+    scalar.safeSubstitute == nil && !scalar.properties.isWhitespace && scalar != ","
+      && scalar != ";"
   }
 }

@@ -1,4 +1,5 @@
 import CellUI
+import Formatting
 
 /// A btop theme, made of `theme[key]="value"` lines. A value is `#RRGGBB`, `#GG` (a gray), `r g b`
 /// or empty (the terminal's default). As in btop, other lines and unknown keys are skipped.
@@ -11,7 +12,8 @@ struct BtopTheme {
 
   /// Returns nil if no line is a btop theme entry.
   init?(_ bytes: [UInt8]) {
-    let lines = bytes.split { $0 == 10 || $0 == 13 }.map { String(decoding: $0, as: UTF8.self) }
+    let lines = bytes.dropFirst(bytes.byteOrderMarkLength).split { $0 == 10 || $0 == 13 }
+      .map { String(decoding: $0, as: UTF8.self) }
     var hasEntry = false
     for line in lines {
       guard let (key, value) = Self.entry(line) else { continue }
@@ -30,7 +32,7 @@ struct BtopTheme {
   /// Parses a line into its key and unquoted value. Returns nil if it is not a theme entry.
   private static func entry(_ line: String) -> (key: String, value: String)? {
     let start = "theme["
-    let text = line.drop { $0 == " " || $0 == "\t" || $0 == "\u{FEFF}" }
+    let text = line.drop { $0 == " " || $0 == "\t" }
     guard text.hasPrefix(start), let close = text.firstIndex(of: "]") else { return nil }
     let rest = text[text.index(after: close)...].drop { $0 == " " || $0 == "\t" }
     guard rest.first == "=" else { return nil }

@@ -61,14 +61,16 @@ private enum BenchCommand {
     let spent = outcome.nanoseconds ?? (Clock.cpuTime - start)
     let seconds = Double(max(1, spent)) / 1e9
     let rate = Double(outcome.operations) / seconds
-    let extraFields =
-      outcome.counts.map { #", "\#($0)": \#($1)"# }.joined()
-      + outcome.metrics.map { #", "\#($0)": \#(($1 * 1000).rounded() / 1000)"# }.joined()
-      + outcome.labels.map { #", "\#($0)": \#(JSONValue.string($1).text)"# }.joined()
-    return #"{"bench": "\#(bench.name)", "size": \#(size), "operations": \#(outcome.operations), "#
-      + #""operations_per_second": \#(Int(rate.rounded())), "#
-      + #""peak_rss_kb": \#(PeakMemory.kilobytes), "#
-      + #""state_hash": "\#(outcome.stateHash)", "seed": \#(seed), "#
-      + #""processor_seconds": \#((seconds * 1e6).rounded() / 1e6)\#(extraFields)}"# + "\n"
+    var fields: [(String, JSONValue)] = [
+      ("bench", .string(bench.name)), ("size", .integer(size)),
+      ("operations", .integer(outcome.operations)),
+      ("operations_per_second", .number(rate.rounded())),
+      ("peak_rss_kb", .integer(PeakMemory.kilobytes)), ("state_hash", .string(outcome.stateHash)),
+      ("seed", .unsigned(seed)), ("processor_seconds", .number((seconds * 1e6).rounded() / 1e6)),
+    ]
+    fields += outcome.counts.map { ($0, .integer($1)) }
+    fields += outcome.metrics.map { ($0, .number(($1 * 1000).rounded() / 1000)) }
+    fields += outcome.labels.map { ($0, .string($1)) }
+    return JSONValue.object(fields).text + "\n"
   }
 }

@@ -1,3 +1,4 @@
+import Containers
 import FileFormats
 import Lessons
 import Platform
@@ -95,11 +96,7 @@ extension Lesson {
       texts += [step.say.words, step.predict?.ask.words ?? "", step.conclude.words]
       if let estimate = step.estimate { texts += [estimate.ask] + estimate.operands }
     }
-    // This is the 64-bit FNV-1a hash.
-    let hash = texts.joined(separator: "\n").utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
-      ($0 ^ UInt64($1)) &* 0x100_0000_01b3
-    }
-    return String(hash, radix: 16)
+    return String(texts.joined(separator: "\n").utf8.fnv1a, radix: 16)
   }
 }
 

@@ -1,3 +1,5 @@
+import CCompression
+
 /// Describes how a client or a proxy hashes a key to find the key's server. Except for `murmur2`,
 /// it corresponds to twemproxy's `hash` and `hash_tag` options.
 public struct KeyHash: Equatable, Sendable {
@@ -38,8 +40,8 @@ public struct KeyHash: Equatable, Sendable {
     switch function {
     case .md5: return UInt32(truncatingIfNeeded: KetamaPlacement.md5(key).0)
     case .crc16: return Self.crc16(key)
-    case .crc32: return ~Self.crc32(key) >> 16 & 0x7fff
-    case .crc32a: return ~Self.crc32(key)
+    case .crc32: return Self.crc32(key) >> 16 & 0x7fff
+    case .crc32a: return Self.crc32(key)
     case .fnv32: return Self.fnv(key, 0x811c_9dc5, 0x0100_0193, isA: false)
     case .fnv32a: return Self.fnv(key, 0x811c_9dc5, 0x0100_0193, isA: true)
     // Computing FNV in 32 bits is enough here, because the low 32 bits of the 64-bit hash depend
@@ -66,11 +68,7 @@ public struct KeyHash: Equatable, Sendable {
   }
 
   private static func crc32(_ key: KeyBytes) -> UInt32 {
-    key.reduce(.max) { value, byte in
-      (0..<8).reduce(value ^ UInt32(byte)) { value, _ in
-        value >> 1 ^ (value & 1 == 1 ? 0xedb8_8320 : 0)
-      }
-    }
+    UInt32(crc32_z(0, key.baseAddress, key.count))
   }
 
   /// Computes the XMODEM CRC-16 in 32 bits, as twemproxy does. The low 16 bits of the result are
