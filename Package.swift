@@ -18,8 +18,8 @@ let warnings: [SwiftSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
 let fileByFile =
   isStrict ? ["-no-whole-module-optimization", "-incremental", "-enable-batch-mode"] : []
 
-/// Release builds are testable, because `RandomChecks` looks inside the simulation, and because
-/// `swift test -c release` would otherwise compile every module a second time.
+/// The program has no `@testable import`. Release builds are testable because the trials look inside
+/// the simulation, and because `swift test -c release` would otherwise compile every module again.
 let common: [SwiftSetting] =
   warnings + [.unsafeFlags(["-enable-testing"], .when(configuration: .release))]
 
@@ -203,12 +203,6 @@ let package = Package(
         "Formatting", "HistoryFiles", "Isolation", "Lessons", "Platform", "Products", "Reports",
         "ScenarioFiles", "Studies", "Traces", "Transactions",
       ], path: "Sources/7-Commands/BatchCommands", swiftSettings: coldPath),
-    .target(
-      name: "RandomChecks",
-      dependencies: [
-        "ClusterSim", "CommandSupport", "Consistency", "FileFormats", "HistoryFiles", "Platform",
-        "Products", "Reports", "ScenarioFiles",
-      ], path: "Sources/7-Commands/RandomChecks", swiftSettings: coldPath),
 
     // The main loop and the other commands. They are a library so that tests can drive them.
     .target(
@@ -222,7 +216,7 @@ let package = Package(
       name: "CLI",
       dependencies: [
         "BatchCommands", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats",
-        "Formatting", "Lessons", "NcursesTerminal", "Platform", "Products", "RandomChecks",
+        "Formatting", "Lessons", "NcursesTerminal", "Platform", "Products",
         "Reports", "ScenarioFiles", "Sessions", "Studies", "TextSearch",
       ], path: "Sources/7-Commands/CLI",
       swiftSettings: coldPath),
@@ -243,6 +237,12 @@ let package = Package(
     .target(
       name: "Subprocesses", dependencies: ["Platform"], path: "Sources/8-Trials/Subprocesses",
       swiftSettings: coldPath),
+    .target(
+      name: "RandomChecks",
+      dependencies: [
+        "ClusterSim", "Consistency", "FileFormats", "HistoryFiles", "Products", "Reports",
+        "ScenarioFiles",
+      ], path: "Sources/8-Trials/RandomChecks", swiftSettings: coldPath),
     .target(
       name: "DevTools",
       dependencies: [

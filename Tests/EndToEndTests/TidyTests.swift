@@ -42,10 +42,9 @@ struct TidyTests {
     }
   }
 
-  /// Only the swarm and the trials, which test the simulation, may look inside it.
+  /// Only the trials, which test the simulation, may look inside it.
   @Test func shippedModules_useNoTestableImport() {
-    for file in Self.files("Sources")
-    where !file.path.contains("/RandomChecks/") && !file.path.contains("/8-Trials/") {
+    for file in Self.files("Sources") where !file.path.contains("/8-Trials/") {
       #expect(!file.lines.contains { $0.hasPrefix("@testable") }, "\(file.path)")
     }
   }

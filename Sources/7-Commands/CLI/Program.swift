@@ -4,7 +4,6 @@ import CommandSupport
 import FileFormats
 import Platform
 import Products
-import RandomChecks
 import ScenarioFiles
 
 /// The program's entry point, which parses the command line and runs the command.
@@ -16,11 +15,8 @@ package enum Program {
     .merge, .risks, .improve, .replay, .picture, .check, .predict, .isolation, .database, .ring,
     .cache,
     .themes,
-    .explain, .schema, .man, .completions, .bench(),
+    .explain, .schema, .man, .completions, .bench,
   ]
-
-  /// The commands for developers of the simulator, which `--help` doesn't list.
-  private static let unlisted: [Command] = [.swarm, .bench(Bench.checks)]
 
   package static func run(_ words: some Collection<String>) -> Int32 {
     StopSignal.configure()
@@ -28,7 +24,7 @@ package enum Program {
     CrashNotice.install()
     PeakMemory.available.map(ForkMemory.setAvailable)
     do throws(Failure) {
-      let (command, rest) = command(words, among: unlisted + commands)
+      let (command, rest) = command(words)
       let arguments = try Arguments(rest, for: command)
       if arguments.has(.help) {
         try Descriptor.print(HelpText.text(command, among: commands))
@@ -48,12 +44,10 @@ package enum Program {
 
   /// Returns the command named by the first word, together with the remaining words. If that word
   /// names no command, returns the default command and all of the words.
-  private static func command(
-    _ words: some Collection<String>, among all: [Command]
-  ) -> (Command, [String]) {
+  private static func command(_ words: some Collection<String>) -> (Command, [String]) {
     // `help run` means `run --help`.
-    if words.first == "help" { return command(words.dropFirst() + ["--help"], among: all) }
-    if let first = words.first, let named = all.first(where: { $0.name == first }),
+    if words.first == "help" { return command(words.dropFirst() + ["--help"]) }
+    if let first = words.first, let named = commands.first(where: { $0.name == first }),
       !first.isEmpty
     {
       return (named, Array(words.dropFirst()))

@@ -123,7 +123,7 @@ struct Trial: Sendable {
   private static let wars = Trial(
     name: "wars", about: "staleness and latency of the whole simulation against `predict`", seeds: 1
   ) { seed in
-    Outcome(violations: WARSComparison.all(trials: 20_000, seed: seed).compactMap(\.difference))
+    Outcome(violations: WARSComparison.all(trials: 20_000, seed: seed))
   }
 
   private static let path = Trial(

@@ -11,26 +11,23 @@ extension Option {
 }
 
 extension Command {
-  /// Creates the `bench` command. The benchmarks in `extras` run only if they are named.
-  static func bench(_ extras: [Bench] = []) -> Command {
-    Command(
-      "bench", operands: "[NAME...]", count: 0...16,
-      "Benchmarks clustertop itself and prints JSON Lines",
-      options: [.size, .operations, .seed],
-      notes: """
-        Names: \((Bench.all + extras).map(\.name).joined(separator: ", ")).
-        Rates are per second of this process's CPU time (CLOCK_PROCESS_CPUTIME_ID).
-        """,
-      run: { arguments throws(Failure) in try BenchCommand.run(arguments, extras) })
-  }
+  static let bench = Command(
+    "bench", operands: "[NAME...]", count: 0...16,
+    "Benchmarks clustertop itself and prints JSON Lines",
+    options: [.size, .operations, .seed],
+    notes: """
+      Names: \(Bench.all.map(\.name).joined(separator: ", ")).
+      Rates are per second of this process's CPU time (CLOCK_PROCESS_CPUTIME_ID).
+      """,
+    run: BenchCommand.run)
 }
 
 /// Implements `clustertop bench`.
 private enum BenchCommand {
-  static func run(_ arguments: Arguments, _ extras: [Bench]) throws(Failure) -> Int32 {
+  static func run(_ arguments: Arguments) throws(Failure) -> Int32 {
     let seed = try arguments.seed() ?? 1
     let operations = try arguments.integer(.operations, in: 1...1_000_000_000)
-    let benches = try chosen(arguments.operands, extras)
+    let benches = try chosen(arguments.operands)
     for bench in benches {
       let one = try arguments.integer(.size, in: bench.range)
       for size in one.map({ [$0] }) ?? bench.sizes {
@@ -40,12 +37,11 @@ private enum BenchCommand {
     return ExitCode.success
   }
 
-  private static func chosen(_ names: [String], _ extras: [Bench]) throws(Failure) -> [Bench] {
-    let known = Bench.all + extras
+  private static func chosen(_ names: [String]) throws(Failure) -> [Bench] {
     var benches: [Bench] = []
     for name in names {
-      guard let bench = known.first(where: { $0.name == name }) else {
-        throw Failure(Nearest.message("bench", name, among: known.map(\.name)))
+      guard let bench = Bench.all.first(where: { $0.name == name }) else {
+        throw Failure(Nearest.message("bench", name, among: Bench.all.map(\.name)))
       }
       benches.append(bench)
     }
@@ -68,7 +64,6 @@ private enum BenchCommand {
       ("peak_rss_kb", .integer(PeakMemory.kilobytes)), ("state_hash", .string(outcome.stateHash)),
       ("seed", .unsigned(seed)), ("processor_seconds", .number((seconds * 1e6).rounded() / 1e6)),
     ]
-    fields += outcome.counts.map { ($0, .integer($1)) }
     fields += outcome.metrics.map { ($0, .number(($1 * 1000).rounded() / 1000)) }
     fields += outcome.labels.map { ($0, .string($1)) }
     return JSONValue.object(fields).text + "\n"

@@ -16,7 +16,6 @@ public struct WARSRun {
   /// The latency of each operation, in nanoseconds.
   private var readLatencies: [Int64] = []
   private var writeLatencies: [Int64] = []
-  public private(set) var stateHash = ""
 
   /// Runs the experiment. Each trial is a write, a pause and a read. There are `trials` trials for
   /// each pause length in `after`.
@@ -45,7 +44,6 @@ public struct WARSRun {
     }
     readLatencies.sort()
     writeLatencies.sort()
-    stateHash = simulation.stateHash
   }
 
   /// The share of reads that were fresh, for each tested delay between the write and the read.

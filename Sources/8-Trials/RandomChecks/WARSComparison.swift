@@ -9,21 +9,22 @@ public enum WARSComparison {
   /// thousand fails by chance.
   private static let errors = 4.5
 
-  /// Compares each of the small quorums of N=3 under two published fits.
+  /// Compares each of the small quorums of N=3 under two published fits. Returns the differences.
   ///
   /// - Parameter trials: The number of reads for each delay after a write.
-  public static func all(trials: Int, seed: UInt64) -> [(stateHash: String, difference: String?)] {
+  public static func all(trials: Int, seed: UInt64) -> [String] {
     let times = [0.0, 1, 5, 10, 50]
     let fits = [
       (ReplicaDelays.linkedInSSD, PublishedFit.linkedInSSD), (.linkedInDisk, .linkedInDisk),
     ]
     return fits.flatMap { delays, fit in
-      [(1, 1), (1, 2), (2, 1)].map { r, w in
+      [(1, 1), (1, 2), (2, 1)].compactMap { r, w in
         let run = WARSRun(
           delays, n: 3, r: r, w: w, after: times.map { .milliseconds(Int64($0)) }, trials: trials,
           seed: seed)
-        let found = difference(run, fit, r: r, w: w, times)
-        return (run.stateHash, found.map { "\(fit.rawValue) R=\(r) W=\(w): \($0)" })
+        return difference(run, fit, r: r, w: w, times).map {
+          "\(fit.rawValue) R=\(r) W=\(w): \($0)"
+        }
       }
     }
   }
