@@ -15,7 +15,7 @@ import Testing
 /// The manual's reference tables are generated from the catalogs. To write them again after a
 /// catalog has changed, run `.ci/record`.
 struct ManualReferenceTests {
-  @Test(arguments: ["dial", "dials", "guarantee", "guarantees"])
+  @Test(arguments: ["dial", "guarantees"])
   func explain_knowsAFeatureByItsName(_ name: String) { #expect(Topic.find(name) != nil) }
 
   @Test func everyPage_isFoundByItsName() {

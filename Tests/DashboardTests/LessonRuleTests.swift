@@ -83,10 +83,7 @@ import Testing
       if ![.increase, .decrease].contains(binding.intent) {
         outcomes += binding.keys.map { situation.press([$0], from: state) }
       }
-      let retired = RetiredKeys.words.filter { $0.value == binding.intent }.keys
-      outcomes += ([binding.word].compactMap(\.self) + retired).map {
-        situation.type($0, from: state)
-      }
+      if let word = binding.word { outcomes.append(situation.type(word, from: state)) }
       let isRefused = outcomes.contains { outcome in
         outcome.message.map { reasons.contains($0) || $0.hasPrefix("This puzzle allows") } == true
       }

@@ -437,10 +437,6 @@ struct CompatibilityTests {
     ("run bigger-server --for 2s --set path.services.NAME=4", "processors", "cpus"),
     ("explain membership.NAME", "rumour_mult", "rumor_mult"),
     ("explain balancer.NAME", "turned_away", "rejected"),
-    (
-      "picture --format text --keys '+1 : NAME Enter +2'", "c o p i e s",
-      "t o g g l e - q u o r u m"
-    ),
   ])
   func standardName_meansTheSameAsTheReleasedName(command: String, old: String, standard: String) {
     let outcomes = [old, standard].map { Program.run(command.replacing("NAME", with: $0)) }

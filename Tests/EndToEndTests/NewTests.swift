@@ -24,18 +24,6 @@ struct NewTests {
     #expect(!outcome.output.contains("assumed"))
   }
 
-  @Test func copiesOption_isAnUndocumentedAliasOfReplicas() {
-    let replicas = Program.run("new --nodes a=5 --replicas 5")
-    let copies = Program.run("new --nodes a=5 --copies 5")
-    #expect(replicas.code == 0 && copies.code == 0, "\(replicas.errors)\(copies.errors)")
-    #expect(copies.output == replicas.output)
-    #expect(copies.output != Program.run("new --nodes a=5").output)
-    let both = Program.run("new --nodes a=5 --replicas 5 --copies 5")
-    #expect(both.code == 2 && both.errors.contains("--replicas is given twice"))
-    let help = Program.run("new --help").output
-    #expect(help.contains("--replicas COUNT") && !help.contains("--copies"))
-  }
-
   @Test func aPastedOutput_answersTheFirstQuestions() {
     let outcome = Program.shell(
       """

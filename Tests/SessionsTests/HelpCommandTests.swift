@@ -89,7 +89,7 @@ import Testing
 
   @Test func knownWord_isNeverUnknown() throws {
     let simulation = try Self.dashboard().simulation
-    for word in AppReducer.knownWords + RetiredKeys.words.keys {
+    for word in AppReducer.knownWords {
       var state = AppState()
       state.line = LineEntry(.command, word + " 10")
       _ = AppReducer.reduce(

@@ -139,8 +139,6 @@ import Testing
     var live = try start("default")
     live.play("t q u o r u m Tab")
     let page = try #require(live.state.top?.kind.statement)
-    live.play("l")
-    #expect(live.text.contains("l has moved: press t."))
     for key in ["t", "o"] {
       live.play(key)
       #expect(live.state.top == nil && live.session.workspace.number > 0)

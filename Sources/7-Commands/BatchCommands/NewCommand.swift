@@ -13,12 +13,12 @@ extension Option {
     "nodes per data center, such as frankfurt=3,paris=3; pasted nodes fill them in order, "
       + "unless they are named, as in frankfurt=db1+db3,paris=db2")
   static let replicationFactor = Option(
-    "replicas", aliases: ["copies"], value: "COUNT",
+    "replicas", value: "COUNT",
     "replication factor, in total or per data center, such as frankfurt=3,paris=2")
   static let read = Option(
     "read", value: "LEVEL", "read consistency level, such as quorum or local_one")
   static let write = Option(
-    "write", aliases: ["acks"], value: "LEVEL", "write consistency level, or Kafka's acks setting")
+    "write", value: "LEVEL", "write consistency level, or Kafka's acks setting")
   static let voters = Option(
     "voters", value: "DC=COUNT,…",
     "dedicated failover voters per data center: Sentinels, etcd members, arbiters or controllers; "

@@ -118,9 +118,6 @@ struct FailurePage: Dialog {
     return .typing("a…z", "find a fault", accepts: isText) { key, reducer in
       reducer.state.overlays.append(Overlay(.faultList))
       reducer.filter(key)
-      let moved: [Key: String] = [.character("t"): "2", .character("a"): "3"]
-      guard let new = moved[key] else { return }
-      reducer.say(.note, "Letters search here. The key \(key) has moved: press Esc, then \(new).")
     }
   }
 
@@ -131,7 +128,7 @@ struct FailurePage: Dialog {
       },
       ScreenKey("o", "dashboard", help: "Open this cluster on the dashboard.") {
         $1.commands.append(.openProposal([]))
-      }, .moved("t", to: "2"), .moved("L", to: "2"), .moved("a", to: "3"),
+      },
     ]
   }
 

@@ -12,6 +12,13 @@ public enum Keymap {
   ]
   public static let records = groups.flatMap(\.bindings)
 
+  /// The shortcuts' words at the prompt, and `toggle-quorum`, which has no key.
+  static let commands: [(word: String, intent: Intent)] =
+    records.compactMap { record in record.word.map { ($0, record.intent) } }
+    + [("toggle-quorum", .toggleQuorum)]
+
+  static func intent(named word: String) -> Intent? { commands.first { $0.word == word }?.intent }
+
   /// The focused panel's binding for a key if it has one, or else the global binding.
   public static func record(for key: Key, focus: PanelID) -> KeyBinding? {
     record(for: key, in: [.panel(focus), .everywhere])

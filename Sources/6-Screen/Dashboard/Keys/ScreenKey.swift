@@ -172,11 +172,6 @@ extension ScreenKey {
     ScreenKey(name: name, "", .helpOnly, help: nil, .note(text))
   }
 
-  /// A key of an earlier version, which says where its job has gone.
-  static func moved(_ name: String, to new: String) -> ScreenKey {
-    note(name, "\(name) has moved: press \(new).")
-  }
-
   /// The keys of a text field, or others that can't be listed one by one.
   static func typing(
     _ name: String, _ label: String, _ priority: Priority = .helpOnly, help: String? = nil,

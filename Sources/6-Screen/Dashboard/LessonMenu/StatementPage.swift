@@ -29,7 +29,7 @@ struct StatementPage: PageDialog {
       ScreenKey("o", "open live", refusal: sides == 0 ? "This page has no cluster." : nil) {
         openCluster(atExample: false, &$1)
       },
-      .lesson(lesson?.id, "lesson"), .moved("l", to: "t"),
+      .lesson(lesson?.id, "lesson"),
       ScreenKey("w", exampleLabel ?? "an example request", refusal: exampleLabel == nil ? "" : nil)
       {
         openCluster(atExample: true, &$1)

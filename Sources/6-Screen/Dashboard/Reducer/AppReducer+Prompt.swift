@@ -40,9 +40,8 @@ extension AppReducer {
     ("open", "open a cluster by name or file, or list all clusters"),
   ]
 
-  /// Every word with which a command can begin, but for the retired ones.
-  static let knownWords =
-    FaultCatalog.words + words.map(\.word) + Keymap.records.compactMap(\.word)
+  /// Every word with which a command can begin.
+  static let knownWords = FaultCatalog.words + words.map(\.word) + Keymap.commands.map(\.word)
 
   /// Returns the autocomplete suggestions for the text at the prompt. Actions on the cluster are
   /// listed first.
@@ -168,7 +167,7 @@ extension AppReducer {
   }
 
   private func isCompleteCommand(_ text: String) -> Bool {
-    if Keymap.records.contains(where: { $0.word == text }) { return true }
+    if Keymap.intent(named: text) != nil { return true }
     if case .changes? = try? read(text) { return true }
     return (try? ActionGrammar.parseList(text, names: names)) != nil
   }
@@ -212,8 +211,8 @@ extension AppReducer {
   private mutating func runText(_ text: String) -> String? {
     let parts = text.split(separator: " ", maxSplits: 1).map(String.init)
     let rest = parts.count > 1 ? parts[1].trimmed : ""
-    if let record = Keymap.records.first(where: { $0.word == text }) {
-      perform(record.intent)
+    if let intent = Keymap.intent(named: text) {
+      perform(intent)
     } else if parts[0] == "messages" {
       do {
         openMessages(
@@ -221,15 +220,11 @@ extension AppReducer {
       } catch { return error.message }
     } else if parts[0] == "theme" {
       commands.append(.theme(rest))
-    } else if let answer = RetiredKeys.words[text] {
-      perform(answer)
     } else if Self.words.contains(where: { $0.word == parts[0] }) {
       return runBuiltIn(parts[0], rest)
     } else if FaultCatalog.find(parts[0]) != nil {
       return inject([text])
-    } else if let intent = Keymap.records.first(where: { $0.word == parts[0] })?.intent
-      ?? RetiredKeys.words[parts[0]]
-    {
+    } else if let intent = Keymap.intent(named: parts[0]) {
       return perform(intent, parts[0], with: rest)
     } else {
       return Nearest.message("command", parts[0], among: Self.knownWords)

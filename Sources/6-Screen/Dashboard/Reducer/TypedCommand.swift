@@ -37,7 +37,7 @@ enum TypedCommand {
     let all = typed.split(separator: " ").map(String.init)
     guard let first = all.first, !isAction(typed), !Self.takingAnyWord.contains(first),
       first != "messages",
-      all.count > 1 || !AppReducer.knownWords.contains(first) && RetiredKeys.words[first] == nil
+      all.count > 1 || !AppReducer.knownWords.contains(first)
     else { return }
     var words = all.filter {
       !Self.fillers.contains($0.lowercased()) || names.locations.contains($0)

@@ -29,11 +29,8 @@ public struct Topic: Sendable {
     Topic(String(decoding: $0.bytes, as: UTF8.self))
   }
 
-  private static let otherNames = ["dials": "dial", "guarantee": "guarantees"]
-
   /// Finds a page or section by name.
   public static func find(_ name: String) -> Topic? {
-    let name = otherNames[name] ?? name
-    return all.first { $0.name == name } ?? all.flatMap(\.sections).first { $0.name == name }
+    all.first { $0.name == name } ?? all.flatMap(\.sections).first { $0.name == name }
   }
 }

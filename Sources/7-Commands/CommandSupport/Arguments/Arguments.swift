@@ -42,7 +42,7 @@ public struct Arguments: Sendable {
     if word == "-h" { return (.help, nil) }
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0].drop { $0 == "-" })
-    guard word.hasPrefix("--"), let option = command.options.first(where: { $0.matches(name) })
+    guard word.hasPrefix("--"), let option = command.options.first(where: { $0.name == name })
     else {
       let known = command.options.map { "--\($0.name)" }
       let shown = String(parts[0])

@@ -2,8 +2,6 @@
 /// definition.
 public struct Option: Sendable {
   public let name: String
-  /// Other names that the parser accepts. The help and the completions don't list them.
-  public let aliases: [String]
   /// The value's placeholder in the help, or nil for a flag.
   public let value: String?
   public let meaning: String
@@ -12,19 +10,15 @@ public struct Option: Sendable {
   public let isRepeatable: Bool
 
   public init(
-    _ name: String, aliases: [String] = [], value: String? = nil, choices: [String] = [],
+    _ name: String, value: String? = nil, choices: [String] = [],
     isRepeatable: Bool = false, _ meaning: String
   ) {
     self.name = name
-    self.aliases = aliases
     self.value = value ?? (choices.isEmpty ? nil : choices.joined(separator: "|"))
     self.meaning = meaning
     self.choices = choices
     self.isRepeatable = isRepeatable
   }
-
-  /// Whether `word`, without its leading dashes, is this option's name or one of its aliases.
-  public func matches(_ word: String) -> Bool { word == name || aliases.contains(word) }
 
   /// The option as the help shows it, such as `--seed N`.
   public var usage: String { "--\(name)" + (value.map { " \($0)" } ?? "") }
