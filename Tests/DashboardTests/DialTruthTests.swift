@@ -13,6 +13,9 @@ import Testing
     var fixed: [String: String]
     var changed: [String: String]
     var fault: Action?
+    /// How many of this engine's figures are compared with a steady run, and with an experiment.
+    /// Rows are found by their names, so a renamed row would otherwise go unchecked.
+    let comparisons: (steady: Int, experiments: Int)
 
     var description: String { "\(fixed), then \(changed), \(fault?.text ?? "no fault")" }
 
@@ -25,22 +28,26 @@ import Testing
       fixed = ["workload.rate": "150", "workload.keys": "100", "workload.read_share": "0.7"]
       switch seed % 4 {
       case 0:
+        comparisons = (56, 12)
         fixed.merge(["cache.capacity": "30", "cache.ttl": "1s"]) { $1 }
         changed = any([["cache.invalidate": "own"], ["cache.policy": "fifo"], ["storage.r": "1"]])
         fault = any([.kill(host: "c-east"), .hotKey(share: 0.6, length: long), .kill(host: "n2")])
       case 1:
+        comparisons = (22, 10)
         fixed["cache.enabled"] = "false"
         changed = any([
           ["storage.r": "1", "storage.w": "1"], ["storage.w": "3", "membership.dead_after": "3s"],
         ])
         fault = any([nil, .kill(host: "n7"), .partition(.halves), .burst(factor: 2, length: long)])
       case 2:
+        comparisons = (8, 6)
         fixed.merge(["storage.engine": "primary-replica", "storage.shards": "1", "storage.n": "5"])
         { $1 }
         fixed.merge(["cache.enabled": "false", "replication.decider": "members"]) { $1 }
         changed = any([["replication.reads": "any"], ["replication.mode": "majority"]])
         fault = any([nil, .kill(host: "leader"), .slow(host: "n3", factor: 5)])
       default:
+        comparisons = (4, 2)
         fixed.merge(["storage.engine": "raft", "storage.shards": "1", "cache.enabled": "false"]) {
           $1
         }
@@ -183,7 +190,8 @@ import Testing
         }
       }
     }
-    #expect(steadyChecks >= 4 && experimentChecks >= 2, "\(story)")
+    #expect(steadyChecks >= story.comparisons.steady, "\(story)")
+    #expect(experimentChecks >= story.comparisons.experiments, "\(story)")
   }
 
   @Test(arguments: UInt64(9)...12)

@@ -162,5 +162,10 @@ import Testing
     let page = screen.text(after: "+5 x +0")
     let row = try #require(page.firstMatch(of: /master dies or is wiped[ *·▁-▇]+ (\d+)%/))
     #expect(Int(row.1)! > 35, "\(page)")
+    // The verdict agrees with the rows, both in its share of requests and in its lost writes.
+    let verdict = try #require(screen.state.shownFailures?.verdict)
+    #expect(verdict.support.contains("master dies, \(row.1)% of requests"), "\(verdict.support)")
+    let lost = try #require(page.firstMatch(of: /Worst for data: (\d+) writes .* its peers/))
+    #expect(page.contains(try Regex("partitioned from its peers .* \(lost.1)\\b")), "\(page)")
   }
 }

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dashboard
 import Products
 import ScenarioFiles
 import Sessions
@@ -10,6 +11,7 @@ struct ScriptedScreen {
   private var dashboard: HeadlessDashboard
 
   var simulation: Simulation { dashboard.simulation }
+  var state: AppState { dashboard.state }
 
   /// The requests of a new run with the same actions.
   var history: ExportedHistory {
