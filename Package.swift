@@ -18,8 +18,8 @@ let warnings: [SwiftSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
 let fileByFile =
   isStrict ? ["-no-whole-module-optimization", "-incremental", "-enable-batch-mode"] : []
 
-/// Release builds are testable, because `RandomChecks` looks inside the simulation, and because
-/// `swift test -c release` would otherwise compile every module a second time.
+/// The program has no `@testable import`. Release builds are testable because the trials look inside
+/// the simulation, and because `swift test -c release` would otherwise compile every module again.
 let common: [SwiftSetting] =
   warnings + [.unsafeFlags(["-enable-testing"], .when(configuration: .release))]
 
@@ -71,7 +71,7 @@ let package = Package(
     .systemLibrary(
       name: "CSQLite", path: "Sources/3-Simulation/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(
-      name: "CCompression", path: "Sources/4-Files/CCompression",
+      name: "CCompression", path: "Sources/1-Foundations/CCompression",
       providers: [.apt(["zlib1g-dev", "liblzma-dev", "libzstd-dev"])]),
     .systemLibrary(name: "CMalloc", path: "Sources/1-Foundations/CMalloc"),
     .systemLibrary(name: "CPrefetch", path: "Sources/3-Simulation/CPrefetch"),
@@ -100,13 +100,13 @@ let package = Package(
       name: "Isolation", dependencies: ["Formatting"], path: "Sources/3-Simulation/Isolation",
       swiftSettings: hotPath),
     .target(
-      name: "Database", dependencies: ["CSQLite", "Formatting", "Platform"],
+      name: "Database", dependencies: ["CSQLite", "Containers", "Formatting", "Platform"],
       path: "Sources/3-Simulation/Database", swiftSettings: hotPath),
     .target(
       name: "ClusterSim",
       dependencies: [
-        "CDigest", "CPrefetch", "Consistency", "Containers", "Database", "Formatting", "Isolation",
-        "Platform",
+        "CCompression", "CDigest", "CPrefetch", "Consistency", "Containers", "Database",
+        "Formatting", "Isolation", "Platform",
       ], path: "Sources/3-Simulation/ClusterSim",
       swiftSettings: hotPath),
     .target(
@@ -123,7 +123,8 @@ let package = Package(
       name: "PastedText", dependencies: ["Formatting"], path: "Sources/4-Files/PastedText",
       swiftSettings: hotPath),
     .target(
-      name: "Traces", dependencies: ["ClusterSim", "FileFormats", "Formatting", "Platform"],
+      name: "Traces",
+      dependencies: ["ClusterSim", "Containers", "FileFormats", "Formatting", "Platform"],
       path: "Sources/4-Files/Traces",
       swiftSettings: hotPath),
     .target(
@@ -153,7 +154,8 @@ let package = Package(
     .target(
       name: "Products",
       dependencies: [
-        "ClusterSim", "FileFormats", "Formatting", "PastedText", "ScenarioFiles", "Studies",
+        "ClusterSim", "FileFormats", "Formatting", "PastedText", "Platform", "ScenarioFiles",
+        "Studies",
       ],
       path: "Sources/5-Analysis/Products",
       swiftSettings: coldPath),
@@ -201,25 +203,20 @@ let package = Package(
         "Formatting", "HistoryFiles", "Isolation", "Lessons", "Platform", "Products", "Reports",
         "ScenarioFiles", "Studies", "Traces", "Transactions",
       ], path: "Sources/7-Commands/BatchCommands", swiftSettings: coldPath),
-    .target(
-      name: "RandomChecks",
-      dependencies: [
-        "ClusterSim", "CommandSupport", "Consistency", "FileFormats", "HistoryFiles", "Platform",
-        "Products", "Reports", "ScenarioFiles",
-      ], path: "Sources/7-Commands/RandomChecks", swiftSettings: coldPath),
 
     // The main loop and the other commands. They are a library so that tests can drive them.
     .target(
       name: "Sessions",
       dependencies: [
-        "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
-        "Lessons", "MessageDiagrams", "Platform", "Products", "ScenarioFiles", "Studies",
+        "CellUI", "ClusterSim", "CommandSupport", "Containers", "Dashboard", "FileFormats",
+        "Formatting", "Lessons", "MessageDiagrams", "Platform", "Products", "ScenarioFiles",
+        "Studies",
       ], path: "Sources/7-Commands/Sessions", swiftSettings: coldPath),
     .target(
       name: "CLI",
       dependencies: [
         "BatchCommands", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats",
-        "Formatting", "Lessons", "NcursesTerminal", "Platform", "Products", "RandomChecks",
+        "Formatting", "Lessons", "NcursesTerminal", "Platform", "Products",
         "Reports", "ScenarioFiles", "Sessions", "Studies", "TextSearch",
       ], path: "Sources/7-Commands/CLI",
       swiftSettings: coldPath),
@@ -240,6 +237,12 @@ let package = Package(
     .target(
       name: "Subprocesses", dependencies: ["Platform"], path: "Sources/8-Trials/Subprocesses",
       swiftSettings: coldPath),
+    .target(
+      name: "RandomChecks",
+      dependencies: [
+        "ClusterSim", "Consistency", "FileFormats", "HistoryFiles", "Products", "Reports",
+        "ScenarioFiles",
+      ], path: "Sources/8-Trials/RandomChecks", swiftSettings: coldPath),
     .target(
       name: "DevTools",
       dependencies: [
