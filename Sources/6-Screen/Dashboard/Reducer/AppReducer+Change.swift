@@ -132,6 +132,8 @@ extension AppReducer {
       return nil
     }
     var changed = simulation.settings
+    // The same key may have made other changes, which the simulation doesn't have yet.
+    for case .inject(.set(let path, let value)) in commands { try? changed.set(path, to: value) }
     guard (try? changed.set(path, to: value)) != nil else { return nil }
     return setting.ignored(in: changed)
   }
