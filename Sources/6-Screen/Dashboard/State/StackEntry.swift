@@ -66,7 +66,7 @@ extension PanelID {
     return switch self {
     case .lesson: "Charts"
     case .ring: settings.storage.engine == .leaderless ? "Hash ring" : "Shards"
-    case .nodes: settings.actsOnGossip ? "Gossip" : "Nodes"
+    case .nodes: FailureDetection(settings).title
     case .cache where OtherServerPanel.tier(simulation) != nil: "Servers"
     case .cache where LeadershipView.isShown(simulation): settings.leadersWord.capitalizedFirst
     default: rawValue.capitalizedFirst
