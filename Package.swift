@@ -271,7 +271,8 @@ let package = Package(
     .testTarget(
       name: "IsolationTests", dependencies: ["Isolation", "Platform", "Transactions"],
       exclude: ["Recorded"], swiftSettings: tests),
-    .testTarget(name: "DatabaseTests", dependencies: ["Database"], swiftSettings: tests),
+    .testTarget(
+      name: "DatabaseTests", dependencies: ["CSQLite", "Database"], swiftSettings: tests),
     .testTarget(
       name: "DevToolsTests",
       dependencies: [

@@ -34,6 +34,8 @@ final class DiskDriver {
     var base = sqlite3_file()
     var driver: Unmanaged<DiskDriver>
     var file: Int
+    /// Whether the file owns its driver, which closing it releases.
+    var isTemporary = false
   }
 
   private static func open(_ pointer: UnsafeMutablePointer<sqlite3_file>?) -> OpenFile {
@@ -56,9 +58,15 @@ final class DiskDriver {
     vfs.pointee.mxPathname = 100
     vfs.pointee.zName = UnsafePointer(strdup(name))
     vfs.pointee.xOpen = { _, path, file, flags, outFlags in
-      guard let (driver, name) = DiskDriver.file(path) else { return SQLITE_CANTOPEN }
+      // SQLite closes a file whose `pMethods` is set, even if opening it failed.
+      file!.pointee.pMethods = nil
+      // A temporary file has no path that could name a driver, so it gets a disk of its own.
+      let found = path == nil ? (DiskDriver(Disk()), "temporary") : DiskDriver.file(path)
+      guard let (driver, name) = found else { return SQLITE_CANTOPEN }
       let number = driver.disk.create(name)
-      var open = OpenFile(driver: .passUnretained(driver), file: number)
+      var open = OpenFile(
+        driver: path == nil ? .passRetained(driver) : .passUnretained(driver), file: number,
+        isTemporary: path == nil)
       open.base.pMethods = DiskDriver.methods
       UnsafeMutableRawPointer(file!).storeBytes(of: open, as: OpenFile.self)
       outFlags?.pointee = flags
@@ -92,7 +100,11 @@ final class DiskDriver {
     let methods = UnsafeMutablePointer<sqlite3_io_methods>.allocate(capacity: 1)
     methods.initialize(to: sqlite3_io_methods())
     methods.pointee.iVersion = 1
-    methods.pointee.xClose = { _ in SQLITE_OK }
+    methods.pointee.xClose = { file in
+      let open = DiskDriver.open(file)
+      if open.isTemporary { open.driver.release() }
+      return SQLITE_OK
+    }
     methods.pointee.xRead = { file, buffer, count, offset in
       let open = DiskDriver.open(file)
       let all = UnsafeMutableRawBufferPointer(start: buffer, count: Int(count))
