@@ -54,7 +54,7 @@ import Testing
       $0.storage.shards = 6
     }
     check("raft-faults", raft, allFaults)
-    check("raft-group", raft, .details(.group(2)))
+    check("raft-group", raft, .details(.group(GroupID(index: 2))))
     check("raft-shards", raft, .details(.shards))
     check("raft-why", raft, Overlay(.why))
   }

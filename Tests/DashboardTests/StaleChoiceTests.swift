@@ -41,7 +41,7 @@ import Testing
     state.overlays = [
       Overlay(.help), .details(.node(Self.missingNode)), .details(.clients(7)),
       .details(.server(Self.missingNode)),
-      .details(.cache(9)), .details(.group(9)),
+      .details(.cache(9)), .details(.group(GroupID(index: 9))),
       .details(.violation(9)), .details(.prediction("none")),
     ]
     while let top = state.top {

@@ -154,7 +154,7 @@ import Testing
     }
 
     guard run.electingGroups > 0 else { return }
-    let election = MessageDiagram(Self.record(.election(group: 0), of: start, until: 5))
+    let election = MessageDiagram(Self.record(.election(group: .first), of: start, until: 5))
     for leadership in run.groups.servers.leaderships where leadership.from > .zero {
       #expect(
         election.rows.contains { row in
@@ -192,7 +192,7 @@ import Testing
     let start = try Self.cluster(
       ["storage.engine": "raft", "storage.shards": "1"], [(2, .kill(host: "leader"))])
     #expect(
-      Self.script(Self.record(.election(group: 0), of: start, from: 1.8, until: 5)) == """
+      Self.script(Self.record(.election(group: .first), of: start, from: 1.8, until: 5)) == """
         n1 -> n2: heartbeat
         n1 -> n3: heartbeat
         kill n1
@@ -225,7 +225,7 @@ import Testing
     let start = try Self.cluster(
       ["storage.engine": "primary-replica", "storage.shards": "1"], [(2, .kill(host: "leader"))])
     #expect(
-      Self.script(Self.record(.election(group: 0), of: start, from: 1.8, until: 8)) == """
+      Self.script(Self.record(.election(group: .first), of: start, from: 1.8, until: 8)) == """
         n1 -> n2: heartbeat
         n1 -> n3: heartbeat
         kill n1

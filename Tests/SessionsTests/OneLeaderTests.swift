@@ -91,14 +91,14 @@ import Testing
   func votesAndCountdown_foretellTheFailover(product: String, seed: Int) throws {
     var simulation = try Self.cluster(product, seed: seed)
     let note: Comment = "\(simulation.actionLog.map(\.action.text)) at \(simulation.now)"
-    let votes = GroupVotes(ofGroup: 0, simulation)
+    let votes = GroupVotes(ofGroup: .first, simulation)
     for side in votes.sides ?? [] {
       let heard = votes.voters.filter {
         simulation.host($0).state == .up && simulation.reachable($0, side.hosts[0])
       }
       #expect(side.votes == heard.count, note)
     }
-    let (watch, now) = (FailoverWatch(ofGroup: 0, simulation), simulation.now)
+    let (watch, now) = (FailoverWatch(ofGroup: .first, simulation), simulation.now)
     simulation.run(until: now + .seconds(45))
     let successor = simulation.leaderships.first { $0.from > now }
     // An election needs a round trip, and another timeout if its votes split.
@@ -122,7 +122,7 @@ import Testing
   @Test(arguments: products, 0..<Depth.seeds(quick: 8, thorough: 32))
   func promisedFailover_happensWhenTheLeaderIsKilled(product: String, seed: Int) throws {
     var simulation = try Self.cluster(product, seed: seed)
-    let (watch, now) = (FailoverWatch(ofGroup: 0, simulation), simulation.now)
+    let (watch, now) = (FailoverWatch(ofGroup: .first, simulation), simulation.now)
     guard watch.silence == nil, let leader = watch.leader.map(simulation.host), leader.state == .up
     else { return }
     try simulation.inject(.kill(host: leader.name))

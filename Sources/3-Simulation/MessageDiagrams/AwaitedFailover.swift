@@ -14,10 +14,10 @@ struct AwaitedFailover {
   }
 
   /// Nil if the group has a leader that the others have no reason to replace.
-  init?(group: Int, _ simulation: Simulation) {
-    guard group < simulation.electingGroups else { return nil }
+  init?(group: GroupID, _ simulation: Simulation) {
+    guard group.index < simulation.electingGroups else { return nil }
     let hosts = simulation.hosts(ofGroup: group)
-    let leaderships = simulation.leaderships.filter { $0.group == group + 1 }
+    let leaderships = simulation.leaderships.filter { $0.group == group }
     func isUp(_ host: NodeID) -> Bool { simulation.world.hosts[host.index].state == .up }
     func hasMajority(_ host: NodeID) -> Bool {
       isUp(host) && 2 * hosts.count { isUp($0) && simulation.reachable(host, $0) } > hosts.count

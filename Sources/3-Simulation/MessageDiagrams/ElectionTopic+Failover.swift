@@ -83,7 +83,7 @@ extension ElectionTopic {
   {
     var rows: [MessageRow] = []
     let settings = simulation.settings.replication
-    if event.kind == .sample, settings.decider.hasVoters, group < simulation.electingGroups,
+    if event.kind == .sample, settings.decider.hasVoters, group.index < simulation.electingGroups,
       let engine = simulation.groups.primaryReplica,
       isDeclaredFailed != (engine.electionBegan[group] != nil)
     {

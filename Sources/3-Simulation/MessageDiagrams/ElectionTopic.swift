@@ -4,7 +4,7 @@ import Formatting
 /// Who leads one replica group: Raft's elections, or a primary's failover. A thread is one
 /// campaign, which is a server's attempt to collect votes.
 final class ElectionTopic: MessageTopic {
-  let group: Int
+  let group: GroupID
   /// Each host's latest campaign, and when it began.
   private(set) var campaigns: [NodeID: (number: UInt64, began: Instant)] = [:]
   private var campaignCount: UInt64 = 0
@@ -22,12 +22,12 @@ final class ElectionTopic: MessageTopic {
   /// How many failed campaigns in a row are drawn, before the rest become one row.
   private static let maxFailedCampaigns = 2
 
-  init(_ group: Int) { self.group = group }
+  init(_ group: GroupID) { self.group = group }
 
   // MARK: States
 
   func hosts(in simulation: Simulation) -> [NodeID] {
-    guard group < simulation.electingGroups else { return [] }
+    guard group.index < simulation.electingGroups else { return [] }
     let servers = simulation.groups.servers
     let members = servers.present(group).map { servers[$0].host }
     return members + voters(simulation).filter { !members.contains($0) }
@@ -35,7 +35,7 @@ final class ElectionTopic: MessageTopic {
 
   /// The hosts that vote on a primary's failover.
   private func voters(_ simulation: Simulation) -> [NodeID] {
-    guard group < simulation.electingGroups,
+    guard group.index < simulation.electingGroups,
       let engine = simulation.groups.primaryReplica, engine.voterState != nil
     else { return [] }
     return engine.voters(of: group, simulation.groups.servers, simulation.world)
@@ -154,7 +154,7 @@ final class ElectionTopic: MessageTopic {
   private func handover(to host: NodeID, isBare: Bool, _ simulation: Simulation) -> String {
     let name = simulation.speaker(host)
     if let node = raftNode(on: host, simulation) {
-      let former = simulation.leaderships.last { $0.group == group + 1 && $0.term < node.term }?
+      let former = simulation.leaderships.last { $0.group == group && $0.term < node.term }?
         .host
       guard let former, former != host, let log = raftNode(on: former, simulation)?.disk.log,
         simulation.promisesOfRun.database.durability.holdsInModel

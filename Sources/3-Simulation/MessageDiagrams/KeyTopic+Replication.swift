@@ -236,7 +236,7 @@ extension KeyTopic {
   private func refusalReason(at host: NodeID, _ simulation: Simulation) -> String {
     let name = simulation.speaker(host)
     let servers = simulation.group(ofKey: self.name).flatMap {
-      simulation.replicaGroups.dropFirst($0).first
+      simulation.replicaGroups.dropFirst($0.index).first
     }
     guard let server = servers?.first(where: { $0.host == host }), server.isReady else {
       return "\(name) may not serve this now."

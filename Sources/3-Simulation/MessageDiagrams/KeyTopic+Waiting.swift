@@ -132,7 +132,7 @@ extension KeyTopic {
     [Call], String
   ) {
     let client = request.client.host
-    let group = simulation.group(ofKey: name).map { $0 + 1 }
+    let group = simulation.group(ofKey: name)
     let lost = simulation.leaderships.last {
       $0.group == group && simulation.world.hosts[$0.host.index].state == .killed
         && $0.until.map { $0 <= request.invoked + Outcomes.stallAfter } == true

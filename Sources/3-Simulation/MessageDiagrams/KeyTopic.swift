@@ -59,7 +59,7 @@ final class KeyTopic: MessageTopic {
   let query: MessageQuery
   /// The key's number. A key gets one when it is first used.
   private(set) var key = UInt32.max
-  private var group = UInt32.max
+  private var group: GroupID?
 
   var requests: [UInt64: Request] = [:]
   /// The operation that wrote each value.
@@ -116,7 +116,7 @@ final class KeyTopic: MessageTopic {
   private func locate(_ simulation: Simulation) {
     if key == .max { key = simulation.world.keys.number(of: name) ?? .max }
     if key != .max, simulation.world.hasGroups {
-      group = UInt32(simulation.world.shardGroup(of: key))
+      group = simulation.world.shardGroup(of: key)
     }
   }
 

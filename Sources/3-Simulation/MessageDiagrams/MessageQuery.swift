@@ -6,8 +6,8 @@ public enum MessageSubject: Hashable, Sendable {
   case key(String)
   /// What the other nodes believe about this node.
   case gossip(NodeID)
-  /// The elections or failovers of a replica group, numbered from 0.
-  case election(group: Int)
+  /// The elections or failovers of a replica group.
+  case election(group: GroupID)
 }
 
 /// Which part of a run a message diagram shows.
@@ -77,7 +77,7 @@ public struct MessageQuery: Equatable, Sendable {
           ? Metrics.samplePeriod : settings.replication.heartbeat
       let hosts = simulation.hosts(ofGroup: group) + simulation.world.voterHosts
       // Leadership can also change without a fault, as in a transfer or the first election.
-      let change = simulation.groups.servers.leaderships.last { $0.group == group + 1 }?.from
+      let change = simulation.groups.servers.leaderships.last { $0.group == group }?.from
       let recentChange = change.flatMap {
         $0 > .zero && $0 >= moment(eventsAgo: Self.faultEvents) ? $0 - .seconds(1) : nil
       }
@@ -167,8 +167,8 @@ extension Simulation {
   }
 
   /// The hosts of a replica group's voting servers.
-  public func hosts(ofGroup group: Int) -> [NodeID] {
-    group < groups.servers.groups.count ? groups.servers.hosts(ofGroup: group) : []
+  public func hosts(ofGroup group: GroupID) -> [NodeID] {
+    group.index < groups.servers.groups.count ? groups.servers.hosts(ofGroup: group) : []
   }
 
   /// When a server last became a leader or stopped being one.
@@ -178,10 +178,10 @@ extension Simulation {
 
   /// The group whose election is of most interest: the one whose leader changed or died last, or
   /// else the one that holds `key`. Nil if the engine has no leaders.
-  public func electingGroup(near key: String) -> Int? {
+  public func electingGroup(near key: String) -> GroupID? {
     guard electingGroups > 0 else { return nil }
     let changed = groups.servers.leaderships.filter { $0.until != nil }
       .max { $0.until! < $1.until! }
-    return changed.map { $0.group - 1 } ?? world.keys.number(of: key).map(world.shardGroup) ?? 0
+    return changed?.group ?? world.keys.number(of: key).map(world.shardGroup) ?? .first
   }
 }

@@ -52,10 +52,10 @@ import Testing
         "client.timeout": "30s",
       ])
     let owners = sim.replicaGroups.map { $0[0].host }
-    let target = try #require(owners.firstIndex(of: sim.id("n1")))
-    let shard = try #require(sim.shards.first { $0.group != target + 1 })
+    let target = GroupID(index: try #require(owners.firstIndex(of: sim.id("n1"))))
+    let shard = try #require(sim.shards.first { $0.group != target })
     try sim.play(
-      [0.5: .moveShard(shard: shard.number, group: target + 1), 2: .kill(host: "n1")], until: 9)
+      [0.5: .moveShard(shard: shard.number, group: target), 2: .kill(host: "n1")], until: 9)
     let before = sim.metrics.total
     sim.run(seconds: 3)
     let recent = sim.metrics.total.since(before)

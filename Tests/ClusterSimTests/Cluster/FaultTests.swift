@@ -226,7 +226,8 @@ import Testing
       .set(path: "storage.r", value: "1"), .read(key: "k", via: nil), .write(key: "k", via: nil),
       .append(key: "k", item: "milk", via: nil), .release, .dropMessage(1),
       .reshard, .transfer(node: "n1", group: nil), .promote(node: "n1", group: nil),
-      .split(key: "k", replicas: 2), .splitShard(shard: nil), .moveShard(shard: 2, group: 1),
+      .split(key: "k", replicas: 2), .splitShard(shard: nil),
+      .moveShard(shard: 2, group: GroupID(number: 1)),
       .add(.web), .remove(host: "web1"), .resize(host: "web1", size: .large),
       .ramp(rate: 600, length: .seconds(10)),
     ]

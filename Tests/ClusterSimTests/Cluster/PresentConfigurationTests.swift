@@ -74,7 +74,7 @@ import Testing
   @Test func promotedReplica_isThePrimaryFromTheStart() throws {
     var cluster = try Self.cluster(["storage.engine": "primary-replica", "storage.shards": "1"])
     try Self.play(&cluster, [.kill(host: "primary")], for: 8)
-    let primary = try #require(cluster.latestLeadership(ofGroup: 1))
+    let primary = try #require(cluster.latestLeadership(ofGroup: .first))
     try #require(primary.term > 1)
     let new = try Self.reopened(cluster)
     #expect(new.leaders.map { new.host($0).name } == [cluster.host(primary.host).name])

@@ -154,7 +154,7 @@ struct MemberChangeTests {
     try sim.inject(.decommission(node: "n1"))
     try settle(&sim)
     #expect(
-      sim.groups.servers.groups.indices.map { sim.groups.servers.present($0).count } == [4, 4])
+      sim.groups.servers.groups.groupIDs.map { sim.groups.servers.present($0).count } == [4, 4])
     try expectHealthy(&sim)
   }
 

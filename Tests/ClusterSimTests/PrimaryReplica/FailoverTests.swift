@@ -288,7 +288,9 @@ struct FailoverTests {
     #expect(simulation.lostAcknowledgedWrites() == 0)
     #expect(throws: ActionError.self) { try simulation.inject(.promote(node: "n3", group: nil)) }
     #expect(throws: ActionError.self) { try simulation.inject(.promote(node: "n5", group: nil)) }
-    #expect(throws: ActionError.self) { try simulation.inject(.promote(node: "n1", group: 2)) }
+    #expect(throws: ActionError.self) {
+      try simulation.inject(.promote(node: "n1", group: GroupID(number: 2)))
+    }
   }
 
   @Test func sameSeed_sameHash() throws {

@@ -168,7 +168,7 @@ struct ReplicaMembershipTests {
       #expect(simulation.movement == nil && minVoters == 3, "\(mode)")
       // 12 servers over 6 nodes; the four groups have three each.
       #expect(simulation.replicaGroups.allSatisfy { $0.count == 3 })
-      let own = simulation.replicaGroups.indices.filter { group in
+      let own = simulation.replicaGroups.groupIDs.filter { group in
         simulation.replicaGroups[group].contains { $0.host == newcomer }
       }
       #expect(own.count == 2)

@@ -98,12 +98,16 @@ struct RaftMembershipTests {
     let group = try #require(sim.raftGroups.first)
     let successor = try #require(group.servers.first { $0.host != group.leader })
     let name = sim.host(successor.host).name
-    try sim.inject(.transfer(node: name, group: 1))
+    try sim.inject(.transfer(node: name, group: GroupID(number: 1)))
     sim.run(seconds: 0.14)
     #expect(sim.raftGroups[0].leader == successor.host && sim.raftGroups[0].term == group.term + 1)
     #expect(sim.raftMetrics!.transfers == 1)
-    #expect(throws: ActionError.self) { try sim.inject(.transfer(node: name, group: 1)) }
-    #expect(throws: ActionError.self) { try sim.inject(.transfer(node: name, group: 5)) }
+    #expect(throws: ActionError.self) {
+      try sim.inject(.transfer(node: name, group: GroupID(number: 1)))
+    }
+    #expect(throws: ActionError.self) {
+      try sim.inject(.transfer(node: name, group: GroupID(number: 5)))
+    }
     var other = try Clusters.two(east: 2, west: 1, seed: 1, [])
     #expect(throws: ActionError.self) { try other.inject(.transfer(node: "n1", group: nil)) }
   }

@@ -83,18 +83,20 @@ import Testing
   }
 
   /// A server's applied entries contradict its leader's log. Only a loss in its own group explains that.
-  @Test(arguments: [0, 1])
-  func wipe_excusesLostEntries_onlyInItsOwnGroup(_ group: Int) throws {
+  @Test(arguments: GroupID.all(2))
+  func wipe_excusesLostEntries_onlyInItsOwnGroup(_ group: GroupID) throws {
     var sim = try Clusters.local(
       nodes: 4, ["storage.engine": "raft", "storage.shards": "2", "workload.rate": "0"])
     let servers = sim.groups.servers
     let victim = try #require(
-      servers.hosts(ofGroup: 0).first { !servers.hosts(ofGroup: 1).contains($0) })
+      servers.hosts(ofGroup: .first).first {
+        !servers.hosts(ofGroup: GroupID(index: 1)).contains($0)
+      })
     try sim.play([1: .wipe(host: sim.host(victim).name)], until: 2)
     var raft = try #require(sim.groups.engine as? RaftEngine)
     var (later, world) = (sim.groups.servers, sim.world)
     raft.discardState(later.present(group)[1], &later, &world)
-    #expect(raft.isSafetyBroken == (group == 1))
+    #expect(raft.isSafetyBroken == (group != .first))
   }
 
   /// All logs are still empty, so only the initial keys tell the servers apart.

@@ -42,7 +42,7 @@ struct DatabaseScalingTests {
   }
 
   private func keysPerGroup(_ sim: Simulation) -> [Int] {
-    (1...sim.settings.storage.shards).map { group in
+    GroupID.all(sim.settings.storage.shards).map { group in
       sim.shards.filter { $0.group == group }.reduce(0) { $0 + $1.keys }
     }
   }

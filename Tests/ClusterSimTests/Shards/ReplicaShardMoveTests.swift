@@ -27,7 +27,7 @@ struct ReplicaShardMoveTests {
       simulation.run(until: .zero + .seconds(3))
       let held = simulation.shards.first { $0.number == 2 }!.keys
       let before = simulation.bytesMoved
-      try simulation.inject(.moveShard(shard: 2, group: 4))
+      try simulation.inject(.moveShard(shard: 2, group: GroupID(number: 4)))
       ShardClusters.finishMove(&simulation, within: .seconds(20))
       let move = try #require(simulation.shardMoves.last)
       #expect(move.state == .moved, "\(mode)")
@@ -38,7 +38,7 @@ struct ReplicaShardMoveTests {
       #expect(try #require(move.writesWaited) < .milliseconds(250), "\(mode)")
       let copied = try #require(move.endedAt) - move.beganAt
       #expect(copied.seconds > Double(held - 20) / 400)
-      #expect(simulation.shards.first { $0.number == 2 }!.group == 4)
+      #expect(simulation.shards.first { $0.number == 2 }!.group.number == 4)
       simulation.run(until: simulation.now + .seconds(3))
       try ShardClusters.settle(&simulation)
       #expect(simulation.lostAcknowledgedWrites() == 0)
@@ -58,9 +58,11 @@ struct ReplicaShardMoveTests {
     var simulation = try cluster(.sync)
     simulation.run(until: .zero + .seconds(1))
     let steps: [Action] = [
-      .moveShard(shard: 1, group: 3), .moveShard(shard: 1, group: 1), .splitShard(shard: 1),
-      .moveShard(shard: 5, group: 2), .moveShard(shard: 1, group: 4),
-      .moveShard(shard: 5, group: 1),
+      .moveShard(shard: 1, group: GroupID(number: 3)),
+      .moveShard(shard: 1, group: GroupID(number: 1)), .splitShard(shard: 1),
+      .moveShard(shard: 5, group: GroupID(number: 2)),
+      .moveShard(shard: 1, group: GroupID(number: 4)),
+      .moveShard(shard: 5, group: GroupID(number: 1)),
     ]
     for step in steps {
       try simulation.inject(step)
@@ -96,7 +98,7 @@ struct ReplicaShardMoveTests {
         $0.storage.shardMoveTimeout = .seconds(seed < 7 ? 1 : 10)
       }
       simulation.run(until: .zero + .seconds(2))
-      try simulation.inject(.moveShard(shard: 2, group: 4))
+      try simulation.inject(.moveShard(shard: 2, group: GroupID(number: 4)))
       simulation.run(until: simulation.now + .milliseconds(Int64(seed * 83)))
       let group = simulation.replicaGroups[seed % 2 == 0 ? 1 : 3]
       let victim = try #require(group.first { $0.role == .primary }).host
@@ -108,7 +110,7 @@ struct ReplicaShardMoveTests {
       try ShardClusters.settle(&simulation)
       let move = simulation.shardMoves.last!
       ends.append(move.state.rawValue)
-      let owner = simulation.shards.first { $0.number == 2 }!.group
+      let owner = simulation.shards.first { $0.number == 2 }!.group.number
       if !move.isOver || owner != (move.state == .moved ? 4 : 2)
         || seed % 3 != 0 && simulation.lostAcknowledgedWrites() > 0
         || simulation.divergentKeys() > 0 || !simulation.unservedShards.isEmpty

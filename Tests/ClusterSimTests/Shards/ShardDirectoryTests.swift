@@ -24,7 +24,7 @@ struct ShardDirectoryTests {
     for groups in 1...64 {
       let sharded = sharded(.hash, groups: groups, keys)
       for key in 0..<1000
-      where sharded.group(of: UInt32(key)) != Int(keys.tokens[key] % UInt64(groups)) {
+      where sharded.group(of: UInt32(key)).index != Int(keys.tokens[key] % UInt64(groups)) {
         wrong.append("\(keys.names[key]) of \(groups)")
       }
     }
@@ -41,7 +41,7 @@ struct ShardDirectoryTests {
       keys.names[$0].utf8.lexicographicallyPrecedes(keys.names[$1].utf8)
     }
     for key in sorted {
-      let group = sharded.group(of: UInt32(key))
+      let group = sharded.group(of: UInt32(key)).index
       counts[group] += 1
       if group < last { ordered = false }
       last = group
@@ -77,7 +77,7 @@ struct ShardDirectoryTests {
         families[sharded.group(of: UInt32(key))].insert(key % 3)
       }
       #expect(families.allSatisfy { $0.count <= 1 }, "\(groups) groups: \(families)")
-      #expect(sharded.group(of: "orders:77", token: 5) % 3 == 1)
+      #expect(sharded.group(of: "orders:77", token: 5).index % 3 == 1)
     }
   }
 
@@ -98,11 +98,11 @@ struct ShardDirectoryTests {
       #expect((0..<1000).allSatisfy { after.group(of: UInt32($0)) == before.group(of: UInt32($0)) })
       // The stale directory routes the new shard correctly until that shard moves.
       let stale = before.directory
-      #expect(stale.group(of: 4, parents: directory) == 2)
-      directory.move(4, to: 0)
+      #expect(stale.group(of: 4, parents: directory).index == 2)
+      directory.move(4, to: .first)
       #expect(directory.epoch == 3)
-      #expect(directory.group(of: 4, parents: directory) == 0)
-      #expect(stale.group(of: 4, parents: directory) == 2)
+      #expect(directory.group(of: 4, parents: directory).index == 0)
+      #expect(stale.group(of: 4, parents: directory).index == 2)
     }
   }
 }

@@ -11,13 +11,14 @@ struct ShardMoveTests {
   /// of 1s.
   private func move() -> ShardMove {
     ShardMove(
-      number: 3, shard: 7, from: 1, to: 2, rate: 100, stallTimeout: 1_000_000_000, now: 0)
+      number: 3, shard: 7, from: GroupID(index: 1), to: GroupID(index: 2), rate: 100,
+      stallTimeout: 1_000_000_000, now: 0)
   }
 
   private func text(_ effects: [ShardMove.Effect]) -> [String] {
     effects.map { effect in
       switch effect {
-      case .command(let group, let step): "group \(group): \(step)"
+      case .command(let group, let step): "group \(group.index): \(step)"
       case .copy(let cursor, let since, let settles):
         "\(settles ? "rest" : "copy") from \(cursor)" + (since.map { " since \($0)" } ?? "")
       case .flip: "flip"
@@ -77,7 +78,8 @@ struct ShardMoveTests {
     #expect(move.phase == .copy)
     // Replies for an earlier move of the same shard are ignored as well.
     let earlier = ShardMove(
-      number: 2, shard: 7, from: 1, to: 2, rate: 100, stallTimeout: 1_000_000_000, now: 0)
+      number: 2, shard: 7, from: GroupID(index: 1), to: GroupID(index: 2), rate: 100,
+      stallTimeout: 1_000_000_000, now: 0)
     var effects: [ShardMove.Effect] = []
     for ahead in UInt64(0)...4 {
       move.receive(.init(request: earlier.request + ahead, keys: 9), now: 170 * ms, &effects)
@@ -137,7 +139,7 @@ struct GroupShardsTests {
   }
 
   @Test func sourceGroup_freezesAndReleases_andAppliesNoStepTwice() {
-    var shards = GroupShards(group: 1)
+    var shards = GroupShards(shard: 1)
     #expect(shards.accepts(1, known: 4, parents: parents))
     #expect(apply(&shards, [(.freeze, 1), (.release, 1)]) == [.frozen, .away])
     // Late entries from this move or an earlier one change nothing.
@@ -146,7 +148,7 @@ struct GroupShardsTests {
   }
 
   @Test func canceledMove_ignoresALateFreeze() {
-    var shards = GroupShards(group: 1)
+    var shards = GroupShards(shard: 1)
     #expect(apply(&shards, [(.cancel, 1), (.freeze, 1)]) == [.owned, .owned])
     #expect(
       apply(&shards, [(.freeze, 2), (.cancel, 2), (.freeze, 2)]) == [.frozen, .owned, .owned])
@@ -154,7 +156,7 @@ struct GroupShardsTests {
   }
 
   @Test func targetGroup_servesOnlyAfterOwn_andVersionsIncrease() {
-    var shards = GroupShards(group: 0)
+    var shards = GroupShards(shard: 0)
     #expect(apply(&shards, [(.own, 1)]) == [.away])
     #expect(apply(&shards, [(.receive, 1)]) == [.receiving])
     #expect(!shards.accepts(1, known: 4, parents: parents))
@@ -172,7 +174,7 @@ struct GroupShardsTests {
   /// Shard 2 was split from 1, and 3 from 2. A child shard with no entries of its own has its
   /// parent's state.
   @Test func childShard_followsItsParentUntilItMoves() {
-    var shards = GroupShards(group: 1)
+    var shards = GroupShards(shard: 1)
     #expect(shards.entry(of: 3, parents: parents).ownership == .owned)
     #expect(apply(&shards, [(.freeze, 4), (.release, 4)], 2, known: 3) == [.frozen, .away])
     #expect(shards.entry(of: 3, parents: parents).ownership == .away)
@@ -184,11 +186,11 @@ struct GroupShardsTests {
 
   /// Shard 2 was split off from 1 before 1 moved, so it stayed. 3 was split off from 2 later.
   @Test func childShard_splitBeforeItsParentMoved_staysBehind() {
-    var source = GroupShards(group: 1)
+    var source = GroupShards(shard: 1)
     #expect(apply(&source, [(.freeze, 1), (.release, 1)], 1, known: 3) == [.frozen, .away])
     #expect(source.entry(of: 2, parents: parents).ownership == .owned)
     #expect(source.entry(of: 3, parents: parents).ownership == .owned)
-    var target = GroupShards(group: 0)
+    var target = GroupShards(shard: 0)
     #expect(apply(&target, [(.receive, 1), (.own, 1)], 1, known: 3) == [.receiving, .owned])
     #expect(target.entry(of: 2, parents: parents).ownership == .away)
     // A shard split off later belongs to the target group, inherits its parent's generation, and

@@ -25,7 +25,7 @@ struct ShardMovingTests {
       var simulation = try Simulation(cluster { $0.storage.sharding = sharding })
       simulation.run(until: .zero + .seconds(3))
       let held = simulation.shards.first { $0.number == 2 }!.keys
-      try simulation.inject(.moveShard(shard: 2, group: 4))
+      try simulation.inject(.moveShard(shard: 2, group: GroupID(number: 4)))
       finishMove(&simulation, within: .seconds(20))
       let move = try #require(simulation.shardMoves.last)
       #expect(move.state == .moved)
@@ -34,7 +34,7 @@ struct ShardMovingTests {
       // At 400 keys a second: no faster than the rate, less the last batch.
       let copied = try #require(move.endedAt) - move.beganAt
       #expect(copied.seconds > Double(held - 20) / 400)
-      #expect(simulation.shards.first { $0.number == 2 }!.group == 4)
+      #expect(simulation.shards.first { $0.number == 2 }!.group.number == 4)
       simulation.run(until: simulation.now + .seconds(3))
       try ShardClusters.settle(&simulation)
       #expect(simulation.lostAcknowledgedWrites() == 0)
@@ -67,7 +67,7 @@ struct ShardMovingTests {
       #expect(sum > 3900 && Int(sum) <= simulation.metrics.total.ok + 20)
       for (shard, count) in zip(simulation.shards, served) {
         #expect(
-          abs(Double(count) / sum - expected[shard.group - 1]) < 0.02,
+          abs(Double(count) / sum - expected[shard.group]) < 0.02,
           "\(sharding) shard \(shard.number): \(Double(count) / sum), \(expected)")
       }
     }
@@ -79,10 +79,10 @@ struct ShardMovingTests {
     try simulation.inject(.splitShard(shard: 1))
     #expect(simulation.shards.map(\.keys) == [25, 25, 50, 50, 50])
     #expect(simulation.shards.map(\.number) == [1, 5, 2, 3, 4])
-    #expect(simulation.shards.map(\.group) == [1, 1, 2, 3, 4])
-    try simulation.inject(.moveShard(shard: 5, group: 3))
+    #expect(simulation.shards.map(\.group.number) == [1, 1, 2, 3, 4])
+    try simulation.inject(.moveShard(shard: 5, group: GroupID(number: 3)))
     finishMove(&simulation, within: .seconds(20))
-    #expect(simulation.shards.map(\.group) == [1, 3, 2, 3, 4])
+    #expect(simulation.shards.map(\.group.number) == [1, 3, 2, 3, 4])
     simulation.run(until: simulation.now + .seconds(2))
     try ShardClusters.settle(&simulation)
     #expect(simulation.lostAcknowledgedWrites() == 0 && simulation.metrics.total.fail == 0)
@@ -94,7 +94,7 @@ struct ShardMovingTests {
   @Test func directoryUnreachable_staleRoutesAreStillCorrected() throws {
     var simulation = try Simulation(cluster { $0.workload.rate = 0 })
     simulation.run(until: .zero + .seconds(2))
-    try simulation.inject(.moveShard(shard: 2, group: 4))
+    try simulation.inject(.moveShard(shard: 2, group: GroupID(number: 4)))
     finishMove(&simulation, within: .seconds(20))
     let directoryOwner = simulation.host(try #require(simulation.directoryOwner)).name
     #expect(directoryOwner == "n1")
@@ -130,7 +130,7 @@ struct ShardMovingTests {
           $0.storage.shardMoveTimeout = .seconds(1)
         })
       simulation.run(until: .zero + .seconds(2))
-      try simulation.inject(.moveShard(shard: 2, group: 4))
+      try simulation.inject(.moveShard(shard: 2, group: GroupID(number: 4)))
       simulation.run(until: simulation.now + .milliseconds(Int64(seed * 83)))
       let victim = simulation.raftGroups[seed % 2 == 0 ? 1 : 3].leader!
       try simulation.inject(.kill(host: simulation.host(victim).name))
@@ -141,7 +141,7 @@ struct ShardMovingTests {
       try ShardClusters.settle(&simulation)
       let move = simulation.shardMoves.last!
       ends.append(move.state.rawValue)
-      let group = simulation.shards.first { $0.number == 2 }!.group
+      let group = simulation.shards.first { $0.number == 2 }!.group.number
       if !move.isOver || group != (move.state == .moved ? 4 : 2)
         || simulation.lostAcknowledgedWrites() > 0 || simulation.metrics.total.stale > 0
         || !simulation.replicasConverged
@@ -170,10 +170,11 @@ struct ShardMovingTests {
         == "a leaderless cluster has no shards; use `join`, `decommission` or `split` instead"
     )
     #expect(
-      try refusal(.moveShard(shard: 9, group: 2)) { _ in }
+      try refusal(.moveShard(shard: 9, group: GroupID(number: 2))) { _ in }
         == "the shard number must be from 1 to 4")
     #expect(
-      try refusal(.moveShard(shard: 2, group: 2)) { _ in } == "the shard is already in that group")
+      try refusal(.moveShard(shard: 2, group: GroupID(number: 2))) { _ in }
+        == "the shard is already in that group")
     #expect(try refusal(.splitShard(shard: 1)) { $0.storage.engine = .multiPrimary } == "done")
   }
 }

@@ -77,7 +77,7 @@ import Testing
         ])
       sim.run(seconds: 2)
       if delay > 0 { try sim.inject(.delay(host: "n1", by: .seconds(delay))) }
-      try sim.inject(.moveShard(shard: 1, group: 2))
+      try sim.inject(.moveShard(shard: 1, group: GroupID(number: 2)))
       sim.run(seconds: 80)
       let move = try #require(sim.shardMoves.last)
       #expect(move.state == .moved)

@@ -35,12 +35,12 @@ struct GroupEngineBehaviorTests {
     for engine in Settings.Engine.allCases where engine != .leaderless {
       var simulation = try cluster(engine.rawValue, east: 1, west: 1, [("storage.n", "3")])
       simulation.run(seconds: 1)
-      let before = simulation.groups.servers.groups.indices.map {
+      let before = simulation.groups.servers.groups.groupIDs.map {
         simulation.groups.servers.hosts(ofGroup: $0).count
       }
       try simulation.inject(.join(node: "n3", location: "west", weight: 1))
       simulation.run(seconds: 20)
-      let after = simulation.groups.servers.groups.indices.map {
+      let after = simulation.groups.servers.groups.groupIDs.map {
         simulation.groups.servers.hosts(ofGroup: $0).count
       }
       #expect(before.allSatisfy { $0 == 2 } && after.allSatisfy { $0 == 3 }, "\(engine.rawValue)")
@@ -114,7 +114,7 @@ struct GroupEngineBehaviorTests {
   @Test func spread_isRespectedByEveryEngine() throws {
     for engine in ["raft", "primary-replica", "multi-primary"] {
       let simulation = try cluster(engine, [("storage.n", "2"), ("ring.spread", "location")])
-      for group in 0..<simulation.settings.storage.shards {
+      for group in GroupID.all(simulation.settings.storage.shards) {
         let hosts = simulation.groups.servers.hosts(ofGroup: group)
         let locations = Set(hosts.map { simulation.host($0).location })
         #expect(hosts.count == 2 && locations.count == 2, "\(engine) \(group)")

@@ -50,7 +50,9 @@ import Testing
     ("storage.engine", "primary-replica"), ("replication.mode", "sync"), ("storage.shards", "2"),
     ("workload.keys", "60"), ("storage.shard_copy_rate", "40"), ("network.between", "5ms"),
   ]
-  private static let move: [(at: Double, Action)] = [(1, .moveShard(shard: 1, group: 2))]
+  private static let move: [(at: Double, Action)] = [
+    (1, .moveShard(shard: 1, group: GroupID(number: 2)))
+  ]
 
   private static let trials: [Trial] = [
     Trial(
@@ -106,7 +108,8 @@ import Testing
         ("storage.shard_copy_rate", "1000"),
       ],
       script: [
-        (1, .set(path: "workload.read_share", value: "100%")), (2, .moveShard(shard: 1, group: 2)),
+        (1, .set(path: "workload.read_share", value: "100%")),
+        (2, .moveShard(shard: 1, group: GroupID(number: 2))),
         (2.7, .kill(host: "n2")),
       ], seconds: 10, east: 5, west: 0),
   ]

@@ -8,7 +8,7 @@ struct CountedWrites {
   struct Entry {
     let acknowledged: Instant
     let coordinator: NodeID
-    let group: Int16?
+    let groupIndex: Int16?
     let cause: LostWrite.Cause
   }
 

@@ -40,7 +40,7 @@ struct GroupLogs {
     }
   }
 
-  let group: Int
+  let group: GroupID
   let members: [(server: Int, host: NodeID)]
   /// The servers of all groups.
   let servers: ContiguousArray<PrimaryReplicaNode>

@@ -58,8 +58,8 @@ public struct LostWrite: Sendable, Equatable {
   /// coordinated it. Both are nil if no write superseded it.
   public let winner: UInt64?
   public let winnerCoordinator: NodeID?
-  /// The replica group of the write's key, counted from 0, or nil if the engine has no groups.
-  public internal(set) var group: Int?
+  /// The replica group of the write's key, or nil if the engine has no groups.
+  public internal(set) var group: GroupID?
   /// The node that still has the write, although its group has continued without it.
   public internal(set) var strandedOn: NodeID?
 }
@@ -102,11 +102,11 @@ public struct LostWrites: Sendable {
   /// The most recent lost writes, stranded or not, oldest first.
   public var newest: [LostWrite] { (latest + stranded.suffix(Self.kept)).suffix(Self.kept) }
 
-  public func count(ofGroup group: Int) -> Int {
-    group < countsByGroup.count ? countsByGroup[group] : 0
+  public func count(ofGroup group: GroupID) -> Int {
+    group.index < countsByGroup.count ? countsByGroup[group] : 0
   }
   /// A group's latest lost writes, oldest first.
-  public func latest(ofGroup group: Int) -> [LostWrite] { newest.filter { $0.group == group } }
+  public func latest(ofGroup group: GroupID) -> [LostWrite] { newest.filter { $0.group == group } }
 
   /// The values of all lost writes that are on record, stranded or not.
   var values: Set<UInt64> { strandedValues.union(counted.values) }
@@ -141,7 +141,7 @@ public struct LostWrites: Sendable {
     }
     let entry = CountedWrites.Entry(
       acknowledged: write.acknowledged, coordinator: write.coordinator,
-      group: write.group.map(Int16.init), cause: write.cause)
+      groupIndex: write.group.map { Int16($0.index) }, cause: write.cause)
     counted.insert(entry, for: write.value)
     if latest.count == Self.kept { latest.removeFirst() }
     latest.append(write)
@@ -150,13 +150,13 @@ public struct LostWrites: Sendable {
   /// Takes a write out of the ledger, because it has come back.
   mutating func remove(_ value: UInt64) -> CountedWrites.Entry? {
     guard let entry = counted.remove(value) else { return nil }
-    tally(entry.cause, entry.group.map(Int.init), by: -1)
+    tally(entry.cause, entry.groupIndex.map { GroupID(index: Int($0)) }, by: -1)
     latest.removeAll { $0.value == value }
     return entry
   }
 
   /// Replaces the stranded writes of a group.
-  mutating func setStranded(_ writes: [LostWrite], ofGroup group: Int) {
+  mutating func setStranded(_ writes: [LostWrite], ofGroup group: GroupID) {
     for write in stranded where write.group == group {
       tally(write.cause, group, by: -1)
       strandedValues.remove(write.value)
@@ -165,9 +165,9 @@ public struct LostWrites: Sendable {
     for write in writes { append(write) }
   }
 
-  private mutating func tally(_ cause: LostWrite.Cause, _ group: Int?, by change: Int) {
+  private mutating func tally(_ cause: LostWrite.Cause, _ group: GroupID?, by change: Int) {
     if let group {
-      while countsByGroup.count <= group { countsByGroup.append(0) }
+      while countsByGroup.count <= group.index { countsByGroup.append(0) }
       countsByGroup[group] += change
     }
     counts[Int(cause.rawValue)] += change

@@ -16,8 +16,8 @@ package struct WriteLedger {
 
   /// What the event log should say.
   enum Notice {
-    case inNoLog(group: Int, writes: Int)
-    case missingFromLog(group: Int, earlierWrites: Int)
+    case inNoLog(group: GroupID, writes: Int)
+    case missingFromLog(group: GroupID, earlierWrites: Int)
     case overflow(BoundedRecord)
   }
 
@@ -127,7 +127,8 @@ package struct WriteLedger {
   /// The leader of a log applies an entry. `wasReplaced` is whether the log has the same write before
   /// `held`, and `group` is given if it has a primary. Nothing need be reported until a write is repeated.
   mutating func applied(
-    _ entry: Versioned, key: UInt32, over held: Versioned, wasReplaced: Bool, inLogOf group: Int?,
+    _ entry: Versioned, key: UInt32, over held: Versioned, wasReplaced: Bool,
+    inLogOf group: GroupID?,
     at now: Int64
   ) {
     guard held.version < entry.version, held.value != entry.value else { return }
@@ -267,7 +268,7 @@ package struct WriteLedger {
   /// A retry has stored a write again, which is then no longer lost. `group` is given if it has a
   /// primary, whose log has the write.
   mutating func storedAgain(
-    _ entry: Versioned, key: UInt32, by client: OpenWrites.Acknowledgment, inLogOf group: Int?
+    _ entry: Versioned, key: UInt32, by client: OpenWrites.Acknowledgment, inLogOf group: GroupID?
   ) {
     if let group, lost.isStranded(entry.value) { audits[group].continuation = nil }
     guard bug != .countsWriteThatCameBack, let found = lost.remove(entry.value) else { return }
@@ -324,21 +325,21 @@ package struct WriteLedger {
 
   // MARK: Groups with one primary
 
-  func continuation(of group: Int) -> GroupLogs.Continuation? { audits[group].continuation }
+  func continuation(of group: GroupID) -> GroupLogs.Continuation? { audits[group].continuation }
   /// Why some of the group's writes are only in a message, or nil if none is.
-  func doubt(inGroup group: Int) -> LostWrite.Cause? { audits[group].doubt }
+  func doubt(inGroup group: GroupID) -> LostWrite.Cause? { audits[group].doubt }
 
   func has(_ write: LoggedWrite, _ log: ReplicationLog) -> Bool {
     log.place(of: write, retries) != nil
   }
 
   /// The number of the group's acknowledged writes that this log lacks, although another has them.
-  func countMissing(from log: ReplicationLog, inGroup group: Int) -> Int {
+  func countMissing(from log: ReplicationLog, inGroup group: GroupID) -> Int {
     audits[group].missing(fromAll: [log], retries).count { $0.at <= lost.cutoff }
   }
 
   /// The group's acknowledged writes that none of these logs has, and that don't count as lost yet.
-  func writes(beyond logs: [ReplicationLog], inGroup group: Int) -> [LoggedWrite] {
+  func writes(beyond logs: [ReplicationLog], inGroup group: GroupID) -> [LoggedWrite] {
     audits[group].missing(fromAll: logs, retries).filter {
       !lost.isStranded($0.value) && !lost.isPermanent($0.value)
     }
@@ -353,7 +354,7 @@ package struct WriteLedger {
 
   /// A write was acknowledged that is in the log which its group continues from. Returns false if the
   /// ledger has to see all logs after all.
-  mutating func logged(_ write: LoggedWrite, inContinuationOf group: Int) -> Bool {
+  mutating func logged(_ write: LoggedWrite, inContinuationOf group: GroupID) -> Bool {
     guard !audits[group].isFull else { return false }
     audits[group].follow(write)
     return true
@@ -380,12 +381,14 @@ package struct WriteLedger {
   }
 
   /// Every member has on disk the oldest writes, for as long as `isEverywhere` holds.
-  mutating func replicated(in group: Int, while isEverywhere: (LoggedWrite) -> Bool) {
+  mutating func replicated(in group: GroupID, while isEverywhere: (LoggedWrite) -> Bool) {
     audits[group].release(while: isEverywhere)
   }
 
   /// Some keys have moved to another group, with the writes that this log has.
-  mutating func keysLeft(_ group: Int, with log: ReplicationLog, where hasLeft: (UInt32) -> Bool) {
+  mutating func keysLeft(
+    _ group: GroupID, with log: ReplicationLog, where hasLeft: (UInt32) -> Bool
+  ) {
     let retries = retries
     audits[group].forget { hasLeft($0.key) && log.place(of: $0, retries) != nil }
   }
@@ -414,7 +417,7 @@ package struct WriteLedger {
     notices.append(.missingFromLog(group: group, earlierWrites: lost.count - before))
   }
 
-  private mutating func enterUnlogged(_ writes: [WriteAudit.Loss], _ group: Int) {
+  private mutating func enterUnlogged(_ writes: [WriteAudit.Loss], _ group: GroupID) {
     guard !writes.isEmpty else { return }
     destroyed(writes)
     notices.append(.inNoLog(group: group, writes: writes.count))

@@ -59,8 +59,8 @@ extension Simulation {
   private func presentShards(_ present: Settings) -> [[String]] {
     guard world.hasGroups else { return [] }
     var layout = groups.servers.layout
-    for group in layout.indices where present.storage.engine == .primaryReplica {
-      guard let primary = latestLeadership(ofGroup: group + 1)?.host,
+    for group in layout.groupIDs where present.storage.engine == .primaryReplica {
+      guard let primary = latestLeadership(ofGroup: group)?.host,
         let index = layout[group].firstIndex(of: primary)
       else { continue }
       layout[group].insert(layout[group].remove(at: index), at: 0)

@@ -39,10 +39,10 @@ extension Simulation.State {
     for node in world.storageNodes where world.isMember(node) {
       nodes[Int(world.hosts[node.index].location)] += 1
     }
-    let sizes = groups.servers.groups.indices.map { groups.servers.present($0).count }
+    let sizes = groups.servers.groups.groupIDs.map { groups.servers.present($0).count }
     return ReplicationTerms(
       settings, nodes: nodes, locationNames: world.locationNames,
-      groups: groups.servers.groups.indices.map(groups.servers.hosts(ofGroup:)),
+      groups: groups.servers.groups.groupIDs.map(groups.servers.hosts(ofGroup:)),
       of: world.configuration, placementRevision: world.placementRevision,
       largestGroup: sizes.max() ?? 0, movesKeys: world.pendingPlacement != nil)
   }

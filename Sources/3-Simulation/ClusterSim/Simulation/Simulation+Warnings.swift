@@ -6,7 +6,7 @@ extension Simulation.State {
     let fewest =
       groups.servers.layout.map(\.count).min()
       ?? min(world.settings.storage.n, world.stayingNodes.count)
-    let members = groups.servers.groups.indices.map { group in
+    let members = groups.servers.groups.groupIDs.map { group in
       Set(groups.servers.present(group).map { groups.servers[$0].host })
         .union(groups.servers.wantedHosts[group])
     }
@@ -20,10 +20,10 @@ extension Simulation.State {
     }
     var found = ofSettings(replicas: fewest...most)
     // A group that is being removed may be smaller than the others, and must commit to hand over its shards.
-    for (group, hosts) in members.enumerated().dropFirst(groups.servers.layout.count)
+    for (group, hosts) in members.byGroup.dropFirst(groups.servers.layout.count)
     where !hosts.isEmpty && hosts.count < fewest {
       let own = ofSettings(replicas: hosts.count...most).filter { !found.contains($0) }
-      found += own.map { "in group \(group + 1), which is being removed, \($0)" }
+      found += own.map { "in group \(group.number), which is being removed, \($0)" }
     }
     return found
   }

@@ -32,7 +32,7 @@ package struct ScriptedRequests {
   struct LogLink: Equatable {
     let from: NodeID
     let to: NodeID
-    let group: Int
+    let group: GroupID
     var timeline = TimelineID.zero
   }
 

@@ -92,7 +92,7 @@ extension World {
   @inline(never)
   mutating func noteApplying(
     _ entry: Versioned, key: UInt32, at leader: NodeID, wasReplaced: Bool = false,
-    inLogOf group: Int? = nil
+    inLogOf group: GroupID? = nil
   ) {
     let held = hosts[leader.index].store.get(key)
     ledger.applied(
@@ -100,7 +100,7 @@ extension World {
   }
 
   /// Called when a retry stores a write again.
-  mutating func noteStoredAgain(_ entry: Versioned, key: UInt32, inLogOf group: Int? = nil) {
+  mutating func noteStoredAgain(_ entry: Versioned, key: UInt32, inLogOf group: GroupID? = nil) {
     let client = acknowledgment(of: entry, at: now.nanoseconds)
     ledger.storedAgain(entry, key: key, by: client, inLogOf: group)
     guard settings.storage.versions == .vector else { return }

@@ -80,7 +80,7 @@ extension World {
     let (message, now) = (messages[handle], now)
     let isReply = message.kind == .clientReply
     guard hosts[Int(isReply ? message.from : message.to)].kind == .storage else { return }
-    let group = hasGroups ? shardGroup(of: message.key) : 0
+    let group = hasGroups ? shardGroup(of: message.key) : .first
     if isReply {
       metrics.probe?.received(message, fromGroup: group, at: now)
     } else {

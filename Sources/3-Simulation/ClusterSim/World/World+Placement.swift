@@ -10,7 +10,7 @@ extension World {
 
   /// The index of the group that holds a key, according to the current directory.
   @inline(__always)
-  package func shardGroup(of key: UInt32) -> Int { sharded!.group(of: key) }
+  package func shardGroup(of key: UInt32) -> GroupID { sharded!.group(of: key) }
 
   /// The node that owns the shard directory. This is the first storage node that has not left the
   /// cluster.

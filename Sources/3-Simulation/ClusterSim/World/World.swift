@@ -163,14 +163,15 @@ package struct World {
     log.append(LogEntry(at: now, kind: kind, text: text, milestone: milestone))
   }
 
-  /// Logs an event of a replica group, which is counted from 0. A lone group needs no name.
-  mutating func note(inGroup group: Int, _ text: String) {
+  /// Logs an event of a replica group. A lone group needs no name.
+  mutating func note(inGroup group: GroupID, _ text: String) {
     note(.storage, label(ofGroup: group) + text)
   }
 
-  func label(ofGroup group: Int) -> String {
-    let isAlone = group == 0 && sharded?.directory.shards.contains { $0.group > 0 } != true
-    return isAlone ? "" : settings.name(ofGroup: group + 1) + ": "
+  func label(ofGroup group: GroupID) -> String {
+    let isAlone =
+      group == .first && sharded?.directory.shards.contains { $0.group != .first } != true
+    return isAlone ? "" : settings.name(ofGroup: group) + ": "
   }
 
   /// Logs an action. Call this once the action is known to be valid.

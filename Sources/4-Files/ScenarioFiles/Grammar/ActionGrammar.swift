@@ -350,9 +350,10 @@ extension ActionGrammar {
       return number
     }
 
-    private mutating func groupNumber() throws(LineError) -> Int? {
+    private mutating func groupNumber() throws(LineError) -> GroupID? {
       guard words.consume("group") else { return nil }
-      return try number(try words.next("a replica group number"), 1...64, "a replica group number")
+      let what = "a replica group number"
+      return GroupID(number: try number(try words.next(what), 1...64, what))
     }
 
     private mutating func shardNumber() throws(LineError) -> Int? {

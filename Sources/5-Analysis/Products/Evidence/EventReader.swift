@@ -182,7 +182,7 @@ struct EventReader {
   private func electorate(at time: Instant) -> [NodeID] {
     let configuration = simulation.configuration
     let nodes = simulation.storageNodes.filter {
-      configuration.properties(of: $0, inGroup: 0).votes
+      configuration.properties(of: $0, inGroup: .first).votes
     }
     let dedicated = hosts(named: configuration.voters.map(\.name))
     switch (simulation.settings.storage.engine, simulation.settings.replication.decider) {

@@ -53,7 +53,7 @@ extension RunReport {
   private static func failover(_ failover: Failover, _ simulation: Simulation) -> JSONValue {
     func seconds(_ span: SimDuration?) -> JSONValue { .number(span?.seconds) }
     return .object([
-      ("group", .integer(failover.group + 1)),
+      ("group", .integer(failover.group.number)),
       ("from", .string(simulation.host(failover.from).name)),
       ("to", .string(simulation.host(failover.to).name)),
       ("timeline", .integer(failover.timeline)),
@@ -73,7 +73,7 @@ extension RunReport {
       .number(moment.map { ($0 - arrival.began).seconds })
     }
     return .object([
-      ("group", .integer(arrival.group + 1)),
+      ("group", .integer(arrival.group.number)),
       ("node", .string(simulation.host(arrival.host).name)),
       ("at", .number(arrival.began.seconds)), ("copied_s", after(arrival.copiedAt)),
       ("counts_s", after(arrival.countsAt)), ("keys", .integer(arrival.keys)),

@@ -10,7 +10,7 @@ extension RunReport {
       var table = TextTable(["", "group", "keys", "served", "holds"])
       for shard in simulation.shards {
         table.append([
-          "shard \(shard.number)", "\(shard.group)", "\(shard.keys)", "\(shard.served)",
+          "shard \(shard.number)", "\(shard.group.number)", "\(shard.keys)", "\(shard.served)",
           shard.content,
         ])
       }
@@ -18,7 +18,7 @@ extension RunReport {
       for move in simulation.shardMoves {
         let waited = move.writesWaited.map { ", writes waited \($0.rough)" } ?? ""
         lines.append(
-          "  shard \(move.shard) from group \(move.from) to \(move.to) at \(move.beganAt): "
+          "  shard \(move.shard) from group \(move.from.number) to \(move.to.number) at \(move.beganAt): "
             + "\(move.state.text), \(counted(move.keys, "key"))\(waited)")
       }
     }
@@ -48,7 +48,7 @@ extension RunReport {
     guard let epoch = simulation.directoryEpoch else { return nil }
     let shards = simulation.shards.map { shard -> JSONValue in
       .object([
-        ("shard", .integer(shard.number)), ("group", .integer(shard.group)),
+        ("shard", .integer(shard.number)), ("group", .integer(shard.group.number)),
         ("content", .string(shard.content)), ("keys", .integer(shard.keys)),
         ("bytes", .integer(shard.bytes)), ("served", .integer(shard.served)),
         ("per_second", .number(shard.rate)),
@@ -67,7 +67,8 @@ extension RunReport {
 
   private static func move(_ move: ShardMoveView) -> JSONValue {
     .object([
-      ("shard", .integer(move.shard)), ("from", .integer(move.from)), ("to", .integer(move.to)),
+      ("shard", .integer(move.shard)), ("from", .integer(move.from.number)),
+      ("to", .integer(move.to.number)),
       ("state", .string(move.state.rawValue)), ("at", .number(move.beganAt.seconds)),
       ("keys", .integer(move.keys)), ("bytes", .integer(move.bytes)),
       ("keys_late", .integer(move.keysCopiedWhileFrozen)),

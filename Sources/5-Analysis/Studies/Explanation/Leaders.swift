@@ -25,8 +25,8 @@ public struct Leaders {
   /// The leader of each group.
   public private(set) var groupLeaders: [NodeID?] = []
 
-  /// The groups that have keys, counted from 0. All shards of the others have moved away.
-  public private(set) var groupsWithKeys: [Int] = []
+  /// The groups that have keys. All shards of the others have moved away.
+  public private(set) var groupsWithKeys: [GroupID] = []
 
   public init(_ simulation: Simulation) {
     shardWord = simulation.settings.shardWord
@@ -36,14 +36,14 @@ public struct Leaders {
     }
     let (raft, counts) = (simulation.raftGroups, simulation.shardCounts)
     let count = raft.isEmpty ? simulation.replicaGroups.count : raft.count
-    groupsWithKeys = (0..<count).filter { count == 1 || counts[$0] != nil }
+    groupsWithKeys = GroupID.all(count).filter { count == 1 || counts[$0] != nil }
     guard raft.isEmpty else {
       (word, groups) = ("leader", raft.count)
       groupLeaders = raft.map(\.leader)
-      for (index, group) in raft.enumerated() {
-        for server in group.servers {
+      for group in raft.groupIDs {
+        for server in raft[group].servers {
           if server.state == .leader {
-            leads[server.host, default: Lead()].addGroup(shards: counts[index] ?? 0)
+            leads[server.host, default: Lead()].addGroup(shards: counts[group] ?? 0)
           }
           if server.state == .staleLeader { leads[server.host, default: Lead()].claims += 1 }
         }
@@ -54,11 +54,11 @@ public struct Leaders {
     (word, groups) = (simulation.settings.leaderWord, all.count)
     let hasOnePrimary = simulation.settings.storage.engine == .primaryReplica
     let leaderships = simulation.leaderships
-    for (index, servers) in all.enumerated() {
+    for (group, servers) in all.byGroup {
       let serving = servers.filter { $0.role == .primary && $0.isServing }
       // Both sides of a partition can promote a replica, and give its timeline the same number.
       func rank(_ server: ReplicaServerView) -> (Int, Int) {
-        let promotion = leaderships.lastIndex { $0.group == index + 1 && $0.host == server.host }
+        let promotion = leaderships.lastIndex { $0.group == group && $0.host == server.host }
         return (server.timeline, promotion ?? -1)
       }
       // A promotion deposes the old primary, even before the new one is ready.
@@ -70,7 +70,7 @@ public struct Leaders {
         if hasOnePrimary, server.host != latest {
           leads[server.host, default: Lead()].claims += 1
         } else {
-          leads[server.host, default: Lead()].addGroup(shards: counts[index] ?? 0)
+          leads[server.host, default: Lead()].addGroup(shards: counts[group] ?? 0)
         }
       }
     }
@@ -79,7 +79,7 @@ public struct Leaders {
   /// The leader of a key's group. Nil if the group has no leader or has several primaries.
   public func leader(ofKey key: String, _ simulation: Simulation) -> NodeID? {
     simulation.group(ofKey: key).flatMap {
-      groupLeaders.indices.contains($0) ? groupLeaders[$0] : nil
+      groupLeaders.groupIDs.contains($0) ? groupLeaders[$0] : nil
     }
   }
 

@@ -112,21 +112,21 @@ struct MechanismReader {
   }
 
   /// A new leader that came only after these requests had been sent.
-  private func takeover(in groups: [Int]) -> Mechanism? {
+  private func takeover(in groups: [GroupID]) -> Mechanism? {
     let sent = diagnosis.lastOccurrence(of: finding) ?? diagnosis.end
     return simulation.leaderships.last {
-      groups.contains($0.group - 1) && $0.until == nil && $0.from > sent
+      groups.contains($0.group) && $0.until == nil && $0.from > sent
     }.map { .tookOver($0.host, at: $0.from) }
   }
 
   /// The groups with keys that the recorded hosts lead or have led. A request that arrives during an
   /// election records no host, so its group is known only if there is no other.
-  private func groups(of leaders: Leaders) -> [Int] {
-    let led = simulation.leaderships.filter { hosts.contains($0.host) }.map { $0.group - 1 }
+  private func groups(of leaders: Leaders) -> [GroupID] {
+    let led = simulation.leaderships.filter { hosts.contains($0.host) }.map(\.group)
     return leaders.groupsWithKeys.filter { leaders.groupsWithKeys.count == 1 || led.contains($0) }
   }
 
-  private func vacancy(in groups: [Int], _ leaders: Leaders) -> Mechanism? {
+  private func vacancy(in groups: [GroupID], _ leaders: Leaders) -> Mechanism? {
     groups.lazy.compactMap { Succession(ofGroup: $0, leaders, simulation) }.first
       .map(Mechanism.noLeader)
   }
@@ -137,7 +137,7 @@ struct MechanismReader {
     if let silence { return silence }
     let leaders = Leaders(simulation)
     let wereLastLeader = hosts == [simulation.leaderships.last?.host]
-    if leaders.groups == 1, wereLastLeader, let vacancy = vacancy(in: [0], leaders) {
+    if leaders.groups == 1, wereLastLeader, let vacancy = vacancy(in: [.first], leaders) {
       return vacancy
     }
     let stopped = hosts.filter { simulation.host($0).state != .up }

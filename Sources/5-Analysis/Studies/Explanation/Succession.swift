@@ -15,9 +15,9 @@ public enum Succession: Hashable, Sendable {
   case awaitingOperator
   case awaitingPromotion
 
-  /// Returns nil if the group, which is counted from 0, has a steady leader.
-  init?(ofGroup group: Int, _ leaders: Leaders, _ simulation: Simulation) {
-    let terms = simulation.leaderships.filter { $0.group - 1 == group }
+  /// Returns nil if the group has a steady leader.
+  init?(ofGroup group: GroupID, _ leaders: Leaders, _ simulation: Simulation) {
+    let terms = simulation.leaderships.filter { $0.group == group }
     let storage = simulation.settings.storage
     // A deposed primary that outlives its successor doesn't count.
     let isLed = leaders.groupLeaders[group].map { $0 == terms.last?.host } ?? false
@@ -33,7 +33,7 @@ public enum Succession: Hashable, Sendable {
   }
 
   /// The state of a group in which no primary serves.
-  private init(ofGroup group: Int, after last: Leadership?, _ simulation: Simulation) {
+  private init(ofGroup group: GroupID, after last: Leadership?, _ simulation: Simulation) {
     let servers = simulation.replicaGroups[group]
     let isAutomatic = simulation.settings.replication.failsOverByItself
     let obstacle = isAutomatic ? last.flatMap { simulation.failoverObstacle(of: $0) } : nil

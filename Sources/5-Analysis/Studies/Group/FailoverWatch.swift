@@ -22,9 +22,8 @@ public struct FailoverWatch {
   /// Whether the leader still serves, but will stop because it reaches no majority.
   public private(set) var willStepDown = false
 
-  /// - Parameter group: The group, counted from 0.
-  public init(ofGroup group: Int, _ simulation: Simulation) {
-    let leadership = simulation.latestLeadership(ofGroup: group + 1)
+  public init(ofGroup group: GroupID, _ simulation: Simulation) {
+    let leadership = simulation.latestLeadership(ofGroup: group)
     leader = leadership?.host
     guard let leadership else { return }
     let (settings, votes) = (simulation.settings, GroupVotes(ofGroup: group, simulation))

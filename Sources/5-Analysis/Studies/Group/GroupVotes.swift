@@ -13,8 +13,7 @@ public struct GroupVotes {
   public let voters: [NodeID]
   private let simulation: Simulation
 
-  /// - Parameter group: The group, counted from 0.
-  public init(ofGroup group: Int, _ simulation: Simulation) {
+  public init(ofGroup group: GroupID, _ simulation: Simulation) {
     self.simulation = simulation
     let replication = simulation.settings.replication
     let members = simulation.promises.rules(ofGroup: group).votingMembers
@@ -59,7 +58,7 @@ public struct GroupVotes {
 
 extension Simulation {
   /// The hosts of a replica group's servers, without those that are still joining.
-  func members(ofGroup group: Int) -> [NodeID] {
+  func members(ofGroup group: GroupID) -> [NodeID] {
     guard settings.storage.engine == .raft else {
       return replicaGroups[group].filter(\.counts).map(\.host)
     }
@@ -67,8 +66,8 @@ extension Simulation {
   }
 
   /// The partition that leaves a leader on the small side, with clients. That side is its data center if
-  /// the others can replace it. Nil unless the group, which is counted from 0, fails over by itself.
-  public func partition(deposing leader: NodeID, ofGroup group: Int) -> PartitionShape? {
+  /// the others can replace it. Nil unless the group fails over by itself.
+  public func partition(deposing leader: NodeID, ofGroup group: GroupID) -> PartitionShape? {
     let members = members(ofGroup: group)
     guard settings.storage.engine == .raft || settings.replication.failsOverByItself,
       members.count > 1

@@ -13,7 +13,8 @@ public struct RequestRoute: Equatable {
   /// Returns nil if the requests have no one end: before the first election, with several groups, or if
   /// they can get to leaders in two data centers.
   public init?(_ kind: RequestKind, from location: Int, _ simulation: Simulation) {
-    guard Leaders(simulation).groupsWithKeys == [0], location < simulation.clientHosts.count else {
+    guard Leaders(simulation).groupsWithKeys == [.first], location < simulation.clientHosts.count
+    else {
       return nil
     }
     let (client, settings) = (simulation.clientHosts[location], simulation.settings)
@@ -22,7 +23,7 @@ public struct RequestRoute: Equatable {
     }
     let hasStandbys = settings.storage.engine == .raft || settings.replication.failover != .cold
     if kind == .read, settings.readsAnyReplica, hasStandbys {
-      let members = simulation.members(ofGroup: 0)
+      let members = simulation.members(ofGroup: .first)
       guard entries.contains(where: { $0.location == location && members.contains($0.id) }) else {
         return nil
       }
@@ -35,16 +36,16 @@ public struct RequestRoute: Equatable {
         || entries.contains { simulation.areConnected($0.id, host) }
     }
     let acting = simulation.leaderships.filter {
-      $0.group == 1 && $0.until == nil && simulation.host($0.host).state == .up
+      $0.group == .first && $0.until == nil && simulation.host($0.host).state == .up
         && isInReach($0.host)
     }
-    let known = simulation.leader(ofGroup: 0, knownTo: location)
+    let known = simulation.leader(ofGroup: .first, knownTo: location)
     let newest = acting.filter { $0.host == known ?? $0.host }
       .max { ($0.term, $0.from) < ($1.term, $1.from) }
     let ends = Set(acting.map { simulation.host($0.host).location })
     guard ends.count < 2 || settings.client.routing == .direct,
       let leadership = newest ?? simulation.leaderships.last(where: { $0.host == known })
-        ?? simulation.latestLeadership(ofGroup: 1)
+        ?? simulation.latestLeadership(ofGroup: .first)
     else { return nil }
     end = simulation.host(leadership.host).location
     leader = leadership.host

@@ -11,7 +11,7 @@ struct LoadReading {
   }
 
   fileprivate struct Replica: Hashable {
-    let group: Int
+    let group: GroupID
     let host: NodeID
   }
 
@@ -34,7 +34,7 @@ struct LoadReading {
       Backlog(size: $0.flow.waiting, added: $0.flow.entered)
     }
     guard simulation.settings.storage.engine == .primaryReplica else { return }
-    for (group, servers) in simulation.replicaGroups.enumerated() {
+    for (group, servers) in simulation.replicaGroups.byGroup {
       guard let primary = servers.first(where: { $0.role == .primary }) else { continue }
       // Ignore dead and unreachable replicas. They fall behind at any load, so their lag says
       // nothing about capacity.

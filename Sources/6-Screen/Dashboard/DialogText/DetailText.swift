@@ -9,10 +9,10 @@ enum DetailText {
     case .node(let id): return NodeDialog(id, scene)
     case .violation(let index): return ViolationDialog(index, scene)
     case .key(let name): return overlay.text("Key \(name)") { key(name, scene, &$0) }
-    case .group(let index):
+    case .group(let group):
       let write = simulation.raftGroups.isEmpty ? ReplicaText.lines : RaftText.lines
-      let title = scene.settings.name(ofGroup: index + 1).capitalizedFirst
-      return overlay.text(title) { write(index, scene, &$0) }
+      let title = scene.settings.name(ofGroup: group).capitalizedFirst
+      return overlay.text(title) { write(group, scene, &$0) }
     case .topology: return overlay.text("Data centers and links") { TopologyText.lines(scene, &$0) }
     case .shards: return overlay.text("Shards and queries") { ShardText.lines(scene, &$0) }
     case .faults: return overlay.text("Fault timelines") { faults(scene, &$0) }

@@ -4,12 +4,12 @@ import Formatting
 
 /// The details of a Raft group: which servers follow which leader, and each server's vote and log.
 enum RaftText {
-  static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
+  static func lines(_ id: GroupID, _ scene: Scene, _ writer: inout LineWriter) {
     let groups = scene.simulation.raftGroups
-    guard groups.indices.contains(index) else {
+    guard groups.groupIDs.contains(id) else {
       return writer.add("This Raft group does not exist.")
     }
-    let group = groups[index]
+    let group = groups[id]
     func name(_ node: NodeID?) -> String { node.map { scene.name($0) } ?? "-" }
     writer.pair(
       "leader", group.leader.map { "\(scene.name($0)), term \(group.term)" } ?? "none",

@@ -5,12 +5,12 @@ import Studies
 
 /// The details of a replica group: its servers, failovers and lost writes.
 enum ReplicaText {
-  static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
+  static func lines(_ group: GroupID, _ scene: Scene, _ writer: inout LineWriter) {
     let groups = scene.simulation.replicaGroups
-    guard groups.indices.contains(index) else {
+    guard groups.groupIDs.contains(group) else {
       return writer.add("This replica group does not exist.")
     }
-    let servers = groups[index]
+    let servers = groups[group]
     let isMulti = scene.simulation.multiPrimaryMetrics != nil
     let serving = servers.filter(\.isServing).map { scene.name($0.host) }
     writer.pair(
@@ -37,9 +37,9 @@ enum ReplicaText {
     }
     let titles = ["", "role", "timeline", "log end", "replayed", "lag", "lag ms"]
     writer.table(of: logs, titles, widths: [12, 12, 10, 9, 10, 5, 0], barsAt: 67, safe: "replayed")
-    if !isMulti { failovers(index, scene, &writer) }
-    arrivals(index, scene, &writer)
-    losses(index, scene, &writer)
+    if !isMulti { failovers(group, scene, &writer) }
+    arrivals(group, scene, &writer)
+    losses(group, scene, &writer)
     writer.add("")
     writer.add(
       "Lag: how many of the \(isMulti ? "other primaries'" : "current primary's") log entries this "
@@ -71,9 +71,9 @@ enum ReplicaText {
     }
   }
 
-  private static func failovers(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
+  private static func failovers(_ group: GroupID, _ scene: Scene, _ writer: inout LineWriter) {
     writer.heading("Failovers")
-    let groupFailovers = scene.simulation.failovers.filter { $0.group == index }.suffix(8)
+    let groupFailovers = scene.simulation.failovers.filter { $0.group == group }.suffix(8)
     if groupFailovers.isEmpty { writer.add("none", .soft) }
     for failover in groupFailovers.reversed() {
       writer.pair(
@@ -96,8 +96,8 @@ enum ReplicaText {
 
   /// Lists the servers that joined the replica group during the run. For each server, shows how
   /// long it took to load its snapshot and how long it took to catch up.
-  private static func arrivals(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
-    let groupArrivals = scene.simulation.arrivals.filter { $0.group == index }.suffix(4)
+  private static func arrivals(_ group: GroupID, _ scene: Scene, _ writer: inout LineWriter) {
+    let groupArrivals = scene.simulation.arrivals.filter { $0.group == group }.suffix(4)
     if groupArrivals.isEmpty { return }
     writer.heading("Nodes that joined")
     for arrival in groupArrivals.reversed() {
@@ -113,14 +113,14 @@ enum ReplicaText {
     }
   }
 
-  private static func losses(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
+  private static func losses(_ group: GroupID, _ scene: Scene, _ writer: inout LineWriter) {
     let lost = scene.simulation.lostWrites
-    let lostInGroup = lost.count(ofGroup: index)
+    let lostInGroup = lost.count(ofGroup: group)
     writer.heading("Acknowledged writes lost")
     writer.pair(
       "lost", lostInGroup == 0 ? "none" : "\(lostInGroup)",
       lostInGroup == 0 ? .text : Style(.failed))
-    for write in lost.latest(ofGroup: index).suffix(6).reversed() {
+    for write in lost.latest(ofGroup: group).suffix(6).reversed() {
       writer.pair(
         "  write \(write.value)",
         "of \(write.key), acknowledged at \(NumberFormat.clock(write.acknowledged)), "

@@ -59,7 +59,7 @@ enum ShardText {
       let leader = leaders.first
       let names = leaders.isEmpty ? "nobody" : leaders.map { scene.name($0) }.joined(separator: " ")
       let cells = [
-        "s\(shard.number)".leftAligned(10), "g\(shard.group)".leftAligned(7),
+        "s\(shard.number)".leftAligned(10), "g\(shard.group.number)".leftAligned(7),
         names.leftAligned(9),
         "\(shard.keys)".rightAligned(9), "\(shard.bytes / 1024)".rightAligned(8),
         "\(Int(shard.rate.rounded()))".rightAligned(9),
@@ -77,14 +77,13 @@ enum ShardText {
   }
 
   /// The nodes that accept the group's writes.
-  private static func leaders(of group: Int, _ scene: Scene) -> [NodeID] {
+  private static func leaders(of group: GroupID, _ scene: Scene) -> [NodeID] {
     let simulation = scene.simulation
-    let index = group - 1
-    if simulation.raftGroups.indices.contains(index) {
-      return [simulation.raftGroups[index].leader].compactMap { $0 }
+    if simulation.raftGroups.groupIDs.contains(group) {
+      return [simulation.raftGroups[group].leader].compactMap { $0 }
     }
     let groups = simulation.replicaGroups
-    return groups.indices.contains(index) ? groups[index].filter(\.isServing).map(\.host) : []
+    return groups.groupIDs.contains(group) ? groups[group].filter(\.isServing).map(\.host) : []
   }
 
   private static func moves(_ scene: Scene, _ writer: inout LineWriter) {
@@ -98,7 +97,8 @@ enum ShardText {
       let style = move.isOver ? Style(move.state == .moved ? .fresh : .stale) : .strong
       var text = "\(move.state.text), \(counted(move.keys, "key")), \(move.bytes / 1024) kB"
       if let ended = move.endedAt { text += " in \((ended - move.beganAt).rough)" }
-      writer.pair("s\(move.shard) g\(move.from) > g\(move.to)", text, style, column: 16)
+      writer.pair(
+        "s\(move.shard) g\(move.from.number) > g\(move.to.number)", text, style, column: 16)
       if let waited = move.writesWaited {
         writer.pair(
           "", "writes waited \(waited.rough), \(counted(move.refused, "request")) rejected", .soft,

@@ -41,7 +41,7 @@ struct PartitionDialog: Dialog {
     guard (Action.leaderWords + [scene.leaders.word]).contains(word),
       let group = scene.simulation.group(ofKey: scene.state.followedKey)
     else { return nil }
-    return scene.leaders.groupLeaders.dropFirst(group).first?.map(scene.name)
+    return scene.leaders.groupLeaders.dropFirst(group.index).first?.map(scene.name)
   }
 
   private static func choice(_ shape: PartitionShape, _ scene: Scene) -> Choice {

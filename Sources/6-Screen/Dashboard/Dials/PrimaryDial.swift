@@ -95,7 +95,7 @@ struct PrimaryDial {
 
   private static func replicas(of primary: Leadership, _ cluster: Simulation) -> [ReplicaServerView]
   {
-    cluster.replicaGroups[primary.group - 1].filter { $0.isRunning && $0.host != primary.host }
+    cluster.replicaGroups[primary.group].filter { $0.isRunning && $0.host != primary.host }
   }
 
   /// If nothing replaces a primary by itself, an operator promotes its best replica.
@@ -166,7 +166,7 @@ struct PrimaryDial {
   }
 
   /// Whether a group's writes stall even if nothing more fails.
-  private static func stalls(_ group: Int, in cluster: Simulation) -> Bool {
+  private static func stalls(_ group: GroupID, in cluster: Simulation) -> Bool {
     var control = Fork(cluster)
     control.beginPhase()
     let end = cluster.now + .seconds(1)
@@ -177,7 +177,7 @@ struct PrimaryDial {
 
   /// Kills each of a primary's replicas in turn, since writes may wait for only one of them.
   private var replicaCrash: Experiment {
-    func victim(_ cluster: Simulation, _ draw: Int) -> (group: Int, name: String)? {
+    func victim(_ cluster: Simulation, _ draw: Int) -> (group: GroupID, name: String)? {
       guard let primary = cluster.victim(0),
         let replica = Self.replicas(of: primary, cluster).drawn(draw)
       else { return nil }

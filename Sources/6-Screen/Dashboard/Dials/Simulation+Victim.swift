@@ -8,11 +8,11 @@ extension Simulation {
       settings.storage.engine == .raft
       ? raftGroups.map { $0.servers.filter(\.isRunning).map(\.host) }
       : replicaGroups.map { $0.filter(\.isRunning).map(\.host) }
-    let leading = groups.indices.compactMap { latestLeadership(ofGroup: $0 + 1) }.filter {
+    let leading = groups.groupIDs.compactMap(latestLeadership(ofGroup:)).filter {
       $0.until == nil && host($0.host).state == .up
     }
     let spares = leading.map { leadership in
-      let others = groups[leadership.group - 1].filter { $0 != leadership.host }
+      let others = groups[leadership.group].filter { $0 != leadership.host }
       return others.map { one in others.count { $0 == one || reachable(one, $0) } }.max() ?? 0
     }
     return zip(leading, spares).filter { $0.1 == spares.max() }.map(\.0).drawn(draw)

@@ -99,7 +99,7 @@ struct Why {
       return []
     }
     guard write.cause == .failover, let group = write.group,
-      let successor = simulation.latestLeadership(ofGroup: group + 1),
+      let successor = simulation.latestLeadership(ofGroup: group),
       let former = simulation.leaderships.last(where: {
         $0.group == successor.group && $0.from <= write.acknowledged
       }), former.host != successor.host

@@ -107,7 +107,7 @@ struct BeliefColumns {
     let leader = server.leader.map { scene.label($0) } ?? .soft("none")
     let term = Phrase.soft(", term \(server.term)")
     guard scene.leaders.groups > 1 else { return .longest([leader + term, leader], within: width) }
-    let place = leader + .soft(" in " + scene.settings.name(ofGroup: group + 1))
+    let place = leader + .soft(" in " + scene.settings.name(ofGroup: group))
     return .longest([place + term, place, leader], within: width)
   }
 }

@@ -111,7 +111,7 @@ extension AppReducer {
     guard let silenced else { return nil }
     if simulation.settings.actsOnGossip { return MessageQuery(.gossip(silenced), in: simulation) }
     // A dead follower is missing from its group's heartbeats.
-    return (0..<simulation.electingGroups).first {
+    return GroupID.all(simulation.electingGroups).first {
       simulation.hosts(ofGroup: $0).contains(silenced)
     }
     .map { MessageQuery(.election(group: $0), in: simulation) }

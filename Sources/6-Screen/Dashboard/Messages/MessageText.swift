@@ -37,7 +37,7 @@ public enum MessageText {
       guard let number = Int(argument), (1...simulation.electingGroups).contains(number) else {
         throw ActionError("the group number must be from 1 to \(simulation.electingGroups)")
       }
-      return .election(group: number - 1)
+      return .election(group: GroupID(number: number))
     case let word?: throw ActionError("unknown subject '\(word)'; expected \(usage)")
     }
   }
@@ -56,7 +56,7 @@ public enum MessageText {
     case .gossip(let node): "gossip about \(simulation.host(node).name)"
     case .election(let group):
       simulation.electingGroups == 1
-        ? "election" : "election in " + simulation.settings.name(ofGroup: group + 1)
+        ? "election" : "election in " + simulation.settings.name(ofGroup: group)
     }
   }
 

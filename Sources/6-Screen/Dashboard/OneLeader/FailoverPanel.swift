@@ -9,7 +9,7 @@ enum FailoverPanel {
     let watch = FailoverWatch(ofGroup: scene.followedGroup, scene.simulation)
     let isRaft = scene.settings.storage.engine == .raft
     let noun = isRaft ? "election" : "failover"
-    let term = scene.simulation.latestLeadership(ofGroup: scene.followedGroup + 1)?.term
+    let term = scene.simulation.latestLeadership(ofGroup: scene.followedGroup)?.term
     let note = isRaft ? term.map { "term \($0)" } : nil
     NodesPanel.drawTitle(noun.capitalizedFirst, note: .soft(note ?? ""), scene, &canvas)
     let width = canvas.width - 1

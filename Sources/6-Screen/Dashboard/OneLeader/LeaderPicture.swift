@@ -44,7 +44,7 @@ struct LeaderPicture {
   init(_ scene: Scene, _ glyphs: Glyphs) {
     self.scene = scene
     members = GroupMember.all(in: scene.followedGroup, scene, glyphs)
-    latest = scene.simulation.latestLeadership(ofGroup: scene.followedGroup + 1)
+    latest = scene.simulation.latestLeadership(ofGroup: scene.followedGroup)
   }
 
   /// What follows the panel's title: the program that manages failovers, or that there is one partition.
@@ -202,8 +202,8 @@ extension Scene {
     lesson?.showsDatabase != false && !state.isZoomed && LeaderPicture.nodeRows(simulation) != nil
   }
 
-  /// The replica group of the followed key, counted from 0.
-  var followedGroup: Int { simulation.group(ofKey: state.followedKey) ?? 0 }
+  /// The replica group of the followed key.
+  var followedGroup: GroupID { simulation.group(ofKey: state.followedKey) ?? .first }
 
   /// The replicas whose logs differ from the primary's, and that it won't take back until they are wiped.
   var divergedNodes: [NodeID] {

@@ -59,7 +59,7 @@ enum VotesPanel {
     } else if let sides = votes.sides, sides.count <= rows {
       counts = sides.map { (Self.names(of: $0.hosts, scene), $0.votes) }
     } else {
-      let leader = scene.simulation.latestLeadership(ofGroup: scene.followedGroup + 1)?.host
+      let leader = scene.simulation.latestLeadership(ofGroup: scene.followedGroup)?.host
       counts = leader.map { [([scene.label($0) + " reaches"], votes.reached(by: $0))] } ?? []
     }
     let fraction = " of \(votes.voters.count)  "

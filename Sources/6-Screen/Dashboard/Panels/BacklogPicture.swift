@@ -12,7 +12,7 @@ struct BacklogPicture: ReplicationPicture {
 
   init(_ scene: Scene) {
     self.scene = scene
-    servers = scene.simulation.replicaGroups.dropFirst(QuorumPanel.group(scene) ?? 0).first ?? []
+    servers = scene.simulation.replicaGroups.dropFirst(scene.followedGroup.index).first ?? []
   }
 
   var sentences: [Phrase] {

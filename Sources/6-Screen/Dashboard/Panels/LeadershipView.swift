@@ -20,7 +20,8 @@ enum LeadershipView {
 
   /// The columns beside the lines, for the names of the nodes and the groups.
   private static func margins(_ scene: Scene) -> (left: Int, right: Int) {
-    scene.leaders.groups == 1 ? (6, 1) : (scene.settings.name(ofGroup: 10).columns + 3, 5)
+    scene.leaders.groups == 1
+      ? (6, 1) : (scene.settings.name(ofGroup: GroupID(number: 10)).columns + 3, 5)
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
@@ -32,13 +33,13 @@ enum LeadershipView {
     var rows: [Int] = []
     let byChange = leaderships.sorted { $0.until ?? $0.from < $1.until ?? $1.from }
     for leadership in isSingleGroup ? leaderships : byChange {
-      let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group
+      let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group.index
       rows = rows.filter { $0 != row } + [row]
     }
     if !isSingleGroup {
       let faulty = scene.disruptions.compactMap(\.host)
-      let troubled = rows.filter { group in
-        scene.leaders.groupLeaders[group - 1].map { faulty.contains(scene.name($0)) } ?? true
+      let troubled = rows.filter { row in
+        scene.leaders.groupLeaders[row].map { faulty.contains(scene.name($0)) } ?? true
       }
       rows = rows.filter { !troubled.contains($0) } + troubled
     }
@@ -49,13 +50,17 @@ enum LeadershipView {
     for (index, row) in rows.enumerated() {
       let y = 1 + index * step
       let name =
-        isSingleGroup ? scene.label(NodeID(UInt16(row))) : .soft(scene.settings.name(ofGroup: row))
+        isSingleGroup
+        ? scene.label(NodeID(UInt16(row)))
+        : .soft(scene.settings.name(ofGroup: GroupID(index: row)))
       canvas.phrase(2, y, name)
       let (left, right) = margins(scene)
       let width = canvas.width - left - right
       guard width > 4 else { continue }
       for x in 0..<width { canvas.put(left + x, y, "·", Style(.rule)) }
-      let own = leaderships.filter { (isSingleGroup ? Int($0.host.rawValue) : $0.group) == row }
+      let own = leaderships.filter {
+        (isSingleGroup ? Int($0.host.rawValue) : $0.group.index) == row
+      }
       for leadership in own {
         let color = scene.colors[scene.simulation.host(leadership.host)]
         // Leaders that come and go within a column must not look like one that lasts.
@@ -81,7 +86,7 @@ enum LeadershipView {
   ///     n1 ━━━━━━━━━━━━━━━·············· n2 ━━━━━━━━━━
   static func drawRow(_ scene: Scene, _ canvas: inout Canvas) {
     let title = "Who was " + scene.leaders.word
-    let own = recent(scene).filter { $0.group == scene.followedGroup + 1 }
+    let own = recent(scene).filter { $0.group == scene.followedGroup }
     let isFlat = canvas.height < 2
     let gaps =
       currentGap(scene).map { $0.map { Phrase.bold($0, .failed) } } ?? longestGap(own, scene)?.map(
@@ -143,7 +148,7 @@ enum LeadershipView {
 
   /// Leaves out the groups whose shards have all moved away, whose leaders lead no key.
   private static func leadershipsOfKeys(_ scene: Scene) -> [Leadership] {
-    scene.simulation.leaderships.filter { scene.leaders.groupsWithKeys.contains($0.group - 1) }
+    scene.simulation.leaderships.filter { scene.leaders.groupsWithKeys.contains($0.group) }
   }
 
   /// When the leader stopped serving. A frozen one has, although it doesn't know that yet.

@@ -30,8 +30,8 @@ struct LogPicture: ReplicationPicture {
 
   init(_ scene: Scene) {
     self.scene = scene
-    let (simulation, group) = (scene.simulation, QuorumPanel.group(scene) ?? 0)
-    if let raft = simulation.raftGroups.dropFirst(group).first {
+    let (simulation, group) = (scene.simulation, scene.followedGroup)
+    if let raft = simulation.raftGroups.dropFirst(group.index).first {
       let servers = raft.servers
       let leader = servers.firstIndex { $0.host == raft.leader }
       let leading = leader ?? servers.indices.max { servers[$0].last < servers[$1].last } ?? 0
@@ -44,7 +44,7 @@ struct LogPicture: ReplicationPicture {
       (self.leading, hasLeader, point) = (leading, leader != nil, Int(raft.commit))
       return
     }
-    let servers = simulation.replicaGroups.dropFirst(group).first ?? []
+    let servers = simulation.replicaGroups.dropFirst(group.index).first ?? []
     func rank(_ index: Int) -> (Int, Int, UInt64) {
       (servers[index].timeline, servers[index].role == .primary ? 1 : 0, servers[index].last)
     }

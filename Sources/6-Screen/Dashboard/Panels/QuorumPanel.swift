@@ -32,7 +32,7 @@ enum QuorumPanel: Panel {
 
   /// Returns the replica group for the database key that the user is tracking, or nil if the engine
   /// has no replica groups.
-  static func group(_ scene: Scene) -> Int? {
+  static func group(_ scene: Scene) -> GroupID? {
     scene.simulation.group(ofKey: scene.state.followedKey)
   }
 

@@ -69,7 +69,7 @@ extension AppReducer {
   /// its own.
   private var shardToMove: ShardView? {
     let shards = simulation.shards
-    var loads: [Int: Double] = [:]
+    var loads: [GroupID: Double] = [:]
     for shard in shards { loads[shard.group, default: 0] += shard.rate }
     return shards.max { (loads[$0.group]!, $0.rate) < (loads[$1.group]!, $1.rate) }
   }

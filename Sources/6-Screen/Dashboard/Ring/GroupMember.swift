@@ -23,20 +23,19 @@ struct GroupMember {
   private var age: SimDuration?
   private(set) var lag = Lag.unknown
 
-  /// - Parameter group: The group, counted from 0.
-  static func all(in group: Int, _ scene: Scene, _ glyphs: Glyphs) -> [GroupMember] {
+  static func all(in group: GroupID, _ scene: Scene, _ glyphs: Glyphs) -> [GroupMember] {
     func mark(_ role: Mark, of host: NodeID) -> Mark {
       scene.simulation.host(host).state == .frozen && !scene.hidesCause
         ? Mark(glyph: role.glyph, word: "frozen", style: role.style) : role
     }
-    let raft = scene.raftGroups.dropFirst(group).first?.servers.map {
+    let raft = scene.raftGroups.dropFirst(group.index).first?.servers.map {
       GroupMember(
         host: $0.host, mark: mark(Words.server($0, glyphs), of: $0.host),
         leads: $0.state == .leader, entries: $0.lag.map { Int($0) })
     }
     let members =
       raft
-      ?? (scene.simulation.replicaGroups.dropFirst(group).first ?? []).map {
+      ?? (scene.simulation.replicaGroups.dropFirst(group.index).first ?? []).map {
         let isPrimary = $0.isRunning && $0.role == .primary
         // A fenced primary holds writes that it can't commit, which is not lag.
         let isFenced = isPrimary && $0.isReady && !$0.isServing

@@ -15,7 +15,7 @@ struct ReplicaTree {
 
   init(_ scene: Scene, _ marks: RingMarks, _ glyphs: Glyphs) {
     (self.scene, self.marks) = (scene, marks)
-    let group = marks.model.target.ranges[0].shard?.group ?? 0
+    let group = marks.model.target.ranges[0].shard?.group ?? .first
     members = GroupMember.all(in: group, scene, glyphs)
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1
     let owner = marks.hasLeaders && !isSplit ? marks.model.arcs[0].owner : nil

@@ -62,12 +62,12 @@ struct RingCaption {
       self = Self.rebalance(rebalance, scene, marks)
     } else if let move = marks.shardMove {
       let keys = max(1, scene.simulation.shards[move.shard - 1].keys)
-      let isStalled = scene.leaders.groupLeaders.enumerated().contains { group, leader in
-        [move.from, move.to].contains(group + 1) && leader == nil
+      let isStalled = scene.leaders.groupLeaders.byGroup.contains { group, leader in
+        [move.from, move.to].contains(group) && leader == nil
       }
       self.init(
         [
-          .strong("s\(move.shard) moves"), Phrase("group \(move.from) → \(move.to)"),
+          .strong("s\(move.shard) moves"), Phrase("group \(move.from.number) → \(move.to.number)"),
           isStalled && move.state != .canceling ? .strong("stalled") : .soft(move.state.text),
         ],
         progress: move.state == .copying ? min(1, Double(move.keys) / Double(keys)) : nil)

@@ -37,7 +37,7 @@ extension AppState {
     case .cache: return CachePanel.hosts(simulation)
     case .quorum where isZoomed:
       let leader = simulation.group(ofKey: followedKey).flatMap {
-        Leaders(simulation).groupLeaders.dropFirst($0).first ?? nil
+        Leaders(simulation).groupLeaders.dropFirst($0.index).first ?? nil
       }
       let replicas = simulation.replicas(ofKey: followedKey)
       return replicas.filter { $0 == leader } + replicas.filter { $0 != leader }

@@ -91,8 +91,7 @@ public struct QueryAdditions: Equatable, Sendable {
 public enum Detail: Equatable, Sendable {
   case node(NodeID)
   case key(String)
-  /// A replica group, by zero-based index.
-  case group(Int)
+  case group(GroupID)
   case topology
   /// The dialog that describes the shards, including shard moves, request routing, key families
   /// (such as users or orders) and multi-key queries.

@@ -67,7 +67,7 @@ public struct RingModel {
   /// Creates the model for a key space with no rebalance in progress.
   public init(_ space: KeySpace, leaders: [NodeID?] = []) {
     let arcs = space.ranges.enumerated().map { index, range in
-      let owner = range.shard.map { $0.group < leaders.count ? leaders[$0.group] : nil }
+      let owner = range.shard.map { $0.group.index < leaders.count ? leaders[$0.group] : nil }
       return Arc(
         end: range.end, share: range.share, owner: owner ?? range.replicas.first, range: index)
     }

@@ -27,7 +27,7 @@ extension Swarm {
   private mutating func checkTolerance(of fault: (String) -> Action, byWrites: Bool) {
     let promises = simulation.promises
     let groups = max(1, simulation.groups.servers.groups.count)
-    let tolerances = (0..<groups).map(promises.rules(ofGroup:)).map {
+    let tolerances = GroupID.all(groups).map(promises.rules(ofGroup:)).map {
       (byWrites ? $0.writeTolerance : $0.readTolerance) ?? 0
     }
     guard let count = tolerances.min(), count > 0 else { return }

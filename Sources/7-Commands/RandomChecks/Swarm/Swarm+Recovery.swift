@@ -188,7 +188,7 @@ extension Swarm {
   mutating func promoteWhereNeeded() {
     guard let engine = simulation.groups.engine as? PrimaryReplicaEngine else { return }
     let servers = simulation.groups.servers
-    for group in servers.groups.indices {
+    for group in servers.groups.groupIDs {
       var candidates = servers.present(group).filter { servers[$0].counts }
       if let primary = candidates.first(where: { engine.nodes[$0].role == .primary }) {
         candidates = candidates.filter(servers.isWanted)
@@ -196,13 +196,13 @@ extension Swarm {
           continue
         }
       } else if simulation.settings.replication.failsOverByItself {
-        let last = simulation.leaderships.last { $0.group == group + 1 }
+        let last = simulation.leaderships.last { $0.group == group }
         guard last.flatMap({ simulation.failoverObstacle(of: $0) }) != nil else { continue }
       }
       let best = candidates.max { engine.nodes[$0].logStatus.isBefore(engine.nodes[$1].logStatus) }
       guard let best else { continue }
       let name = simulation.host(servers[best].host).name
-      act(.promote(node: name, group: group + 1))
+      act(.promote(node: name, group: group))
     }
   }
 

@@ -85,7 +85,7 @@ extension Clients {
       [.noAnswer, .timeout, .disconnected, .notLeader].contains(reason)
     else { return }
     let group = world.shardGroup(of: operation.key)
-    guard group < drivers.connections[location].count,
+    guard group.index < drivers.connections[location].count,
       drivers.connections[location][group].host.rawValue == operation.coordinator
     else { return }
     // Kafka's producer has one connection to a broker, and closes it when a request times out.
@@ -138,7 +138,7 @@ extension Clients {
   // MARK: Searches
 
   private mutating func beginSearch(
-    location: Int, group: Int, for operation: UInt64?, _ groups: inout ReplicaGroups,
+    location: Int, group: GroupID, for operation: UInt64?, _ groups: inout ReplicaGroups,
     _ world: inout World
   ) {
     var hosts = groups.servers.hosts(ofGroup: group)
@@ -173,7 +173,7 @@ extension Clients {
   }
 
   private func sendHello(
-    to host: NodeID, location: Int, group: Int, search: UInt64?, _ world: inout World
+    to host: NodeID, location: Int, group: GroupID, search: UInt64?, _ world: inout World
   ) {
     let client = world.clients[location].host
     world.send(
@@ -216,7 +216,7 @@ extension Clients {
       closeConnection(to: node, location: location, &world)
     }
     guard world.hasLeaders else { return }
-    for group in groups.servers.groups.indices {
+    for group in groups.servers.groups.groupIDs {
       var connection = drivers.connections[location][group]
       if silent.contains(connection.host) { connection.isOpen = false }
       connection.waiting.removeFirst(

@@ -20,7 +20,7 @@ struct Drivers {
   /// A search for a leader, which waits for the answer of one host at a time.
   struct Search {
     let location: Int
-    let group: Int
+    let group: GroupID
     /// The request that waits for the search.
     let operation: UInt64?
     var unasked: ArraySlice<NodeID>
@@ -35,7 +35,7 @@ struct Drivers {
   mutating func connect(_ location: Int, _ groups: inout ReplicaGroups, _ world: inout World) {
     while connections.count <= location { connections.append([]) }
     while connections[location].count < groups.servers.groups.count {
-      let group = connections[location].count
+      let group = GroupID(index: connections[location].count)
       let engine = groups.engine as! any LeaderEngine
       let leader = engine.leader(of: group, &groups.servers, &world)
       let server = leader ?? groups.servers.groups[group][0]

@@ -95,7 +95,7 @@ extension Clients {
     }
     let range = sorted[first..<first + count]
     guard world.sharded != nil else { return ContiguousArray(range) }
-    var asked = Set<Int>()
+    var asked = Set<GroupID>()
     return ContiguousArray(range.filter { asked.insert(world.shardGroup(of: $0)).inserted })
   }
 
@@ -111,7 +111,7 @@ extension Clients {
     query.hops = 1
     if world.sharded != nil {
       var asked: UInt64 = 0
-      for key in keys { asked |= 1 << UInt64(world.shardGroup(of: key)) }
+      for key in keys { asked |= 1 << UInt64(world.shardGroup(of: key).index) }
       query.groups = asked.nonzeroBitCount
     }
     let coordinator = world.clients[location].chooseCoordinator()
@@ -136,8 +136,8 @@ extension Clients {
   private mutating func keysOfAllGroups(_ world: inout World) -> ContiguousArray<UInt32> {
     let families = queries.samplers.count
     var found: ContiguousArray<UInt32> = []
-    for group in 0..<world.sharded!.directory.groups {
-      let family = group % families
+    for group in GroupID.all(world.sharded!.directory.groups) {
+      let family = group.index % families
       let first = queries.drawIndex(ofFamily: family)
       let own = queries.samplers[family].count
       let index = (first..<first + own).first {

@@ -3,7 +3,7 @@ extension GroupEngine {
   /// Returns the group's server on a host. If the host has none yet, creates an empty, non-voting
   /// one as soon as the group has a free slot, and returns nil.
   mutating func obtainServer(
-    of group: Int, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
+    of group: GroupID, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
     if let server = servers.server(of: group, on: host) { return server }
     guard let slot = freeSlot(in: group, servers) else { return nil }
@@ -14,7 +14,7 @@ extension GroupEngine {
   /// Returns a free slot (server index within the replica group), or nil if there is none. Prefers
   /// a slot that was never used. Otherwise reuses the slot of the oldest removed server that no
   /// member still refers to.
-  private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
+  private func freeSlot(in group: GroupID, _ servers: GroupServers) -> Int? {
     let all = servers.groups[group]
     guard all.count == RaftNode.maxServers else { return all.count }
     let known = servers.present(group).reduce(SlotSet()) { $0.union(slots(knownTo: $1)) }
@@ -28,9 +28,9 @@ extension GroupEngine {
     // Every engine stores sets of servers as fixed-size bit sets, which limits the number of
     // servers in a group.
     let limit = RaftNode.maxServers
-    for (group, hosts) in layout.enumerated() {
+    for (group, hosts) in layout.byGroup {
       if hosts.count > limit { return "a replica group can have at most \(limit) servers" }
-      guard group < servers.groups.count else { continue }
+      guard group.index < servers.groups.count else { continue }
       let added = hosts.count { servers.server(of: group, on: $0) == nil }
       guard added > 0, servers.groups[group].count + added > limit else { continue }
       guard Self.reusesSlots else {

@@ -49,8 +49,9 @@ extension GroupServers {
     reconciliation?.cloneTargets.insert(host)
   }
 
-  private func wantedHosts(of group: Int) -> [NodeID] {
-    group < layout.count ? layout[group] : reconciliation!.departing[group - layout.count]
+  private func wantedHosts(of group: GroupID) -> [NodeID] {
+    group.index < layout.count
+      ? layout[group] : reconciliation!.departing[group.index - layout.count]
   }
 
   func isWanted(_ server: Int) -> Bool {
@@ -67,20 +68,20 @@ extension GroupServers {
   /// Whether every group that lacks a member waits for a host that isn't running.
   func waitsForStoppedHosts(_ world: World) -> Bool {
     let stopped = world.storageNodes.filter { !world.hosts[$0.index].isRunning }
-    let missing = layout.indices.prefix(groups.count).map(missingHosts).filter { !$0.isEmpty }
+    let missing = layout.groupIDs.prefix(groups.count).map(missingHosts).filter { !$0.isEmpty }
     return !missing.isEmpty && missing.allSatisfy { $0.allSatisfy(stopped.contains) }
   }
 
   /// The wanted hosts of a group that are not full members yet.
-  fileprivate func missingHosts(of group: Int) -> [NodeID] {
+  fileprivate func missingHosts(of group: GroupID) -> [NodeID] {
     wantedHosts(of: group).filter { host in
       server(of: group, on: host).map { !self[$0].counts || self[$0].isJoining } ?? true
     }
   }
 
   fileprivate var remainingSteps: Int {
-    layout.indices.reduce(reconciliation?.needsBalancing == true ? 1 : 0) { sum, group in
-      guard group < groups.count else { return sum + 1 }
+    layout.groupIDs.reduce(reconciliation?.needsBalancing == true ? 1 : 0) { sum, group in
+      guard group.index < groups.count else { return sum + 1 }
       return sum + missingHosts(of: group).count + present(group).count { !isWanted($0) }
     }
   }
@@ -93,7 +94,7 @@ extension GroupEngine {
   mutating func reconcile(_ servers: inout GroupServers, _ world: inout World) {
     addHosts(forHosts: world.hosts.count, servers)
     createGroups(&servers, &world)
-    for group in servers.groups.indices { reconcileMembers(of: group, &servers, &world) }
+    for group in servers.groups.groupIDs { reconcileMembers(of: group, &servers, &world) }
     if servers.reconciliation!.needsBalancing { balanceKeys(&servers, &world) }
     admitMachines(&servers, &world)
     releaseMachines(&servers, &world)
@@ -110,7 +111,7 @@ extension GroupEngine {
   /// should not have. A full member leaves only when every wanted server is a full member, so the
   /// last replica of a key never leaves.
   private mutating func reconcileMembers(
-    of group: Int, _ servers: inout GroupServers, _ world: inout World
+    of group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) {
     refreshVoters(of: group, &servers, &world)
     for server in servers.present(group) where servers.isWanted(server) {
@@ -150,13 +151,14 @@ extension GroupEngine {
   private mutating func createGroups(_ servers: inout GroupServers, _ world: inout World) {
     for hosts in servers.layout.dropFirst(servers.groups.count) {
       guard hosts.allSatisfy({ world.hasStarted($0) }) else { return }
-      let hosts = world.configuration.leaderFirst(hosts, inGroup: servers.groups.count)
+      let group = GroupID(index: servers.groups.count)
+      let hosts = world.configuration.leaderFirst(hosts, inGroup: group)
       servers.addGroup(on: hosts, owning: GroupShards())
       world.sharded!.addGroup()
       addGroup(&servers, &world)
-      for server in servers.groups[servers.groups.count - 1] { arm(server, &servers, &world) }
+      for server in servers.groups[group] { arm(server, &servers, &world) }
       let names = hosts.map { world.name($0) }.joined(separator: " ")
-      world.note(.ring, "group \(servers.groups.count) starts on \(names)")
+      world.note(.ring, "group \(group.number) starts on \(names)")
       world.topologyChanged()
     }
   }
@@ -194,13 +196,13 @@ extension GroupEngine {
   }
 
   private mutating func dropLastGroup(_ servers: inout GroupServers, _ world: inout World) {
-    let group = servers.groups.count - 1
+    let group = servers.groups.groupIDs.last!
     removeLastGroup(&servers, &world)
     for server in servers.present(group) { retire(server, &servers) }
     servers.removeLastGroup()
     servers.reconciliation!.departing.removeLast()
     world.sharded!.removeLastGroup()
-    world.note(.ring, "group \(group + 1) was removed")
+    world.note(.ring, "group \(group.number) was removed")
     dropUnownedKeys(&servers, &world)
     world.topologyChanged()
   }
@@ -210,7 +212,7 @@ extension GroupEngine {
   /// Lets clients use each new machine once all of its servers are full members of their groups.
   private func admitMachines(_ servers: inout GroupServers, _ world: inout World) {
     for node in world.nodes(.joining) where world.hasStarted(node) {
-      let isAwaited = servers.layout.indices.contains {
+      let isAwaited = servers.layout.groupIDs.contains {
         servers.missingHosts(of: $0).contains(node)
       }
       guard !isAwaited else { continue }

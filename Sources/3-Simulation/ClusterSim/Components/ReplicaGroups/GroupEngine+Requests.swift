@@ -53,7 +53,7 @@ extension GroupEngine {
   }
 
   private mutating func forward(
-    _ target: NodeID?, in group: Int, _ handle: UInt64, isRetry: Bool,
+    _ target: NodeID?, in group: GroupID, _ handle: UInt64, isRetry: Bool,
     _ servers: inout GroupServers,
     _ world: inout World
   ) {
@@ -222,7 +222,7 @@ extension GroupServers {
   /// takes turns among the replicas that it has not declared dead, and returns nil if there is none.
   /// A new server serves no reads until it is a voter.
   func replicaForRead(
-    in group: Int, at node: NodeID, prefersNearby: Bool, turn: inout Int, _ world: inout World
+    in group: GroupID, at node: NodeID, prefersNearby: Bool, turn: inout Int, _ world: inout World
   ) -> NodeID? {
     let replicas = hosts(ofGroup: group).filter {
       world.configuration.properties(of: $0, inGroup: group).isReadable

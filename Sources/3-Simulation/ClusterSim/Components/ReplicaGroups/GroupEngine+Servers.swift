@@ -101,13 +101,13 @@ extension GroupEngine {
   /// Records each replica group's log positions at the moment a fault ends. A group has recovered
   /// once its servers reach these positions, regardless of later writes.
   mutating func markLogs(_ servers: inout GroupServers, _ world: inout World) {
-    servers.marks = servers.groups.indices.map { marks(of: $0, &servers, &world) }
+    servers.marks = servers.groups.groupIDs.map { marks(of: $0, &servers, &world) }
   }
 
   /// Whether the cluster has recovered from a fault that has ended. Each replica group must have a
   /// leader, if the engine uses leaders. Every running server must also have all the log entries
   /// that its group had when the fault ended.
   func hasRecovered(_ servers: inout GroupServers, _ world: inout World) -> Bool {
-    servers.marks.enumerated().allSatisfy { hasRecovered($0, since: $1, &servers, &world) }
+    servers.marks.byGroup.allSatisfy { hasRecovered($0, since: $1, &servers, &world) }
   }
 }

@@ -35,7 +35,7 @@ extension GroupEngine {
   }
 
   mutating func moveShard(
-    _ number: Int?, _ group: Int?, _ issued: IssuedAction,
+    _ number: Int?, _ group: GroupID?, _ issued: IssuedAction,
     _ servers: inout GroupServers, _ world: inout World
   ) throws(ActionError) {
     let shard = try world.chosenShard(number)
@@ -58,7 +58,8 @@ extension GroupEngine {
   }
 
   func beginMove(
-    of shard: Int, to target: Int, rate: Int, _ servers: inout GroupServers, _ world: inout World
+    of shard: Int, to target: GroupID, rate: Int, _ servers: inout GroupServers,
+    _ world: inout World
   ) {
     let source = world.sharded!.directory.shards[shard].group
     servers.moves.number += 1
@@ -70,7 +71,7 @@ extension GroupEngine {
       roundTrip: servers.moves.past.last?.stream.roundTrip, now: world.now.nanoseconds)
     world.note(
       .storage,
-      "shard \(shard + 1) started moving from group \(source + 1) to group \(target + 1)")
+      "shard \(shard + 1) started moving from group \(source.number) to group \(target.number)")
     servers.moves.arm(&world)
   }
 
@@ -173,7 +174,7 @@ extension GroupEngine {
   /// Sends a message to the group's last known leader. If no leader is known, each call tries a
   /// different server.
   private mutating func sendToLeader(
-    _ content: ShardMessage, _ group: Int, from directoryOwner: NodeID,
+    _ content: ShardMessage, _ group: GroupID, from directoryOwner: NodeID,
     _ servers: inout GroupServers,
     _ world: inout World
   ) {
@@ -206,19 +207,21 @@ extension World {
     }!
   }
 
-  fileprivate func targetGroup(_ number: Int?, not source: Int) throws(ActionError) -> Int {
+  fileprivate func targetGroup(_ group: GroupID?, not source: GroupID) throws(ActionError)
+    -> GroupID
+  {
     let count = sharded!.directory.groups
     guard count > 1 else { throw ActionError("the cluster has only one replica group") }
-    if let number {
-      guard (1...count).contains(number) else {
+    if let group {
+      guard GroupID.all(count).contains(group) else {
         throw ActionError("the group number must be from 1 to \(count)")
       }
-      guard number - 1 != source else { throw ActionError("the shard is already in that group") }
-      return number - 1
+      guard group != source else { throw ActionError("the shard is already in that group") }
+      return group
     }
     var held = [Int](repeating: 0, count: count)
     for key in 0..<UInt32(keys.count) { held[sharded!.group(of: key)] += 1 }
-    return held.indices.filter { $0 != source }.min { (held[$0], $0) < (held[$1], $1) }!
+    return held.groupIDs.filter { $0 != source }.min { (held[$0], $0) < (held[$1], $1) }!
   }
 
   fileprivate mutating func notePhase(of move: ShardMove) {
@@ -226,7 +229,7 @@ extension World {
     case .settle:
       note(
         .storage,
-        "shard \(move.shard + 1): group \(move.source + 1) stopped accepting writes")
+        "shard \(move.shard + 1): group \(move.source.number) stopped accepting writes")
     case .undoSource: note(.storage, "canceling the move of shard \(move.shard + 1)")
     case .receive, .copy, .freeze, .release, .own, .undoTarget, .done, .undone: break
     }
@@ -234,7 +237,7 @@ extension World {
 
   fileprivate mutating func noteEnd(_ move: ShardMoveView, moved: Bool) {
     guard moved else {
-      note(.storage, "shard \(move.shard) stays in group \(move.from)")
+      note(.storage, "shard \(move.shard) stays in group \(move.from.number)")
       return
     }
     keysMoved += move.keys
@@ -242,7 +245,7 @@ extension World {
     let waited = move.writesWaited.map { "; writes waited \($0.rough)" } ?? ""
     note(
       .storage,
-      "shard \(move.shard) moved to group \(move.to): \(counted(move.keys, "key")) in "
+      "shard \(move.shard) moved to group \(move.to.number): \(counted(move.keys, "key")) in "
         + "\((move.endedAt! - move.beganAt).rough)\(waited)")
   }
 }

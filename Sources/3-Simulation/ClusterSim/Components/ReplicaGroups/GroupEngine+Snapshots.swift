@@ -125,7 +125,7 @@ extension GroupEngine {
 extension GroupServers {
   /// Returns the fraction of a snapshot's keys that has arrived at the host, or nil if the host is
   /// not receiving a snapshot of this group.
-  func snapshotProgress(_ group: Int, to host: NodeID) -> Double? {
+  func snapshotProgress(_ group: GroupID, to host: NodeID) -> Double? {
     let receiver = server(of: group, on: host)
     let incoming = snapshots.handles { $0.receiver == receiver && $0.payload != nil }
     guard let handle = incoming.last else { return nil }

@@ -20,7 +20,8 @@ protocol GroupEngine: SendableMetatype {
   /// Returns the server to which `node` sends a request for this replica group, or nil if `node`
   /// believes that no server is available.
   mutating func target(
-    in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    in group: GroupID, isWrite: Bool, at node: NodeID, attempt: UInt8,
+    _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID?
   /// Replies to a request now, or stores it in `pending` to reply later.
@@ -30,14 +31,14 @@ protocol GroupEngine: SendableMetatype {
   /// Whether the replica group can serve a request using only its servers on the given side of a
   /// network partition.
   func canServe(
-    _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ servers: GroupServers,
+    _ kind: Operation.Kind, _ group: GroupID, side: NodeSet, _ servers: GroupServers,
     _ settings: Settings.Replication
   ) -> Bool
   /// The term in which the server takes the requests that drivers mean for the leader, or nil if it
   /// doesn't.
   func servedTerm(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> UInt32?
   /// The leader that a host has last heard of.
-  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID?
+  func announcedLeader(of group: GroupID, at host: NodeID, _ servers: GroupServers) -> NodeID?
 
   // MARK: Servers
 
@@ -66,18 +67,18 @@ protocol GroupEngine: SendableMetatype {
   /// Takes the next safe step in giving a group a server on `host`. Returns true once that server is
   /// a full member.
   mutating func add(
-    _ host: NodeID, to group: Int, _ servers: inout GroupServers, _ world: inout World
+    _ host: NodeID, to group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool
   /// Takes the next safe step in removing a server. Returns true once the server is retired.
   mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool
 
   /// Returns how far a replica group's logs currently reach, as log indexes. After a fault, the
   /// group counts as recovered once its servers have caught up to these indexes.
-  func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64]
+  func marks(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> [UInt64]
   /// Whether the replica group has recovered. Every running server must have all log entries up to
   /// the indices in `marks`, and the group must have a leader if its engine uses one.
   func hasRecovered(
-    _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
+    _ group: GroupID, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool
   func mix(into hash: inout StateHash)
 
@@ -91,7 +92,7 @@ protocol GroupEngine: SendableMetatype {
   static func request(isRead: Bool) -> MessageKind
   /// Called when a node learns which host leads a replica group. A `leader` of `.max` tells the
   /// node to forget the leader, for example after a timeout.
-  mutating func remember(leader: UInt16, of group: Int, at node: NodeID)
+  mutating func remember(leader: UInt16, of group: GroupID, at node: NodeID)
   /// Returns the next value of a counter of request attempts. Some engines use the counter to
   /// rotate through a group's servers.
   mutating func nextAttempt() -> UInt8
@@ -99,7 +100,7 @@ protocol GroupEngine: SendableMetatype {
   // MARK: Members
 
   /// Updates which of the group's servers count as voters, to match the leader's view.
-  func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World)
+  func refreshVoters(of group: GroupID, _ servers: inout GroupServers, _ world: inout World)
   /// Whether a new server can reuse the slot (index within the replica group) of a server that has
   /// left. If not, a group can have only 16 servers over its lifetime.
   static var reusesSlots: Bool { get }
@@ -135,7 +136,7 @@ protocol GroupEngine: SendableMetatype {
   // MARK: Views
 
   /// Returns a replica group's servers for display, in the order in which they joined the group.
-  func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView]
+  func views(of group: GroupID, _ servers: GroupServers, _ world: World) -> [ReplicaServerView]
   /// Returns a number by which the versions of one key can be sorted.
   static func ordinal(of version: Version) -> Int64
 
@@ -145,7 +146,7 @@ protocol GroupEngine: SendableMetatype {
   static var maxShardMoves: Int { get }
   /// Returns the host that `node` believes to be the group's leader.
   func leader(
-    of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    of group: GroupID, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID?
   mutating func serve(
@@ -166,7 +167,7 @@ protocol GroupEngine: SendableMetatype {
   /// Called just before the shard directory reassigns `shard` from replica group `source` to
   /// `target`.
   mutating func handOver(
-    shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
+    shard: Int, from source: GroupID, to target: GroupID, _ servers: inout GroupServers,
     _ world: inout World)
   /// Whether a server on the host still needs the key.
   func keeps(
@@ -186,14 +187,16 @@ extension GroupEngine {
   static func request(isRead: Bool) -> MessageKind { isRead ? .logRead : .logWrite }
   static var maxShardMoves: Int { 0 }
   static var reusesSlots: Bool { false }
-  func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World) {}
+  func refreshVoters(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) {}
   func slots(knownTo server: Int) -> SlotSet { SlotSet(below: RaftNode.maxServers) }
 
   func servedTerm(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> UInt32? {
     nil
   }
-  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID? { nil }
-  mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {}
+  func announcedLeader(of group: GroupID, at host: NodeID, _ servers: GroupServers) -> NodeID? {
+    nil
+  }
+  mutating func remember(leader: UInt16, of group: GroupID, at node: NodeID) {}
   mutating func nextAttempt() -> UInt8 { 1 }
   mutating func due(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     preconditionFailure("this engine has no \(event.kind)")
@@ -210,7 +213,7 @@ extension GroupEngine {
     _ world: inout World
   ) {}
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {}
-  func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
+  func views(of group: GroupID, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
     servers.present(group).map { number in
       let server = servers[number]
       let runs = world.hosts[server.host.index].state == .up
@@ -222,7 +225,7 @@ extension GroupEngine {
   static func ordinal(of version: Version) -> Int64 { version.ordinal }
 
   func leader(
-    of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    of group: GroupID, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? { nil }
   mutating func serve(
@@ -241,7 +244,7 @@ extension GroupEngine {
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {}
   mutating func learn(parents: ContiguousArray<UInt16>) {}
   mutating func handOver(
-    shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
+    shard: Int, from source: GroupID, to target: GroupID, _ servers: inout GroupServers,
     _ world: inout World
   ) {}
   func keeps(

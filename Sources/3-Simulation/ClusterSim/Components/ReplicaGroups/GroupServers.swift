@@ -2,7 +2,7 @@
 package struct GroupServers {
   /// One member of a replica group, such as a primary or a follower, and the host that it runs on.
   package struct Server {
-    let group: Int
+    let group: GroupID
     /// The server's index within its replica group.
     let slot: Int
     package let host: NodeID
@@ -84,8 +84,8 @@ package struct GroupServers {
   /// Creates the groups, each with its servers on different nodes.
   init(_ world: World) {
     layout = world.configuration.initialLayout
-    for (group, hosts) in layout.enumerated() {
-      addGroup(on: hosts, owning: GroupShards(group: group))
+    for (group, hosts) in layout.byGroup {
+      addGroup(on: hosts, owning: GroupShards(shard: group.index))
     }
   }
 
@@ -100,7 +100,7 @@ package struct GroupServers {
   /// the server's index within the group. It must be the next unused index, or that of a retired
   /// server.
   @discardableResult
-  mutating func add(to group: Int, slot: Int, on host: NodeID, counts: Bool = true) -> Int {
+  mutating func add(to group: GroupID, slot: Int, on host: NodeID, counts: Bool = true) -> Int {
     all.append(Server(group: group, slot: slot, host: host, counts: counts))
     if slot == groups[group].count { groups[group].append(0) }
     groups[group][slot] = all.count - 1
@@ -109,7 +109,7 @@ package struct GroupServers {
 
   /// Appends a replica group with one server on each of `hosts`.
   mutating func addGroup(on hosts: [NodeID], owning shards: GroupShards) {
-    let group = groups.count
+    let group = GroupID(index: groups.count)
     groups.append([])
     initialShards.append(shards)
     shardSteps.append([])
@@ -122,18 +122,18 @@ package struct GroupServers {
     groups.removeLast()
     initialShards.removeLast()
     shardSteps.removeLast()
-    let count = groups.count
-    marks = Array(marks.prefix(count))
-    arrivals.removeAll { $0.group == count }
-    leaderships.removeAll { $0.group == count + 1 }
+    let removed = GroupID(index: groups.count)
+    marks = Array(marks.prefix(groups.count))
+    arrivals.removeAll { $0.group == removed }
+    leaderships.removeAll { $0.group == removed }
   }
 }
 
 extension GroupServers {
   /// The index of the group's server on a host, or nil if the host has none.
-  package func server(of group: Int, on host: NodeID) -> Int? {
+  package func server(of group: GroupID, on host: NodeID) -> Int? {
     // A message may still be in flight for a group that has been removed.
-    guard group < groups.count else { return nil }
+    guard group.index < groups.count else { return nil }
     return groups[group].first { all[$0].host == host && !all[$0].isRetired }
   }
 
@@ -142,21 +142,21 @@ extension GroupServers {
   }
 
   /// Returns the current servers of a replica group, in the order in which they joined.
-  package func present(_ group: Int) -> [Int] {
+  package func present(_ group: GroupID) -> [Int] {
     groups[group].filter { !all[$0].isRetired }.sorted()
   }
 
   /// Returns the group's servers that are running.
-  func running(_ group: Int, _ world: inout World) -> [Int] {
+  func running(_ group: GroupID, _ world: inout World) -> [Int] {
     groups[group].filter { !all[$0].isRetired && world.hosts[all[$0].host.index].state == .up }
   }
 
   /// Returns the host of the server at index `slot` in a replica group, even if that server has
   /// left.
-  func host(at slot: UInt8, of group: Int) -> NodeID { all[groups[group][Int(slot)]].host }
+  func host(at slot: UInt8, of group: GroupID) -> NodeID { all[groups[group][Int(slot)]].host }
 
   /// Returns the hosts of a replica group's active servers, in slot order.
-  package func hosts(ofGroup group: Int) -> [NodeID] {
+  package func hosts(ofGroup group: GroupID) -> [NodeID] {
     groups[group].filter { all[$0].counts }.map { all[$0].host }
   }
 
@@ -169,7 +169,7 @@ extension GroupServers {
   /// replica group, or if the sender or the receiver has been replaced by another host.
   package func receiver(of message: Message, at slot: UInt8, from sender: UInt8) -> Int? {
     let group = message.logGroup
-    guard group < groups.count, Int(max(slot, sender)) < groups[group].count,
+    guard group.index < groups.count, Int(max(slot, sender)) < groups[group].count,
       host(at: slot, of: group).rawValue == message.to,
       host(at: sender, of: group).rawValue == message.from
     else { return nil }
@@ -178,7 +178,7 @@ extension GroupServers {
   }
 
   /// The group's keys as stored on a host.
-  func contents(of group: Int, at host: NodeID, _ world: inout World)
+  func contents(of group: GroupID, at host: NodeID, _ world: inout World)
     -> [(key: UInt32, entry: Versioned)]
   {
     let store = world.hosts[host.index].store

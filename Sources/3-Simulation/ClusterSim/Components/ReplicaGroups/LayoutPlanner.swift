@@ -27,11 +27,11 @@ struct LayoutPlanner {
   ///
   /// - Parameter nodes: The nodes that stay, including the new one.
   mutating func join(_ newcomer: NodeID, among nodes: [NodeID], size: Int) {
-    for group in layout.indices where layout[group].count < size { layout[group].append(newcomer) }
+    for group in layout.groupIDs where layout[group].count < size { layout[group].append(newcomer) }
     let share = nodes.reduce(0) { $0 + load($1) } / nodes.count
     while load(newcomer) < share {
       let offers = nodes.filter { load($0) > 1 }.compactMap { donor in
-        layout.indices.first { canReplace(donor, with: newcomer, in: $0) }
+        layout.groupIDs.first { canReplace(donor, with: newcomer, in: $0) }
           .map { (donor: donor, group: $0) }
       }
       guard let offer = offers.min(by: { load($0.donor) > load($1.donor) }) else { return }
@@ -43,7 +43,7 @@ struct LayoutPlanner {
   /// Takes a node out of a group, and puts the best of `candidates` in its place. Returns false if
   /// all of them are in the group already. The best candidate keeps the group spread, is running,
   /// and has the fewest replicas, in that order.
-  mutating func replace(_ leaver: NodeID, in group: Int, from candidates: [NodeID]) -> Bool {
+  mutating func replace(_ leaver: NodeID, in group: GroupID, from candidates: [NodeID]) -> Bool {
     layout[group].removeAll { $0 == leaver }
     func rank(_ node: NodeID) -> (Int, Int, Int) {
       (neighbors(of: node, among: layout[group]), running.contains(node) ? 0 : 1, load(node))
@@ -54,11 +54,11 @@ struct LayoutPlanner {
     return true
   }
 
-  func groups(of node: NodeID) -> [Int] { layout.indices.filter { layout[$0].contains(node) } }
+  func groups(of node: NodeID) -> [GroupID] { layout.groupIDs.filter { layout[$0].contains(node) } }
 
   private func load(_ node: NodeID) -> Int { layout.count { $0.contains(node) } }
 
-  private func canReplace(_ donor: NodeID, with newcomer: NodeID, in group: Int) -> Bool {
+  private func canReplace(_ donor: NodeID, with newcomer: NodeID, in group: GroupID) -> Bool {
     guard layout[group].contains(donor), !layout[group].contains(newcomer) else { return false }
     if countsPerDomain { return domains[donor.index] == domains[newcomer.index] }
     let rest = layout[group].filter { $0 != donor }

@@ -7,12 +7,12 @@ struct LeaderBalance {
 
   init(leaders: [NodeID?], candidates: [[NodeID]]) {
     (self.leaders, self.candidates) = (leaders, candidates)
-    while leaders.indices.contains(where: { relieve(leaderOf: $0) }) {}
+    while leaders.groupIDs.contains(where: { relieve(leaderOf: $0) }) {}
   }
 
   /// Looks for a host that leads at least two groups fewer than this group's leader, and shifts one
   /// leadership toward it. If the two share no group, the hosts between them each pass one on.
-  private mutating func relieve(leaderOf group: Int) -> Bool {
+  private mutating func relieve(leaderOf group: GroupID) -> Bool {
     guard let busy = leaders[group] else { return false }
     var visited: NodeSet = [busy]
     return passOn(from: busy, toAtMost: load(busy) - 2, &visited)
@@ -22,7 +22,7 @@ struct LeaderBalance {
     -> Bool
   {
     guard limit >= 0 else { return false }
-    let offers = leaders.indices.filter { leaders[$0] == host }
+    let offers = leaders.groupIDs.filter { leaders[$0] == host }
       .flatMap { group in candidates[group].map { (group: group, to: $0) } }
       .sorted { load($0.to) < load($1.to) }
     for offer in offers where visited.insert(offer.to) {

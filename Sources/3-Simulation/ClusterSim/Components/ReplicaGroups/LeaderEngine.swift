@@ -6,7 +6,7 @@ protocol LeaderEngine: GroupEngine {
   func ledTerm(of server: Int) -> UInt32?
   /// Returns the running leader of a replica group, or nil if there is none. If several servers
   /// claim to lead, returns the one with the highest Raft term or timeline number.
-  func leader(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> Int?
+  func leader(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> Int?
   func members(knownTo leader: Int) -> KnownMembers
   /// Makes the leader start replicating its log to a new server. The new server is a learner, which
   /// cannot vote yet.
@@ -64,14 +64,14 @@ extension LeaderEngine {
   /// Only the leader with the newest term qualifies. Without fencing, a deposed primary may still
   /// act as leader, and its membership changes would be lost.
   private func latestLeader(
-    of group: Int, _ servers: inout GroupServers, _ world: inout World
+    of group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
     guard let leader = leader(of: group, &servers, &world) else { return nil }
     let latest = servers.running(group, &world).compactMap { ledTerm(of: $0) }.max()
     return ledTerm(of: leader) == latest && !isDeposed(leader, servers) ? leader : nil
   }
 
-  func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World) {
+  func refreshVoters(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) {
     guard let leader = latestLeader(of: group, &servers, &world) else { return }
     let known = members(knownTo: leader)
     if known.areSettled, known.areFinal { servers.setVoters(known.voters, of: group) }
@@ -79,7 +79,9 @@ extension LeaderEngine {
 
   /// Starts the reconciliation again if the leader doesn't know a member. Without fencing, a server that
   /// was cut off while the member was added can win the next failover.
-  func readmitForgottenMembers(of group: Int, _ servers: inout GroupServers, _ world: inout World) {
+  func readmitForgottenMembers(
+    of group: GroupID, _ servers: inout GroupServers, _ world: inout World
+  ) {
     guard servers.reconciliation == nil, servers.memberChanges > 0,
       let leader = latestLeader(of: group, &servers, &world)
     else { return }
@@ -93,7 +95,7 @@ extension LeaderEngine {
   /// The new server is first a learner. It is a full member once a majority has the log entry that
   /// makes it a voter.
   mutating func add(
-    _ host: NodeID, to group: Int, _ servers: inout GroupServers, _ world: inout World
+    _ host: NodeID, to group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     guard let leader = latestLeader(of: group, &servers, &world),
       let newcomer = obtainServer(of: group, on: host, &servers, &world)
@@ -219,7 +221,7 @@ extension LeaderEngine {
   /// `replication.fail_back`, the original primaries lead instead.
   mutating func balanceLeaders(_ servers: inout GroupServers, _ world: inout World) {
     guard !world.settings.replication.failBack else { return }
-    let leaders = servers.groups.indices.map { latestLeader(of: $0, &servers, &world) }
+    let leaders = servers.groups.groupIDs.map { latestLeader(of: $0, &servers, &world) }
     let candidates = leaders.map { leader -> [NodeID] in
       guard let leader else { return [] }
       let host = servers[leader].host
@@ -233,7 +235,7 @@ extension LeaderEngine {
     }
     let balance = LeaderBalance(
       leaders: leaders.map { $0.map { servers[$0].host } }, candidates: candidates)
-    for (group, host) in balance.leaders.enumerated() {
+    for (group, host) in balance.leaders.byGroup {
       guard let leader = leaders[group], let host, host != servers[leader].host else { continue }
       handOver(from: leader, to: servers.server(of: group, on: host)!, &servers, &world)
     }
@@ -270,7 +272,7 @@ extension LeaderEngine {
 
 extension GroupServers {
   /// Marks the servers in `voters` as voters, and the group's other servers as non-voters.
-  fileprivate mutating func setVoters(_ voters: SlotSet, of group: Int) {
+  fileprivate mutating func setVoters(_ voters: SlotSet, of group: GroupID) {
     for server in present(group) {
       self[server].counts = voters.contains(self[server].slot)
     }

@@ -1,7 +1,6 @@
 /// A period during which a server believed that it was the leader of its replica group.
 public struct Leadership: Equatable, Sendable {
-  /// The group's 1-based number, as shown to users.
-  public let group: Int
+  public let group: GroupID
   public let host: NodeID
   /// The leader's Raft term or, in primary-replica replication, its timeline number. Each promotion
   /// starts a new timeline.
@@ -48,12 +47,12 @@ extension GroupServers {
     }
     let server = self[server]
     leaderships.append(
-      Leadership(group: server.group + 1, host: server.host, term: term, from: now))
+      Leadership(group: server.group, host: server.host, term: term, from: now))
   }
 
   mutating func endLeaderships(of servers: [Int], at now: Instant) {
     for server in servers {
-      let (group, host) = (self[server].group + 1, self[server].host)
+      let (group, host) = (self[server].group, self[server].host)
       guard
         let index = leaderships.lastIndex(where: {
           $0.group == group && $0.host == host && $0.until == nil

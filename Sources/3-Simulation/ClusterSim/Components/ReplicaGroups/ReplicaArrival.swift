@@ -1,6 +1,6 @@
 /// A server that was added to a running group, and the cost of bringing it up to date.
 public struct ReplicaArrival: Sendable, Equatable {
-  public let group: Int
+  public let group: GroupID
   public let host: NodeID
   public let began: Instant
   /// When the server finished receiving the snapshot. From then on, it replicates the log.

@@ -62,7 +62,9 @@ package struct ReplicaGroups {
   /// Whether a replica group can serve a request from a location's clients, across the present
   /// partitions. Inlining this method would make the caller copy the whole `World`.
   @inline(never)
-  func canServe(_ kind: Operation.Kind, _ group: Int, location: Int, _ world: inout World) -> Bool {
+  func canServe(_ kind: Operation.Kind, _ group: GroupID, location: Int, _ world: inout World)
+    -> Bool
+  {
     let (reach, settings) = (world.reach[location], world.settings.replication)
     guard !world.network.rules.isEmpty, world.routesDirectly else {
       return engine!.canServe(kind, group, side: reach, servers, settings)

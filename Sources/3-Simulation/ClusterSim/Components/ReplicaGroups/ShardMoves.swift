@@ -106,7 +106,7 @@ extension ShardMoves {
 
   /// Rejects a request of a shard move, and names the group's leader if the host knows it.
   mutating func refuse(
-    _ request: UInt64, group: Int, leader: NodeID? = nil, from host: NodeID, to owner: UInt16,
+    _ request: UInt64, group: GroupID, leader: NodeID? = nil, from host: NodeID, to owner: UInt16,
     _ world: inout World
   ) {
     let refusal = ShardMessage.refusal(

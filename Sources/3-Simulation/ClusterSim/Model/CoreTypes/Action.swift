@@ -32,12 +32,12 @@ public enum Action: Hashable, Sendable {
   case decommission(node: String)
   /// Splits the range with the most keys in two. This action applies to the `range` scheme.
   case reshard
-  /// Makes the node the leader of Raft group `group`, numbered from 1. If `group` is nil, the node
-  /// becomes the leader of every group that it belongs to.
-  case transfer(node: String, group: Int?)
+  /// Makes the node the leader of Raft group `group`. If `group` is nil, the node becomes the
+  /// leader of every group that it belongs to.
+  case transfer(node: String, group: GroupID?)
   /// Promotes the node to primary of `group`. If `group` is nil, the node is promoted in each of
   /// its groups that has lost its primary. If none has, it is promoted in all of its groups.
-  case promote(node: String, group: Int?)
+  case promote(node: String, group: GroupID?)
   /// Splits a hot key into subkeys to spread its reads. `replicas` is the number of subkeys, and 1
   /// undoes the split.
   case split(key: String, replicas: Int)
@@ -46,7 +46,7 @@ public enum Action: Hashable, Sendable {
   case splitShard(shard: Int?)
   /// Moves a shard to another group. If `shard` is nil, the busiest shard is moved. If `group` is
   /// nil, the target is the group with the fewest keys.
-  case moveShard(shard: Int?, group: Int?)
+  case moveShard(shard: Int?, group: GroupID?)
   /// Adds `count` machines or shards. Adding the first machine of a tier, such as the cache tier,
   /// enables that tier.
   case add(MachineKind, count: Int = 1, location: String? = nil)
@@ -97,12 +97,13 @@ public enum Action: Hashable, Sendable {
     case .decommission(let node): "decommission \(node)"
     case .reshard: "reshard"
     case .transfer(let node, let group):
-      "transfer \(node)" + (group.map { " group \($0)" } ?? "")
-    case .promote(let node, let group): "promote \(node)" + (group.map { " group \($0)" } ?? "")
+      "transfer \(node)" + (group.map { " group \($0.number)" } ?? "")
+    case .promote(let node, let group):
+      "promote \(node)" + (group.map { " group \($0.number)" } ?? "")
     case .split(let key, let replicas): "split \(key) \(replicas)"
     case .splitShard(let shard): "split-shard" + (shard.map { " \($0)" } ?? "")
     case .moveShard(let shard, let group):
-      "move-shard" + (shard.map { " \($0)" } ?? "") + (group.map { " group \($0)" } ?? "")
+      "move-shard" + (shard.map { " \($0)" } ?? "") + (group.map { " group \($0.number)" } ?? "")
     case .add(let kind, let count, let location):
       "add \(kind.rawValue)" + (count == 1 ? "" : " x\(count)")
         + (location.map { " in \($0)" } ?? "")

@@ -169,9 +169,9 @@ extension Message {
 // Messages to and within replica groups.
 extension Message {
   /// The group that a request or its reply belongs to.
-  var group: Int {
-    get { Int(truncatingIfNeeded: tag) }
-    set { tag = UInt64(truncatingIfNeeded: newValue) }
+  var group: GroupID {
+    get { GroupID(index: Int(truncatingIfNeeded: tag)) }
+    set { tag = UInt64(truncatingIfNeeded: newValue.index) }
   }
   /// In a refusal or a `helloReply`, the host that the server believes to be the leader, or `.max` if
   /// it knows of none.
@@ -187,9 +187,9 @@ extension Message {
     set { flag = newValue }
   }
   /// The group whose servers exchange this message.
-  package var logGroup: Int {
-    get { Int(truncatingIfNeeded: key) }
-    set { key = UInt32(truncatingIfNeeded: newValue) }
+  package var logGroup: GroupID {
+    get { GroupID(index: Int(truncatingIfNeeded: key)) }
+    set { key = UInt32(truncatingIfNeeded: newValue.index) }
   }
   /// In a primary's announcement, its timeline.
   var timeline: TimelineID {

@@ -56,7 +56,7 @@ struct GroupShards: Equatable {
 
   /// Creates the state of a group that exists from the start of the run. Group n initially owns
   /// shard n.
-  init(group: Int) { firstShard = group }
+  init(shard: Int) { firstShard = shard }
 
   /// Creates the state of a group that owns no shard.
   init() { firstShard = nil }

@@ -20,9 +20,8 @@ public struct KeySpace: Sendable {
     public let replicas: [NodeID]
     /// The ID of one workload key in this range, or nil if the range contains no workload key.
     public internal(set) var key: Int?
-    /// The zero-based indices of the shard and of its replica group. Nil with the leaderless
-    /// engine.
-    public internal(set) var shard: (index: Int, group: Int)?
+    /// The shard's zero-based index, and its replica group. Nil with the leaderless engine.
+    public internal(set) var shard: (index: Int, group: GroupID)?
   }
 
   public let form: Form

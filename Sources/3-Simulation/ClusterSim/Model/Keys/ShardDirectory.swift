@@ -11,7 +11,7 @@ struct ShardDirectory: Equatable, Sendable {
     let start: ShardPosition
     /// The shard that this one was split from; an initial shard is its own parent.
     let parent: Int
-    fileprivate(set) var group: Int
+    fileprivate(set) var group: GroupID
   }
 
   let sharding: Settings.Sharding
@@ -49,7 +49,7 @@ struct ShardDirectory: Equatable, Sendable {
         let name = number == 0 ? "" : boundary < sorted.count ? sorted[boundary] : "\u{10FFFF}"
         start = ShardPosition(part: 0, token: 0, name: name)
       }
-      shards.append(Shard(start: start, parent: number, group: number))
+      shards.append(Shard(start: start, parent: number, group: GroupID(index: number)))
       order.append(number)
     }
   }
@@ -78,14 +78,14 @@ struct ShardDirectory: Equatable, Sendable {
   /// Returns the replica group that owns a shard. If this directory is too stale to list the shard,
   /// returns the owner of the shard's nearest listed ancestor. Ancestors are looked up in
   /// `parents`, a newer directory that must list the shard.
-  func group(of shard: Int, parents: ShardDirectory) -> Int {
+  func group(of shard: Int, parents: ShardDirectory) -> GroupID {
     var shard = shard
     while shard >= shards.count { shard = parents.shards[shard].parent }
     return shards[shard].group
   }
 
   func mix(into hash: inout StateHash) {
-    for shard in shards { hash.mix(UInt64(shard.parent) << 32 | UInt64(shard.group)) }
+    for shard in shards { hash.mix(UInt64(shard.parent) << 32 | UInt64(shard.group.index)) }
     hash.mix(UInt64(epoch))
   }
 
@@ -102,8 +102,8 @@ struct ShardDirectory: Equatable, Sendable {
     return number
   }
 
-  mutating func move(_ shard: Int, to group: Int) {
-    precondition((0..<groups).contains(group))
+  mutating func move(_ shard: Int, to group: GroupID) {
+    precondition(GroupID.all(groups).contains(group))
     shards[shard].group = group
     epoch += 1
   }

@@ -5,7 +5,7 @@ extension ShardedKeys {
     let shard: Int
     /// The number of keys to split off the shard, or nil if the whole shard moves.
     let keys: Int?
-    let target: Int
+    let target: GroupID
   }
 
   /// Returns the next shard move that helps balance the keys across groups `0..<groups`, or nil if
@@ -17,9 +17,9 @@ extension ShardedKeys {
     for (shard, size) in sizes.enumerated() { held[directory.shards[shard].group] += size }
     let share = shardOfKey.count / groups
     let tolerance = max(1, share / 50)
-    let target = (0..<groups).min { held[$0] < held[$1] }!
-    let leaving = directory.shards.first { $0.group >= groups }?.group
-    let source = leaving ?? (0..<groups).max { held[$0] < held[$1] }!
+    let target = GroupID.all(groups).min { held[$0] < held[$1] }!
+    let leaving = directory.shards.first { $0.group.index >= groups }?.group
+    let source = leaving ?? GroupID.all(groups).max { held[$0] < held[$1] }!
     let own = sizes.indices.filter { directory.shards[$0].group == source }
       .sorted { (sizes[$0], $0) < (sizes[$1], $1) }
     let canSplit = sizes.count < Self.limit

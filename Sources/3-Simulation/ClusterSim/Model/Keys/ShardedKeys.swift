@@ -24,19 +24,19 @@ struct ShardedKeys {
   init(_ directory: ShardDirectory, _ keys: KeyTable) {
     self.directory = directory
     first = directory
-    owners = directory.shards.map { [UInt16($0.group)] }
+    owners = directory.shards.map { [UInt16($0.group.index)] }
     assignNewKeys(keys)
     growCounters()
   }
 
   /// The number of the group that holds a key.
   @inline(__always)
-  func group(of key: UInt32) -> Int { directory.shards[Int(shardOfKey[Int(key)])].group }
+  func group(of key: UInt32) -> GroupID { directory.shards[Int(shardOfKey[Int(key)])].group }
 
   /// The number of the replica group that stores the key, according to the given node's copy of the
   /// shard directory.
   @inline(__always)
-  func group(of key: UInt32, at node: NodeID) -> Int {
+  func group(of key: UInt32, at node: NodeID) -> GroupID {
     if directory.epoch == 1 { return group(of: key) }
     return route(of: node).group(of: Int(shardOfKey[Int(key)]), parents: directory)
   }
@@ -88,9 +88,9 @@ struct ShardedKeys {
     return number
   }
 
-  mutating func move(_ shard: Int, to group: Int) {
+  mutating func move(_ shard: Int, to group: GroupID) {
     directory.move(shard, to: group)
-    owners[shard].append(UInt16(group))
+    owners[shard].append(UInt16(group.index))
   }
 
   mutating func addGroup() { directory.groups += 1 }
@@ -108,10 +108,12 @@ struct ShardedKeys {
   func generation(of shard: Int) -> Int { owners[shard].count - 1 }
 
   /// Returns the replica group that owned the shard after it had moved `generation` times.
-  func owner(of shard: Int, generation: Int) -> Int { Int(owners[shard][generation]) }
+  func owner(of shard: Int, generation: Int) -> GroupID {
+    GroupID(index: Int(owners[shard][generation]))
+  }
 
   /// Returns the replica group responsible for a key name, whether or not such a key exists.
-  func group(of name: String, token: UInt64) -> Int {
+  func group(of name: String, token: UInt64) -> GroupID {
     directory.shards[directory.shard(at: directory.position(of: name, token: token))].group
   }
 
@@ -153,7 +155,9 @@ extension Settings {
   func placeShards(
     among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>, _ locations: [String]
   ) -> [[NodeID]] {
-    var groups = (0..<storage.shards).map { servers(ofGroup: $0, among: nodes, domains, locations) }
+    var groups = GroupID.all(storage.shards).map {
+      servers(ofGroup: $0, among: nodes, domains, locations)
+    }
     let isSpread = ring.spread != .none || !storage.replicasPerLocation.isEmpty
     if isSpread { Self.evenOutFollowers(&groups, among: nodes, domains) }
     var load = [Int](repeating: 0, count: domains.count)
@@ -212,7 +216,7 @@ extension Settings {
   ///   - domains: the failure domains, indexed by node number.
   ///   - locations: the names of the locations, in order.
   private func servers(
-    ofGroup group: Int, among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>,
+    ofGroup group: GroupID, among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>,
     _ locations: [String]
   ) -> [NodeID] {
     let first = storage.firstNode(ofGroup: group, nodes: nodes.count)
@@ -230,10 +234,10 @@ extension Settings.Storage {
   ///
   /// With functional sharding (such as users in one group and orders in another), the groups start
   /// at evenly spaced nodes. If there are enough nodes, no two groups then share one.
-  func firstNode(ofGroup group: Int, nodes: Int) -> Int {
+  func firstNode(ofGroup group: GroupID, nodes: Int) -> Int {
     switch sharding {
-    case .hash, .range: group
-    case .function: group * nodes / shards
+    case .hash, .range: group.index
+    case .function: group.index * nodes / shards
     }
   }
 }
@@ -252,11 +256,11 @@ extension ClusterConfiguration {
       among: settings.storage.engine == .raft && !voting.isEmpty ? voting : all,
       ContiguousArray(ringMembers.map(\.domain)), locations.map(\.name))
     // The first node of an unsharded cluster is its primary by the user's choice.
-    return layout.count == 1 ? layout : layout.enumerated().map { leaderFirst($1, inGroup: $0) }
+    return layout.count == 1 ? layout : layout.byGroup.map { leaderFirst($1, inGroup: $0) }
   }
 
   /// Moves the first host that may be promoted and doesn't lag to the front of a new group's hosts.
-  func leaderFirst(_ hosts: [NodeID], inGroup group: Int) -> [NodeID] {
+  func leaderFirst(_ hosts: [NodeID], inGroup group: GroupID) -> [NodeID] {
     let leader = hosts.first {
       let member = ReplicationTerms.Member($0, properties(of: $0, inGroup: group), settings)
       return member.isPromotable && !member.lags

@@ -24,32 +24,32 @@ public struct ForkProbe: Sendable {
 
   /// Never iterate these dictionaries: their order differs between processes.
   private var open: [Request: (sentAt: Instant, isWrite: Bool)] = [:]
-  private var stalls: [Int: Stall] = [:]
+  private var stalls: [GroupID: Stall] = [:]
 
-  /// How long a replica group, counted from 1, has at most gone without acknowledging a write while
+  /// How long a replica group has at most gone without acknowledging a write while
   /// it had one. `current` is the part of that which still lasts. Nil if it was sent no write.
-  public func writeStall(ofGroup group: Int, at now: Instant) -> (
+  public func writeStall(ofGroup group: GroupID, at now: Instant) -> (
     longest: SimDuration, current: SimDuration
   )? {
-    stalls[group - 1].map { stall in
+    stalls[group].map { stall in
       let current = stall.since.map { now - $0 } ?? .zero
       return (max(stall.longest, current), current)
     }
   }
 
-  mutating func sent(_ request: Message, toGroup group: Int, at now: Instant) {
+  mutating func sent(_ request: Message, toGroup group: GroupID, at now: Instant) {
     let isWrite = request.kind == .clientWrite
     open[Request(sender: request.from, tag: request.tag)] = (now, isWrite)
     if isWrite, stalls[group]?.since == nil { stalls[group, default: Stall()].since = now }
   }
 
-  mutating func received(_ reply: Message, fromGroup group: Int, at now: Instant) {
+  mutating func received(_ reply: Message, fromGroup group: GroupID, at now: Instant) {
     guard let request = open.removeValue(forKey: Request(sender: reply.to, tag: reply.tag)),
       reply.failure == 0
     else { return }
     let latency = (now - request.sentAt).nanoseconds
     guard request.isWrite else { return databaseReads.record(latency) }
     databaseWrites.record(latency)
-    stalls[group] = writeStall(ofGroup: group + 1, at: now).map { Stall(longest: $0.longest) }
+    stalls[group] = writeStall(ofGroup: group, at: now).map { Stall(longest: $0.longest) }
   }
 }

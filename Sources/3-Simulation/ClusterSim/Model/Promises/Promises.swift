@@ -20,9 +20,9 @@ public struct Promises: Equatable, Sendable {
   /// The rules of the replica group that tolerates the fewest failures, or those of the ring.
   public var rules: QuorumRules { terms.rules.min { $0.tolerance ?? -1 < $1.tolerance ?? -1 }! }
 
-  /// The rules of one replica group, counted from 0. Without such a group, this is `rules`.
-  public func rules(ofGroup group: Int) -> QuorumRules {
-    terms.groups.indices.contains(group) ? QuorumRules(of: terms.groups[group], terms) : rules
+  /// The rules of one replica group. Without such a group, this is `rules`.
+  public func rules(ofGroup group: GroupID) -> QuorumRules {
+    terms.groups.groupIDs.contains(group) ? QuorumRules(of: terms.groups[group], terms) : rules
   }
 
   /// Whether there are as many replicas as a read and a write wait for.

@@ -62,7 +62,7 @@ struct ReplicationTerms: Equatable, Sendable {
     let abstaining = configuration.nodes.indices.count { !configuration.votes(NodeID(UInt16($0))) }
     votingNodeCount = max(1, nodeCount - abstaining)
     n = min(storage.n, nodeCount)
-    self.groups = (storage.engine == .leaderless ? [] : groups).enumerated().map { group, hosts in
+    self.groups = (storage.engine == .leaderless ? [] : groups).byGroup.map { group, hosts in
       hosts.map { Member($0, configuration.properties(of: $0, inGroup: group), settings) }
     }
     isReplicated = max(n, largestGroup) > 1 || movesKeys

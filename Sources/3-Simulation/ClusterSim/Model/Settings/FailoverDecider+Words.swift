@@ -31,7 +31,7 @@ extension Settings {
   public var shardWord: String { deciderOfWords == .controllers ? "partition" : "shard" }
 
   /// The name of one of several replica groups. In Kafka and Redis Cluster, each is one shard.
-  public func name(ofGroup number: Int) -> String {
-    "\([.controllers, .masters].contains(deciderOfWords) ? shardWord : "group") \(number)"
+  public func name(ofGroup group: GroupID) -> String {
+    "\([.controllers, .masters].contains(deciderOfWords) ? shardWord : "group") \(group.number)"
   }
 }

@@ -70,10 +70,10 @@ extension SimDuration {
 
 extension ClusterConfiguration {
   /// The properties of a host in a replica group. A host that was added during the run is ordinary.
-  public func properties(of host: NodeID, inGroup group: Int) -> MemberProperties {
+  public func properties(of host: NodeID, inGroup group: GroupID) -> MemberProperties {
     guard host.index < nodes.count else { return MemberProperties() }
     let properties = nodes[host.index].properties
-    return properties.shards.isEmpty || properties.shards.contains(group + 1)
+    return properties.shards.isEmpty || properties.shards.contains(group.number)
       ? properties : MemberProperties()
   }
 

@@ -52,7 +52,7 @@ package struct PrimaryReplicaMessage {
   /// owns.
   var timelines: [ReplicationLog.Timeline] = []
   var memberships: [ReplicationLog.Membership] = []
-  var shards = GroupShards(group: 0)
+  var shards = GroupShards(shard: 0)
 }
 
 /// An effect that a server's state machine asks its caller to carry out. Effects must be carried

@@ -156,7 +156,7 @@ package struct PrimaryReplicaNode {
   /// the primary.
   static func initialMember(
     _ me: UInt8, voters: SlotSet, options: PrimaryReplicaOptions, now: Int64,
-    shards: GroupShards = GroupShards(group: 0)
+    shards: GroupShards = GroupShards(shard: 0)
   ) -> PrimaryReplicaNode {
     var node = PrimaryReplicaNode(
       me: me,

@@ -68,7 +68,7 @@ package struct ReplicationLog {
   /// - Parameters:
   ///   - voters: The group's initial voters, or none for a server that joins later.
   ///   - shards: The shards that the group owns before the first entry.
-  init(timeline: TimelineID, voters: SlotSet, shards: GroupShards = GroupShards(group: 0)) {
+  init(timeline: TimelineID, voters: SlotSet, shards: GroupShards = GroupShards(shard: 0)) {
     timelines = [Timeline(id: timeline, from: 1)]
     memberships = [Membership(from: 0, voters: voters)]
     holdings = [Holding(from: 0, shards: shards)]

@@ -167,7 +167,7 @@ package struct RaftDisk {
   /// state machine's actual contents.
   var baseDigest = StateHash()
   var baseWrites = RaftWrites()
-  var baseShards = GroupShards(group: 0)
+  var baseShards = GroupShards(shard: 0)
   /// The last log index that had been applied to the keys on this disk when the server last stopped.
   var applied: UInt64 = 0
   /// The group's shards as of `applied`.

@@ -37,7 +37,7 @@ package struct RaftMessage {
   var voters = SlotSet()
   var digest = StateHash()
   var writes = RaftWrites()
-  var shards = GroupShards(group: 0)
+  var shards = GroupShards(shard: 0)
 }
 
 /// An effect that a Raft server asks its caller to carry out. Effects must be carried out in the

@@ -9,12 +9,12 @@ enum ShardMessage {
   case answer(ShardMove.Answer)
   /// The server refused the request because it is not the group's leader. `leader` names the server
   /// that it believes is the leader, or is `.max` if it knows of none.
-  case refusal(request: UInt64, group: Int, leader: UInt16)
+  case refusal(request: UInt64, group: GroupID, leader: UInt16)
 }
 
 /// A step of a shard move, to be appended to a replica group's log.
 struct ShardCommand {
-  let group: Int
+  let group: GroupID
   let shard: Int
   let step: GroupShards.Step
   let move: UInt32
@@ -40,8 +40,8 @@ struct ShardCopyRequest {
   let move: UInt32
   let request: UInt64
   let shard: Int
-  let source: Int
-  let target: Int
+  let source: GroupID
+  let target: GroupID
   /// The host to send the keys to. The owner of the shard directory believes that this host leads
   /// the shard's new replica group.
   let to: UInt16
@@ -60,7 +60,7 @@ struct ShardCopyRequest {
 struct CopyBatch {
   let move: UInt32
   let shard: Int
-  let target: Int
+  let target: GroupID
   /// The host that owns the shard directory. The receiver sends `answer` to this host after storing
   /// the batch.
   let directoryOwner: UInt16
@@ -93,10 +93,10 @@ public struct ShardMoveView: Sendable, Equatable {
   }
 
   public let number: Int
-  /// The shard's number. This number and the group numbers `from` and `to` start at 1.
+  /// The shard's number, counted from 1.
   public let shard: Int
-  public let from: Int
-  public let to: Int
+  public let from: GroupID
+  public let to: GroupID
   public let state: State
   public let isOver: Bool
   public let beganAt: Instant
@@ -115,8 +115,8 @@ public struct ShardMoveView: Sendable, Equatable {
   init(_ move: ShardMove, valueSize: Int) {
     number = Int(move.number)
     shard = move.shard + 1
-    from = move.source + 1
-    to = move.target + 1
+    from = move.source
+    to = move.target
     state =
       switch move.phase {
       case .receive, .copy: .copying

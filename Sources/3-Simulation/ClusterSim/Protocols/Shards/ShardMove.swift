@@ -21,7 +21,7 @@ struct ShardMove {
   }
   enum Effect: Equatable {
     /// Append a step of the shard move to a replica group's log.
-    case command(group: Int, GroupShards.Step)
+    case command(group: GroupID, GroupShards.Step)
     /// Tell the source group to send the shard's keys to the target group, starting with the key
     /// `cursor`.
     case copy(cursor: UInt32, since: UInt64?, settles: Bool)
@@ -46,8 +46,8 @@ struct ShardMove {
 
   let number: UInt32
   let shard: Int
-  let source: Int
-  let target: Int
+  let source: GroupID
+  let target: GroupID
   /// The rate at which keys are copied, in keys per second.
   var rate: Int
   /// After this many nanoseconds without progress, the move is canceled if that is still possible.
@@ -85,7 +85,8 @@ struct ShardMove {
   private static let maxBatchSize = 512
 
   init(
-    number: UInt32, shard: Int, from source: Int, to target: Int, rate: Int, stallTimeout: Int64,
+    number: UInt32, shard: Int, from source: GroupID, to target: GroupID, rate: Int,
+    stallTimeout: Int64,
     roundTrip: Int64? = nil, now: Int64
   ) {
     precondition(source != target && rate > 0)

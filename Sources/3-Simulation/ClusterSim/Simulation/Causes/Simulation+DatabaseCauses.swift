@@ -137,13 +137,13 @@ extension Simulation.State {
     let leaderships = groups.servers.leaderships
     // A deposed leader can outlive its successor behind a partition, but no sender returns to it.
     let reached = leaderships.last {
-      $0.group == group + 1 && $0.until == nil && !world.isBlocked(from: coordinator, to: $0.host)
+      $0.group == group && $0.until == nil && !world.isBlocked(from: coordinator, to: $0.host)
     }
-    return (reached ?? leaderships.last { $0.group == group + 1 })?.host
+    return (reached ?? leaderships.last { $0.group == group })?.host
   }
 
   /// The group's new primary, if it has yet to replay the log that it had when it was promoted.
-  private mutating func replayingPrimary(of group: Int) -> NodeID? {
+  private mutating func replayingPrimary(of group: GroupID) -> NodeID? {
     guard let engine = groups.primaryReplica else { return nil }
     let server = engine.leading(group, groups.servers)
     let node = engine.nodes[server]
@@ -187,7 +187,7 @@ extension Simulation.State {
     // Across a partition, a coordinator never learns who has replaced a dead leader. The crash then
     // adds nothing, because the request couldn't have reached the successor either.
     let current = groups.servers.leaderships.last {
-      $0.group == world.shardGroup(of: inquiry.key) + 1
+      $0.group == world.shardGroup(of: inquiry.key)
     }
     if let leader, !world.hosts[leader.index].isRunning, let current, current.until == nil,
       let cause = missing.first(where: { $0.host == current.host && $0.kind == .unreachable })
@@ -252,7 +252,7 @@ extension Simulation.State {
       return replication
     }
     let leadership = groups.servers.leaderships.last {
-      $0.host == leader && $0.group == world.shardGroup(of: inquiry.key) + 1 && $0.until == nil
+      $0.host == leader && $0.group == world.shardGroup(of: inquiry.key) && $0.until == nil
     }
     // Don't blame a slow host if the request was rejected immediately or was sent to a former
     // leader.
@@ -311,7 +311,7 @@ extension Simulation.State {
     let voters = isRaft ? [] : outsideVoters()
     let group = world.shardGroup(of: inquiry.key)
     // A primary without its voters goes on serving until it is fenced.
-    let term = groups.servers.leaderships.last { $0.host == leader && $0.group == group + 1 }
+    let term = groups.servers.leaderships.last { $0.host == leader && $0.group == group }
     let isServing = term.map { $0.fencedAt == nil && $0.until == nil } ?? false
     if !voters.isEmpty {
       let absent = self.troubles(from: leader, to: voters, inquiry).filter(\.isBlocking)

@@ -61,7 +61,7 @@ extension Simulation.State {
   }
 
   /// Whether no leader lasts, and each candidate or leader may time out before a majority can answer.
-  private mutating func outlastsElections(_ raft: RaftEngine, _ group: Int) -> Bool {
+  private mutating func outlastsElections(_ raft: RaftEngine, _ group: GroupID) -> Bool {
     let servers = groups.servers
     let trips = servers.present(group).filter { raft.nodes[$0].isVoter }.compactMap {
       roundTrip(from: $0, toMajorityOf: raft.nodes[$0].voters)
@@ -73,7 +73,7 @@ extension Simulation.State {
     let (now, patience) = (world.now, world.settings.raft.electionMax * 5)
     return !servers.leaderships.contains {
       let end = $0.until ?? now
-      return $0.group == group + 1 && end - $0.from > patience && now - end < patience
+      return $0.group == group && end - $0.from > patience && now - end < patience
     }
   }
 
@@ -94,7 +94,7 @@ extension Simulation.State {
     }
     let rules = terms(world.settings).rules
     var awaited =
-      switch rules[min(world.shardGroup(of: inquiry.key), rules.count - 1)].write {
+      switch rules[min(world.shardGroup(of: inquiry.key).index, rules.count - 1)].write {
       case .nobody, .quorum: 1
       case .majority(let size): size
       case .replicas(let count, _): count + 1

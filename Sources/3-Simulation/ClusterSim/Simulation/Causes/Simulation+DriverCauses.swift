@@ -10,7 +10,7 @@ extension Simulation.State {
     case .noAnswer where operation.isBackingOff || obstacle?.isBlocking == true: break
     default: return nil
     }
-    let group = world.shardGroup(of: operation.key) + 1
+    let group = world.shardGroup(of: operation.key)
     let leaderships = groups.servers.leaderships.filter { $0.group == group }
     if let current = leaderships.last, current.host != server, current.servedUntil == nil,
       current.from.nanoseconds <= operation.invoked, world.reachable(client, current.host),

@@ -61,7 +61,7 @@ extension Simulation.State {
     guard !allowsSplitBrain(faults), let engine = groups.primaryReplica,
       let start = faults.oldest(where: \.isDetectable)?.timeline.at
     else { return false }
-    return groups.servers.leaderships.contains { $0.group == group + 1 && $0.from > start }
+    return groups.servers.leaderships.contains { $0.group == group && $0.from > start }
       && groups.servers.present(group).count { engine.nodes[$0].role == .primary } == 1
   }
 

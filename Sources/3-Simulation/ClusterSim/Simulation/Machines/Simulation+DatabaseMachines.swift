@@ -157,13 +157,13 @@ extension Simulation.State {
     try checkCanLeave(node)
     guard world.hasGroups else { return try setMembers(removing: [node], by: .scale) }
     var layout = groups.servers.layout
-    let own = layout.indices.filter { layout[$0].contains(node) }
+    let own = layout.groupIDs.filter { layout[$0].contains(node) }
     if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil,
-      own[0] == layout.count - 1 || obstacle(in: own[0], becoming: layout.last!) == nil
+      own[0] == layout.groupIDs.last || obstacle(in: own[0], becoming: layout.last!) == nil
     {
       // Only the highest-numbered replica group can be removed. So give its machines to this node's
       // group, and then remove the highest-numbered group.
-      layout.swapAt(own[0], layout.count - 1)
+      layout.swapAt(own[0].index, layout.count - 1)
       layout.removeLast()
     } else {
       try vacate([node], keepingReplicas: own.count > 1, in: &layout)
@@ -182,8 +182,8 @@ extension Simulation.State {
     guard size > 1 else {
       throw ActionError("can't remove a replica: each shard has only one left")
     }
-    for group in layout.indices where layout[group].count == size {
-      let leader = groups.servers.leaderships.last { $0.group == group + 1 && $0.until == nil }?
+    for group in layout.groupIDs where layout[group].count == size {
+      let leader = groups.servers.leaderships.last { $0.group == group && $0.until == nil }?
         .host
       layout[group].remove(at: layout[group].lastIndex { $0 != leader }!)
     }
@@ -239,7 +239,7 @@ extension Simulation.State {
   /// Puts one of `nodes` in a leaver's place, if possible one with which the change can end. Returns
   /// false if all of them are in the group already.
   func replace(
-    _ leaver: NodeID, in group: Int, from nodes: [NodeID], _ planner: inout LayoutPlanner
+    _ leaver: NodeID, in group: GroupID, from nodes: [NodeID], _ planner: inout LayoutPlanner
   ) -> Bool {
     let rest = planner.layout[group].filter { $0 != leaver }
     let fit = nodes.filter { obstacle(in: group, becoming: rest + [$0]) == nil }

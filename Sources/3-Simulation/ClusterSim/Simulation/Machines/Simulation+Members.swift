@@ -88,10 +88,11 @@ extension Simulation.State {
   /// down comes back.
   private func groupRisk(of layout: [[NodeID]], without leavers: [NodeID]) -> String? {
     let settings = world.settings
-    for (group, before) in groups.servers.layout.enumerated() {
-      let wanted = group < layout.count ? layout[group] : []
+    for (group, before) in groups.servers.layout.byGroup {
+      let wanted = group.index < layout.count ? layout[group] : []
       // A group whose machines are still starting has no members yet.
-      let members = group < groups.servers.groups.count ? groups.servers.hosts(ofGroup: group) : []
+      let members =
+        group.index < groups.servers.groups.count ? groups.servers.hosts(ofGroup: group) : []
       guard !before.allSatisfy(wanted.contains) || members.contains(where: leavers.contains)
       else { continue }
       let down = members.filter { !world.hosts[$0.index].isRunning }
@@ -105,7 +106,8 @@ extension Simulation.State {
         : down.count == members.count || needsMajority && down.count * 2 >= members.count
           || !staying.isEmpty && staying.count(where: down.contains) * 2 >= staying.count
       if let node = down.first(where: wanted.contains) ?? down.first, isBlocked {
-        return "can't remove a member of replica group \(group + 1) while \(world.name(node)) is "
+        return
+          "can't remove a member of replica group \(group.number) while \(world.name(node)) is "
           + "down; recover that node"
       }
       if let obstacle = obstacle(in: group, becoming: wanted) { return obstacle }
@@ -120,8 +122,8 @@ extension Simulation.State {
   }
 
   /// Why the members' properties would keep a group from ever consisting of the `wanted` hosts.
-  func obstacle(in group: Int, becoming wanted: [NodeID]) -> String? {
-    guard let engine = groups.primaryReplica, group < groups.servers.groups.count,
+  func obstacle(in group: GroupID, becoming wanted: [NodeID]) -> String? {
+    guard let engine = groups.primaryReplica, group.index < groups.servers.groups.count,
       !wanted.isEmpty
     else { return nil }
     let primary = groups.servers[engine.leading(group, groups.servers)].host
@@ -132,7 +134,7 @@ extension Simulation.State {
     }
     guard members(wanted).contains(where: { $0.host == primary || $0.isPromotable && !$0.lags })
     else {
-      return "no other member of replica group \(group + 1) may take over from "
+      return "no other member of replica group \(group.number) may take over from "
         + "\(world.name(primary)); `promote` one or add a replica"
     }
     guard world.settings.replication.mode == .majority else { return nil }
@@ -146,7 +148,8 @@ extension Simulation.State {
     let present = groups.servers.hosts(ofGroup: group)
     let steps = [present + wanted.filter { !present.contains($0) }, wanted]
     guard canCommit(present), !steps.allSatisfy(canCommit) else { return nil }
-    return "too few members of replica group \(group + 1) would acknowledge writes; add a replica"
+    return
+      "too few members of replica group \(group.number) would acknowledge writes; add a replica"
   }
 
   private mutating func report(_ risk: String?, isRefused: Bool) throws(ActionError) {

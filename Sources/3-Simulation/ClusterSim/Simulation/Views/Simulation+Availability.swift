@@ -16,7 +16,7 @@ extension Simulation {
   public var availabilityInputs: AvailabilityInputs {
     let count = world.sharded?.directory.groups ?? 0
     var world = world
-    let groups = (0..<count).flatMap { group in
+    let groups = GroupID.all(count).flatMap { group in
       world.reach.indices.flatMap { location in
         [Operation.Kind.read, .write].map {
           self.groups.canServe($0, group, location: location, &world)

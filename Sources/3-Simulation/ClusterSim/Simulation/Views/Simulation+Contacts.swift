@@ -34,7 +34,7 @@ extension Simulation.State {
     let raft = groups.raft
     let lastContact = groups.primaryReplica?.voterState?.lastContact
     guard raft != nil || lastContact != nil else { return contacts }
-    for group in servers.groups.indices {
+    for group in servers.groups.groupIDs {
       for server in servers.present(group) {
         let contact: NodeContact
         if let raft {
@@ -55,7 +55,7 @@ extension Simulation.State {
   }
 
   /// A leader watches its followers' acknowledgments, and the followers watch its heartbeats.
-  private func raftContact(with server: Int, in group: Int, _ raft: RaftEngine) -> NodeContact {
+  private func raftContact(with server: Int, in group: GroupID, _ raft: RaftEngine) -> NodeContact {
     let servers = groups.servers
     func isUp(_ server: Int) -> Bool { world.hosts[servers[server].host.index].state == .up }
     /// The time since `time` on a server's own clock.
@@ -68,7 +68,7 @@ extension Simulation.State {
         isWatched: isWatched)
     }
     let present = servers.present(group)
-    let leader = servers.leaderships.last { $0.group == group + 1 }
+    let leader = servers.leaderships.last { $0.group == group }
       .flatMap { servers.server(of: group, on: $0.host) }
     guard let leader else { return contact(world.now.nanoseconds, isWatched: false) }
     let node = raft.nodes[leader]

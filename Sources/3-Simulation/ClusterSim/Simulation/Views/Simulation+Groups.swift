@@ -124,10 +124,10 @@ extension Simulation {
   /// engine is `raft`.
   public var raftGroups: [RaftGroupView] {
     guard let raft = groups.raft else { return [] }
-    return groups.servers.groups.indices.map { raftGroup($0, raft.nodes) }
+    return groups.servers.groups.groupIDs.map { raftGroup($0, raft.nodes) }
   }
 
-  private func raftGroup(_ group: Int, _ nodes: ContiguousArray<RaftNode>) -> RaftGroupView {
+  private func raftGroup(_ group: GroupID, _ nodes: ContiguousArray<RaftNode>) -> RaftGroupView {
     let present = groups.servers.present(group)
     let leader = present.filter { isRunning($0) && nodes[$0].role == .leader }
       .max { nodes[$0].term < nodes[$1].term }
@@ -147,7 +147,7 @@ extension Simulation {
         snapshotProgress: groups.servers.snapshotProgress(group, to: groups.servers[server].host))
     }
     return RaftGroupView(
-      number: group + 1, leader: leader.map { groups.servers[$0].host },
+      number: group.number, leader: leader.map { groups.servers[$0].host },
       term: leader.map { Int(nodes[$0].term) } ?? views.map(\.term).max() ?? 0,
       commit: views.map(\.commit).max() ?? 0, servers: views)
   }
@@ -185,7 +185,7 @@ extension Simulation {
   /// Each replica group's servers, in the order in which they joined. For Raft, use `raftGroups`
   /// instead.
   public var replicaGroups: [[ReplicaServerView]] {
-    groups.servers.groups.indices.map { groups.engine!.views(of: $0, groups.servers, world) }
+    groups.servers.groups.groupIDs.map { groups.engine!.views(of: $0, groups.servers, world) }
   }
 
   /// The replication metrics, or nil unless the engine is `primary-replica`.
@@ -231,9 +231,9 @@ extension Simulation {
   /// each new period replaces the oldest one that has ended.
   public var leaderships: [Leadership] { groups.servers.leaderships }
 
-  /// The leadership with the newest term in a group, which is counted from 1. It may have ended. A
+  /// The leadership with the newest term in a group. It may have ended. A
   /// deposed leader that still believes that it leads is never the latest.
-  public func latestLeadership(ofGroup group: Int) -> Leadership? {
+  public func latestLeadership(ofGroup group: GroupID) -> Leadership? {
     leaderships.filter { $0.group == group }.max { ($0.term, $0.from) < ($1.term, $1.from) }
   }
 
@@ -248,7 +248,7 @@ extension Simulation {
     guard let engine = groups.primaryReplica,
       settings.replication.hidesUnreplicatedWrites
     else { return false }
-    return groups.servers.groups.indices.contains {
+    return groups.servers.groups.groupIDs.contains {
       engine.lacksReplicas($0, groups.servers, world)
     }
   }
@@ -258,8 +258,8 @@ extension Simulation {
     -> FailoverObstacle?
   {
     guard let engine = groups.primaryReplica,
-      groups.servers.groups.indices.contains(leadership.group - 1),
-      let server = groups.servers.server(of: leadership.group - 1, on: leadership.host)
+      groups.servers.groups.groupIDs.contains(leadership.group),
+      let server = groups.servers.server(of: leadership.group, on: leadership.host)
     else { return nil }
     return engine.failoverObstacle(replacing: server, ifItDies: ifItDies, groups.servers, world)
   }
@@ -270,7 +270,7 @@ extension Simulation {
   /// The multi-primary metrics, or nil unless the engine is `multi-primary`.
   public var multiPrimaryMetrics: MultiPrimaryMetrics? {
     guard let multiPrimary = groups.multiPrimary else { return nil }
-    let present = groups.servers.groups.indices.flatMap { groups.servers.present($0) }
+    let present = groups.servers.groups.groupIDs.flatMap { groups.servers.present($0) }
     return MultiPrimaryMetrics(
       groups: groups.servers.groups.count,
       serving: present.count { isRunning($0) && !multiPrimary.nodes[$0].disk.isBlank },
@@ -290,10 +290,10 @@ extension Simulation {
 
 extension Simulation.State {
   var unservedWrites: Int {
-    groups.servers.groups.indices.reduce(0) { $0 + unservedWrites(ofGroup: $1) }
+    groups.servers.groups.groupIDs.reduce(0) { $0 + unservedWrites(ofGroup: $1) }
   }
 
-  func unservedWrites(ofGroup group: Int) -> Int {
+  func unservedWrites(ofGroup group: GroupID) -> Int {
     guard let engine = groups.primaryReplica else { return 0 }
     let server = engine.continuation(of: group, groups.servers, world).server
     return world.ledger.countMissing(from: engine.nodes[server].disk.log, inGroup: group)

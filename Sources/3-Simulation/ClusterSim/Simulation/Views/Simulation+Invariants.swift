@@ -8,7 +8,7 @@ extension Simulation {
       broken.append("a host took an impossible step")
     }
     if !messagesBalance { broken.append("messages don't add up") }
-    if groups.servers.groups.indices.contains(where: { groups.servers.hosts(ofGroup: $0).isEmpty })
+    if groups.servers.groups.groupIDs.contains(where: { groups.servers.hosts(ofGroup: $0).isEmpty })
     {
       broken.append("a group is empty")
     }
@@ -87,12 +87,12 @@ extension Simulation {
   private func shards(where predicate: (Int) -> Bool) -> [Int] {
     guard let sharded = world.sharded else { return [] }
     return sharded.directory.shards.indices.filter { shard in
-      predicate((0..<sharded.directory.groups).count { serves(shard, group: $0) })
+      predicate(GroupID.all(sharded.directory.groups).count { serves(shard, group: $0) })
     }.map { $0 + 1 }
   }
 
   /// Whether a running server of the group would accept a write to the shard.
-  private func serves(_ shard: Int, group: Int) -> Bool {
+  private func serves(_ shard: Int, group: GroupID) -> Bool {
     if let replication = groups.primaryReplica {
       return groups.servers.present(group).contains { server in
         let node = replication.nodes[server]

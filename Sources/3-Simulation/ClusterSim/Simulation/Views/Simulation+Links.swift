@@ -56,9 +56,8 @@ extension Simulation {
 
   // MARK: Keys
 
-  /// The zero-based index of the replica group that stores a key, or nil with the leaderless
-  /// engine.
-  public func group(ofKey key: String) -> Int? {
+  /// The replica group that stores a key, or nil with the leaderless engine.
+  public func group(ofKey key: String) -> GroupID? {
     world.sharded?.group(of: key, token: world.token(ofKey: key))
   }
 
@@ -105,10 +104,10 @@ extension Simulation {
 
 extension Simulation {
   /// The node that a location's driver takes for a group's leader. Nil if it connects to any node.
-  public func leader(ofGroup group: Int, knownTo location: Int) -> NodeID? {
+  public func leader(ofGroup group: GroupID, knownTo location: Int) -> NodeID? {
     let connections = state.clients.drivers.connections
     guard world.routesDirectly, world.needsLeader(.write), !world.followersForward,
-      location < connections.count, group < connections[location].count
+      location < connections.count, group.index < connections[location].count
     else { return nil }
     return connections[location][group].host
   }

@@ -2,7 +2,7 @@
 public struct ShardView: Sendable, Equatable {
   /// The shard's number. Shard and group numbers start at 1 here, as in all user-facing output.
   public let number: Int
-  public let group: Int
+  public let group: GroupID
   /// A description of the shard's keys, such as `from user:3` or `orders:`.
   public let content: String
   public let keys: Int
@@ -24,15 +24,15 @@ extension Simulation {
     let counts = sharded.sizes
     return sharded.directory.order.map { number in
       ShardView(
-        number: number + 1, group: sharded.directory.shards[number].group + 1,
+        number: number + 1, group: sharded.directory.shards[number].group,
         content: content(of: number), keys: counts[number],
         bytes: counts[number] * world.settings.workload.valueSize,
         served: sharded.served(by: number), rate: sharded.rates[number])
     }
   }
 
-  /// How many shards each replica group holds, by the group's index. Empty groups are missing.
-  public var shardCounts: [Int: Int] {
+  /// How many shards each replica group holds. Empty groups are missing.
+  public var shardCounts: [GroupID: Int] {
     guard let directory = world.sharded?.directory else { return [:] }
     return directory.order.reduce(into: [:]) { $0[directory.shards[$1].group, default: 0] += 1 }
   }

@@ -10,8 +10,8 @@ public struct Silence: Equatable, Sendable {
   public let passed: Int
   /// The position on the scale of `thresholds`.
   public let progress: SimDuration
-  /// The index of the Raft group whose election timer this is.
-  public var group: Int?
+  /// The Raft group whose election timer this is.
+  public var group: GroupID?
 
   init(
     _ duration: SimDuration?, thresholds: [SimDuration], passed: Int, progress: SimDuration? = nil
@@ -67,7 +67,7 @@ extension Simulation {
   /// The failover voters that watch a node, and whether each acknowledged its latest heartbeat.
   public func voters(watching node: NodeID) -> [(voter: NodeID, isInContact: Bool)] {
     guard let engine = groups.primaryReplica, let voters = engine.voterState,
-      let group = groups.servers.groups.indices.first(where: {
+      let group = groups.servers.groups.groupIDs.first(where: {
         groups.servers.server(of: $0, on: node) != nil
       })
     else { return [] }
@@ -124,7 +124,7 @@ extension Simulation {
       guard let duration = silence.duration else { return .max }
       return max(0, duration.nanoseconds / settings.raft.heartbeat.nanoseconds - 1)
     }
-    for group in groups.servers.groups.indices {
+    for group in groups.servers.groups.groupIDs {
       for server in groups.servers.present(group) where isRunning(server) {
         let (node, host) = (raft.nodes[server], groups.servers[server].host)
         guard node.role != .leader, node.isVoter else { continue }

@@ -21,7 +21,7 @@ extension Simulation {
   /// One of the writes at risk that were sent in the last two seconds, to this key if there is one.
   public func writeAtRisk(preferring key: String) -> OperationTrace? {
     let values = Set(
-      groups.servers.groups.indices.flatMap(state.writesAtRisk(inGroup:)).map(\.value))
+      groups.servers.groups.groupIDs.flatMap(state.writesAtRisk(inGroup:)).map(\.value))
     var found: [OperationTrace] = []
     traces.visit(since: (now - .seconds(2)).nanoseconds) {
       if !$0.isRead, $0.outcome == .ok, values.contains($0.value) { found.append($0) }
@@ -47,7 +47,7 @@ extension Simulation {
 extension Simulation.State {
   var writesAtRisk: [WritesAtRisk] {
     guard let engine = groups.primaryReplica else { return [] }
-    return groups.servers.groups.indices.compactMap { group in
+    return groups.servers.groups.groupIDs.compactMap { group in
       let writes = writesAtRisk(inGroup: group)
       guard let oldest = writes.first, let newest = writes.last else { return nil }
       let majority = serversWithMajority(inGroup: group)
@@ -62,7 +62,7 @@ extension Simulation.State {
     }
   }
 
-  fileprivate func writesAtRisk(inGroup group: Int) -> [LoggedWrite] {
+  fileprivate func writesAtRisk(inGroup group: GroupID) -> [LoggedWrite] {
     guard let engine = groups.primaryReplica, world.settings.replication.failsOverByItself,
       !world.network.rules.isEmpty
     else { return [] }
@@ -76,13 +76,13 @@ extension Simulation.State {
   /// The servers that are the running primary of their group, on the majority's side.
   var primariesWithMajority: [Int] {
     guard let engine = groups.primaryReplica else { return [] }
-    return groups.servers.groups.indices.flatMap(serversWithMajority).filter {
+    return groups.servers.groups.groupIDs.flatMap(serversWithMajority).filter {
       engine.nodes[$0].role == .primary && world.hosts[groups.servers[$0].host.index].isRunning
     }
   }
 
   /// A group's servers whose links reach a majority of those who choose its primary, dead or alive.
-  func serversWithMajority(inGroup group: Int) -> [Int] {
+  func serversWithMajority(inGroup group: GroupID) -> [Int] {
     guard let engine = groups.primaryReplica else { return [] }
     let deciders = engine.deciders(of: group, groups.servers, world)
     return groups.servers.present(group).filter { server in

@@ -25,7 +25,7 @@ extension MultiPrimaryEngine {
 
   /// The new primary accepts requests once it lags the others by at most one batch of log entries.
   mutating func add(
-    _ host: NodeID, to group: Int, _ servers: inout GroupServers, _ world: inout World
+    _ host: NodeID, to group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     guard let newcomer = obtainServer(of: group, on: host, &servers, &world),
       world.hosts[host.index].isRunning, !nodes[newcomer].disk.isBlank
@@ -112,12 +112,12 @@ extension MultiPrimaryEngine {
 
   // MARK: Recovery
 
-  func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64] {
+  func marks(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> [UInt64] {
     servers.groups[group].map { nodes[$0].last }
   }
 
   func hasRecovered(
-    _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
+    _ group: GroupID, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     for server in servers.running(group, &world) {
       let node = nodes[server]

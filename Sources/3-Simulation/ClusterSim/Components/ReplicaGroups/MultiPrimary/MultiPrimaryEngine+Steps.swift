@@ -121,7 +121,7 @@ extension MultiPrimaryEngine {
   // MARK: Requests
 
   func canServe(
-    _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ servers: GroupServers,
+    _ kind: Operation.Kind, _ group: GroupID, side: NodeSet, _ servers: GroupServers,
     _ settings: Settings.Replication
   ) -> Bool {
     servers.groups[group].contains {
@@ -132,7 +132,8 @@ extension MultiPrimaryEngine {
   /// Picks a primary for a node's clients. It prefers the node itself, then a primary in the same
   /// location, then any primary.
   mutating func target(
-    in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    in group: GroupID, isWrite: Bool, at node: NodeID, attempt: UInt8,
+    _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? {
     let serving = servers.groups[group]

@@ -19,7 +19,7 @@ extension MultiPrimaryEngine {
 
   /// Describes a replica group's servers for display. Every server is a primary, and its lag is how
   /// far it is behind the other servers' logs.
-  func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
+  func views(of group: GroupID, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
     let present = servers.present(group)
     let written = present.reduce(0) { $0 + nodes[$1].last }
     return present.map { number in

@@ -36,7 +36,7 @@ extension FailoverObstacle {
 
 extension PrimaryReplicaEngine {
   /// The hosts of which a majority decides who is the group's primary.
-  func deciders(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
+  func deciders(of group: GroupID, _ servers: GroupServers, _ world: World) -> [NodeID] {
     guard voterState == nil else { return voters(of: group, servers, world) }
     let abstaining = nodes[leading(group, servers)].exceptions.nonVoting
     return servers.present(group).map { servers[$0] }

@@ -5,11 +5,11 @@ struct LoggedAttempts {
   private static let limit = 1 << 16
 
   /// By the write's value. Never iterate this dictionary: its order is not deterministic.
-  private var attempts: [UInt64: [(group: Int, write: Versioned)]] = [:]
+  private var attempts: [UInt64: [(group: GroupID, write: Versioned)]] = [:]
   /// Whether there were too many, so that a write may have been applied twice.
   private(set) var hasForgotten = false
 
-  mutating func note(_ write: Versioned, inGroup group: Int) {
+  mutating func note(_ write: Versioned, inGroup group: GroupID) {
     if attempts.count == Self.limit { (attempts, hasForgotten) = ([:], true) }
     attempts[write.value, default: []].append((group, write))
   }
@@ -17,7 +17,7 @@ struct LoggedAttempts {
   mutating func forget(_ value: UInt64) { attempts[value] = nil }
 
   /// The earlier attempt of a write that a group's log contains.
-  func attempt(of value: UInt64, in log: ReplicationLog, ofGroup group: Int) -> Versioned? {
+  func attempt(of value: UInt64, in log: ReplicationLog, ofGroup group: GroupID) -> Versioned? {
     attempts[value]?.first {
       let place = LogPosition(time: $0.write.version.time)
       return $0.group == group && log.contains(place.timelineID, place.position)

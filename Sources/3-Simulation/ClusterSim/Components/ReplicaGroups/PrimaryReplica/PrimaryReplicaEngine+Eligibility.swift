@@ -9,7 +9,7 @@ extension Settings.Replication {
 // Applies the members' properties, and the rules that bar a replica from promotion.
 extension PrimaryReplicaEngine {
   /// Tells every server of a group which of its members are not ordinary.
-  mutating func applyMemberProperties(in group: Int, _ servers: GroupServers, _ world: World) {
+  mutating func applyMemberProperties(in group: GroupID, _ servers: GroupServers, _ world: World) {
     var exceptions = MemberExceptions()
     for (slot, server) in servers.groups[group].enumerated() {
       let host = servers[server].host
@@ -79,7 +79,7 @@ extension PrimaryReplicaEngine {
 
   /// How many replicas a majority or semi-synchronous write waits for, and the hosts that can't be
   /// among them because of their properties.
-  func writeNeeds(of group: Int, _ servers: GroupServers) -> (count: Int, excluded: [NodeID]) {
+  func writeNeeds(of group: GroupID, _ servers: GroupServers) -> (count: Int, excluded: [NodeID]) {
     let node = nodes[leading(group, servers)]
     let isMajority = node.options.mode == .majority
     let excluded = servers.present(group).map { servers[$0] }.filter {
@@ -93,7 +93,7 @@ extension PrimaryReplicaEngine {
   }
 
   /// A replica that synchronous writes wait for, although it lags on purpose.
-  func delayedSyncReplica(of group: Int, _ servers: GroupServers) -> NodeID? {
+  func delayedSyncReplica(of group: GroupID, _ servers: GroupServers) -> NodeID? {
     let node = nodes[leading(group, servers)]
     return node.syncSet.intersection(node.acknowledgers).first { node.exceptions.lag(of: $0) > 0 }
       .map { servers.host(at: UInt8($0), of: group) }
@@ -101,7 +101,7 @@ extension PrimaryReplicaEngine {
 
   /// Whether a group's primary rejects writes, or hides them from readers, because too few replicas
   /// are in sync or responding.
-  func lacksReplicas(_ group: Int, _ servers: GroupServers, _ world: World) -> Bool {
+  func lacksReplicas(_ group: GroupID, _ servers: GroupServers, _ world: World) -> Bool {
     let server = leading(group, servers)
     let node = nodes[server]
     return node.role == .primary

@@ -36,7 +36,7 @@ extension PrimaryReplicaEngine {
 
   /// Returns the most recently promoted primary, or the group's first server if there has been no
   /// promotion.
-  private func lastPrimary(of group: Int, _ servers: GroupServers) -> NodeID {
+  private func lastPrimary(of group: GroupID, _ servers: GroupServers) -> NodeID {
     failovers.last { $0.group == group }?.to
       ?? servers[servers.groups[group][0]].host
   }
@@ -94,11 +94,11 @@ extension PrimaryReplicaEngine {
   /// Tells a node of a new primary. The node keeps using the old primary until the
   /// `replication.redirect` delay has passed.
   mutating func learnPrimary(
-    of primary: NodeID, group: Int, timeline: TimelineID, at node: NodeID,
+    of primary: NodeID, group: GroupID, timeline: TimelineID, at node: NodeID,
     _ servers: inout GroupServers, _ world: inout World
   ) {
     // By now, the primary may have left its replica group, or the group may have been removed.
-    guard group < addresses.count, timeline > addresses[group][node.index].pendingTimeline,
+    guard group.index < addresses.count, timeline > addresses[group][node.index].pendingTimeline,
       let server = servers.server(of: group, on: primary)
     else { return }
     addresses[group][node.index].pendingTimeline = timeline
@@ -112,7 +112,7 @@ extension PrimaryReplicaEngine {
     let server = Int(event.b >> 32)
     let timeline = TimelineID(bits: event.b)
     let group = servers[server].group
-    guard event.a == world.hosts[node.index].epoch, group < addresses.count,
+    guard event.a == world.hosts[node.index].epoch, group.index < addresses.count,
       servers.groups[group].contains(server), timeline > addresses[group][node.index].timeline
     else { return }
     addresses[group][node.index] = Address(
@@ -145,30 +145,30 @@ extension PrimaryReplicaEngine {
   /// each group whose primary it believes to be dead. If there is no such group, promotes the node
   /// in every group in which it is a replica.
   mutating func promote(
-    _ nodeName: String, _ number: Int?, _ issued: IssuedAction,
+    _ nodeName: String, _ group: GroupID?, _ issued: IssuedAction,
     _ servers: inout GroupServers, _ world: inout World
   ) throws(ActionError) {
     let node = try world.storageNode(nodeName)
     guard world.hosts[node.index].state == .up else {
       throw ActionError("\(nodeName) is not running")
     }
-    if let number, !servers.groups.indices.contains(number - 1) {
+    if let group, !servers.groups.groupIDs.contains(group) {
       throw ActionError("the group number must be from 1 to \(servers.groups.count)")
     }
     let clock = world.clock(of: node)
     var chosen = servers.on(node).filter {
       nodes[$0].role == .replica && nodes[$0].isVoter
-        && (number == nil || servers[$0].group == number! - 1)
+        && (group == nil || servers[$0].group == group)
     }
     guard !chosen.isEmpty else {
       throw ActionError(
         "can't promote \(nodeName): it is not a voting replica of "
-          + (number.map { "group \($0)" } ?? "any group"))
+          + (group.map { "group \($0.number)" } ?? "any group"))
     }
     let orphans = chosen.filter {
       deadMembers(of: $0, &servers, &world).contains(Int(nodes[$0].disk.primary))
     }
-    if number == nil, !orphans.isEmpty { chosen = orphans }
+    if group == nil, !orphans.isEmpty { chosen = orphans }
     let fenced = chosen.allSatisfy { server in
       let replica = nodes[server]
       return primaryInReach(of: server, &servers, &world) == nil && replica.options.fencing

@@ -18,7 +18,7 @@ extension PrimaryReplicaEngine {
       generation > current
       ? servers.moves.current!.target : world.sharded!.owner(of: shard, generation: generation)
     // A group that has been removed had handed over all of its keys.
-    guard group < addresses.count else { return }
+    guard group.index < addresses.count else { return }
     let logged = LoggedWrite(
       timeline: place.timelineID, position: place.position, key: operation.key,
       coordinator: operation.server, value: operation.value, at: world.now.nanoseconds)
@@ -28,7 +28,7 @@ extension PrimaryReplicaEngine {
   }
 
   private func report(
-    _ write: LoggedWrite, in group: Int, _ servers: GroupServers, _ world: inout World
+    _ write: LoggedWrite, in group: GroupID, _ servers: GroupServers, _ world: inout World
   ) {
     // An outdated continuation is noticed at the next sample, which compares all writes again.
     if let server = world.ledger.continuation(of: group)?.server, !servers[server].isRetired,
@@ -42,13 +42,13 @@ extension PrimaryReplicaEngine {
 
   /// Call this after a disk of the group has lost data, or has left the group.
   func reportLostEntries(
-    of group: Int, _ cause: LostWrite.Cause, _ servers: GroupServers, _ world: inout World
+    of group: GroupID, _ cause: LostWrite.Cause, _ servers: GroupServers, _ world: inout World
   ) {
     let logs = logs(of: group, servers, world)
     world.report { $0.entriesLost(cause, logs, shipped: shippedValues) }
   }
 
-  func reportContinuation(of group: Int, _ servers: GroupServers, _ world: inout World) {
+  func reportContinuation(of group: GroupID, _ servers: GroupServers, _ world: inout World) {
     let logs = logs(of: group, servers, world)
     world.report { $0.groupContinued(logs) }
   }
@@ -70,7 +70,7 @@ extension PrimaryReplicaEngine {
   /// Called once a shard has been copied from the old group's primary. The new group has all of the
   /// shard's writes at one place in its log: that of the entry that made it the owner.
   mutating func handOver(
-    shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
+    shard: Int, from source: GroupID, to target: GroupID, _ servers: inout GroupServers,
     _ world: inout World
   ) {
     let shardOfKey = world.sharded!.shardOfKey
@@ -93,7 +93,7 @@ extension PrimaryReplicaEngine {
 
   /// Reports the writes that every member has on disk, which neither a failover nor a power failure can
   /// lose, and whatever else has changed since the last sample.
-  func reportLogs(of group: Int, _ servers: GroupServers, _ world: inout World) {
+  func reportLogs(of group: GroupID, _ servers: GroupServers, _ world: inout World) {
     if let cause = world.ledger.doubt(inGroup: group) {
       reportLostEntries(of: group, cause, servers, &world)
     }
@@ -107,14 +107,15 @@ extension PrimaryReplicaEngine {
   }
 
   /// The log index up to which no server of the group has unsynced entries.
-  private func syncedPosition(of group: Int, _ servers: GroupServers, _ world: World) -> UInt64 {
+  private func syncedPosition(of group: GroupID, _ servers: GroupServers, _ world: World) -> UInt64
+  {
     servers.present(group).map { servers[$0] }
       .filter { $0.interval == world.syncInterval(of: $0.host) }.map(\.syncedLast).min() ?? .max
   }
 
   // MARK: What the ledger sees
 
-  func logs(of group: Int, _ servers: GroupServers, _ world: World) -> GroupLogs {
+  func logs(of group: GroupID, _ servers: GroupServers, _ world: World) -> GroupLogs {
     let continuation = continuation(of: group, servers, world)
     return GroupLogs(
       group: group, members: servers.present(group).map { ($0, servers[$0].host) }, servers: nodes,
@@ -133,7 +134,7 @@ extension PrimaryReplicaEngine {
 
   /// The log that the group continues from. That is not the log of a primary that was deposed or that
   /// left the in-sync set, even if it doesn't know yet.
-  func continuation(of group: Int, _ servers: GroupServers, _ world: World)
+  func continuation(of group: GroupID, _ servers: GroupServers, _ world: World)
     -> GroupLogs.Continuation
   {
     var server = leading(group, servers)
@@ -151,7 +152,7 @@ extension PrimaryReplicaEngine {
   }
 
   /// During a move, the target has the shard before the directory says so.
-  private func generations(in group: Int, _ servers: GroupServers, _ world: World)
+  private func generations(in group: GroupID, _ servers: GroupServers, _ world: World)
     -> (_ key: UInt32) -> Int?
   {
     let (sharded, move) = (world.sharded!, servers.moves.current)

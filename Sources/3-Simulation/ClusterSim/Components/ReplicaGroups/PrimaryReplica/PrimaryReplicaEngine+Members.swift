@@ -19,7 +19,7 @@ extension PrimaryReplicaEngine {
   /// Adds routing state for new hosts, which start out knowing the current primary of each replica
   /// group.
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers) {
-    for group in addresses.indices {
+    for group in addresses.groupIDs {
       let leading = leading(group, servers)
       // Without a primary the address is a guess, which any announcement must be able to replace.
       let timeline = nodes[leading].role == .primary ? nodes[leading].disk.timeline : .zero
@@ -30,7 +30,7 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  func leader(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> Int? {
+  func leader(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> Int? {
     servers.running(group, &world).filter {
       nodes[$0].serves(now: world.clock(of: servers[$0].host))
     }.max { nodes[$0].disk.timeline < nodes[$1].disk.timeline }
@@ -161,12 +161,12 @@ extension PrimaryReplicaEngine {
 
   // MARK: Recovery
 
-  func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64] {
+  func marks(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> [UInt64] {
     [nodes[leading(group, servers)].last]
   }
 
   func hasRecovered(
-    _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
+    _ group: GroupID, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let leading = leading(group, servers)
     let (primary, node) = (servers[leading].host, nodes[leading])

@@ -8,12 +8,13 @@ extension PrimaryReplicaEngine {
     nodes[server].serves(now: world.clock(of: servers[server].host)) ? ledTerm(of: server) : nil
   }
 
-  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID? {
-    group < addresses.count ? address(of: group, at: host) : nil
+  func announcedLeader(of group: GroupID, at host: NodeID, _ servers: GroupServers) -> NodeID? {
+    group.index < addresses.count ? address(of: group, at: host) : nil
   }
 
   mutating func target(
-    in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    in group: GroupID, isWrite: Bool, at node: NodeID, attempt: UInt8,
+    _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? {
     // A replica that has refused a read may be far behind, so the retry goes to the primary, unless
@@ -26,7 +27,7 @@ extension PrimaryReplicaEngine {
   }
 
   func canServe(
-    _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ servers: GroupServers,
+    _ kind: Operation.Kind, _ group: GroupID, side: NodeSet, _ servers: GroupServers,
     _ settings: Settings.Replication
   ) -> Bool {
     let here = servers.groups[group].filter {
@@ -57,12 +58,12 @@ extension PrimaryReplicaEngine {
   }
 
   /// The host that this node believes to be the group's primary.
-  func address(of group: Int, at node: NodeID) -> NodeID {
+  func address(of group: GroupID, at node: NodeID) -> NodeID {
     NodeID(addresses[group][node.index].host)
   }
 
   private mutating func readTarget(
-    _ group: Int, at node: NodeID, _ servers: inout GroupServers, _ world: inout World
+    _ group: GroupID, at node: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> NodeID {
     let primary = address(of: group, at: node)
     switch (world.settings.replication.reads, world.settings.replication.failover) {

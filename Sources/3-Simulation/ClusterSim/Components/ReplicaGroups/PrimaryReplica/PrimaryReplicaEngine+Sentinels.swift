@@ -22,7 +22,8 @@ extension PrimaryReplicaEngine {
 
   /// Whether the Sentinels may replace a silent master now. A majority of them that finds no replica
   /// to promote waits for `replication.retry_after`.
-  mutating func sentinelsMayTry(_ group: Int, _ servers: GroupServers, _ world: inout World) -> Bool
+  mutating func sentinelsMayTry(_ group: GroupID, _ servers: GroupServers, _ world: inout World)
+    -> Bool
   {
     let sentinels = voters(of: group, servers, world)
     let running = sentinels.filter { world.hosts[$0.index].state == .up }

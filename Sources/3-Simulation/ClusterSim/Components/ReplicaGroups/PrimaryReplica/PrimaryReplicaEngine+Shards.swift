@@ -5,7 +5,7 @@ extension PrimaryReplicaEngine {
   static var maxShardMoves: Int { LogPosition.maxGeneration }
 
   func leader(
-    of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    of group: GroupID, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? { address(of: group, at: node) }
 
@@ -47,7 +47,7 @@ extension PrimaryReplicaEngine {
   /// Returns the group's server on `host` if it is the serving primary, or nil otherwise. Only that
   /// primary may append the steps of a shard move to the log.
   private func movingPrimary(
-    of group: Int, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
+    of group: GroupID, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
     guard let server = servers.server(of: group, on: host),
       nodes[server].serves(now: world.clock(of: host))

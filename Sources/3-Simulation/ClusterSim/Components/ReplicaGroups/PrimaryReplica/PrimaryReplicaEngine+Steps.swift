@@ -4,7 +4,7 @@ import Formatting
 extension PrimaryReplicaEngine {
   /// Returns the replica group's newest primary. If the group has no primary, returns the server
   /// with the most advanced log.
-  func leading(_ group: Int, _ servers: GroupServers) -> Int {
+  func leading(_ group: GroupID, _ servers: GroupServers) -> Int {
     let present = servers.present(group)
     return present.filter { nodes[$0].role == .primary }
       .max { nodes[$0].disk.timeline < nodes[$1].disk.timeline }

@@ -28,7 +28,7 @@ extension PrimaryReplicaEngine {
   /// which also identifies the primary that wrote it. Two different versions therefore never tie.
   static func ordinal(of version: Version) -> Int64 { version.time }
 
-  func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
+  func views(of group: GroupID, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
     let log = nodes[leading(group, servers)].disk.log
     return servers.present(group).map { number in
       let (server, node) = (servers[number], nodes[number])

@@ -16,9 +16,9 @@ package struct VoterState {
   var reportedPositions: [Int: UInt64] = [:]
   var heartbeats = VoterHeartbeats()
   /// For each group whose master is silent, when the Sentinels noticed that.
-  var noticedAt: [Int: Instant] = [:]
+  var noticedAt: [GroupID: Instant] = [:]
   /// For each such group in which a failover found no replica, when the Sentinels may try again.
-  var retryAt: [Int: Instant] = [:]
+  var retryAt: [GroupID: Instant] = [:]
   /// For each deposed primary that the others reach again, since when they have, and when last.
   var sightings: [Int: ClosedRange<Instant>] = [:]
 }
@@ -40,7 +40,7 @@ extension PrimaryReplicaEngine {
   mutating func pollVoters(_ servers: inout GroupServers, _ world: inout World) {
     guard voterState != nil else { return }
     renewContacts(servers, &world)
-    for group in servers.groups.indices {
+    for group in servers.groups.groupIDs {
       followSuccessor(in: group, servers, world)
       let primary = voterState!.primaries[group]
       if isInContact(primary, servers, world), nodes[primary].role == .primary {
@@ -55,7 +55,7 @@ extension PrimaryReplicaEngine {
 
   /// Tells the failover voters that a server was promoted to primary, whether by their own decision
   /// or by an operator.
-  mutating func tellVoters(ofPromoted server: Int, in group: Int, at now: Instant) {
+  mutating func tellVoters(ofPromoted server: Int, in group: GroupID, at now: Instant) {
     guard let known = voterState?.lastContact.indices else { return }
     voterState!.primaries[group] = server
     voterState!.inSync[group] = nodes[server].syncSet.adding(slot(of: server))
@@ -64,7 +64,8 @@ extension PrimaryReplicaEngine {
 
   /// A replica that an operator promoted while it was cut off may later yield to a primary with a
   /// newer timeline. The voters learn of that from it, and watch that primary instead.
-  private mutating func followSuccessor(in group: Int, _ servers: GroupServers, _ world: World) {
+  private mutating func followSuccessor(in group: GroupID, _ servers: GroupServers, _ world: World)
+  {
     let recorded = voterState!.primaries[group]
     guard nodes[recorded].role == .replica, isInContact(recorded, servers, world),
       let source = nodes[recorded].source
@@ -97,7 +98,7 @@ extension PrimaryReplicaEngine {
   }
 
   /// The silent former primary from which a replica of the group is still trying to fetch the log.
-  func awaitedPrimary(of group: Int, _ servers: GroupServers, _ world: World) -> NodeID? {
+  func awaitedPrimary(of group: GroupID, _ servers: GroupServers, _ world: World) -> NodeID? {
     for server in servers.present(group) {
       guard let source = nodes[server].source,
         waitsForSilentPrimary(server, source, servers, world)
@@ -109,7 +110,7 @@ extension PrimaryReplicaEngine {
 
   /// The hosts for which a synchronous write doesn't wait, because they are not in the in-sync set.
   /// It is empty while the set is too small, since writes then need one of them to return.
-  func outOfSync(in group: Int, _ servers: GroupServers) -> [NodeID] {
+  func outOfSync(in group: GroupID, _ servers: GroupServers) -> [NodeID] {
     let node = nodes[leading(group, servers)]
     guard node.hasEnoughInSync else { return [] }
     return servers.present(group).filter { !node.syncSet.contains(slot(of: $0)) }.map {
@@ -117,7 +118,7 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  package func voters(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
+  package func voters(of group: GroupID, _ servers: GroupServers, _ world: World) -> [NodeID] {
     switch world.settings.replication.decider {
     case .masters: return voterState!.primaries.map { servers[$0].host }
     case .members:
@@ -135,7 +136,7 @@ extension PrimaryReplicaEngine {
   private mutating func renewContacts(_ servers: GroupServers, _ world: inout World) {
     while voterState!.lastContact.count < nodes.count { voterState!.lastContact.append(world.now) }
     var votersOfNode = Array(repeating: NodeSet(), count: world.hosts.count)
-    for group in servers.groups.indices {
+    for group in servers.groups.groupIDs {
       let voters = voters(of: group, servers, world)
       for server in servers.present(group) {
         let host = servers[server].host
@@ -153,14 +154,14 @@ extension PrimaryReplicaEngine {
 
   /// Whether the voters can tell that a primary has lost its disk, or enough of its log to leave the
   /// in-sync set.
-  func hasLostData(_ primary: Int, in group: Int, _ world: World) -> Bool {
+  func hasLostData(_ primary: Int, in group: GroupID, _ world: World) -> Bool {
     nodes[primary].disk.isBlank && !world.settings.replication.keepsEmptyPrimary
       || world.settings.replication.tracksInSyncSet
         && !voterState!.inSync[group].contains(slot(of: primary))
   }
 
   /// Removes a server whose log lost its end from the in-sync set, unless it is the last member.
-  mutating func tellVoters(ofTruncated server: Int, in group: Int) {
+  mutating func tellVoters(ofTruncated server: Int, in group: GroupID) {
     guard let inSync = voterState?.inSync[group], inSync != [slot(of: server)] else { return }
     voterState!.inSync[group].remove(slot(of: server))
   }
@@ -173,7 +174,7 @@ extension PrimaryReplicaEngine {
 
   /// Records which servers have just been silent for a whole lease. Only a majority of the voters
   /// can tell, and there is one if it is in contact with some other server.
-  private func declareFailures(in group: Int, _ servers: GroupServers, _ world: inout World) {
+  private func declareFailures(in group: GroupID, _ servers: GroupServers, _ world: inout World) {
     let present = servers.present(group)
     let (lease, now) = (world.settings.replication.lease, world.now)
     let failed = present.filter {
@@ -189,7 +190,7 @@ extension PrimaryReplicaEngine {
   /// have caught up. The hosts that vote on failovers store the set, so the primary can change the
   /// set only while those hosts are reachable.
   private mutating func updateInSyncSet(
-    of group: Int, _ servers: inout GroupServers, _ world: inout World
+    of group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) {
     let (settings, now) = (world.settings.replication, world.now)
     let primary = voterState!.primaries[group]
@@ -240,7 +241,7 @@ extension PrimaryReplicaEngine {
   }
 
   private mutating func failOverIfDue(
-    _ group: Int, _ servers: inout GroupServers, _ world: inout World
+    _ group: GroupID, _ servers: inout GroupServers, _ world: inout World
   ) {
     let (settings, now) = (world.settings.replication, world.now)
     let primary = voterState!.primaries[group]

@@ -51,7 +51,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
 
   /// Creates the state for a new replica group. The group's first server becomes its primary.
   mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {
-    let group = addresses.count
+    let group = GroupID(index: addresses.count)
     let members = servers.groups[group]
     world.ledger.groupAdded()
     electionBegan.append(nil)
@@ -72,7 +72,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
   }
 
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {
-    let group = addresses.count - 1
+    let group = addresses.groupIDs.last!
     let logs = logs(of: group, servers, world)
     world.report { $0.lastGroupRemoved(logs) }
     electionBegan.removeLast()
@@ -83,7 +83,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
   }
 
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {
-    for group in addresses.indices {
+    for group in addresses.groupIDs {
       reportLogs(of: group, servers, &world)
       readmitForgottenMembers(of: group, &servers, &world)
     }
@@ -91,7 +91,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
     pollVoters(&servers, &world)
     // A lease runs out without an event.
     for (index, led) in servers.leaderships.enumerated() where led.until == nil {
-      guard let server = servers.server(of: led.group - 1, on: led.host) else { continue }
+      guard let server = servers.server(of: led.group, on: led.host) else { continue }
       let isServing = nodes[server].serves(now: world.clock(of: led.host))
       servers.leaderships[index].note(isServing: isServing, at: world.now)
     }
@@ -169,7 +169,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
   /// Called when a node is killed. The node forgets any new primaries that it has heard of but has
   /// not switched to yet.
   mutating func forget(_ host: NodeID) {
-    for group in addresses.indices where host.index < addresses[group].count {
+    for group in addresses.groupIDs where host.index < addresses[group].count {
       addresses[group][host.index].pendingTimeline = addresses[group][host.index].timeline
     }
   }
@@ -186,7 +186,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
 /// A record of one failover of a replica group: how long each phase took, and how many acknowledged
 /// writes the new primary lacks.
 public struct Failover: Sendable, Equatable {
-  public let group: Int
+  public let group: GroupID
   public let from: NodeID
   public let to: NodeID
   /// The number of the new primary's timeline. Each promotion starts a new timeline.

@@ -16,12 +16,12 @@ extension RaftEngine {
   }
 
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers) {
-    for group in hints.indices {
+    for group in hints.groupIDs {
       hints[group] += repeatElement(.max, count: count - hints[group].count)
     }
   }
 
-  func leader(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> Int? {
+  func leader(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> Int? {
     servers.running(group, &world).filter { nodes[$0].role == .leader }
       .max { nodes[$0].term < nodes[$1].term }
   }
@@ -90,14 +90,14 @@ extension RaftEngine {
   /// Makes the node leader of one group, or of every group it belongs to (Ongaro's Raft
   /// dissertation, section 3.10).
   mutating func transfer(
-    to name: String, group: Int?, _ issued: IssuedAction,
+    to name: String, group: GroupID?, _ issued: IssuedAction,
     _ servers: inout GroupServers, _ world: inout World
   ) throws(ActionError) {
     let node = try world.storageNode(name)
-    if let group, !(1...groups).contains(group) {
+    if let group, !GroupID.all(groups).contains(group) {
       throw ActionError("the group number must be from 1 to \(groups)")
     }
-    let asked = group.map { [$0 - 1] } ?? Array(servers.groups.indices)
+    let asked = group.map { [$0] } ?? Array(servers.groups.groupIDs)
     let own = asked.filter { servers.hosts(ofGroup: $0).contains(node) }
     guard !own.isEmpty else { throw ActionError("\(name) is not a member of that group") }
     let led = own.filter { leader(of: $0, &servers, &world) != nil }
@@ -125,16 +125,18 @@ extension RaftEngine {
   }
 
   /// Returns an empty list, because `raftGroups` describes Raft servers in more detail.
-  func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] { [] }
+  func views(of group: GroupID, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
+    []
+  }
 
   // MARK: Recovery
 
-  func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64] {
+  func marks(of group: GroupID, _ servers: inout GroupServers, _ world: inout World) -> [UInt64] {
     [servers.running(group, &world).map { nodes[$0].commit }.max() ?? 0]
   }
 
   func hasRecovered(
-    _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
+    _ group: GroupID, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let running = servers.running(group, &world)
     // Without a running majority, the group cannot elect a leader. That outage is due to another

@@ -10,7 +10,8 @@ extension RaftEngine {
   static func request(isRead: Bool) -> MessageKind { .raftRequest }
 
   mutating func target(
-    in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    in group: GroupID, isWrite: Bool, at node: NodeID, attempt: UInt8,
+    _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? {
     // A member that has refused a read may be behind a move of the shard, so the leader is next.
@@ -25,7 +26,7 @@ extension RaftEngine {
   mutating func nextAttempt() -> UInt8 { UInt8(stream.below(UInt32(size))) }
 
   func canServe(
-    _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ servers: GroupServers,
+    _ kind: Operation.Kind, _ group: GroupID, side: NodeSet, _ servers: GroupServers,
     _ settings: Settings.Replication
   ) -> Bool {
     let voters = servers.groups[group].filter { servers[$0].counts }
@@ -41,7 +42,7 @@ extension RaftEngine {
   /// follows. The second choice is the last leader that `node` was told about. Failing that, `node`
   /// goes round-robin through the voters that it has not declared dead.
   func leader(
-    of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
+    of group: GroupID, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? {
     let table = world.members[node.index]!.table
@@ -73,14 +74,14 @@ extension RaftEngine {
       ? ledTerm(of: leader) : nil
   }
 
-  func announcedLeader(of group: Int, at host: NodeID, _ servers: GroupServers) -> NodeID? {
+  func announcedLeader(of group: GroupID, at host: NodeID, _ servers: GroupServers) -> NodeID? {
     servers.server(of: group, on: host).flatMap { nodes[$0].leader }
       .map { servers.host(at: $0, of: group) }
   }
 
-  mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {
+  mutating func remember(leader: UInt16, of group: GroupID, at node: NodeID) {
     // A late reply may come from a group that has been removed.
-    if group < groups { hints[group][node.index] = leader }
+    if group.index < groups { hints[group][node.index] = leader }
   }
 
   mutating func serve(

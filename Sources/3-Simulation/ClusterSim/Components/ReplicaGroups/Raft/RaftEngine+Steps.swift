@@ -43,7 +43,7 @@ extension RaftEngine {
       break
     case .send(let message):
       if message.kind == .preVote || message.kind == .vote,
-        let leader = servers.leaderships.last(where: { $0.group == group + 1 })
+        let leader = servers.leaderships.last(where: { $0.group == group })
       {
         world.declareFailed(leader.host, by: host)
       }

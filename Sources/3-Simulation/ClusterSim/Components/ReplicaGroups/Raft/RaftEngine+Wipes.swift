@@ -131,7 +131,7 @@ extension RaftEngine {
     }
   }
 
-  private func keys(of group: Int, _ world: inout World) -> ContiguousArray<UInt32> {
+  private func keys(of group: GroupID, _ world: inout World) -> ContiguousArray<UInt32> {
     ContiguousArray((0..<UInt32(world.keys.count)).filter { world.shardGroup(of: $0) == group })
   }
 }

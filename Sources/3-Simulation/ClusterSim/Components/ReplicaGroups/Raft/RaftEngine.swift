@@ -37,7 +37,7 @@ package struct RaftEngine: LeaderEngine {
   /// lost.
   var diskLoss: LostWrite.Cause?
   /// The groups in which that has happened.
-  var harmedGroups: Set<Int> = []
+  var harmedGroups: Set<GroupID> = []
   /// Whether another group has lost a committed entry, which is a bug.
   var isSafetyBroken = false
   /// With `storage.fsync` off, each server's disk as of its last sync.
@@ -72,7 +72,7 @@ package struct RaftEngine: LeaderEngine {
 
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {
     hints.removeLast()
-    harmedGroups.remove(groups)
+    harmedGroups.remove(GroupID(index: groups))
   }
 
   mutating func addNode(
