@@ -56,7 +56,8 @@ public enum TierCatalog {
       name: type.name,
       definitions: (type.metrics + [time]).map { metric in
         MetricDefinition<Simulation>(
-          metric.name, metric.unit, isCounter: metric.isCounter, metric.meaning
+          metric.name, metric.unit, isCounter: metric.isCounter, key: metric.key,
+          metric: metric.metric, metric.meaning
         ) { simulation in
           guard var tier = simulation.tiers[index] as? T else { return nil }
           tier.flow.count(to: simulation.now)

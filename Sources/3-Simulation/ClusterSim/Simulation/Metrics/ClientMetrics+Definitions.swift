@@ -97,8 +97,12 @@ extension QueryMetrics {
       .init(
         "queries.availability", .share, key: "availability",
         "share of finished queries that succeeded", \.availability),
-      .count("subqueries", key: "parts", "subqueries issued by finished queries", \.parts),
-      .count("subqueries.succeeded", key: "parts_ok", "subqueries that succeeded", \.partsOk),
+      .count(
+        "subqueries", key: "parts", metric: "parts", "subqueries issued by finished queries",
+        \.parts),
+      .count(
+        "subqueries.succeeded", key: "parts_ok", metric: "parts_answered",
+        "subqueries that succeeded", \.partsOk),
     ]
     + MetricDefinition.latencies("queries.", key: "latency_ms", "latency of queries", \.latency)
     + MetricDefinition.latencies(
