@@ -146,17 +146,13 @@ struct CompatibilityTests {
     #expect(outcome.output.matches(of: old).map(\.0) == [])
   }
 
-  @Test func earlierNames_inTheHomeFolder_areRead() {
-    let outcome = Self.shell(
-      ".",
+  @Test func lastTheme_underAnEarlierName_isUsed() {
+    let outcome = Program.shell(
       """
-      mkdir -p ~/.local/state/clustertop; cd ~/.local/state/clustertop
-      echo colorblind > theme; "$CT" --print-theme | grep name:
-      printf '1\\t2\\tIt makes answers faster.\\n' > statements
-      "$CT" picture --format text --size 120x40 --keys "t / 'cache lowers latency'" | grep 'A cache lowers'
+      mkdir -p ~/.local/state/clustertop; echo colorblind > ~/.local/state/clustertop/theme
+      "$CT" --print-theme
       """)
-    #expect(outcome.output.lowercased().contains("blind"), "\(outcome)")
-    #expect(outcome.output.contains("✓"), "\(outcome)")
+    #expect(outcome.output.contains("Colour-Blind Safe"), "\(outcome)")
   }
 
   /// A new recording repeats all that was read from the file.

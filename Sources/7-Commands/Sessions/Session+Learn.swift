@@ -73,8 +73,12 @@ enum SeenStatements {
   /// Loads the measured values for each claim that the learner has viewed. Malformed lines in the
   /// file are ignored.
   static func load() throws(Failure) -> [String: StatementValues] {
+    marks(in: try StateFolder.lines(file))
+  }
+
+  static func marks(in lines: [Substring]) -> [String: StatementValues] {
     var seen: [String: StatementValues] = [:]
-    for line in try StateFolder.lines(file) {
+    for line in lines {
       let parts = line.split(separator: "\t").map { Sanitized.line(String($0)) }
       if parts.count == 3 { seen[parts[2]] = StatementValues(first: parts[0], last: parts[1]) }
     }
