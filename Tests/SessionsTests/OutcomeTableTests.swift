@@ -110,13 +110,10 @@ import Testing
         let share = history.percent(match.4, of: noun, in: match.1 == "east" ? 0 : 1)
         #expect(abs(Double(match.2)! - Double(share.dropLast())!) < 1, "\(share)\n\(text)")
       }
-      // The figure counts the writes lost since the newest fault, as the headline does, or else all.
+      // No fault ends here, so the run is one incident, and the figure counts all of its lost writes.
       let figures = text[try #require(text.firstRange(of: "■ failed")).lowerBound...]
       let lost = try #require(figures.firstMatch(of: /([\d,]+)(\+?)(?: writes?)? lost( so far)?/))
-      let (total, newest) = (live.simulation.loss.writes, live.simulation.faults.last?.at)
-      let earlier = live.simulation.pastActions.first { $0.at == newest }?.loss.writes ?? 0
-      let counts = [total, total - earlier].map { NumberFormat.count($0) }
-      #expect(counts.contains(String(lost.1)), "\(text)")
+      #expect(lost.1 == NumberFormat.count(live.simulation.loss.writes), "\(text)")
       #expect((lost.2.isEmpty && lost.3 == nil) == live.simulation.areLostWritesSettled, "\(text)")
     }
   }

@@ -48,13 +48,14 @@ extension Scene {
     return simulation.loss.since(before?.loss ?? Loss())
   }
 
-  /// The start of the newest active fault or, during recovery, of the earliest fault that the
-  /// cluster is recovering from. Nil if the cluster is healthy.
+  /// An incident is a series of overlapping faults that is still under way, or from which the cluster
+  /// is recovering, so its count doesn't restart at a further fault or a heal. Nil if there is none.
   private var incidentStart: Instant? {
-    guard situation.isRepaired, let last = simulation.lastEndedFault else {
-      return disruptions.last?.at
+    let known = situation.isRepaired ? simulation.lastEndedFault : disruptions.first
+    guard let known else { return nil }
+    return simulation.faults.reversed().reduce(known.at) { start, fault in
+      fault.endedAt ?? now >= start ? min(start, fault.at) : start
     }
-    return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }
 }
 
