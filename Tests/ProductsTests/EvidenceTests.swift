@@ -73,6 +73,14 @@ import Testing
     #expect(try Self.evidence("--kind " + options, action).basis == basis)
   }
 
+  @Test(arguments: Product.all.map(\.id), ["a=1,b=2", "a=2,b=1", "a=3,b=3"])
+  func partitionOfTwoDataCenters_hasOneMark_whicheverIsNamed(id: String, nodes: String) throws {
+    let marks = try ["a", "b"].map {
+      try Self.evidence("--kind \(id) --nodes \(nodes)", "partition data-center \($0)")
+    }
+    #expect(marks[0] == marks[1])
+  }
+
   @Test func riaksStrictQuorum_isNoLack() throws {
     let evidence = try Self.evidence("--kind riak --nodes 3", "kill n1", ["storage.quorum=strict"])
     #expect(evidence.basis == .documented && evidence.difference == nil)
@@ -284,6 +292,8 @@ import Testing
     ("--kind consul --nodes 3", "kill n2,restart n2", .generic),
     ("--kind postgresql --nodes 2", "freeze n1", .measured),
     ("--kind postgresql --nodes 2", "freeze n2", .generic),
+    ("--kind postgresql --nodes a=1,b=2", "partition data-center b", .measured),
+    ("--kind postgresql --nodes a=2,b=1", "partition data-center b", .documented),
     ("--kind postgresql --nodes 2 --voters 0", "kill n1", .documented),
     ("--kind redis-cluster --nodes 6", "outage here", .documented),
     ("--kind postgresql --nodes 3", "outage here", .documented),

@@ -95,7 +95,8 @@ struct EventReader {
     case .peers(let name): add(.partition, .peers, on: hosts(named: [name]), at: time)
     case .isolate(let name): add(.partition, on: hosts(named: [name]), at: time)
     case .nodes(let names): add(.partition, on: hosts(named: names), at: time)
-    case .dataCenter(let place): add(.partition, .dataCenter, on: hosts(in: place), at: time)
+    case .dataCenter(let place):
+      add(.partition, .dataCenter, on: hosts(partitionedWith: place, at: time), at: time)
     case .halves, .majorityMinority: add(.partition, at: time)
     case .bridge(let name): add(.partialPartition, .bridge, on: hosts(named: [name]), at: time)
     case .majoritiesRing, .oneWay: add(.partialPartition, at: time)
@@ -169,6 +170,20 @@ struct EventReader {
       return simulation.locationNames[host.location] == place
         || host.zone.map { simulation.zoneNames[$0] } == place
     }
+  }
+
+  /// Either of two data centers names the same partition. Trials and sources describe it by the side
+  /// that has a leader, and otherwise by the minority.
+  private func hosts(partitionedWith place: String, at time: Instant) -> [NodeID] {
+    guard simulation.locationNames.count == 2 else { return hosts(in: place) }
+    let (leaders, voters) = (leaders(at: time), electorate(at: time))
+    func rank(_ side: [NodeID]) -> (Int, Int, Int) {
+      (
+        side.contains(where: leaders.contains) ? 0 : 1, side.count(where: voters.contains),
+        side.count
+      )
+    }
+    return simulation.locationNames.map(hosts(in:)).min { rank($0) < rank($1) }!
   }
 
   /// A leader that is down keeps its role until another has taken over, so a host that returns as
