@@ -324,7 +324,7 @@ postgresql:
       cluster: paused=0
       differs: Patroni is killed too; otherwise it would give PostgreSQL 300s to restart
     - events: crash|outage|pause voter no-majority
-      differs: without etcd real nodes still answer reads, and with failsafe_mode a primary also takes writes
+      differs: with failsafe_mode, a real primary keeps serving without etcd
   differs:
     Without Patroni, choose Plain PostgreSQL. A real failover takes 20 to 30s.
     failsafe_mode is not modeled. A client that cancels a synchronous commit is told that it
