@@ -125,6 +125,20 @@ import Testing
     #expect(study.results.reversals.map(\.assuming) == ["use_pg_rewind is off"])
   }
 
+  @Test func partsOfAStudy_measureTheReversalsOfTheWhole_inOrder() throws {
+    let scenario = try ProductFailure.scenario(
+      "--kind postgresql --nodes 2 --write sync", overrides: ["workload.rate=40"])
+    var study = FailureStudy(try Simulation(scenario.configuration), of: scenario)
+    while study.measure(events: .max) || study.tryAssumptions(events: .max) {}
+    let parts = (0..<3).map { index in
+      var part = study.results.assumptionStudy(at: .zero, for: RiskStudy.span)
+      part.keep(part: index, of: 3)
+      while part.advance(events: .max) {}
+      return part.measured
+    }
+    #expect(parts.count { !$0.isEmpty } > 1 && Array(parts.joined()) == study.results.reversals)
+  }
+
   /// Each note holds in the file as it is written, and only a change of its own setting ends it.
   @Test(arguments: Product.all.map(\.id))
   func assumption_lastsUntilItsSettingChanges(_ id: String) throws {

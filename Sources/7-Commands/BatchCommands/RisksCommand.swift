@@ -111,9 +111,7 @@ struct RisksCommand {
     try ProgressBar.repeating("risks of \(scenario.name)") {
       study.measure(events: events) ? study.risks.progress : nil
     }
-    try ProgressBar.repeating("assumptions of \(scenario.name)") {
-      study.tryAssumptions(events: events) ? study.assumptionProgress : nil
-    }
+    study.adopt(try reversals(of: study.results, events: events))
     if arguments.has(.sequences) {
       try ProgressBar.repeating("sequences of \(scenario.name)") {
         study.searchSequences(events: events) ? study.sequenceProgress : nil
@@ -167,6 +165,27 @@ struct RisksCommand {
         }
         return part.risks
       }, each: { risks, _ in whole.adopt(risks) })
+  }
+
+  /// Shares the trials of the assumptions among the cores.
+  private func reversals(of results: FailureResults, events: Int) throws(Failure)
+    -> [AssumptionStudy.Reversal]
+  {
+    let count = SystemThread.cores
+    let shares = WorkerPool.Shares(count: count)
+    var reversals: [AssumptionStudy.Reversal] = []
+    try WorkerPool.run(
+      "assumptions of \(scenario.name)", count: count, progress: { shares.mean },
+      job: { index throws(Failure) in
+        var part = results.assumptionStudy(at: .zero + at, for: span)
+        part.keep(part: index, of: count)
+        while part.advance(events: events) {
+          shares.set(part.progress, of: index)
+          try StopSignal.check()
+        }
+        return part.measured
+      }, each: { measured, _ in reversals += measured })
+    return reversals
   }
 
   /// The cluster at the time of the failure, with the scenario that has only the actions until then.

@@ -128,9 +128,8 @@ public struct FailureStudy {
     guard !hasTriedAssumptions, !results.scenario.currentAssumptions.isEmpty else { return false }
     if advanceNewRun(events) { return true }
     if assumptions == nil {
-      assumptions = AssumptionStudy(
-        results.scenario, risks: results.failures.map(\.risk), at: start, for: span,
-        history: hasHistory ? origin : nil)
+      assumptions = results.assumptionStudy(
+        at: start, for: span, history: hasHistory ? origin : nil)
     }
     // With other leaders, a failure would have another outcome whatever is assumed.
     let isComparable = newRun?.leaderNames == origin.leaderNames
@@ -139,6 +138,13 @@ public struct FailureStudy {
     hasTriedAssumptions = true
     publish()
     return true
+  }
+
+  /// Takes over what the parts of an `AssumptionStudy` have measured, instead of `tryAssumptions`.
+  public mutating func adopt(_ reversals: [AssumptionStudy.Reversal]) {
+    assumptions = results.assumptionStudy(at: start, for: span)
+    assumptions!.adopt(reversals)
+    _ = tryAssumptions()
   }
 
   /// Searches for harmful sequences of faults. Returns false once the search is over.
@@ -156,9 +162,6 @@ public struct FailureStudy {
     return true
   }
 
-  /// How far the trial of the assumptions has come, from 0 to 1.
-  public var assumptionProgress: Double { assumptions?.progress ?? (hasTriedAssumptions ? 1 : 0) }
-
   /// How far the search for sequences has come, from 0 to 1.
   public var sequenceProgress: Double { sequences?.progress ?? 0 }
 
@@ -168,5 +171,14 @@ public struct FailureStudy {
     let start = start
     guard hasHistory, newRun?.now ?? start < start else { return false }
     return newRun?.run(until: start, maxEvents: events) == false
+  }
+}
+
+extension FailureResults {
+  /// A new study of the assumptions behind these results.
+  public func assumptionStudy(at start: Instant, for span: SimDuration, history: Simulation? = nil)
+    -> AssumptionStudy
+  {
+    AssumptionStudy(scenario, risks: failures.map(\.risk), at: start, for: span, history: history)
   }
 }

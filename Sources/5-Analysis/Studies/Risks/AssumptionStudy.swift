@@ -20,16 +20,15 @@ public struct AssumptionStudy {
 
   /// The reversals that were measured come first.
   public var reversals: [Reversal] { measured.uniqued { [$0.failure, $0.assuming] } + untried }
-  private var measured: [Reversal] = []
+  public private(set) var measured: [Reversal] = []
   private var untried: [Reversal] = []
   private let risks: [Risk]
-  /// The actions before the failures.
-  private let past: [Action]
   /// The cluster that each alternative continues, if a new one would lack the past that they are about.
   private let history: Simulation?
   private let start: Instant
   private let span: SimDuration
-  private var pending: ArraySlice<Alternative>
+  /// The alternatives, each with the failures to repeat on it.
+  private var pending: ArraySlice<(alternative: Alternative, risks: [Risk])>
   /// The first pending alternative on its way to `start`, and then the study of its failures.
   private var simulation: Simulation?
   private var study: RiskStudy?
@@ -44,23 +43,25 @@ public struct AssumptionStudy {
   ) {
     var configuration = scenario.configuration
     configuration.actions.removeAll { $0.at >= start }
-    self.risks = risks.filter { risk in
+    let losses = risks.filter { risk in
       risk.cost != nil
         && (risks.count == 1
           || risk.action.stopsHost || risk.action.isOutage || risk.action.isPartition)
     }
     let past = history?.pastActions.map(\.action) ?? configuration.actions.map(\.action)
-    let failures = self.risks.filter { risks.count == 1 || $0.hitsLocation }.flatMap(\.actions)
+    let failures = losses.filter { risks.count == 1 || $0.hitsLocation }.flatMap(\.actions)
     let all = Alternative.all(of: scenario, configuration, failures: failures).filter {
       alternative in
       risks.contains { alternative.doubt.concerns(past + $0.actions) }
     }
     let aboutPast = all.filter { !$0.doubt.verbs.isEmpty && $0.doubt.concerns(past) }
-    (self.past, self.span) = (past, span)
+    (self.risks, self.span) = (losses, span)
     self.history = aboutPast.isEmpty ? nil : history
     // A continued cluster gets as long to settle as a new one.
     self.start = (self.history?.now ?? .zero) + (start - .zero)
-    pending = (self.history == nil ? all : aboutPast)[...]
+    pending =
+      (self.history == nil ? all : aboutPast).map { ($0, $0.affected(losses, after: past)) }
+      .filter { !$0.1.isEmpty }[...]
     for risk in risks {
       let isReassuring = risk.cost?.recoveryTime != nil
       untried += scenario.openDoubts(after: risk.actions)
@@ -73,9 +74,21 @@ public struct AssumptionStudy {
     (Double(pending.startIndex) + (study?.progress ?? 0)) / Double(max(1, pending.endIndex))
   }
 
+  /// Leaves one of `count` consecutive parts of the trials, so that `count` such studies measure the
+  /// same reversals as the whole, in the same order.
+  public mutating func keep(part: Int, of count: Int) {
+    let trials = pending.indices.flatMap { index in pending[index].risks.map { (index, $0) } }
+    let kept = trials[trials.count * part / count..<trials.count * (part + 1) / count]
+    for index in pending.indices { pending[index].risks = kept.filter { $0.0 == index }.map(\.1) }
+    pending.removeAll(where: \.risks.isEmpty)
+  }
+
+  /// Ends the study with what all of its parts have measured.
+  public mutating func adopt(_ reversals: [Reversal]) { (measured, pending) = (reversals, []) }
+
   /// Simulates about `events` more events. Returns false if there was nothing left to try.
   public mutating func advance(events: Int) -> Bool {
-    guard let alternative = pending.first, !risks.isEmpty else { return false }
+    guard let (alternative, tried) = pending.first else { return false }
     if study != nil {
       if !study!.advance(events: events) { finish(alternative) }
     } else if simulation == nil {
@@ -85,14 +98,7 @@ public struct AssumptionStudy {
         }
       if simulation == nil { pending.removeFirst() }
     } else if simulation!.run(until: start, maxEvents: events) {
-      let ready = simulation.take()!
-      // Whatever the usual other settings do to a wipe or a pause, they also do to a crash.
-      let tried = risks.filter { alternative.doubt.concerns(past + $0.actions) }.filter {
-        if alternative.kind == .otherLeader { return risks.count == 1 || $0.hitsLocation }
-        return risks.count == 1 || !alternative.doubt.changes.isEmpty
-          || !($0.action.isWipe || $0.action.isFreeze)
-      }
-      study = RiskStudy(ready, repeating: tried, for: span)
+      study = RiskStudy(simulation.take()!, repeating: tried, for: span)
     }
     return true
   }
@@ -120,6 +126,17 @@ public struct AssumptionStudy {
           assuming: alternative.doubt.assuming))
     }
     pending.removeFirst()
+  }
+}
+
+extension Alternative {
+  /// The failures that may end otherwise under this alternative, if they follow the `past` actions.
+  fileprivate func affected(_ risks: [Risk], after past: [Action]) -> [Risk] {
+    risks.filter { doubt.concerns(past + $0.actions) }.filter {
+      if kind == .otherLeader { return risks.count == 1 || $0.hitsLocation }
+      // Whatever the usual other settings do to a wipe or a pause, they also do to a crash.
+      return risks.count == 1 || !doubt.changes.isEmpty || !($0.action.isWipe || $0.action.isFreeze)
+    }
   }
 }
 
