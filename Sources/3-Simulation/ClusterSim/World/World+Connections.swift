@@ -2,7 +2,8 @@
 // failure, a freeze and a partition are silence.
 extension World {
   /// Whether the receiver of a message refuses it, rather than losing it or handling it.
-  func refuses(_ message: Message) -> Bool {
+  /// It is `mutating` only because the compiler otherwise copies the whole world for each call.
+  mutating func refuses(_ message: Message) -> Bool {
     let host = Int(message.to)
     return settings.client.routing == .direct && [.storage, .voter].contains(hosts[host].kind)
       && [.clientRead, .clientWrite, .hello, .ping].contains(message.kind)
