@@ -130,6 +130,13 @@ import Testing
     }
   }
 
+  /// The high watermark has an effect only with the mode that the same key sets.
+  @Test func choiceOfSeveralSettings_isNotSaidToHaveNoEffect() throws {
+    var screen = try ScriptedScreen(small: "kafka")
+    #expect(!screen.text(after: "+1 a").contains("no effect"))
+    #expect(screen.text(after: "':set storage.w 1' Enter").contains("no effect"))
+  }
+
   @Test func toggleQuorum_ignoresTheProduct() throws {
     var screen = try ScriptedScreen(small: "postgres")
     _ = screen.text(after: "+1 ':toggle-quorum' Enter")
