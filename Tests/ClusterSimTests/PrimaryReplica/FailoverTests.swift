@@ -254,6 +254,22 @@ struct FailoverTests {
     #expect(simulation.replicaGroups[0][0].timeline == 2)
   }
 
+  /// Nobody is promoted, and the replicas give up the writes that only they still have.
+  @Test func unsyncedPrimary_thatReturns_losesNothingToAFailover() throws {
+    var simulation = try cluster(
+      1, [("storage.fsync", "false"), ("replication.failover", "manual")])
+    simulation.run(seconds: 1.7)
+    try simulation.inject(.kill(host: "n1"))
+    simulation.run(seconds: 1)
+    let servers = simulation.replicaGroups[0]
+    #expect(servers[1].last > servers[0].last && !servers.contains(where: \.isDivergent))
+    try simulation.inject(.restart(host: "n1"))
+    simulation.run(seconds: 4)
+    #expect(simulation.replicaGroups[0][0].role == .primary)
+    let lost = simulation.lostWrites
+    #expect(lost.count > 10 && lost.count(.unsynced) == lost.count)
+  }
+
   @Test func wipedPrimary_rejoinsAsAReplica_fromASnapshot() throws {
     var simulation = try cluster()
     simulation.run(seconds: 1)

@@ -69,6 +69,13 @@ struct GroupLogs {
     return (rival ?? promotions.first { $0.timeline > number })?.at
   }
 
+  /// Whether the group continues from the very primary that logged the write, and no other has come between.
+  func hasKeptPrimary(since write: LoggedWrite) -> Bool {
+    (continuingLog.timelines.map(\.id).filter { $0 > write.timeline } + [continuation.timeline])
+      .allSatisfy { $0.author == write.timeline.author }
+      && servers[continuation.server].me == write.timeline.author
+  }
+
   /// The first member whose log has the write, and the write's place there.
   func holder(of write: LoggedWrite, _ retries: RetriedWrites) -> (host: NodeID, at: LoggedWrite)? {
     for (server, host) in members {

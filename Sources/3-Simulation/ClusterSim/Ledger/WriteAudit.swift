@@ -208,6 +208,8 @@ struct WriteAudit {
   {
     let isDivergent = logs.deposition(after: write).map { $0.nanoseconds <= write.at } == true
     let isWiped = continuation.map { logs.servers[$0.server].disk.log.beginsAfter(write) } == true
+    // Without a successor, the primary lacks the write because it restarted from an older state.
+    let cause = cause == .failover && logs.hasKeptPrimary(since: write) ? .unsynced : cause
     let lost = LostWrite(
       cause: isDivergent ? .splitBrain : isWiped ? .wiped : cause, value: write.value,
       key: logs.keyNames[Int(write.key)], coordinator: NodeID(write.coordinator),
