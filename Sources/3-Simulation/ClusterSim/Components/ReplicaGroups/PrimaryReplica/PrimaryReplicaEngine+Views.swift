@@ -29,15 +29,20 @@ extension PrimaryReplicaEngine {
   static func ordinal(of version: Version) -> Int64 { version.time }
 
   func views(of group: GroupID, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
-    let log = nodes[leading(group, servers)].disk.log
+    let leader = leading(group, servers)
+    let log = nodes[leader].disk.log
+    let isLeaderDown = world.hosts[servers[leader].host.index].state == .killed
     return servers.present(group).map { number in
       let (server, node) = (servers[number], nodes[number])
       let runs = world.hosts[server.host.index].state == .up
-      let isDivergent = !log.contains(node.disk.log.lastTimeline, node.last) && node.last > 0
+      let hasMore = !log.contains(node.disk.log.lastTimeline, node.last) && node.last > 0
+      // A crash may have shortened the primary's log. Until it returns, its replicas are only ahead.
+      let isAhead =
+        isLeaderDown && (log.last == 0 || node.disk.log.contains(log.lastTimeline, log.last))
       // A replica's log may have diverged from the primary's. The two logs then agree only up to
       // the end of the last timeline that they share.
       let common =
-        isDivergent ? log.end(of: node.disk.log.lastTimeline, upTo: node.last) : node.applied
+        hasMore ? log.end(of: node.disk.log.lastTimeline, upTo: node.last) : node.applied
       var lag = node.lag(from: min(common, node.applied), behind: log, at: world.now)
       // A new server's lag can't exceed the time since the server was added.
       if node.disk.isBlank, !server.counts, let arrival = servers.arrivalIndex(of: number) {
@@ -49,7 +54,7 @@ extension PrimaryReplicaEngine {
         isServing: runs && node.serves(now: world.clock(of: server.host)), isReady: node.isReady,
         hasFallenBack: runs && node.role == .primary && !node.waitsForReplicas,
         timeline: node.disk.log.lastTimeline.number, last: node.last, applied: node.applied,
-        lagEntries: lag.entries, lag: lag.age, isDivergent: isDivergent,
+        lagEntries: lag.entries, lag: lag.age, isDivergent: hasMore && !isAhead,
         isInSync: voterState?.inSync[group].contains(server.slot) ?? false,
         isBlank: node.disk.isBlank, counts: server.counts,
         snapshotProgress: servers.snapshotProgress(group, to: server.host))
