@@ -13,9 +13,7 @@ enum VotesPanel {
     QuorumPanel.drawTitle(
       "Quorum", note: .longest(voters(scene).map(Phrase.soft), within: width - 12), scene, &canvas)
     let lines = votes.voters.isEmpty ? [wait, .soft("Nothing is voted on.")] : counts + [wait]
-    let end = canvas.lines(2, 1, lines.prefix(canvas.height - 1))
-    let verdicts = QuorumVerdicts(scene).lines(width: width)
-    if end + verdicts.count < canvas.height { canvas.lines(2, end + 1, verdicts) }
+    canvas.lines(2, 1, lines.prefix(canvas.height - 1))
   }
 
   /// What the voters are called, if none of them is a node.
