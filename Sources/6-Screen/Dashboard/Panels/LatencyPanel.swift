@@ -3,7 +3,7 @@ import ClusterSim
 import Plots
 
 /// A latency heat map over the same time range as the clients' chart. Each row covers twice the
-/// latency of the row below, and brighter cells mean more requests. The top row shows failed
+/// latency of the row below, and stronger cells mean more requests. The top row shows failed
 /// requests in red.
 enum LatencyPanel: Panel {
   static let id = PanelID.latency
@@ -13,7 +13,7 @@ enum LatencyPanel: Panel {
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    drawTitle("Latency", note: .soft("brighter: more requests"), scene, &canvas)
+    drawTitle("Latency", note: .soft("stronger: more requests"), scene, &canvas)
     guard canvas.width > 20, canvas.height > 4 else { return }
     let record = scene.simulation.metrics.outcomes
     let chart = OutcomeChart(record, width: canvas.width - labelWidth - 2)
