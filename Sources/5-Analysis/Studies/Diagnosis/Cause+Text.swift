@@ -241,7 +241,7 @@ extension Diagnosis.Finding {
     case .queue: return "Queue lag"
     case .replica where simulation.areStaleReadsFromRetries: return "Late retry"
     case .replica where simulation.areStaleReadsFromDeposedLeaders:
-      return "Stale " + leader.lowercased()
+      return "Deposed " + leader.lowercased()
     case .replica: return isMostly(.partitioned) ? "Partition" : "Replica lag"
     case .clockSkew: return "Clock skew"
     case .lostWrite: return simulation.hasLostWrites ? "Lost writes" : "Missing writes"
