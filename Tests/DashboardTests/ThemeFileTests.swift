@@ -115,10 +115,10 @@ import Testing
   @Test func unknownRoles_areIgnoredAndReportedOnce() throws {
     let expected = try theme(Self.scheme)
     let file = try ThemeFile(
-      Array((Self.scheme + "clustertop:\n  newset: base01\n  footerKey: base02\n").utf8))
+      Array((Self.scheme + "clustertop:\n  frseh: base01\n  footerKey: base02\n").utf8))
     #expect(file.theme == expected && file.notes.count == 1)
     #expect(
-      file.notes[0].contains("2 unknown color") && file.notes[0].contains("did you mean newest?"))
+      file.notes[0].contains("2 unknown color") && file.notes[0].contains("did you mean fresh?"))
   }
 
   @Test func anyBytes_areRefusedOrRead_neverFatal() {
