@@ -257,7 +257,11 @@ struct FailoverTests {
   /// Nobody is promoted, and the replicas give up the writes that only they still have.
   @Test func unsyncedPrimary_thatReturns_losesNothingToAFailover() throws {
     var simulation = try cluster(
-      1, [("storage.fsync", "false"), ("replication.failover", "manual")])
+      1,
+      [
+        ("storage.fsync", "false"), ("replication.decider", "sentinels"),
+        ("replication.lease", "30s"), ("replication.fencing", "false"),
+      ])
     simulation.run(seconds: 1.7)
     try simulation.inject(.kill(host: "n1"))
     simulation.run(seconds: 1)
