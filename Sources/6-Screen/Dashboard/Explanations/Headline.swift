@@ -31,7 +31,7 @@ struct Headline {
     let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
     let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
     let names = state.wordings
-    let isFirstSmall = harms.allSatisfy { $0.share < Self.minSecondShare }
+    let isFirstSmall = !scene.isMeasuring && harms.allSatisfy { $0.share < Self.minSecondShare }
     let withLoss = loss.map { loss in
       (results + (isSecondSmall ? brief : [])).map { loss + " " + $0 }
         + (isFirstSmall ? [loss] : [])
