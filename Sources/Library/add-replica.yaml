@@ -2,7 +2,7 @@ name: add-replica
 about: >
   A node joins a running database and copies all of it while clients write. n3 joins at 5s,
   and n4 at 15s as a spare. At 25s the primary n1 leaves: n4 loads a snapshot, and n2 becomes the
-  primary. Press 4, then Enter twice, to see each step. No acknowledged write is lost.
+  primary. Press 4, then d, to see each step. No acknowledged write is lost.
 for: 45s
 cluster:
   nodes: {east: 2}

@@ -1,7 +1,7 @@
 name: lagging-replica
 about: >
   A slow replica falls behind, and clients read stale data from it. From 8s to 20s n3 is twenty
-  times slower. It receives every write, but can't apply them fast enough. Press 4, then Enter twice, to
+  times slower. It receives every write, but can't apply them fast enough. Press 4, then d, to
   see its replication lag. Then it catches up.
 for: 40s
 cluster:

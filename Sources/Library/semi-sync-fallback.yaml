@@ -1,7 +1,7 @@
 name: semi-sync-fallback
 about: >
   A semi-sync primary waits for a replica, until none is left. Both replicas die at 10s. After a
-  second the primary falls back to async: press 4, then Enter twice, to see it. At 15s it dies, too. A
+  second the primary falls back to async: press 4, then d, to see it. At 15s it dies, too. A
   replica takes over, and writes that only the primary had are lost.
 for: 40s
 cluster:

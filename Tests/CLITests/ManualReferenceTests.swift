@@ -212,7 +212,7 @@ struct ManualReferenceTests {
       table("key", "effect", rows(of: $0.map(\.1)))
     },
     "screen-keys": [
-      ("In a zoom with a dial", "5 z Right"), ("In the settings", ","), ("In the lesson menu", "t"),
+      ("In a zoom with a dial", "5 Right"), ("In the settings", ","), ("In the lesson menu", "t"),
     ].map { "### \($0)\n\n" + ownKeys(after: $1, upTo: .low) }.joined(separator: "\n\n"),
     "message-keys": ownKeys(after: ".", upTo: .helpOnly),
     "commands": (Program.commands.map(section) + [exitCodes]).joined(separator: "\n\n"),
@@ -295,7 +295,7 @@ struct ManualReferenceTests {
       guard case .panel = binding.intent else {
         return (code(binding.shown), binding.help + (binding.word.map { " `:\($0)`" } ?? ""))
       }
-      return binding.shown == "1" ? ("`1` to `9`", "Go to the panel with that number.") : nil
+      return binding.shown == "1" ? ("`1` to `9`", Keymap.digitsHelp) : nil
     }
   }
 

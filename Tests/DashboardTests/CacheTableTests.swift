@@ -12,7 +12,7 @@ import Testing
       $0.cache.ttl = .seconds(100)
     }
     var state = AppState()
-    (state.focus, state.isZoomed) = (.cache, true)
+    state.focus = .cache
     return Fixture.draw(cluster, state, width: 80, height: 24).grid.text.split(separator: "\n")
       .map { $0.split(separator: " ").joined(separator: " ") }
   }

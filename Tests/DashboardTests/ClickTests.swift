@@ -38,6 +38,24 @@ import Testing
     #expect(bench.host("n1")?.state == .killed)
   }
 
+  @Test func title_opensTheZoom_andTheTopRowLeadsBack() throws {
+    var bench = ReducerBench()
+    try Self.click(&bench, "4 Quorum", offset: 4)
+    #expect(bench.state.focus == .quorum && bench.state.isZoomed)
+    bench.press(".")
+    try Self.click(&bench, "Leaderless")
+    #expect(bench.state.stack.count == 1 && !bench.state.isPaused)
+  }
+
+  @Test func valueOfADial_firstClickPreviews_secondChooses() throws {
+    var bench = ReducerBench()
+    bench.press("5", .tab, .tab)
+    try Self.click(&bench, "60s")
+    #expect(bench.commands.isEmpty && bench.state.dial.preview != nil)
+    try Self.click(&bench, "60s")
+    #expect(bench.simulation.settings.cache.ttl == .seconds(60))
+  }
+
   @Test func rowOfADialog_firstClickSelects_secondOpens() throws {
     var bench = ReducerBench()
     bench.press(",")
@@ -62,7 +80,8 @@ import Testing
 
   @Test func list_homeEndAndPages() throws {
     var bench = ReducerBench()
-    bench.press("d", .end)
+    bench.state.overlays = [Overlay(.definitions)]
+    bench.press(.end)
     #expect(bench.state.top?.row == Definitions.all.count - 1)
     bench.press(.home)
     #expect(bench.state.top?.row == 0)
@@ -74,7 +93,7 @@ import Testing
     bench.press(.escape)
     bench.context.size = Size(width: 80, height: 12)
     bench.state.focus = .cache
-    bench.press(.enter, .enter, .end)
+    bench.press("d", .end)
     let end = try #require(bench.state.top?.row)
     bench.press(.up)
     #expect(end > 0 && bench.state.top?.row == end - 1)
@@ -91,6 +110,7 @@ import Testing
     bench.press("6")
     try Self.click(&bench, "00:20  K")
     #expect(target() == 20)
+    bench.press("1")
     // Clicking "now" does not seek.
     try Self.click(&bench, "now", offset: 2)
     #expect(target() == nil)

@@ -38,7 +38,7 @@ import Testing
     throws -> Simulation
   {
     var bench = ReducerBench(cluster)
-    (bench.state.focus, bench.state.isZoomed) = (panel, true)
+    bench.state.focus = panel
     bench.state.dial = DialSelection(panel: panel, title: dial.title)
     let columns = dial.grid?.columns.count ?? dial.values.count
     for _ in 0..<columns { bench.press(.left) }
@@ -113,8 +113,8 @@ import Testing
     var bench = ReducerBench(try Self.cluster { $0.cache.enabled = false })
     bench.press("5")
     let screen = Fixture.draw(bench.simulation, bench.state, width: 80, height: 24).grid.text
-    #expect(screen.contains("This cluster has no cache") && screen.contains("tries one"))
-    bench.press("z", .right, .enter)
+    #expect(screen.contains("This cluster has no cache"))
+    bench.press(.right, .enter)
     let starting = Fixture.draw(bench.simulation, bench.state, width: 80, height: 24).grid.text
     #expect(starting.contains("A cache is starting") && !starting.contains("no cache"))
     bench.run(until: bench.simulation.now.seconds + 6)
@@ -136,7 +136,7 @@ import Testing
         settings: settings))
     try cluster.inject(fault)
     var state = AppState()
-    (state.focus, state.isZoomed) = (.quorum, true)
+    state.focus = .quorum
     let cache = DrawCache()
     while cache.advanceDial(cluster, state) {}
     var canvas = Canvas(width: 80, height: 24)
@@ -148,18 +148,18 @@ import Testing
 
   @Test func keys_previewThenChoose_andOneUndoTakesItBack() throws {
     var bench = ReducerBench(try Self.cluster())
-    #expect(bench.press("5", "z", .tab, .tab, .right).isEmpty)
+    #expect(bench.press("5", .tab, .tab, .right).isEmpty)
     #expect(bench.press(.enter) == [.inject(.set(path: "cache.ttl", value: "10s"))])
     bench.press("u")
     #expect(bench.simulation.settings.cache.ttl == .seconds(3))
-    bench.press(.right, .escape, "5", "z", .enter)
-    #expect(bench.commands.isEmpty && bench.state.top != nil)
+    bench.press(.right, .escape, "5", .enter)
+    #expect(bench.commands.isEmpty && bench.state.top == nil)
   }
 
   @Test func tab_skipsDialsWithoutEffect() throws {
     var bench = ReducerBench(
       try Self.cluster { ($0.cache.capacity, $0.cache.mode) = (5000, .cacheAside) })
-    bench.press("5", "z")
+    bench.press("5")
     let titles = (0..<4).map { _ in
       bench.press(.tab)
       return bench.state.dial.title
@@ -191,9 +191,8 @@ import Testing
       let dial = OpenDial(bench.state, bench.simulation)?.dial
       return study.advance(dial, in: bench.simulation) != .idle
     }
-    bench.press("5")
     #expect(!advance())
-    bench.press("z", .backTab)
+    bench.press("5", .backTab)
     #expect(advance())
     while advance() {}
     bench.press(.right, .enter)
@@ -207,7 +206,7 @@ import Testing
     let runner = LessonRunner(lesson, in: Fixture.running)
     try #require(runner.stage == .asking)
     var state = AppState()
-    (state.focus, state.isZoomed) = (.cache, true)
+    state.focus = .cache
     let screen = Fixture.draw(Fixture.running, state, width: 160, height: 40, lesson: runner)
     #expect(screen.grid.text.contains("hidden until you predict"))
     #expect(PlainText.dial("cache.ttl", in: Fixture.running, lesson: runner) { true }.count == 1)

@@ -302,7 +302,7 @@ import Testing
   @Test func products_areOfferedOnlyWhatTheyHave() throws {
     func dials(_ id: String, _ panel: PanelID) throws -> [Dial] {
       var state = AppState()
-      (state.focus, state.isZoomed) = (panel, true)
+      state.focus = panel
       return OpenDial(state, try Self.product(id, seconds: 0), product: id)?.tabs ?? []
     }
     #expect(try dials("mysql", .quorum)[0].grid?.columns == ["async", "semi-sync"])
@@ -332,7 +332,7 @@ import Testing
   @Test func deadCache_isAMiss_inTheZoomAndOnItsDial() throws {
     let cluster = try Fixture.cluster(seconds: 14, actions: [(4, .kill(host: "c-east"))])
     var state = AppState()
-    (state.focus, state.isZoomed) = (.cache, true)
+    state.focus = .cache
     let screen = Fixture.draw(cluster, state, width: 80, height: 24).grid.text
     let shown = [/(\d+)% of reads never/, /hit ratio +(\d+)%/].map {
       screen.firstMatch(of: $0).flatMap { Double($0.1) }

@@ -24,25 +24,25 @@ import Testing
     #expect(line(broken, state).hasPrefix(keys.0) && line(broken, state).contains("Spc resume"))
   }
 
-  @Test(arguments: PanelCatalog.numbered, [false, true])
-  func pausedScreen_saysHowToResume(panel: PanelID, isZoomed: Bool) {
+  @Test(arguments: PanelCatalog.numbered)
+  func pausedScreen_saysHowToResume(panel: PanelID) {
     var state = AppState()
-    (state.focus, state.isZoomed) = (panel, isZoomed)
+    state.focus = panel
     state.isPaused = true
     let line = Fixture.draw(Fixture.running, state, width: 80, height: 24).grid.line(23)
     #expect(line.contains("Spc resume"), "\(line)")
   }
 
-  /// The focused panel's keys appear between the global ones.
-  @Test func row_ofAFocusedPanel_hasItsKeys() {
+  /// A zoom's keys appear between the global ones.
+  @Test func row_ofAZoom_hasItsKeys() {
     let own: [(PanelID, String)] = [
-      (.clients, "K kill"), (.nodes, "o observe"), (.quorum, "↑↓ N/R/W"),
+      (.clients, "K kill"), (.nodes, "Y gray failure"), (.quorum, "P partition"),
       (.ring, "F follow a key"),
     ]
     for (panel, keys) in own {
       var state = AppState()
       state.focus = panel
-      let line = Fixture.draw(Fixture.running, state, width: 120, height: 40).grid.line(39)
+      let line = Fixture.draw(Fixture.running, state, width: 160, height: 40).grid.line(39)
       #expect(
         line.hasPrefix(" ? help") && line.contains(keys) && line.hasSuffix("q quit"), "\(line)")
     }

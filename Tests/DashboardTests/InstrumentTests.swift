@@ -58,7 +58,7 @@ import Testing
 
   @Test func ringZoom_twoNodes_hasTheirLoad() throws {
     var state = AppState()
-    (state.focus, state.isZoomed) = (.ring, true)
+    state.focus = .ring
     #expect(Self.text(try Self.cluster(["east": 2]), state).contains("Replica load"))
   }
 
@@ -72,25 +72,9 @@ import Testing
     #expect(try served([.partition(.dataCenter(location: "c"))]) == ["✓ a b", "✓ c"])
   }
 
-  @Test func quorum_clickOnASquare_setsThatNumber() throws {
-    for (row, square, path) in [
-      ("N=3", 4, "storage.n"), ("R=2", 1, "storage.r"), ("W=2", 3, "storage.w"),
-    ] {
-      var bench = ReducerBench()
-      bench.context.size = Size(width: 80, height: 24)
-      bench.press("4")
-      let lines = Self.text(bench.simulation, bench.state).split(
-        separator: "\n", omittingEmptySubsequences: false)
-      let y = try #require(lines.firstIndex { $0.contains(row + "  ■") })
-      let start = try #require(lines[y].firstRange(of: row)).lowerBound
-      let click = MouseEvent(.click, x: lines[y][..<start].columns + 3 + 2 * square, y: y)
-      #expect(bench.press(.mouse(click)) == [.inject(.set(path: path, value: "\(square)"))])
-    }
-  }
-
   @Test func quorumGrid_fitsTheSmallScreen() {
     var bench = ReducerBench()
-    bench.press("4", "z")
+    bench.press("4")
     #expect(Self.text(bench.simulation, bench.state).ranges(of: "…").count == 9)
   }
 

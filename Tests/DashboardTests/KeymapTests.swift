@@ -38,9 +38,9 @@ import Testing
 
   @Test func records_familiarKeys_areAllBound() {
     let keys: [Key] =
-      "?q .[]{}+-0hjklgGzKPSLYCBHADxuUartT:/nfm,yw12345678".unicodeScalars.map { .character($0) }
+      "?q .[]{}+-0hjklgGzKPSLYCBHADdxuUartT:/nfm,yw12345678".unicodeScalars.map { .character($0) }
       + [
-        .function(1), .function(10), .control("c"), .end, .tab, .backTab, .up, .down, .left, .right,
+        .function(1), .function(10), .control("c"), .end, .up, .down, .left, .right,
         .pageUp, .pageDown, .enter, .escape, .function(9), .control("p"), .control("l"),
         .control("z"), .function(2),
       ]

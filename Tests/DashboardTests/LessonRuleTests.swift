@@ -45,7 +45,7 @@ import Testing
       always + [
         .fault(.kill), .fault(.partition), .cap, .show(.faults), .show(.improve),
         .undo,
-        .healAll, .seek(-1), .seek(1), .pause, .faster, .increase, .addMachine, .traffic(up: true),
+        .healAll, .seek(-1), .seek(1), .pause, .faster, .addMachine, .traffic(up: true),
       ]
     ),
     (
@@ -71,7 +71,7 @@ import Testing
       var state = AppState()
       if case .panel(let panel) = binding.context { state.focus = panel }
       let scene = Scene(situation.lesson.start, state, lesson: situation.lesson)
-      let table = KeyTable(dashboard: scene, size: Size(width: 120, height: 40))
+      let table = KeyTable(dashboard: scene)
       let row = HelpDialog.entries(table, scene).firstIndex { $0.intent == binding.intent }
       // The help omits the arrows while they choose a prediction.
       guard let row else { continue }
@@ -79,10 +79,7 @@ import Testing
       // A filter of one space shows the rows that are otherwise hidden.
       inHelp.overlays = [Overlay(.help, filter: " ", row: row)]
       var outcomes = [situation.press([.enter], from: inHelp)]
-      // In a lesson, + and - choose an answer or turn its control, in every panel.
-      if ![.increase, .decrease].contains(binding.intent) {
-        outcomes += binding.keys.map { situation.press([$0], from: state) }
-      }
+      outcomes += binding.keys.map { situation.press([$0], from: state) }
       if let word = binding.word { outcomes.append(situation.type(word, from: state)) }
       let isRefused = outcomes.contains { outcome in
         outcome.message.map { reasons.contains($0) || $0.hasPrefix("This puzzle allows") } == true

@@ -53,20 +53,34 @@ import Testing
     #expect(bench.state.speed == 0.125)
   }
 
-  @Test func focus_digitsAndTab_walkThePanels() {
-    var bench = ReducerBench()
-    for (digit, panel) in zip("123456789".unicodeScalars, PanelCatalog.numbered) {
-      bench.press(.character(digit))
-      #expect(bench.state.focus == panel)
+  @Test(arguments: 2...8) func digit_opensItsZoom_andThreeKeysLeadBack(_ number: Int) throws {
+    let digit = try #require(Key("\(number)"))
+    for back in [.escape, "1", digit] {
+      var bench = ReducerBench()
+      bench.press(number == 3 ? "4" : "3", digit)
+      #expect(bench.state.focus == PanelCatalog.numbered[number - 1] && bench.state.isZoomed)
+      let zoom = bench.state
+      bench.press(.enter, "z")
+      #expect(bench.state == zoom)
+      bench.press(back)
+      #expect(bench.state == AppState())
     }
-    bench.press(.tab)
-    #expect(bench.state.focus == .clients)
-    bench.press(.backTab)
-    #expect(bench.state.focus == .path)
+  }
+
+  @Test func systemDiagram_staysOpenOn9_andZHidesItsNeighbors() {
+    var bench = ReducerBench()
+    bench.press("4", "9", "9")
+    #expect(bench.state.focus == .path && !bench.state.isZoomed)
     bench.press("z")
     #expect(bench.state.isZoomed)
-    bench.press(.escape)
-    #expect(!bench.state.isZoomed)
+    bench.press(.escape, .tab, .backTab)
+    #expect(bench.state == AppState())
+  }
+
+  @Test(arguments: [Key.enter, "d"]) func details_onTheDashboard_areTheSelectedNodes(_ key: Key) {
+    var bench = ReducerBench()
+    bench.press(.down, key)
+    #expect(bench.state.top?.kind == .details(.node(bench.simulation.storageNodes[1])))
   }
 
   @Test func nodes_moves_select() {
@@ -146,7 +160,7 @@ import Testing
     #expect(bench.host("n1")?.slowFactor == 1)
     bench.press("Y", "u")
     #expect(bench.host("n1")?.gray == false)
-    bench.press("4", .right, "-")
+    bench.press("4", .left, .enter)
     let storage = bench.simulation.settings.storage
     bench.press("u")
     #expect(storage != bench.simulation.settings.storage)
@@ -171,7 +185,7 @@ import Testing
     #expect(bench.host("n1")?.state == .up)
   }
 
-  @Test func cache_focused_faultsAimAtTheCacheServer() {
+  @Test func cacheZoom_faultsAimAtTheCacheServer() {
     var bench = ReducerBench()
     bench.press("5", "j")
     #expect(bench.press("K") == [.inject(.kill(host: "c-west"))])
@@ -201,20 +215,9 @@ import Testing
     #expect(bench.simulation.settings == Fixture.running.settings)
   }
 
-  @Test func quorum_panel_plusAndMinusChangeTheChosenNumber() {
+  @Test(arguments: "123456789".unicodeScalars.map { Key.character($0) })
+  func plus_inEveryPanel_changesTheSpeed(_ digit: Key) {
     var bench = ReducerBench()
-    bench.press("4")
-    #expect(bench.state.quorumField == .r)
-    #expect(bench.press("-") == [.inject(.set(path: "storage.r", value: "1"))])
-    bench.press("-")
-    #expect(bench.simulation.settings.storage.r == 1)
-    #expect(bench.state.message?.kind == .error)
-    bench.press(.right)
-    #expect(bench.press("+") == [.inject(.set(path: "storage.w", value: "3"))])
-    bench.press(.right)
-    #expect(bench.press("+") == [.inject(.set(path: "storage.n", value: "4"))])
-    // Elsewhere the same keys change the speed.
-    bench.press("3", "+")
-    #expect(bench.state.speed == 2)
+    #expect(bench.press(digit, "+", "+", "-") == [] && bench.state.speed == 2)
   }
 }

@@ -36,7 +36,7 @@ import Testing
 
   private static var zoomed: AppState {
     var state = AppState()
-    (state.focus, state.isZoomed) = (.ring, true)
+    state.focus = .ring
     return state
   }
 
@@ -176,6 +176,7 @@ import Testing
       points.first { grid[$0.x, $0.y].scalar == "n" && grid[$0.x + 1, $0.y].scalar == "6" })
     bench.press(.mouse(MouseEvent(.click, x: label.x, y: label.y)))
     #expect(bench.state.selectedHost == bench.simulation.hostID(named: "n6"))
+    bench.press("2")
     #expect(Self.screen(bench.simulation, bench.state).text.contains("n6 owns 12%"))
   }
 
@@ -291,7 +292,7 @@ import Testing
     var colors: [Int: Set<RGB>] = [:]
     for panel in [nil, PanelID.ring, .nodes, .quorum, .path] {
       var state = AppState()
-      if let panel { (state.focus, state.isZoomed) = (panel, true) }
+      if let panel { state.focus = panel }
       let cells = Self.screen(cluster, state, 200, 50).cells
       for (letter, digit) in zip(cells, cells.dropFirst())
       where letter.scalar == "n" && (0..<3).map(Role.location).contains(letter.style.role) {
@@ -378,7 +379,7 @@ import Testing
   func innerBands_appearOnlyInTheZoom_withTheirLegend(_ size: (Int, Int), isZoomed: Bool) throws {
     let cluster = try Self.cluster(.ring, [(0.5, .partition(.dataCenter(location: "west")))])
     var state = AppState()
-    (state.focus, state.isZoomed) = (.ring, isZoomed)
+    state.focus = isZoomed ? .ring : .clients
     let grid = Self.screen(cluster, state, size.0, size.1)
     let hasBands = grid.cells.contains {
       (0x2801...0x28FF).contains($0.code) && $0.style.role == .failedArea
@@ -388,7 +389,7 @@ import Testing
 
   @Test func tokenPreview_changesOnlyThePicture_untilEnter() throws {
     var bench = ReducerBench(try Self.cluster())
-    #expect(bench.press("2", "z", .right).isEmpty)
+    #expect(bench.press("2", .right).isEmpty)
     let shares = try Self.placement(.ring, 1...8, tokens: 16).shares
     let largest = NumberFormat.fixed(shares.max()! * 8, 1)
     let owned = NumberFormat.percent(shares[0])

@@ -95,7 +95,6 @@ import Testing
       for (width, height) in [(1, 1), (3, 2), (9, 5), (31, 10), (48, 12), (90, 30)] {
         var state = AppState()
         state.focus = panel.id
-        state.isZoomed = true
         let scene = Scene(cluster, state, cache: cache)
         var canvas = Canvas(width: width + 4, height: height + 4)
         canvas.fill(nil, "#", Style(.failed))
@@ -118,7 +117,8 @@ import Testing
       for height in 21...60 {
         for lesson in [false, true] {
           let layout = Layout(
-            Size(width: width, height: height), focus: .nodes, isZoomed: false, withLesson: lesson)
+            Size(width: width, height: height), focus: .clients, isZoomed: false, withLesson: lesson
+          )
           let area = (layout.visibleTiles.map(\.frame) + [layout.example]).reduce(0) {
             $0 + $1.width * $1.height
           }
@@ -135,12 +135,11 @@ import Testing
     }
   }
 
-  /// The focused panel is always visible.
-  @Test func layouts_focusedPanel_isVisible() {
+  @Test func layouts_openPanel_isVisible() {
     for (width, height) in [(80, 24), (80, 50), (120, 40), (200, 50)] {
       for panel in PanelCatalog.numbered {
         let layout = Layout(
-          Size(width: width, height: height), focus: panel, isZoomed: false, withLesson: false)
+          Size(width: width, height: height), AppState(home: panel), Fixture.running, nil)
         #expect(layout.tile(of: panel) != nil, "\(panel) at \(width)x\(height)")
       }
     }
@@ -153,7 +152,7 @@ import Testing
       var grid = Fixture.draw(cluster, AppState(), width: width, height: height).grid
       func gap() -> Point? { Screen.firstGap(grid, AppState(), cluster, nil) }
       #expect(gap() == nil, "\(width)x\(height)")
-      let layout = Layout(grid.size, focus: .nodes, isZoomed: false, withLesson: false)
+      let layout = Layout(grid.size, focus: .clients, isZoomed: false, withLesson: false)
       let nodes = try #require(layout.tile(of: .nodes)).frame
       grid[nodes.x, nodes.y + 2] = Cell("x", .text)
       #expect(gap() == Point(nodes.x, nodes.y + 2))

@@ -163,7 +163,7 @@ import Testing
 
   private static func zoom(_ cluster: Simulation) -> String {
     var state = AppState()
-    (state.focus, state.isZoomed) = (.nodes, true)
+    state.focus = .nodes
     return Fixture.draw(cluster, state, width: 80, height: 24).grid.text
   }
 

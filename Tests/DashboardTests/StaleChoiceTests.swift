@@ -25,7 +25,7 @@ import Testing
     let context = ReducerContext(size: Size(width: 120, height: 40))
     for simulation in [plain, withPath] {
       for focus in PanelCatalog.ids {
-        for key in "KSPxgowi\r".unicodeScalars.map({ $0 == "\r" ? Key.enter : .character($0) }) {
+        for key in "KSPxgowid\r".unicodeScalars.map({ $0 == "\r" ? Key.enter : .character($0) }) {
           var state = Self.state(focus)
           _ = AppReducer.reduce(&state, key, simulation, context)
           _ = Fixture.draw(simulation, state, width: 120, height: 40)

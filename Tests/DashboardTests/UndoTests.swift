@@ -58,12 +58,12 @@ struct UndoTests {
 
   /// No time passes in these, as in a paused run.
   @Test(arguments: [
-    ("4k--u", [2, 2, 2]), ("4k--uu", [3, 2, 2]), ("4-j-u", [3, 1, 2]), ("au", [3, 2, 2]),
+    ("4h⏎k⏎u", [3, 1, 2]), ("4h⏎k⏎uu", [3, 2, 2]), ("4hk⏎u", [3, 2, 2]), ("au", [3, 2, 2]),
     ("aau", [3, 1, 1]),
   ])
   func undo_takesBackOneKeyPress(keys: String, sizes: [Int]) {
     var bench = ReducerBench()
-    bench.type(keys)
+    for key in keys.unicodeScalars { bench.press(key == "⏎" ? .enter : .character(key)) }
     let storage = bench.simulation.settings.storage
     #expect([storage.n, storage.r, storage.w] == sizes)
   }

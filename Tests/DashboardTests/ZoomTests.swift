@@ -18,7 +18,7 @@ import Testing
 
   private static func zoomed(_ panel: PanelID) -> AppState {
     var state = AppState()
-    (state.focus, state.isZoomed) = (panel, true)
+    state.focus = panel
     return state
   }
 

@@ -39,7 +39,7 @@ struct SignalTests {
     screen.start("web-tier --record r.yaml --film r.cast")
     screen.wait("Clients")
     screen.type("3K")
-    screen.wait("kill n1")
+    screen.wait("K restart n1")
     screen.close()
     for _ in 0..<400 where screen.folder.read("r.cast").isEmpty { usleep(25_000) }
     let recording = screen.folder.read("r.yaml")

@@ -60,7 +60,7 @@ import Testing
 
   @Test func keys_doWhatTheirScreenSays() throws {
     var quorum = try ScriptedScreen(lesson: "any-three")
-    quorum.expect("5 0 Enter 4 +", says: ["R=3"])
+    quorum.expect("5 0 Enter 4 Right Enter 1", says: ["R=3"])
     #expect(quorum.simulation.settings.storage.r == 3)
     var timeout = try ScriptedScreen(lesson: "only-a-timeout")
     let evidence = timeout.text(after: "0 Enter + +11")

@@ -10,7 +10,7 @@ import Testing
 /// Panel 6 says what each action cost, and what it is compared with.
 @Suite struct CostPanelTests {
   @Test func lostWrites_areThoseOfARunWithTheActionAndOneWithout() throws {
-    let lost = try ["+2 +5", "+2 a +5 6 z"].map { keys in
+    let lost = try ["+2 +5", "+2 a +5 6"].map { keys in
       var screen = try ScriptedScreen(builtIn: "default")
       return (text: screen.text(after: keys), count: screen.simulation.loss.writes)
     }
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test func lostWrites_stayWhenTheBaselineFallsBehind() throws {
-    let pairs = try ["+3 B +12 6 z", "+3 B +16 6 z"].map { keys in
+    let pairs = try ["+3 B +12 6", "+3 B +16 6"].map { keys in
       var screen = try ScriptedScreen(builtIn: "global-write")
       return screen.text(after: keys).firstMatch(of: /writes lost \d+ → \d+/).map { String($0.0) }
     }
@@ -64,7 +64,7 @@ import Testing
       "client.discovery=reconnect", "client.down_after=1200ms")
     screen.expect("+2 Down Y +7", says: ["+ writes lost"])
     let before = screen.simulation.loss.writes
-    screen.expect("D +6 6 z", says: ["D remove n2"])
+    screen.expect("D +6 6", says: ["D remove n2"])
     #expect(!screen.text(after: "").contains(/writes lost [\d,]+ →/))
     #expect(screen.simulation.loss.writes >= before + 10)
   }
@@ -72,7 +72,7 @@ import Testing
   /// The hot key causes most of the conflicts, which the burst's row must not count.
   @Test func lostWrites_areCountedUntilTheNextFault() throws {
     var screen = try ScriptedScreen(builtIn: "wars")
-    let before = screen.text(after: "+5 B +3 6 z")
+    let before = screen.text(after: "+5 B +3 6")
     let losses = try #require(
       before.firstMatch(of: /writes lost [\d,]+ → [\d,]+ in 3s/), "\(before)")
     screen.expect("H +5", says: [String(losses.0)])
@@ -80,7 +80,7 @@ import Testing
 
   @Test func lossesAfterANewSetting_areNotTheEarlierFaults() throws {
     var screen = try ScriptedScreen(builtIn: "burst-overload")
-    let rows = screen.text(after: "+2 B +5 a +2 6 z").split(separator: "\n").filter {
+    let rows = screen.text(after: "+2 B +5 a +2 6").split(separator: "\n").filter {
       $0.contains(/writes lost [\d,]+ →/)
     }
     #expect(rows.count == 1 && rows[0].contains("R=1 W=1"), "\(rows)")
@@ -90,7 +90,7 @@ import Testing
     var screen = try ScriptedScreen(product: "cassandra", nodes: "a=2,b=1")
     _ = screen.text(after: "+11 P Enter +27")
     let before = screen.simulation.lostWrites.count
-    let text = screen.text(after: "U +60 6 z")
+    let text = screen.text(after: "U +60 6")
     let partition = try #require(screen.simulation.faults.first)
     let inRow = try #require(text.firstMatch(of: /writes lost \d+ → (\d+)/), "\(text)").1
     // The count at the recovery also has the few overwrites that happen without any fault.
@@ -131,7 +131,7 @@ import Testing
 
   @Test func repeatedFault_goesOnBeingMeasured() throws {
     var screen = try ScriptedScreen(small: "cache-loss")
-    let text = screen.text(after: "+3 L +3 L +6 6 z")
+    let text = screen.text(after: "+3 L +3 L +6 6")
     let pair = try #require(text.firstMatch(of: /first 8s: writes failed 0% → (\d+)%/), "\(text)")
     let run = screen.simulation
     let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)

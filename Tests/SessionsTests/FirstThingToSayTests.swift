@@ -39,7 +39,7 @@ import Testing
     var screen = try ScriptedScreen(product: product, nodes: "a=2,b=1")
     let gossip = ["Gossip", "observer", "declared dead", "seen as alive", "suspect"]
     screen.expect(
-      "+1 ':partition data-center b' Enter +1 3 Enter Enter",
+      "+1 ':partition data-center b' Enter +1 d",
       says: ["Links to other nodes", "n2    connected", "n3    partitioned"],
       not: gossip)
     let matrix = screen.text(after: "Esc 7")
@@ -50,7 +50,7 @@ import Testing
 
   @Test func quorumGrid_leavesOutStaleReadsFromTheCache() throws {
     var screen = try ScriptedScreen(builtIn: "default", "workload.rate=150", "workload.keys=5")
-    let text = screen.text(after: "+1 4 z +1")
+    let text = screen.text(after: "+1 4 +1")
     #expect(screen.simulation.metrics.total.staleFromCache > 0)
     #expect(text.contains("the database alone"))
     // R+W > N holds for six of the nine settings.
@@ -58,15 +58,10 @@ import Testing
   }
 
   @Test func replicationFactor_stopsAtTheNumberOfNodes() throws {
-    var screen = try Self.cluster("cluster: {nodes: {a: 4}}", "workload: {rate: 20}")
-    screen.expect("+1 4 Up + +", says: ["N can't exceed the number of nodes, 4"])
+    var screen = try Self.cluster(
+      "cluster: {nodes: {a: 4}}", "workload: {rate: 0}", "opens: {screen: messages, sandbox: true}")
+    screen.expect("+1 S-Tab + +", says: ["N can't exceed the number of nodes, 4"])
     #expect(screen.simulation.settings.storage.n == 4)
-  }
-
-  @Test func namedConsistencyLevel_isNotChangedByPlus() throws {
-    var screen = try ScriptedScreen(product: "riak", nodes: "a=5")
-    screen.expect("+1 4 +", says: ["The level is QUORUM"])
-    #expect(screen.simulation.pastActions.isEmpty)
   }
 
   @Test func replicasMoved_areKeyReplicas_andAreCountedPastTheNextAction() throws {

@@ -21,7 +21,7 @@ import Testing
 
   private static let screens =
     ["", "I", ".", "w", "w Tab", "w Enter", "x", "p", "p e", "c", "M", "V", ": h e a l Space"]
-    + (1...9).flatMap { ["\($0) z", "\($0) Enter"] }
+    + (1...9).flatMap { ["\($0)", "\($0) d"] } + ["z", "9 z"]
 
   /// The words that would tell what has happened.
   private func telltales(_ action: Action) -> [String] {

@@ -25,7 +25,7 @@ import Testing
     #expect(live.state.top == nil && live.simulation.activeFaultTimelines.count == 1)
   }
 
-  @Test(arguments: ["2-6 panels", "9 diagram", "O databases"])
+  @Test(arguments: ["2-5 look inside", "9 diagram", "O databases"])
   func firstScreen_hasAClickableHint(_ hint: String) throws {
     var live = try LiveDashboard()
     let before = live.state
@@ -34,7 +34,8 @@ import Testing
   }
 
   @Test(arguments: [
-    (". ?", "In the message view", "Write the key"), ("4 ?", "In this panel", "Select N, R or W"),
+    (". ?", "In the message view", "Write the key"),
+    ("4 ?", "In this panel", "Preview another value"),
     ("9 ?", "In this panel", "Add a machine"), ("P ?", "In this dialog", "Esc"),
   ])
   func help_startsWithTheKeysOfTheScreen(keys: String, heading: String, row: String) throws {
@@ -61,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "K +4 w", "3 Enter Enter", "P", "x", "O", "O Enter", "O Enter Enter", "?", ",", "t",
+    "K +4 w", "3 d", "P", "x", "O", "O Enter", "O Enter Enter", "?", ",", "t",
   ])
   func everyDialog_showsEsc(_ keys: String) throws {
     var live = try LiveDashboard("default", ["workload.rate=100"])

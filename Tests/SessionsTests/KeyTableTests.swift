@@ -7,28 +7,28 @@ import Testing
 
 /// On every screen, the footer and the help agree with what the keys do.
 @Suite struct KeyTableTests {
-  private static let panels = (1...9).flatMap { ["\($0)", "\($0) z", "\($0) z Enter"] }
+  private static let panels = (1...9).flatMap { ["\($0)", "\($0) d"] } + ["9 z"]
 
   /// The ways to each screen, by cluster or lesson.
   private static let screens: [(start: String, paths: [String])] = [
     (
       "default",
       panels + [
-        "", "5 z Right", ".", ". Tab", "w", "w Tab", "x", "x Down", "P", "?", ",", ", t t l", "d",
+        "", "5 Right", ".", ". Tab", "w", "w Tab", "x", "x Down", "P", "?", ",", ", t t l",
         "p", "c", "O", ":", "/", "f", "F", "I", "O Enter", "O Enter Enter", "O Enter Enter r", "t",
         "t Left", "t q u o r u m",
       ]
     ),
     (
       "default K +1 P Enter +3",
-      ["", "2", "3", "3 Enter Enter", "4 z", "6", "9", "w", "w Enter", "V"]
+      ["", "2", "3", "3 d", "4", "6", "9", "w", "w Enter", "V"]
     ),
-    ("failover-async", ["", "2", "3", "3 Enter Enter", "4", "4 z", "5", "9", ".", "M"]),
-    ("raft-dc-outage", ["", "2", "3", "3 z", "4", "4 z", ".", ". Tab"]),
+    ("failover-async", ["", "2", "3", "3 d", "4", "5", "9", ".", "M"]),
+    ("raft-dc-outage", ["", "2", "3", "4", ".", ". Tab"]),
     ("web-shop", ["", "Right", "Left", "Right Right Right", "5", "Enter"]),
     ("lesson prove-cap", ["", "P Enter +1", "Esc"]),
-    ("lesson pacelc", ["", "Enter", "Enter 4 z", "n", "n Enter n Enter n Enter n Enter"]),
-    ("lesson the-slow-captain", ["", "3 Enter", "x"]),
+    ("lesson pacelc", ["", "Enter", "z", "Enter 4", "n", "n Enter n Enter n Enter n Enter"]),
+    ("lesson the-slow-captain", ["", "3", "d", "x"]),
     ("lesson village-bank", ["", "Enter"]), ("lesson broken-promise", [""]),
     ("lesson url-shortener", ["", "n", "n Enter", "n Enter 1", "n Enter 1 Enter"]),
     ("lesson grow", ["", "Enter +1", "Enter +12"]),
@@ -168,7 +168,7 @@ import Testing
 
   @Test(arguments: ["raft-dc-outage", "failover-async", "default"])
   func kill_inTheQuorumZoom_hitsAReplicaOnScreen(_ name: String) throws {
-    var live = try start(name + " +1 4 z")
+    var live = try start(name + " +1 4")
     let scene = table(live).1
     let leader = QuorumPanel.group(scene).flatMap { scene.leaders.groupLeaders[$0] }
     let victim = scene.name(leader ?? scene.replicas[0])

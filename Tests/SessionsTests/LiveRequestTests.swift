@@ -38,7 +38,7 @@ import Testing
     _ simulation: Simulation, zoom panel: PanelID, showsMotion: Bool = true
   ) -> Canvas {
     var state = AppState()
-    (state.focus, state.isZoomed) = (panel, true)
+    state.focus = panel
     state.followedKey = "user:1"
     state.profile.showsMotion = showsMotion
     var canvas = Canvas(width: size.width, height: size.height)
@@ -148,7 +148,7 @@ import Testing
       var screen = try ScriptedScreen(small: "default")
       return screen.text(after: keys).split(separator: "\n")[6...17].map(String.init)
     }
-    let keys = "+2 P Enter 2 z +4"
+    let keys = "+2 P Enter 2 +4"
     #expect(try panels(after: keys + " Space") == panels(after: keys + " +1 Space ["))
     #expect(try panels(after: keys + " Space") != panels(after: keys + " +0.2 Space"))
   }

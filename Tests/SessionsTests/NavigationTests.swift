@@ -18,8 +18,8 @@ import Testing
   }
 
   private static let moves = [
-    "K", "K", "Z", "Z", "b", "4", "9", "2 Enter", "5 z", "z", "Tab", ".", "w", "w Tab", "w Tab t",
-    "x", "3 Enter Enter", "6 Enter",
+    "K", "K", "Z", "Z", "b", "4", "9", "2", "5", "z", "d", ".", "w", "w Tab", "w Tab t",
+    "x", "3 d", "6",
     "x Tab", "?", ",", "O", "O r a f t Enter", "O Enter", "O Down Enter", "t", "t Enter", "t w",
     "t End Enter", "t Down Enter", "f 1 Enter", "Enter", "X", "Esc", "Esc", "Esc", "Esc", "Esc",
   ]
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test(arguments: zip(1...4 as ClosedRange<UInt64>, Settings.Engine.allCases))
-  func randomTrip_goesInWithEnter_andOutWithEsc(_ seed: UInt64, _ engine: Settings.Engine) throws {
+  func randomTrip_goesInWithADigit_andOutWithEsc(_ seed: UInt64, _ engine: Settings.Engine) throws {
     var live = try LiveDashboard("default", Self.light + ["storage.engine=\(engine.rawValue)"])
     var random = seed
     func draw(below count: Int) -> Int {
@@ -102,14 +102,12 @@ import Testing
     while !panels.isEmpty {
       let panel = panels.remove(at: draw(below: panels.count))
       live.play(["K", "P Enter", "U", "a", "Down"][draw(below: 5)] + " +0.5 \(panel)")
-      if (2...6).contains(panel) {
-        #expect(live.session.shown.line(23).contains("  Enter zoom"), "\(live.text)")
-        live.play("Enter")
+      if (2...8).contains(panel) {
         #expect(!live.text.contains("1 Clients") && live.state.top == nil, "\(live.text)")
-        #expect(live.session.shown.line(23).contains("Enter details"), "\(live.text)")
+        #expect(live.session.shown.line(23).contains("d details"), "\(live.text)")
       }
       let above = location(live)
-      live.play("Enter")
+      live.play("d")
       #expect(live.state.top != nil && location(live).dropLast() == above[...], "\(live.text)")
       live.play("Esc")
       #expect(location(live) == above)
@@ -119,23 +117,47 @@ import Testing
   }
 
   @Test(arguments: ["Hash ring", "Gossip", "Quorum", "Cache hit", "Break something"])
-  func doubleClick_zooms_andThenShowsDetails(_ title: String) throws {
+  func doubleClick_onATitle_onlyZooms(_ title: String) throws {
     var live = try LiveDashboard("default", Self.light)
-    try live.click(title, .doubleClick)
-    #expect(live.state.isZoomed && live.state.top == nil, "\(live.text)")
-    live.press(.mouse(MouseEvent(.doubleClick, x: 6, y: 1)))
-    #expect(live.state.top?.kind.name == "details", "\(live.text)")
+    let lines = (0..<24).map(live.session.shown.line)
+    let y = try #require(lines.firstIndex { $0.contains(title) })
+    let start = try #require(lines[y].firstRange(of: title)).lowerBound
+    for action in [MouseEvent.Action.click, .doubleClick] {
+      live.press(.mouse(MouseEvent(action, x: lines[y][..<start].count, y: y)))
+      #expect(live.state.isZoomed && live.state.top == nil, "\(live.text)")
+    }
+    #expect(live.simulation.actionLog.isEmpty)
   }
 
-  /// The first click selects the quorum's panel, which puts its squares under the mouse.
-  @Test(arguments: [("K kill n1", "K kill n1"), ("newer writes", "■ ■ ■")])
-  func doubleClick_changesNothingElse(first: String, second: String) throws {
+  @Test(arguments: ["K kill n1", "newer writes"])
+  func doubleClick_inAPanel_changesNothingElse(_ text: String) throws {
     var live = try LiveDashboard("default", Self.light)
-    live.play("K +3")
+    live.play("K Down +3")
     let hash = live.simulation.stateHash
-    try live.click(first)
-    try live.click(second, .doubleClick)
+    try live.click(text)
+    try live.click(text, .doubleClick)
     #expect(live.state.isZoomed && live.simulation.stateHash == hash, "\(live.text)")
+  }
+
+  @Test(arguments: 2...8) func topRow_ofAZoom_saysWhatClientsGet(_ digit: Int) throws {
+    var live = try LiveDashboard("default", ["workload.rate=100"])
+    live.play("+1 \(digit) +1")
+    #expect(!live.session.shown.line(0).contains("%"), "\(live.text)")
+    live.play("P Enter +6")
+    let line = live.session.shown.line(0)
+    #expect(line.contains(/✂ east.* \d+%.* fail/), "\(line)")
+    live.play("':kill n1, c-east' Enter +4")
+    #expect(live.session.shown.line(0).contains(/\d+%.* fail/), "\(live.text)")
+  }
+
+  @Test func z_zoomsInOnALessonsPanel_whileDigitsAnswer() throws {
+    var live = try LiveDashboard("default", Self.light)
+    live.command("lesson any-three")
+    let lesson = location(live)
+    live.play("5 z z")
+    #expect(live.state.lessonStep.typed.text == "5" && location(live) == lesson + ["Quorum"])
+    live.play("Esc Enter 2 1")
+    #expect(location(live) == lesson)
   }
 
   @Test func enter_afterARequestByHand_showsItsMessages() throws {
@@ -170,7 +192,7 @@ import Testing
     #expect(live.session.shown.line(0).contains(parts.joined(separator: " › ")), "\(live.text)")
   }
 
-  @Test(arguments: ["t", "O"], ["", "Space +3 s", "K Z", "4 z Esc"])
+  @Test(arguments: ["t", "O"], ["", "Space +3 s", "K Z", "4 Esc"])
   func figure_returnsToItsMenu(menu: String, keys: String) throws {
     var live = try LiveDashboard("default", Self.light)
     live.play("\(menu) \(typed("ddia-9-6"))")
@@ -207,27 +229,13 @@ import Testing
   @Test func cluster_isNamedByWhatWasChosen() throws {
     var live = try LiveDashboard("default", Self.light)
     live.session.perform([.openWith(["ring.vnodes=64"])])
-    live.play("4 z")
+    live.play("4")
     #expect(live.session.shown.line(0).contains("Leaderless, 64 tokens › Quorum"), "\(live.text)")
     live.play("K P Enter +1 Space")
     let line = live.session.shown.line(0)
     #expect(line.contains("…") && line.contains("7 of 8 up") && line.contains("west"), "\(line)")
     live.play("b O r a f t Enter")
     #expect(location(live) == ["Raft"] && live.session.workspace.name == "default")
-  }
-
-  @Test(arguments: ["Esc", "z"]) func plus_afterAZoom_changesTheSpeed(_ key: String) throws {
-    var live = try LiveDashboard("default", Self.light)
-    live.play("4 z \(key) + +")
-    #expect(live.state.speed == 4 && live.simulation.actionLog.isEmpty)
-    live.play("4 + + +")
-    #expect(live.simulation.settings.storage.r == 3)
-  }
-
-  @Test func tab_staysInItsZoom() throws {
-    var live = try LiveDashboard("default", Self.light)
-    live.play("1 z Tab")
-    #expect(location(live) == ["Leaderless", "Clients"])
   }
 
   @Test(arguments: ["around", "nine", "one", "quite"])

@@ -91,7 +91,7 @@ import Testing
   /// The cache's one key expires every few seconds, so half a second can have no hit at all.
   @Test func hitRatio_isOfTheRequestsThatTheHeadlineDescribes() throws {
     var screen = try ScriptedScreen(small: Catalog.find("stampede", folder: nil))
-    let text = screen.text(after: "+11 Down Y +9 P Enter +5 4")
+    let text = screen.text(after: "+11 Down Y +9 P Enter +5")
     let ratio = try #require(text.firstMatch(of: /│ east [▆▁]+ (\d+)%/), "\(text)")
     #expect(text.contains("failed    3%") && Int(ratio.1)! > 80, "\(text)")
   }

@@ -46,7 +46,7 @@ import Testing
 
   @Test func everyQuorum_showsWhatReadsAndWritesGet() throws {
     var opening = try ScriptedScreen(small: Self.opening([]))
-    let grid = opening.text(after: "+1 P Enter +6 4 z +0.1")
+    let grid = opening.text(after: "+1 P Enter +6 4 +0.1")
     let cells = ["reads", "writes"].map { kind in
       grid.matches(of: /(reads|writes) +\S+ (\d+)% fail/).filter { $0.1 == kind }
         .map { 100 - Double($0.2)! }

@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "?", "? PgDn", "? PgDn PgDn", "? End", "O", "O End", "O Enter", "P", "d", ",", "w Tab",
+    "?", "? PgDn", "? PgDn PgDn", "? End", "O", "O End", "O Enter", "P", ",", "w Tab",
   ])
   func menus_cutNoText(_ keys: String) throws {
     var live = try LiveDashboard()

@@ -14,9 +14,9 @@ import Testing
   func quorumGrid_inAnotherRun_isMeasuredAgain(_ restart: String) throws {
     var live = try LiveDashboard("default", ["workload.rate=50"])
     func failedWithMajorities() throws -> Int {
-      live.play("4 z")
+      live.play("4")
       live.settle()
-      live.play("z 1")
+      live.play("1")
       let dial = QuorumPanel.dials(live.simulation)[0]
       let figures = live.session.workspace.drawCache.dialStudy.figures(
         of: dial, in: live.simulation)

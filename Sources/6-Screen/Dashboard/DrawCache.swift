@@ -56,7 +56,7 @@ public final class DrawCache {
   ) {
     // Silences grow between two metrics samples, and the zoom draws them as they do.
     let showsSilences =
-      state.isZoomed && state.focus == .nodes && record.nodes.count < GossipSnapshot.minNodes
+      state.focus == .nodes && record.nodes.count < GossipSnapshot.minNodes
     // No panel shows the speed, or what happens in a dialog that dims it.
     var shown = state
     shown.speed = 1
@@ -129,7 +129,7 @@ final class PictureCache {
   }
   private var panels: [Part: Drawn] = [:]
   /// The wordings of the top row, which last as long as the panels' drawings.
-  var topRow: (health: [Phrase], extras: [Phrase])?
+  var topRow: (health: [Phrase], harm: [Phrase], extras: [Phrase])?
 
   /// Discards the cached drawing of every panel. Call this whenever the metrics are sampled, and
   /// after each user action.

@@ -107,26 +107,21 @@ struct Layout: Equatable {
     var tiles: Tiles = []
     if content.isDesigning {
       tiles = [(.cluster, area)]
-    } else if isZoomed, focus != .lesson {
+    } else if isZoomed {
       tiles = [(focus, area)]
     } else if content.showsSystem {
-      tiles = [.path, .lesson, .clients].contains(focus) ? Self.system(area) : [(focus, area)]
-    } else if focus == .path, area.height >= 14 {
-      tiles = Self.system(area, costRows: area.height >= 34 ? 6 : 3)
+      tiles = Self.system(area)
+    } else if focus == .path {
+      tiles =
+        area.height < 14 ? [(focus, area)] : Self.system(area, costRows: area.height >= 34 ? 6 : 3)
     } else if hasRoom {
       let rows = Rows(area, content, mayHaveExample: !withLesson)
       tiles =
-        withLesson ? Self.besideLesson(area, focus, content) : Self.dashboard(area, rows, content)
+        withLesson ? Self.besideLesson(area, content) : Self.dashboard(area, rows, content)
       tiles.removeAll { $0.frame.isEmpty }
-      if focus != .lesson, !tiles.contains(where: { $0.panel == focus }) {
-        // If the layout has no place for the focused panel, that panel takes the whole area.
-        tiles = [(focus, area)]
-      } else if rows.example > 0, let cost = tiles.firstIndex(where: { $0.panel == .cost }) {
+      if rows.example > 0, let cost = tiles.firstIndex(where: { $0.panel == .cost }) {
         (tiles[cost].frame, example) = tiles[cost].frame.splitBottom(rows.example)
       }
-    } else if ![.clients, .nodes, .lesson].contains(focus) {
-      // The small screen stands in for those three, and no other may get keys without being seen.
-      tiles = [(focus, area)]
     }
     visibleTiles = tiles.map(Tile.init)
   }
@@ -249,7 +244,7 @@ struct Layout: Equatable {
 
   /// Places the clients panel above the panel that the lesson focuses on. A lesson that names no
   /// panel gets all of them if there is room.
-  private static func besideLesson(_ area: Rect, _ focus: PanelID, _ content: Content) -> Tiles {
+  private static func besideLesson(_ area: Rect, _ content: Content) -> Tiles {
     let isWide = area.width >= 76
     if let nodeRows = content.nodeRows, area.height < 22 {
       // The headline alone says more than some of the clients' figures without the others.
@@ -265,11 +260,10 @@ struct Layout: Equatable {
       return [(.clients, subject), (.cache, hosts)]
     }
     let taught = content.instrument ?? (content.hasWebTier ? .path : .nodes)
-    let shown = focus == .lesson || focus == .clients ? taught : focus
-    if !content.hasClients, !isWide || content.instrument != nil { return [(shown, area)] }
+    if !content.hasClients, !isWide || content.instrument != nil { return [(taught, area)] }
     let least = taught == .cluster && area.height >= 21 ? 6 : 4
     let (clients, rest) = area.splitTop(area.height >= 32 ? 9 : area.height >= 26 ? 6 : least)
-    if !isWide { return [(.clients, clients), (shown, rest)] }
+    if !isWide { return [(.clients, clients), (taught, rest)] }
     if taught == .path, area.height >= 32 { return [(.clients, clients), (.path, rest)] }
     if taught == .cluster {
       let (chart, below) = area.splitTop(max(clients.height, area.height / 3))

@@ -8,7 +8,7 @@ protocol Panel: SendableMetatype {
   static func draw(_ scene: Scene, _ canvas: inout Canvas)
   /// Moves the selection in the panel. By default, it moves through the nodes.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene)
-  /// The dialog that opens when the user presses Enter in this panel.
+  /// The dialog that `d` opens. By default, it has the selected host's details.
   static func detail(_ scene: Scene) -> Overlay
   /// The dials of the panel's zoom. This is called for every frame, so it must be cheap.
   static func dials(_ simulation: Simulation) -> [Dial]
@@ -19,12 +19,19 @@ extension Panel {
     NodesPanel.selectNode(move, &state, scene)
   }
 
+  static func detail(_ scene: Scene) -> Overlay {
+    let host = scene.selectedHost ?? scene.nodes[0]
+    if host.kind == .storage { return .details(.node(host.id)) }
+    return .details(CachePanel.selectedServer(scene).map { .cache($0) } ?? .server(host.id))
+  }
+
   static func dials(_ simulation: Simulation) -> [Dial] { [] }
 
   static func drawTitle(
     _ title: String, note: Phrase = "", _ scene: Scene, _ canvas: inout Canvas
   ) {
-    canvas.title(PanelCatalog.digit(id), title, note, focused: scene.state.focus == id)
+    canvas.title(PanelCatalog.digit(id), title, note)
+    canvas.clickable(Rect(x: 1, y: 0, width: title.columns + 4, height: 1), .title(id))
   }
 }
 

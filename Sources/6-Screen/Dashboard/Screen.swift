@@ -29,7 +29,7 @@ public enum Screen {
       canvas.fill(layout.footer, " ", Style(.text, on: .bar))
       if top == nil {
         scene.pictures.draw(.footer, at: layout.footer, &canvas) {
-          KeyTable(dashboard: scene, size: size).drawFooter(scene, &$0)
+          KeyTable(dashboard: scene).drawFooter(scene, &$0)
         }
       }
       if layout.visibleTiles.isEmpty { SmallScreen.draw(scene, layout.area, &canvas) }

@@ -3,23 +3,53 @@ import ClusterSim
 import Formatting
 
 /// The top row. It shows the time, where the user is, the live nodes and partitions, and then as much
-/// of the load and of the keys `O` and `9` as fits.
+/// of the load and of the keys `O` and `9` as fits. A zoom hides the clients' panel, so there any harm to
+/// clients takes the place of the load.
 enum StatusLine {
   /// The fewest columns to which the location is shortened to make room for a fault.
   private static let minLocation = 12
+  /// The least space before the right end.
+  private static let gap = 3
+  private static let separator = " › "
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     canvas.fill(nil, " ", Style(.text, on: .bar))
     let time = time(scene, isNarrow: canvas.width < 56)
     let parts = scene.location
-    let room = canvas.width - time.columns - 1
-    let (health, extras) = scene.pictures.topRow ?? (health(scene), extras(scene))
-    scene.pictures.topRow = (health, extras)
-    let fitting = health.first { location(parts).columns + $0.columns <= room } ?? health.last!
+    let (health, harms, extras) =
+      scene.pictures.topRow
+      ?? (health(scene), scene.state.isZoomed ? Headline(scene).harmWordings : [], extras(scene))
+    scene.pictures.topRow = (health, harms, extras)
+    var room = canvas.width - time.columns - 1
+    let spare = room - location(parts).columns - health.last!.columns - gap
+    let harm = harms.first { $0.columns <= spare } ?? harms.last
+    room -= harm.map { $0.columns + gap } ?? 0
+    // The faults give way before the name of the zoom does.
+    let isCrowded =
+      harm != nil && minLocation / 2 + parts.last!.columns + health.last!.columns > room
+    let fitting =
+      health.first { location(parts).columns + $0.columns <= room }
+      ?? (isCrowded ? "" : health.last!)
     let place = location(parts, within: max(minLocation, room - fitting.columns))
     let x = canvas.phrase(0, 0, time + place + fitting, on: .bar)
-    canvas.phraseRight(
-      canvas.width - 1, 0, .longest(extras, within: canvas.width - x - 4), on: .bar)
+    markWayBack(place, of: parts, x: time.columns, &canvas)
+    let end = Phrase.longest(harm.map { [$0] } ?? extras, within: canvas.width - x - 1 - gap)
+    canvas.phraseRight(canvas.width - 1, 0, end, on: .bar)
+  }
+
+  /// Lets a click on a part of the location go back to it, and one on the last part by one step.
+  private static func markWayBack(
+    _ place: Phrase, of parts: [String], x: Int, _ canvas: inout Canvas
+  ) {
+    guard parts.count > 1 else { return }
+    let shown = place.text.split(separator: separator)
+    var x = x
+    for (index, part) in shown.enumerated() {
+      // Some parts in the middle may be left out.
+      let steps = index == 0 ? parts.count - 1 : max(1, shown.count - 1 - index)
+      canvas.clickable(Rect(x: x, y: 0, width: part.columns, height: 1), .back(steps: steps))
+      x += part.columns + separator.columns
+    }
   }
 
   /// Draws the top row of a page that fills the screen.
@@ -31,13 +61,15 @@ enum StatusLine {
     let place = location(parts, within: max(least, canvas.width - 2 - subtitle.columns))
     let end = canvas.phrase(
       1, 0, .longest([place + subtitle, place], within: canvas.width - 1), on: .bar)
+    markWayBack(place, of: parts, x: 1, &canvas)
     if end + page.note.columns + 2 < canvas.width {
       canvas.phraseRight(canvas.width - 1, 0, page.note, on: .bar)
     }
   }
 
   private static func location(_ parts: [String]) -> Phrase {
-    parts.dropLast().reduce(Phrase()) { $0 + Phrase($1) + .soft(" › ") } + .strong(parts.last ?? "")
+    parts.dropLast().reduce(Phrase()) { $0 + Phrase($1) + .soft(separator) }
+      + .strong(parts.last ?? "")
   }
 
   /// Shortens the longest name first: `Leaderless, 64 tokens › Quorum` becomes `Leaderless, 6… ›
@@ -85,12 +117,13 @@ enum StatusLine {
     let (nodes, fault) = (up(scene), faults(scene))
     let briefNodes = up(scene, isBrief: true)
     let otherRun: Phrase = scene.status.hasOtherFork ? .key("v") + .soft(" other run") : ""
+    var timeless: Phrase { faults(scene, isBrief: true, hasDuration: false) }
     let isDamaged = nodes.parts.contains { $0.style.role == .failed }
     return [
       joined(nodes, otherRun, fault), joined(nodes, fault), joined(briefNodes, fault),
       joined(isDamaged ? briefNodes : "", fault),
       joined(isDamaged ? briefNodes : "", faults(scene, isBrief: true)),
-    ]
+    ] + (scene.state.isZoomed ? [joined(isDamaged ? briefNodes : "", timeless)] : [])
   }
 
   /// The wordings of the right end, the longest first.
@@ -151,7 +184,9 @@ enum StatusLine {
   }
 
   /// Describes the active partition and its duration, or says that it has healed.
-  private static func faults(_ scene: Scene, isBrief: Bool = false) -> Phrase {
+  private static func faults(_ scene: Scene, isBrief: Bool = false, hasDuration: Bool = true)
+    -> Phrase
+  {
     switch scene.situation.status {
     case .partitioned(let shape, let since):
       let count = scene.simulation.activeFaultTimelines.count {
@@ -175,7 +210,7 @@ enum StatusLine {
         ?? shape.label(scene.simulation)
       // A label such as `one way, blocking n1 → n2` is a remark, which no verb can follow.
       let verb = label.text.contains(",") ? "," : isBrief ? "" : " partitioned"
-      return .bold("✂ ", .failed) + label + "\(verb) for \(seconds)s"
+      return .bold("✂ ", .failed) + label + (hasDuration ? "\(verb) for \(seconds)s" : "")
     case .healing, .healed:
       let names = scene.simulation.shortLocationNames
       guard case .partition(let shape)? = scene.simulation.lastEndedFault?.action,

@@ -122,7 +122,7 @@ extension Session {
     (timeline.objectives, timeline.assumptions) = (old.objectives, old.assumptions)
     timeline.duration = old.duration
     state.followedKey = key
-    if focus != .lesson { state.focus = focus }
+    if ![.lesson, .cluster].contains(focus) { state.focus = focus }
     return true
   }
 

@@ -34,7 +34,7 @@ final class Workspace {
   /// The point of the run up to which `drawCache` has measured.
   private var measured: Timeline.Moment
 
-  /// Creates the workspace of a cluster. The system diagram gets the focus if requests pass through
+  /// Creates the workspace of a cluster. It opens on the system diagram if requests pass through
   /// other tiers, such as a CDN, before they reach the web servers.
   init(_ name: String, _ timeline: Timeline) {
     (self.name, self.timeline, measured) = (name, timeline, timeline.moment)

@@ -30,14 +30,14 @@ extension Trial {
 private struct TruncationSearch {
   static let names = Catalog.names + Catalog.lessonNames
   static let sizes = [(80, 24), (100, 30), (120, 40)].map { Size(width: $0.0, height: $0.1) }
-  /// The keys that open each panel, its zoom and its details, and each dialog about the cluster.
+  /// The keys that open each panel and its details, and each dialog about the cluster.
   static let screens =
-    [""] + (1...9).flatMap { ["\($0)", "\($0) z", "\($0) z Enter"] } + [
-      "P", "x", "x Tab", "w", "w Tab", "w Enter", "M", "V", ".",
+    [""] + (1...9).flatMap { ["\($0)", "\($0) d"] } + [
+      "9 z", "P", "x", "x Tab", "w", "w Tab", "w Enter", "M", "V", ".",
     ]
   /// The keys that open the dialogs that look alike on every cluster.
   static let menus = [
-    "?", "? PgDn", "? PgDn PgDn", "? PgDn PgDn PgDn", "? End", "O", "O End", "O Enter", "t", "d",
+    "?", "? PgDn", "? PgDn PgDn", "? PgDn PgDn PgDn", "? End", "O", "O End", "O Enter", "t",
     ",",
     "p", "I", ":",
   ]

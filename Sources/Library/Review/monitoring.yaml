@@ -125,7 +125,7 @@ review:
     Dial:
       means: >
         Here, a table that compares a few values of one setting, with what each would gain and cost. On the
-        dashboard, Enter opens one on panels 2 to 5.
+        dashboard, the keys 2 to 5 open one.
       see: default
     SLI:
       means: >

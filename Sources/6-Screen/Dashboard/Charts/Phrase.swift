@@ -109,13 +109,12 @@ extension Canvas {
   }
 
   /// Draws a panel's title over the dividing line in the panel's first row. The title consists of
-  /// the digit that selects the panel, the panel's name and a right-aligned note. The note is
+  /// the digit that opens the panel, the panel's name and a right-aligned note. The note is
   /// omitted if it does not fit.
-  mutating func title(_ number: Int?, _ title: String, _ note: Phrase = "", focused: Bool = false) {
+  mutating func title(_ number: Int?, _ title: String, _ note: Phrase = "") {
     var x = 1
     if let number { x = phrase(x, 0, Phrase(" ") + .key("\(number)")) }
-    let style = Style(.strong, focused ? [.bold, .underline] : .bold)
-    x = phrase(x, 0, Phrase(" ") + Phrase(title, style) + Phrase(" "))
+    x = phrase(x, 0, Phrase(" ") + Phrase(title, Style(.strong, .bold)) + Phrase(" "))
     let start = width - note.columns - 3
     guard !note.isEmpty, start >= x else { return }
     phrase(start, 0, Phrase(" ") + note + Phrase(" "))

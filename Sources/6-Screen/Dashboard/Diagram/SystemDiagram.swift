@@ -13,7 +13,7 @@ struct SystemDiagram {
   private var bottleneck: Bottleneck? { scene.marksBottleneck ? scene.bottleneck : nil }
 
   /// The boxes to draw. A dotted box stands for a tier that the user could add. All dotted boxes
-  /// are shown while the diagram has the focus or the list of improvements is open. Otherwise a
+  /// are shown while the diagram is open or the list of improvements is open. Otherwise a
   /// dotted box is shown only if it is in the middle row or marks a bottleneck.
   var boxes: [DiagramBox] {
     let isBuilding = scene.state.focus == .path || scene.state.showsImprovements

@@ -205,7 +205,7 @@ enum DetailText {
     writer.pair("invalidated", NumberFormat.count(cache.invalidated))
     writer.add("")
     writer.add(
-      "With this panel focused, K kills the cache server, S slows it and L makes its link lossy. "
+      "In the zoom of panel 5, K kills the cache server, S slows it and L makes its link lossy. "
         + "If the cache server dies, its load goes to the database.", .soft)
   }
 

@@ -23,7 +23,7 @@ enum HelpRows {
     (.messages, "Show the messages between the nodes."),
     (.show(.faults), "Rank every fault by its cost."), (.lessons, "Show the lessons."),
     (.open, "Open another cluster, or describe your own."),
-    (.panel(1), "Go to the panel with that number."),
+    (.panel(1), Keymap.digitsHelp),
     (.command, "Type a command at the prompt."), (.show(.settings), "Show all settings."),
     (.pause, "Pause or resume."), (.quit, "Quit."),
   ]
@@ -49,7 +49,7 @@ enum HelpRows {
     }
     switch record.intent {
     // A single help row covers all the digit keys.
-    case .panel(1): (row.key, row.text) = ("1-9", "Go to the panel with that number.")
+    case .panel(1): (row.key, row.text) = ("1-9", Keymap.digitsHelp)
     case .panel: row.isHiddenUntilSearch = true
     default: break
     }
@@ -107,7 +107,7 @@ enum HelpRows {
     case .show(.improve): "advice, optimize, bottleneck; grow scale cost"
     case .show(.faults): "break, chaos, fail, failures, risks; something inject"
     case .show(.settings): "config, options, preferences; open"
-    case .show(.definitions): "glossary, explain; meaning"
+    case .details: "details, describe, inspect; node"
     case .show(.why): "lost writes, data loss, stale reads, errors; explain cause trace"
     case .healAll: "heal, fix, repair, restore, reconnect; everything all network partition cluster"
     case .recover: "fix, repair; node"
@@ -120,7 +120,6 @@ enum HelpRows {
     case .nextTheme: "colors, colours; dark light mode change"
     case .copyScreen: "screenshot, export, picture; take save screen"
     case .saveRecording: "save"
-    case .zoom: "maximize, enlarge, fullscreen"
     default: ""
     }
   }
@@ -135,7 +134,7 @@ enum HelpRows {
       return .time
     case .show(.help): return .general
     case .show, .observer, .follow: return .details
-    case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .search, .filter,
+    case .panel, .move, .details, .zoom, .back, .search, .filter,
       .nextMatch,
       .previousMatch:
       return .panels

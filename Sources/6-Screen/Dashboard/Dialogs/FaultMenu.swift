@@ -15,7 +15,7 @@ enum FaultMenu {
   }
 
   /// Returns the keyboard shortcut that applies the fault without opening the menu. Returns an
-  /// empty string if there is none, or if the focused panel uses that key for something else.
+  /// empty string if there is none, or if the open panel uses that key for something else.
   private static func shortcut(_ fault: FaultDefinition, focus: PanelID) -> String {
     guard let key = fault.key?.unicodeScalars.first,
       Keymap.record(for: .character(key), focus: focus)?.intent == .fault(fault.verb)

@@ -46,7 +46,7 @@ enum HelpDialog {
       let covered = scene.state.overlays.last { $0.kind != overlay.kind }
       let table =
         covered.map { KeyTable($0.kind.dialog($0, scene, lessons), $0, size: size) }
-        ?? KeyTable(dashboard: scene, size: size)
+        ?? KeyTable(dashboard: scene)
       let all = Self.entries(table, scene)
       return [firstPage(of: all, table, scene), all].map { Page($0) }
     }
@@ -139,11 +139,13 @@ enum HelpDialog {
       ListRow(group: "Features", key: keys, name: "", text: text, isHiddenUntilSearch: true)
     }
     return [
-      Entry(row: row("2-5 Enter", "Dials: what each value of a setting would gain and cost.")) {
+      Entry(
+        row: row("2-5", "Dials, in the zooms: what each value of a setting would gain and cost.")
+      ) {
         $0.state.overlays = []
         guard $0.leaveMessagesForPanels() else { return }
         let hasDials = !PanelCatalog.panel($0.state.focus).dials($0.simulation).isEmpty
-        $0.state.show(PanelScreen(panel: hasDials ? $0.state.focus : .quorum, isZoomed: true))
+        $0.state.show(PanelScreen(panel: hasDials ? $0.state.focus : .quorum))
       },
       Entry(row: row("w Tab", "Guarantees: which have held so far, such as linearizability.")) {
         $0.state.overlays += [Overlay(.why), Overlay(.consistency)]
@@ -199,7 +201,11 @@ enum HelpDialog {
         let isSuggested = suggestion?.isInFooter == true && binding.intent != .show(.help)
         return Entry(row: row, intent: binding.intent, isSuggested: isSuggested) { reducer in
           if case .panel(let panel) = binding.context { reducer.state.focus = panel }
-          reducer.perform(binding.intent)
+          // Unlike its digit, a panel's row never leads out of the panel.
+          guard case .panel(let digit) = binding.intent else {
+            return reducer.perform(binding.intent)
+          }
+          reducer.open(PanelCatalog.numbered[digit - 1])
         }
       }
     func rank(_ group: String) -> Int { group == table.title ? 0 : group == outside ? 2 : 1 }

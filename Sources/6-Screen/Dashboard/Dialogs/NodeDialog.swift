@@ -174,7 +174,7 @@ struct NodeDialog: Dialog {
     }
   }
 
-  /// A binding that acts on the node that the dialog shows, whichever panel has the focus.
+  /// A binding that acts on the node that the dialog shows, whichever panel is open.
   private func onNode(_ intent: Intent, _ label: String, _ priority: ScreenKey.Priority = .normal)
     -> ScreenKey
   {
@@ -184,7 +184,7 @@ struct NodeDialog: Dialog {
       binding.shown, label, priority, help: binding.help,
       refusal: isKnown ? scene.refusal(of: intent) : nil
     ) { _, reducer in
-      (reducer.state.selectedHost, reducer.state.focus) = (host.id, .nodes)
+      reducer.state.select(host.id, in: reducer.simulation)
       reducer.press(binding)
     }
   }

@@ -15,14 +15,14 @@ enum DialKeys {
     guard work(in: scene.lesson), let open = scene.dial else { return [] }
     var rows = [
       ScreenKey(
-        open.dial.grid == nil ? "←→" : "←→↑↓", "preview",
+        open.dial.grid == nil ? "←→" : "←→↑↓", "preview", .high,
         help: "Preview another value of the dial. Enter applies it."
       ) { $1.movePreview($0, in: open) }
     ]
     if open.previewed != nil, scene.lesson?.isPaused != true {
       rows.append(
         ScreenKey(
-          "Enter", "choose", help: "Give the cluster the previewed value.",
+          "Enter", "choose", .high, help: "Give the cluster the previewed value.",
           refusal: refusalToChoose(open, scene)
         ) { $1.chooseValue() })
     }
@@ -39,7 +39,7 @@ enum DialKeys {
   /// Why the cluster can't be given a value of the dial now, if it can't.
   static func refusalToChoose(_ open: OpenDial, _ scene: Scene) -> String? {
     guard let lesson = scene.lesson else { return nil }
-    if let refusal = lesson.refusal(of: .increase, in: scene.simulation) { return refusal.text }
+    if let refusal = lesson.lock { return refusal.text }
     guard work(in: lesson) else {
       return "The cluster can't be changed at this point in the lesson."
     }

@@ -36,8 +36,7 @@ struct CacheText {
           .strong("A cache is starting."), "Until it is up, every read goes to the database.",
         ]
       }
-      let way: [Phrase] = scene.dial == nil ? [.key("z") + " tries one."] : []
-      return [.strong("This cluster has no cache, so every read goes to the database.")] + way
+      return [.strong("This cluster has no cache, so every read goes to the database.")]
     }
     let spared = recent.hits + recent.coalesced
     guard spared + recent.databaseReads > 0 else {

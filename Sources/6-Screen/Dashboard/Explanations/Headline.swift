@@ -49,6 +49,20 @@ struct Headline {
     return wordings.first { $0.columns <= width } ?? wordings.last!
   }
 
+  /// Only the harm to clients, in short wordings from long to short. Empty while there is none.
+  var harmWordings: [Phrase] {
+    let largest = harms.sorted { $0.share > $1.share }.prefix(2)
+    var wordings: [Phrase] = []
+    if let first = largest.first {
+      let bare = first.kind == .stale ? first : Harm(first.kind, of: nil, in: diagnosis.outcomes)
+      wordings =
+        sentences(harms.filter(largest.contains)).dropFirst()
+        + [sentence([first], isShort: true), sentence([bare], isShort: true, isBare: true)]
+    }
+    guard let loss else { return wordings }
+    return wordings.map { loss + " " + $0 } + (wordings.isEmpty ? [loss] : wordings)
+  }
+
   /// What the present incident does to acknowledged writes, such as `14 writes lost.` Nil if it does nothing.
   private var loss: Phrase? {
     let (atRisk, lost) = (scene.countAtRisk, scene.hidesCause ? 0 : scene.writesLostInIncident)

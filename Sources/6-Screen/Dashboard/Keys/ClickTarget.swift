@@ -5,16 +5,19 @@ import ClusterSim
 enum ClickTarget: Equatable, Sendable {
   /// Presses a key. `Canvas.phrase` declares this for every `Phrase.key` and its label.
   case key(Key)
-  /// Focuses a panel. A click on anything inside the panel focuses it too.
+  /// Lies below all else in a panel. A double click zooms in on it.
   case panel(PanelID)
+  /// Opens a panel, even while a lesson takes its digit for an answer.
+  case title(PanelID)
+  /// Goes back along the top row, as pressing Esc this often does.
+  case back(steps: Int)
   case host(NodeID)
   case box(DiagramSelection)
   /// Rewinds to a time.
   case time(Instant)
-  case quorum(QuorumField, Int)
   /// Opens the dial with this title.
   case dial(String)
-  /// Previews a value of the open dial. A double click also chooses it.
+  /// Previews a value of the open dial. A second click chooses it.
   case dialValue(Int)
   /// Selects a row of the open dialog. A double click also presses Enter.
   case row(Int)

@@ -26,8 +26,8 @@ extension Intent {
   public var changesCluster: Bool {
     switch self {
     case .fault(.partition): false
-    case .fault, .act, .undo, .healAll, .recover, .cap, .toggleQuorum, .increase, .decrease,
-      .addMachine, .removeMachine, .resize, .traffic, .reset:
+    case .fault, .act, .undo, .healAll, .recover, .cap, .toggleQuorum, .addMachine,
+      .removeMachine, .resize, .traffic, .reset:
       true
     default: false
     }
@@ -45,6 +45,7 @@ extension Intent {
     let simulation = scene.simulation
     return switch self {
     case .fault(let verb): verb.record.isApplicable(simulation.settings)
+    case .zoom: scene.lesson != nil || scene.state.focus == .path
     case .observer: simulation.settings.actsOnGossip
     case .cap: !scene.capChoice.options.isEmpty
     case .panel(let digit) where PanelCatalog.numbered[digit - 1] == .cache:

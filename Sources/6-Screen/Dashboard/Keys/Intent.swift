@@ -21,9 +21,8 @@ public enum Intent: Hashable, Sendable {
   case seek(Int)
   case faster, slower, normalSpeed
 
-  // Focus the panel with this number.
+  /// Open the panel with this number.
   case panel(Int)
-  case nextPanel, previousPanel
   case move(Move)
   case details, zoom, back
   case observer
@@ -37,7 +36,6 @@ public enum Intent: Hashable, Sendable {
   case cap
   /// The same, with the choice that the cluster would have if it stood for no product.
   case toggleQuorum
-  case increase, decrease
   /// These intents act on the box that is selected in the system diagram.
   case addMachine, removeMachine
   case resize(up: Bool)

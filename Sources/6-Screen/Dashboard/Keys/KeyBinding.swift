@@ -1,6 +1,6 @@
 import CellUI
 
-/// Where a binding applies. A binding for the focused panel takes precedence over a global one.
+/// Where a binding applies. A binding for the open panel takes precedence over a global one.
 public enum KeyContext: Hashable, Sendable {
   case everywhere
   /// The binding applies in every panel while a lesson is running.

@@ -63,12 +63,12 @@ extension KeyTable {
     } else if let top = scene.state.top {
       self.init(top.kind.dialog(top, scene, lessons), top, size: size)
     } else {
-      self.init(dashboard: scene, size: size)
+      self.init(dashboard: scene)
     }
   }
 
   /// The keys of the panels or the message view, with those of a dial and a lesson.
-  init(dashboard scene: Scene, size: Size) {
+  init(dashboard scene: Scene) {
     let state = scene.state
     let contexts: [KeyContext] =
       (scene.lesson == nil ? [] : [.lesson]) + [.panel(state.focus), .everywhere]
@@ -81,8 +81,8 @@ extension KeyTable {
       self.init(rows: LessonKeys.rows(lesson, scene), contexts: contexts)
     } else {
       self.init(
-        title: state.focus != .clients || state.isZoomed ? "In this panel" : nil,
-        rows: PanelKeys.rows(scene, size: size), contexts: contexts)
+        title: state.focus != .clients ? "In this panel" : nil,
+        rows: PanelKeys.rows(scene), contexts: contexts)
     }
     rows.insert(contentsOf: StoryHeader(scene)?.keys ?? [], at: 0)
   }

@@ -12,6 +12,9 @@ public enum Keymap {
   ]
   public static let records = groups.flatMap(\.bindings)
 
+  /// What the digits do, for the one row that stands for them all.
+  public static let digitsHelp = "Look inside the panel with that number. 1 goes back."
+
   /// The shortcuts' words at the prompt, and `toggle-quorum`, which has no key.
   static let commands: [(word: String, intent: Intent)] =
     records.compactMap { record in record.word.map { ($0, record.intent) } }
@@ -19,7 +22,7 @@ public enum Keymap {
 
   static func intent(named word: String) -> Intent? { commands.first { $0.word == word }?.intent }
 
-  /// The focused panel's binding for a key if it has one, or else the global binding.
+  /// The open panel's binding for a key if it has one, or else the global binding.
   public static func record(for key: Key, focus: PanelID) -> KeyBinding? {
     record(for: key, in: [.panel(focus), .everywhere])
   }
@@ -60,8 +63,6 @@ public enum Keymap {
   ]
 
   private static let program: [KeyBinding] = [
-    KeyBinding(
-      "d", .show(.definitions), word: "definitions", "Show definitions of terms and metrics."),
     KeyBinding(
       "w", .show(.why), word: "why", "Show why requests failed. Tab shows which guarantees hold."),
     KeyBinding(
@@ -133,10 +134,8 @@ public enum Keymap {
       "clients", "hash ring or shards", "gossip", "quorum", "cache or leaders",
       "what each action cost", "who reaches whom", "latency", "the system diagram",
     ].enumerated().map { index, name in
-      KeyBinding("\(index + 1)", .panel(index + 1), "Go to panel \(index + 1): \(name).")
+      KeyBinding("\(index + 1)", .panel(index + 1), "Open panel \(index + 1): \(name).")
     } + [
-      KeyBinding("Tab", .nextPanel, "Go to the next panel."),
-      KeyBinding("S-Tab", .previousPanel, "Go to the previous panel."),
       KeyBinding("Up k", .move(.up), "Move the selection up."),
       KeyBinding("Down j", .move(.down), "Move the selection down."),
       KeyBinding("Left h", .move(.left), "Move the selection left."),
@@ -146,13 +145,12 @@ public enum Keymap {
       KeyBinding("PgUp", .move(.pageUp), "Move up ten entries."),
       KeyBinding("PgDn", .move(.pageDown), "Move down ten entries."),
       KeyBinding(
-        "Enter", .details,
-        "Zoom in on one of the panels 2 to 6. In a zoom or another panel, show details."),
+        "d Enter", .details,
+        "Show the details of the selected node. In a zoom, d shows the panel's."),
       KeyBinding(
-        "z", .zoom, word: "zoom",
-        "Zoom in on the focused panel, or out. Panels 2 to 5 then show a dial."),
+        "z", .zoom, word: "zoom", "Zoom in on a lesson's panel, or on the system diagram."),
       KeyBinding(
-        "Esc", .back, "Go back one step along the top row: out of a page, a panel or a lesson."),
+        "Esc", .back, "Go back one step along the top row: out of a page, a zoom or a lesson."),
       KeyBinding(
         "o", .observer, word: "observer",
         "Show the cluster as the selected node sees it. Press again for the default view."),
@@ -207,10 +205,6 @@ public enum Keymap {
   ]
 
   private static let panels: [KeyBinding] = [
-    KeyBinding(
-      "+ =", .increase, in: .panel(.quorum), "Increase the selected value (N, R or W) by one."),
-    KeyBinding(
-      "-", .decrease, in: .panel(.quorum), "Decrease the selected value (N, R or W) by one."),
     KeyBinding("A", .addMachine, in: .panel(.path), "Add a machine to the selected tier."),
     KeyBinding("D", .removeMachine, in: .panel(.path), "Remove the selected machine."),
     KeyBinding(

@@ -1,40 +1,32 @@
 import CellUI
 import ClusterSim
 
-/// The keys of the dashboard outside a lesson, which depend on the focused panel.
+/// The keys of the dashboard and of its zooms, outside a lesson.
 enum PanelKeys {
-  static func rows(_ scene: Scene, size: Size) -> [ScreenKey] {
+  static func rows(_ scene: Scene) -> [ScreenKey] {
     let quit = ScreenKey(.quit, "quit", .essential)
     if scene.state.focus == .path {
       return [.help, .pause(scene, .helpOnly)] + system + [quit.with(.low)]
     }
-    let (dial, own) = (DialKeys.rows(scene), own(scene))
-    let isAlone = Layout(size, scene.state, scene.simulation, nil).visibleTiles.count == 1
-    guard !own.isEmpty || isAlone else { return [.help] + general(scene) + [quit] }
-    let zoom = scene.zoomsOnEnter ? [] : [ScreenKey(.zoom, "zoom", .high)]
-    return [.help, .pause(scene, .low)] + dial + own
-      + [ScreenKey(.healAll, "heal", .high), enter(scene)]
-      + (isAlone ? [ScreenKey(.back, "back", .high), quit.with(.low)] : zoom + [quit])
-  }
-
-  /// Enter, named for what lies one level deeper.
-  private static func enter(_ scene: Scene) -> ScreenKey {
-    scene.zoomsOnEnter
-      ? ScreenKey(.details, "zoom", .high, help: "Zoom in.")
-      : ScreenKey(.details, "details", .high, help: "Show details.")
+    guard scene.state.isZoomed else { return [.help] + general(scene) + [quit] }
+    return [.help, .pause(scene, .low)] + DialKeys.rows(scene) + own(scene) + [
+      // Enter only applies a preview, so that pressing it once too often does nothing.
+      .note("Enter", ""), ScreenKey(.healAll, "heal", .high),
+      ScreenKey(.details, "details", .high, help: "Show the details of this panel."),
+      ScreenKey(.back, "back", .essential), quit.with(.low),
+    ]
   }
 
   /// The keys that the panels show too have the lowest priority. At 80 columns, the key that resumes
-  /// takes the place of the panels'.
+  /// takes the place of the digits.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
       ScreenKey(.fault(.kill), ScreenKey.killVerb(scene), .permanent),
       ScreenKey(.fault(.partition), "partition", .permanent),
       ScreenKey(.healAll, "heal", .permanent), ScreenKey(.seek(-1), "rewind", .permanent),
+      ScreenKey(.panel(2), "look inside", .high, name: "2-5"),
       tradeoff(in: scene).with(.low), ScreenKey(.messages, "messages"),
-      ScreenKey(.show(.faults), "faults", .low),
-      ScreenKey(.lessons, "lessons", .high),
-      scene.zoomsOnEnter ? enter(scene) : ScreenKey(.panel(2), "panels", .high, name: "2-6"),
+      ScreenKey(.show(.faults), "faults", .low), ScreenKey(.lessons, "lessons", .high),
       .pause(scene, .high),
     ]
   }
@@ -50,37 +42,31 @@ enum PanelKeys {
     ScreenKey([.move(.up), .move(.down)], label, name: "↑↓", help: help)
   }
 
-  /// The focused panel's own keys, most useful first.
+  /// The zoom's own keys, most useful first.
   private static func own(_ scene: Scene) -> [ScreenKey] {
     func fault(_ verb: Verb, _ label: String) -> ScreenKey { ScreenKey(.fault(verb), label) }
     let host = select("select", help: "Select a host.")
     let (follow, why) = (ScreenKey(.follow, "follow a key"), ScreenKey(.show(.why), "why"))
-    let kill = fault(.kill, ScreenKey.killVerb(scene))
+    let kill = ScreenKey.kill(scene, .high)
     let partition = fault(.partition, "partition")
     switch scene.state.focus {
     case .ring:
       return [
         select("node", help: "Select a node."), fault(.join, "add"),
-        fault(.decommission, "remove"), kill, follow,
+        fault(.decommission, "remove"), kill.with(.normal), follow,
       ]
     case .nodes:
       return [
         host, kill, fault(.slow, "slow"), fault(.gray, "gray failure"), fault(.lossy, "lossy"),
         ScreenKey(.recover, "heal it"), ScreenKey(.observer, "observe"),
       ]
-    case .quorum where scene.state.isZoomed:
+    case .quorum:
       return [
-        .kill(scene), partition, select("node", help: "Select a replica."),
+        kill, partition, select("node", help: "Select a replica."),
         ScreenKey(.follow, "hot keys"),
       ]
-    case .quorum where scene.settings.storage.usesNumericQuorum:
-      return [
-        select("N/R/W", help: "Select N, R or W."), ScreenKey([.increase, .decrease], "change"),
-        tradeoff, follow,
-      ]
-    case .quorum: return [follow, kill]
     case .cache where CachePanel.selectedServer(scene) != nil:
-      return [fault(.coldCache, "flush"), kill, host]
+      return [fault(.coldCache, "flush"), kill.with(.normal), host]
     case .cost: return [ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both runs")]
     case .reachability: return [host, fault(.lossy, "lossy"), partition]
     case .latency: return [fault(.slow, "slow \(scene.selectedName)"), why]

@@ -9,8 +9,6 @@ import Studies
 enum ClusterPanel: Panel {
   static let id = PanelID.cluster
 
-  static func detail(_ scene: Scene) -> Overlay { NodesPanel.detail(scene) }
-
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if let board = Whiteboard(scene.lesson) { return board.draw(&canvas) }
     if let draft = DesignPicture(scene) { return draft.draw(scene, &canvas) }

@@ -18,7 +18,14 @@ enum LessonKeys {
     let messages = hasMessages ? [ScreenKey(.messages, "messages", .high)] : []
     let isInMessages = hasMessages && lesson.stage == .acting
     return dial + own(lesson, scene) + (isInMessages ? [hint] : suggested(lesson, scene)) + messages
-      + [previous, .help, leave]
+      + zooming(lesson, scene) + [previous, .help, leave]
+  }
+
+  /// The key that leads out of a zoom, or into that of the lesson's instrument.
+  private static func zooming(_ lesson: LessonRunner, _ scene: Scene) -> [ScreenKey] {
+    if scene.state.isZoomed { return [ScreenKey(.back, "back", .high)] }
+    let isNumbered = lesson.instrument.map(PanelID.init).flatMap(PanelCatalog.digit) != nil
+    return isNumbered ? [ScreenKey(.zoom, "zoom", .low)] : []
   }
 
   /// The rows of the keys that mean something else in this step than elsewhere.
@@ -31,9 +38,7 @@ enum LessonKeys {
       return step.design.map(designing)
         ?? step.predict.map { predicting($0, scene.state.lessonStep.typed) } ?? []
     case .acting:
-      // The quorum panel has controls of its own for these keys.
-      let isInQuorum = scene.state.focus == .quorum && scene.state.messageView == nil
-      let adjusts = step.growth == nil && step.design == nil && (step.control != nil || !isInQuorum)
+      let adjusts = step.growth == nil && step.design == nil
       return guiding(lesson, scene) + (adjusts ? [adjusting(step)] : [])
     case .watching, .concluding, .done: return []
     }

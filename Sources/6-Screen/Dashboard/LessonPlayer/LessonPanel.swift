@@ -26,10 +26,8 @@ enum LessonPanel: Panel {
     return lines.dropLast() + [lines[lines.count - 1] + .soft(parts[1].text)]
   }
 
-  static func detail(_ scene: Scene) -> Overlay { Overlay(.lessons) }
-
-  /// Selects another node without moving the focus away from the lesson panel. All four arrow keys
-  /// work, because nodes may be laid out horizontally or vertically.
+  /// Selects another node. All four arrow keys work, because
+  /// nodes may be laid out horizontally or vertically.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let move: Move = move == .left ? .up : move == .right ? .down : move
     if !SubjectHosts.move(move, &state, scene) { NodesPanel.selectNode(move, &state, scene) }

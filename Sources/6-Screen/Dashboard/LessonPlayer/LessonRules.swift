@@ -5,7 +5,7 @@ import Lessons
 public enum LessonRefusal: Equatable, Sendable {
   case awaitsPrediction, loadIsRising, testsDesign, stepIsDone, isFirstStep
   case wouldLeave, wouldReset
-  case revealsAnswer, revealsFault, revealsRemedy, bypassesDiagnosis
+  case revealsAnswer, revealsFault, detailsRevealFault, revealsRemedy, bypassesDiagnosis
   /// A puzzle or a growth stage rules out this particular action, for the given reason.
   case action(String)
 
@@ -34,6 +34,7 @@ public enum LessonRefusal: Equatable, Sendable {
     case .wouldReset: "You can't reset the cluster in a lesson. Type retry to restart this step."
     case .revealsAnswer: "What-if runs are disabled in lessons: they would reveal the next answer."
     case .revealsFault: "The messages would give away the fault. Diagnose it first."
+    case .detailsRevealFault: "The details would give away the fault. Diagnose it first."
     case .revealsRemedy: "The advice would give away the fault. Diagnose it first."
     case .bypassesDiagnosis: "Undo and heal are disabled in this step: diagnose the fault."
     case .action(let reason): reason
@@ -54,6 +55,7 @@ extension LessonRunner {
     case .switchFork, .compareForks: return .revealsAnswer
     case .messages where stage == .asking && step?.isOnWhiteboard == true: return .awaitsPrediction
     case .messages: return isUnguided ? .revealsFault : nil
+    case .details where isUnguided: return .detailsRevealFault
     case .show(.improve) where isUnguided: return .revealsRemedy
     case .show(.improve):
       return stage == .asking ? .awaitsPrediction : stage == .watching ? .loadIsRising : nil
@@ -64,8 +66,7 @@ extension LessonRunner {
       let storage = simulation.settings.storage
       let isKnown = storage.usesNumericQuorum || storage.engine == .primaryReplica
       return lock ?? (isKnown ? nil : .action("This lesson's cluster has no such switch."))
-    case .show(.faults), .fault, .increase, .decrease, .addMachine, .removeMachine, .resize,
-      .traffic:
+    case .show(.faults), .fault, .addMachine, .removeMachine, .resize, .traffic:
       return lock
     case .act(let action):
       if let lock { return lock }
@@ -75,15 +76,15 @@ extension LessonRunner {
       default: return nil
       }
     case .quit, .redraw, .suspend, .nextTheme, .mouse, .copyScreen, .saveRecording, .show, .command,
-      .search, .follow, .filter, .nextMatch, .previousMatch, .normalSpeed, .panel, .nextPanel,
-      .previousPanel, .move, .details, .zoom, .back, .observer, .lessons, .lessonContinue,
+      .search, .follow, .filter, .nextMatch, .previousMatch, .normalSpeed, .panel,
+      .move, .details, .zoom, .back, .observer, .lessons, .lessonContinue,
       .lessonHint, .lessonRetry, .lessonSkip, .lessonLeave:
       return nil
     }
   }
 
   /// Why the cluster can't be changed at all now, if it can't.
-  private var lock: LessonRefusal? {
+  var lock: LessonRefusal? {
     switch stage {
     case .asking: .awaitsPrediction
     case .concluding: .stepIsDone

@@ -9,8 +9,6 @@ import Plots
 enum SubjectPanel: Panel {
   static let id = PanelID.clients
 
-  static func detail(_ scene: Scene) -> Overlay { ClientsPanel.detail(scene) }
-
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let trace = scene.lesson?.trace, let subject = trace.subject else { return }
     drawTitle(subject.title, note: .soft(trend(trace, subject)), scene, &canvas)

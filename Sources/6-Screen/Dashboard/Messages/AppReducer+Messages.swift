@@ -79,7 +79,7 @@ extension AppReducer {
     openMessages(query, pauses: true)
   }
 
-  /// What to show if clients notice nothing: what the focused panel is about, or else what the latest
+  /// What to show if clients notice nothing: what the open panel is about, or else what the latest
   /// fault did.
   private var likelyQuery: MessageQuery {
     if simulation.settings.actsOnGossip, state.focus == .nodes, let node = scene.selectedHost {

@@ -15,7 +15,7 @@ struct MessageKeys {
     guard !view.showsExample else {
       let back = ScreenKey.close("back", also: [.character("o")], help: "Return to your own run.")
       let others = [
-        keys.subject.with(.helpOnly), .note("z Enter . w r e N", "Press Esc for your own run."),
+        keys.subject.with(.helpOnly), .note("z d Enter . w r e N", "Press Esc for your own run."),
       ]
       return [keys.move, back, .help] + others + keys.jumps
     }
@@ -101,7 +101,7 @@ struct MessageKeys {
 
   /// Every key that has a meaning of its own in the view, whether or not the footer offers it.
   private var own: [ScreenKey] {
-    let inPanels = ScreenKey.note(scene.lesson == nil ? "z Enter" : "z", Self.panelsOnly)
+    let inPanels = ScreenKey.note(scene.lesson == nil ? "z d Enter" : "z d", Self.panelsOnly)
     let inFigure = ScreenKey("Enter", "play or pause the figure") { $1.perform(.pause) }
     return
       ((scene.state.home.story == nil || view.isNetwork ? [] : [inFigure])

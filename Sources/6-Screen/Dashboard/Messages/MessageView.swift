@@ -40,7 +40,7 @@ struct MessageView {
     page = header.1
     let keys =
       scene.state.top == nil
-      ? KeyTable(dashboard: scene, size: canvas.bounds.size) : KeyTable(rows: [])
+      ? KeyTable(dashboard: scene) : KeyTable(rows: [])
     canvas.inside(footer) { keys.drawFooter(scene, &$0) }
     if case let rows = MessageKeys.upperFooter(scene), !rows.isEmpty {
       (page, footer) = page.splitBottom(1)

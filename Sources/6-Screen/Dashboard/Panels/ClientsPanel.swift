@@ -9,18 +9,11 @@ import Studies
 enum ClientsPanel: Panel {
   static let id = PanelID.clients
 
-  static func detail(_ scene: Scene) -> Overlay {
-    scene.diagnosis.affectsClients || !scene.simulation.faults.isEmpty
-      ? Overlay(.why) : .details(.clients(scene.state.location))
-  }
-
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     switch move {
     case .left, .right:
       let next = state.location + (move == .left ? -1 : 1)
       state.location = max(0, min(scene.simulation.locationNames.count - 1, next))
-    // Let the nodes panel handle other moves. The clients panel's shortcuts act on the selected
-    // node, but only the nodes panel can change that selection.
     default: NodesPanel.selectNode(move, &state, scene)
     }
   }

@@ -150,7 +150,7 @@ enum NodeGridView {
       case (false, false): ("P", "partition the network to block gossip")
       case (false, true): ("P", "partition the network, then kill another node")
       }
-    CostPanel.draw([suggestion, ("z", "zoom")], &canvas, canvas.height - 1)
+    CostPanel.draw([suggestion, ("3", "look inside")], &canvas, canvas.height - 1)
   }
 
   private static func isDetectedByAll(_ scene: Scene) -> Bool {

@@ -9,10 +9,6 @@ import Studies
 enum NodesPanel: Panel {
   static let id = PanelID.nodes
 
-  static func detail(_ scene: Scene) -> Overlay {
-    .details(.node(scene.nodes[scene.selected ?? 0].id))
-  }
-
   /// Indices into `scene.nodes`, grouped by location. In large clusters, unhealthy nodes come
   /// first.
   private static func groups(_ scene: Scene) -> [[Int]] {

@@ -2,8 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The layout of the controls for the quorum settings N, R and W. Each setting has a row of
-/// squares, one per replica.
+/// Draws N, R and W, each as a row of squares, one per replica.
 struct QuorumControls {
   private let scene: Scene
   private let width: Int
@@ -15,21 +14,12 @@ struct QuorumControls {
 
   private var firstSquare: Int { (storage.n < 10 ? 5 : 6) + (width >= 36 ? 1 : 0) }
 
-  /// Returns the number of squares in the control for N, R or W. The control for N has extra
-  /// squares, so that a click can raise N.
-  private func squares(_ field: QuorumField) -> Int {
-    let wanted = field == .n ? max(storage.n, min(max(5, storage.n + 1), scene.present)) : storage.n
-    return max(0, min(wanted, (width - firstSquare + 1) / 2))
-  }
+  private var squares: Int { max(0, min(storage.n, (width - firstSquare + 1) / 2)) }
 
   func draw(_ canvas: inout Canvas) {
-    let wordsStart = firstSquare + 2 * squares(.n)
+    let wordsStart = firstSquare + 2 * squares
     for field in QuorumField.allCases {
       let y = field.rawValue
-      if scene.state.focus == .quorum, scene.state.quorumField == field {
-        canvas.put(0, y, "▸", .strong)
-        canvas.placeCursor(0, y)
-      }
       let level = field.level(in: storage)
       let name = "\(field)".uppercased()
       // A level that counts replicas per location has no one number.
@@ -38,12 +28,9 @@ struct QuorumControls {
         continue
       }
       canvas.text(1, y, "\(name)=\(value)", .strong)
-      for square in 0..<squares(field) {
-        let glyph: Unicode.Scalar = square < value ? "■" : field == .n ? "·" : "□"
+      for square in 0..<squares {
+        let glyph: Unicode.Scalar = square < value ? "■" : "□"
         canvas.put(firstSquare + 2 * square, y, glyph, square < value ? .text : .soft)
-        canvas.clickable(
-          Rect(x: firstSquare + 2 * square, y: y, width: 2, height: 1),
-          .quorum(field, square + 1))
       }
       let words = level == .count ? meanings(field) : meanings(of: level, value)
       canvas.phrase(wordsStart, y, .longest(words.map { Phrase($0) }, within: width - wordsStart))

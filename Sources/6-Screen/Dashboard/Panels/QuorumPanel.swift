@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Says for each location whether the followed key can be read and written. While it has the focus, and
-/// in a lesson, it begins with the controls for N, R and W, and what they guarantee.
+/// Says for each location whether the followed key can be read and written. In a lesson, it
+/// begins with N, R and W, and what they guarantee.
 enum QuorumPanel: Panel {
   static let id = PanelID.quorum
 
@@ -12,22 +12,10 @@ enum QuorumPanel: Panel {
   }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
-    if state.isZoomed {
-      guard let row = scene.replicas.firstIndex(where: { $0 == scene.selectedHost?.id }) else {
-        return
-      }
-      state.selectedHost = scene.replicas[moved(row, move, count: scene.replicas.count)]
+    guard let row = scene.replicas.firstIndex(where: { $0 == scene.selectedHost?.id }) else {
       return
     }
-    let count = QuorumField.allCases.count
-    let next =
-      switch move {
-      case .left, .up: (state.quorumField.rawValue + count - 1) % count
-      case .right, .down: (state.quorumField.rawValue + 1) % count
-      case .first, .pageUp: 0
-      case .last, .pageDown: count - 1
-      }
-    state.quorumField = QuorumField(rawValue: next)!
+    state.selectedHost = scene.replicas[moved(row, move, count: scene.replicas.count)]
   }
 
   /// Returns the replica group for the database key that the user is tracking, or nil if the engine
@@ -50,7 +38,7 @@ enum QuorumPanel: Panel {
     let area = body(canvas.bounds.size)
     let width = area.width - 1
     let isLeaderless = scene.settings.storage.engine == .leaderless
-    guard !isLeaderless || scene.state.focus != id && scene.lesson == nil else {
+    guard !isLeaderless || scene.lesson == nil else {
       return drawControls(scene, in: area, &canvas)
     }
     drawTitleWithKey(scene, &canvas)
@@ -107,21 +95,15 @@ enum QuorumPanel: Panel {
     return line.columns <= width ? [line] : []
   }
 
-  /// Returns a hint that names the keyboard shortcuts for changing N, R and W.
+  /// Returns a hint that names the key which switches R and W.
   private static func note(_ scene: Scene, width: Int) -> Phrase {
-    // Hide the hint while a lesson waits for an answer, because the shortcuts don't work then: the
-    // digit keys choose an answer, and the cluster can't be changed. A step with a control of its own
-    // refuses them too.
+    // The cluster can't be changed while a lesson waits for an answer, or has a control of its own.
     guard scene.settings.storage.usesNumericQuorum, scene.lesson?.isPaused != true,
       scene.lesson?.step?.control == nil
     else {
       return ""
     }
-    let toggle = Phrase.key("a") + .soft(" " + PanelKeys.tradeoff.label)
-    guard scene.state.focus == id else { return .longest([toggle], within: width) }
-    let (select, change) = (Phrase.key("↑") + " " + .key("↓"), Phrase.key("-") + " " + .key("+"))
-    let full = select + .soft(" N, R or W  ") + change + .soft(" change")
-    return .longest([full + "  " + toggle, full, select + "  " + change], within: width)
+    return .longest([.key("a") + .soft(" " + PanelKeys.tradeoff.label)], within: width)
   }
 
   private static func drawControls(_ scene: Scene, in area: Rect, _ canvas: inout Canvas) {

@@ -42,7 +42,7 @@ extension AppReducer {
       }
       words.append(host.name)
       // The zoom's default is the leader, which this fault may change.
-      if state.isZoomed, state.focus == .quorum { state.selectedHost = host.id }
+      if state.focus == .quorum { state.selectedHost = host.id }
     case .key: words.append(state.followedKey)
     case .newNode where simulation.joinsAsSpare:
       words = ["add", simulation.replicaKind(of: product).rawValue] + beside
@@ -195,21 +195,9 @@ extension AppReducer {
     state.limitMessage(from: simulation.now)
   }
 
-  mutating func changeQuorum(_ by: Int) {
-    let engine = simulation.settings.storage.engine
-    guard engine == .leaderless else {
-      return say(
-        .note, "With the \(engine.rawValue) engine, N is fixed, and R and W have no effect.")
-    }
-    let value = state.quorumField.value(in: simulation.settings.storage) + by
-    setQuorum(state.quorumField, to: value)
-  }
-
-  /// Sets N, R or W, and selects that field.
+  /// Sets N, R or W in a sandbox.
   mutating func setQuorum(_ field: QuorumField, to value: Int) {
-    if isRefused(.increase) { return }
     let storage = simulation.settings.storage
-    state.quorumField = field
     if field == .n, !storage.replicasPerLocation.isEmpty {
       return say(.note, "N is set per location. Change storage.n in the settings (press ',').")
     }

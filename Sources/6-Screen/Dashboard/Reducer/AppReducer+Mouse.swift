@@ -14,15 +14,19 @@ extension AppReducer {
         moveRow(move)
       } else if state.messageView != nil {
         moveMessage(move)
-      } else if let panel, state.line == nil {
-        state.focus = panel
-        PanelCatalog.panel(panel).move(move, &state, scene)
+      } else if panel != nil, state.line == nil {
+        PanelCatalog.panel(state.focus).move(move, &state, scene)
       }
     case .click, .doubleClick:
       guard let target = targets.first else { return }
       let isDouble = event.action == .doubleClick
       if case .key(let key) = target { return handle(key) }
       guard state.line == nil else { return }
+      if case .back(let steps) = target {
+        // A step that leaves the cluster is a command, and what lies beyond it is unknown here.
+        for _ in 0..<steps where commands.isEmpty { handle(.escape) }
+        return
+      }
       if let dialog { return click(target, in: dialog, isDouble: isDouble) }
       if case .row(let line) = target { selectMessage(line: line) }
       if let panel { click(target, in: panel, isDouble: isDouble) }
@@ -30,26 +34,22 @@ extension AppReducer {
   }
 
   private mutating func click(_ target: ClickTarget, in panel: PanelID, isDouble: Bool) {
-    let wasFocused = state.focus == panel
-    state.focus = panel
-    // The two clicks that zoom a panel must not change the cluster or the time on their way.
-    let mayZoom = scene.zoomsOnEnter && (isDouble || !wasFocused)
+    if panel == .path { state.focus = panel }
+    // The two clicks that zoom in on a panel must not change the time on their way.
+    let mayZoom = panel != state.focus && panel != .clients
     switch target {
-    case .quorum where mayZoom, .time where mayZoom: break
+    case .title(let id): if id != state.focus { open(id) }
     case .host(let host): state.selectedHost = host
-    case .box(let selection): state.diagram = selection
-    case .quorum(let field, let value): return setQuorum(field, to: value)
-    case .dial(let title):
-      state.dial = DialSelection(panel: panel, title: title)
-      return
+    case .box(let selection):
+      state.diagram = selection
+      if isDouble { perform(.details) }
+    case .dial(let title): state.dial = DialSelection(panel: panel, title: title)
     case .dialValue(let value):
-      preview(value)
-      if isDouble { chooseValue() }
-      return
-    case .time(let instant): if !hasLesson, !isDouble { rewind(to: instant) }
-    case .key, .panel, .row, .outsideDialog, .cover: break
+      if value == state.dial.preview { chooseValue() } else { preview(value) }
+    case .time(let instant): if !hasLesson, !isDouble, !mayZoom { rewind(to: instant) }
+    case .key, .panel, .back, .row, .outsideDialog, .cover: break
     }
-    if isDouble { perform(.details) }
+    if isDouble, mayZoom { open(panel) }
   }
 
   private mutating func click(_ target: ClickTarget, in dialog: any Dialog, isDouble: Bool) {

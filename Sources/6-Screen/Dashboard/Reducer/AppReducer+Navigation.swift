@@ -1,18 +1,17 @@
 import CellUI
 import ClusterSim
 
-// These methods handle focus, selection and the details dialogs.
+// These methods open panels and their details, and move the selection.
 extension AppReducer {
   mutating func performNavigation(_ intent: Intent) {
     switch intent {
     case .panel(let digit):
-      guard mayLeaveMessages else { return }
-      state.show(PanelScreen(panel: PanelCatalog.numbered[digit - 1], isZoomed: state.isZoomed))
+      let panel = PanelCatalog.numbered[digit - 1]
+      if panel == state.focus, panel != .path, state.isZoomed { return state.closePanel() }
+      open(panel)
     case .back: goBack()
     case .observer: toggleObserver()
     case _ where state.messageView != nil: say(.note, MessageKeys.panelsOnly)
-    case .nextPanel: cyclePanel(1)
-    case .previousPanel: cyclePanel(-1)
     case .move(let move) where state.focus == .path:
       let size = layout.tile(of: .path)?.frame.size ?? Size(width: 0, height: 0)
       SystemPanel.move(move, &state, scene, in: size)
@@ -23,9 +22,8 @@ extension AppReducer {
       {
         crossDataCenters(by: move == .left ? -1 : 1)
       }
-    case .details where scene.zoomsOnEnter: toggleZoom()
     case .details: openDetails()
-    case .zoom: toggleZoom()
+    case .zoom: zoom()
     default: break
     }
   }
@@ -44,12 +42,10 @@ extension AppReducer {
     (state.selectedHost, state.location) = (node.id, node.location)
   }
 
-  private mutating func cyclePanel(_ by: Int) {
-    if state.isZoomed { return say(.note, "There is no other dial here. Esc leaves the zoom.") }
-    let order = PanelCatalog.numbered.enumerated().filter {
-      $1 == state.focus || Intent.panel($0 + 1).isOffered(scene)
-    }.map(\.element)
-    state.focus = order.cycled(from: state.focus, by: by)
+  /// Shows a panel's screen. That of the clients is the dashboard, or the lesson's own.
+  mutating func open(_ panel: PanelID) {
+    guard mayLeaveMessages else { return }
+    state.show(PanelScreen(panel: panel == .clients ? .home(of: context.lesson) : panel))
   }
 
   private mutating func openDetails() {
@@ -57,15 +53,17 @@ extension AppReducer {
     state.overlays.append(PanelCatalog.panel(state.focus).detail(scene))
   }
 
-  /// Leaving a zoom leaves its panel too, so that keys such as `+` have their usual meaning again.
-  private mutating func toggleZoom() {
-    guard state.focus != .lesson else {
-      return say(.note, "Press a panel's number first, and then z.")
+  /// Zooms in where a digit can't: on the system diagram, and in a lesson, which takes digits for answers.
+  private mutating func zoom() {
+    if state.focus == .path { return state.isZoomed.toggle() }
+    guard !state.isZoomed else { return }
+    guard let lesson = context.lesson else {
+      return say(.note, "Press a panel's number to look inside it.")
     }
-    // The system diagram is a screen of its own, with or without the zoom.
-    guard state.isZoomed, state.focus != .path else { return state.isZoomed.toggle() }
-    guard state.shownIndex > 0 else { return state.show(PanelScreen(panel: .clients)) }
-    state.stack.remove(at: state.shownIndex)
+    let shown = layout.visibleTiles.map(\.panel).filter { $0 != .clients }
+    let taught = lesson.instrument.map(PanelID.init)
+    let panel = shown.first { $0 == taught } ?? shown.first ?? taught ?? .nodes
+    state.show(PanelScreen(panel: panel, isAlone: true))
   }
 
   /// What Esc does on every screen: it closes the topmost entry of the stack.
@@ -82,7 +80,7 @@ extension AppReducer {
       return say(.note, "This database doesn't gossip, so there is no observer to choose.")
     }
     guard let selected = state.target(in: simulation), selected.kind == .storage else {
-      return say(.note, "Only database nodes gossip. Select one in panel 3 first.")
+      return say(.note, "Only database nodes gossip. Select one with the arrows first.")
     }
     leaveMessagesForPanels()
     if state.observer == selected.id {
@@ -108,15 +106,5 @@ extension AppReducer {
       })
     else { return say(.error, "no node matches '\(text)'") }
     state.select(match.id, in: simulation)
-  }
-}
-
-extension Scene {
-  /// Whether Enter or a double click zooms the focused panel. Otherwise they show its details.
-  var zoomsOnEnter: Bool {
-    lesson == nil && !state.isZoomed
-      && [.ring, .nodes, .quorum, .cache, .cost].contains(state.focus)
-      // A lone group's leaders fit in their row.
-      && !(state.focus == .cache && LeadershipView.isShown(simulation) && leaders.groups == 1)
   }
 }

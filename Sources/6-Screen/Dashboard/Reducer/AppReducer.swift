@@ -203,7 +203,7 @@ public struct AppReducer {
     case .faster: state.speed = Self.speeds.first { $0 > state.speed } ?? Self.speeds.last!
     case .slower: state.speed = Self.speeds.last { $0 < state.speed } ?? Self.speeds[0]
     case .normalSpeed: state.speed = 1
-    case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .observer:
+    case .panel, .move, .details, .zoom, .back, .observer:
       performNavigation(intent)
     case .act(let action): inject(action)
     case .fault(let verb): act(verb.record)
@@ -213,8 +213,6 @@ public struct AppReducer {
     case .cap where context.status.canReplay: commands.append(.replayPartition)
     case .cap: makeOpposite(scene.capChoice)
     case .toggleQuorum: makeOpposite(CAPChoice(of: simulation))
-    case .increase: changeQuorum(1)
-    case .decrease: changeQuorum(-1)
     case .addMachine: addMachine()
     case .removeMachine: removeMachine()
     case .resize(let up): resizeTier(up: up)

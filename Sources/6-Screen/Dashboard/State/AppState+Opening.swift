@@ -10,7 +10,7 @@ extension AppState {
     if let key = simulation.configuration.actions.lazy.compactMap(\.action.requestedKey).first {
       followedKey = key
     }
-    var entry = StackEntry.panel(PanelScreen(panel: PanelID(screen), isZoomed: true))
+    var entry = StackEntry.panel(PanelScreen(panel: PanelID(screen)))
     if screen == .messages {
       var view = MessageViewState(MessageQuery(.key(followedKey), in: simulation))
       view.side = simulation.clientHosts[0]

@@ -3,7 +3,7 @@ import Studies
 
 // There is one selected host. Pointers, hints and keys all get it from `target(in:)`.
 extension AppState {
-  /// The host that keys such as `K` act on. It is `selectedHost` if the focused panel lists that
+  /// The host that keys such as `K` act on. It is `selectedHost` if the open panel lists that
   /// host, and otherwise the first one that the panel lists. It is nil in an empty box of the
   /// system diagram.
   func target(in simulation: Simulation) -> HostView? {
@@ -13,14 +13,14 @@ extension AppState {
     return host.map(simulation.host)
   }
 
-  /// Selects a host. If the focused panel doesn't list it, the focus moves to a panel that does.
+  /// Selects a host. If the open panel doesn't list it, that panel closes.
   mutating func select(_ host: NodeID, in simulation: Simulation) {
     selectedHost = host
     if focus == .path {
       let outline = DiagramOutline(simulation)
       selectedBox = outline.boxes.first { outline.hosts(in: $0).contains(host) } ?? selectedBox
     }
-    if !listedHosts(simulation).contains(host) { (focus, isZoomed) = (.clients, false) }
+    if !listedHosts(simulation).contains(host) { closePanel() }
   }
 
   /// The selected box of the system diagram, with the selected host.
@@ -35,7 +35,7 @@ extension AppState {
       let outline = DiagramOutline(simulation)
       return outline.hosts(in: outline.resolve(diagram).box)
     case .cache: return CachePanel.hosts(simulation)
-    case .quorum where isZoomed:
+    case .quorum:
       let leader = simulation.group(ofKey: followedKey).flatMap {
         Leaders(simulation).groupLeaders.dropFirst($0.index).first ?? nil
       }
@@ -44,7 +44,7 @@ extension AppState {
     case .nodes where !nodeFilter.isEmpty:
       let matches = simulation.storageNodes.filter { simulation.host($0).name.contains(nodeFilter) }
       return matches.isEmpty ? simulation.storageNodes : matches
-    case .ring, .nodes, .quorum, .reachability: return simulation.storageNodes
+    case .ring, .nodes, .reachability: return simulation.storageNodes
     default: return simulation.everyServer
     }
   }

@@ -1,6 +1,6 @@
 import ClusterSim
 
-// Opens and closes screens, and says what the stack shows. After `4 z . o ?`, the stack is the
+// Opens and closes screens, and says what the stack shows. After `4 . o ?`, the stack is the
 // clients' panel, the quorum's zoom, the message view, the orders and the help, and the top row is
 // `Leaderless › Quorum › Messages › Orders › Keys`.
 extension AppState {
@@ -68,16 +68,17 @@ extension AppState {
 
   // MARK: Panels
 
-  /// The panel that gets the keys. One that the message view hides gets none, so there it is the
-  /// clients' panel, which has no keys of its own.
+  /// The open panel, which gets the keys. On the dashboard and in the message view it is the clients'
+  /// panel, which has no keys of its own.
   public var focus: PanelID {
     get { shownPanel.panel }
-    set { if newValue != focus { show(PanelScreen(panel: newValue, isZoomed: isZoomed)) } }
+    set { if newValue != focus { show(PanelScreen(panel: newValue)) } }
   }
 
+  /// Whether the open panel is the only one on the screen. Setting it affects only the system diagram.
   public var isZoomed: Bool {
     get { shownPanel.isZoomed }
-    set { if newValue != isZoomed { show(PanelScreen(panel: focus, isZoomed: newValue)) } }
+    set { if newValue != isZoomed { show(PanelScreen(panel: focus, isAlone: newValue)) } }
   }
 
   /// The open dial. Choosing one zooms in on its panel.
@@ -89,7 +90,7 @@ extension AppState {
     }
     set {
       guard let panel = newValue.panel else { return }
-      show(PanelScreen(panel: panel, isZoomed: true, dial: newValue))
+      show(PanelScreen(panel: panel, dial: newValue))
     }
   }
 
@@ -109,6 +110,11 @@ extension AppState {
     } else {
       stack.insert(.panel(screen), at: firstDialogIndex)
     }
+  }
+
+  /// Goes back to the screen below the open panel. A figure's own zoom has none, so it gets the dashboard.
+  mutating func closePanel() {
+    if shownIndex > 0 { stack.remove(at: shownIndex) } else { focus = .clients }
   }
 
   /// A node is listed only if its name contains this text.

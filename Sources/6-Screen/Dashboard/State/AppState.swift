@@ -21,6 +21,7 @@ public struct AppState: Equatable, Sendable {
   /// The index of the location whose clients the details dialog describes.
   public var location = 0
   var selectedBox = DiagramSelection().box
+  /// The value that `-` and `+` change in a sandbox.
   public var quorumField = QuorumField.r
   public var searched = ""
 

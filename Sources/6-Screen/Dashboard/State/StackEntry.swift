@@ -34,11 +34,18 @@ indirect enum StackEntry: Equatable, Sendable {
   var filter: String? { if case .filter(let text) = self { text } else { nil } }
 }
 
-/// The panels, with the keys going to one of them.
+/// The dashboard, a lesson's screen, the system diagram, or the zoom of one panel.
 struct PanelScreen: Equatable, Sendable {
   let panel: PanelID
-  var isZoomed = false
-  var dial = DialSelection()
+  let isZoomed: Bool
+  var dial: DialSelection
+
+  /// - Parameter isAlone: Whether the system diagram hides the panels above and below it. No other
+  ///   panel has that choice.
+  init(panel: PanelID, isAlone: Bool = false, dial: DialSelection = DialSelection()) {
+    (self.panel, self.dial) = (panel, dial)
+    isZoomed = panel == .path ? isAlone : panel != .clients && panel != .lesson
+  }
 }
 
 /// The cluster, the lesson or the figure that the bottom entry of a stack shows. Esc on that entry
