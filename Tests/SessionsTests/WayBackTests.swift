@@ -28,6 +28,17 @@ import Testing
     #expect(live.simulation.activeFaultTimelines.map(\.action.verb) == [.kill, .partition])
   }
 
+  @Test(arguments: ["2 Right Right Enter", "':vnodes 64' Enter Enter"])
+  func undo_takesBackLaterActions_andThenTheRestart(_ keys: String) throws {
+    var live = try LiveDashboard("default", ["workload.rate=20"])
+    live.play("+1 \(keys) K u")
+    #expect(live.simulation.settings.ring.vnodes == 64 && live.text.contains("8 of 8"))
+    live.play("u")
+    #expect(live.simulation.settings.ring.vnodes == 3 && live.simulation.now.seconds == 1)
+    live.play("u")
+    #expect(live.state.message?.text == "nothing to undo")
+  }
+
   @Test(arguments: [false, true]) func theme_comesBackByTheCommandOnScreen(isAutomatic: Bool) throws
   {
     var live = try LiveDashboard("default", ["workload.rate=0"])

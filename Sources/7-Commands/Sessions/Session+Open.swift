@@ -95,11 +95,11 @@ extension Session {
         name.choose(setting, in: configuration.settings)
       }
     }
-    let (about, dial) = (workspace.about, state.dial)
+    let (about, dial, number) = (workspace.about, state.dial, workspace.number)
     let faults = timeline.simulation.faultsCarriedOver(to: configuration)
     guard reopen(configuration, as: name) else { return }
     guard changes.isEmpty else {
-      state.dial = dial
+      (state.dial, state.home.restartedCluster) = (dial, number)
       say(.done, "\(workspace.label) is open. \(faults)Press b to go back.")
       return
     }

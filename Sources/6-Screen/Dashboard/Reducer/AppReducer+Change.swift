@@ -168,6 +168,11 @@ extension AppReducer {
       say(.done, "Undone: " + labels.joined(separator: ", "))
       return state.limitMessage(from: simulation.now)
     }
+    if let restarted = state.home.restartedCluster,
+      context.status.openClusters.contains(where: { $0.id == restarted && $0.role == .previous })
+    {
+      return commands.append(.returnToCluster)
+    }
     say(.note, "nothing to undo")
     state.limitRefusal(in: simulation)
   }

@@ -200,7 +200,7 @@ extension AppReducer {
       if line.offer == nil {
         state.line = line
         state.line?.offer =
-          "This change restarts the cluster. Press Enter to apply it (undo with b)."
+          "This change restarts the cluster. Press Enter to apply it (undo with u)."
       } else {
         commands.append(.openWith(assignments))
       }

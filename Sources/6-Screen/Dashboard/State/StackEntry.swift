@@ -58,6 +58,8 @@ public struct Home: Equatable, Sendable {
   public var name: ClusterName?
   /// Whether the cluster was opened from a page, as an example.
   public var isExample = false
+  /// The number of the cluster that a change of settings restarted as this one. `u` returns to it.
+  public var restartedCluster: Int?
   /// Whether the message view has the keys of `SandboxKeys`.
   var isSandbox = false
   public var story: StagedStory?
