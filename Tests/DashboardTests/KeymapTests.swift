@@ -38,7 +38,7 @@ import Testing
 
   @Test func records_familiarKeys_areAllBound() {
     let keys: [Key] =
-      "?q .[]{}+-0hjklgGzKPSLYCBHADdxuUartT:/nfm,yw12345678".unicodeScalars.map { .character($0) }
+      "?q .[]{}+-0hjklgGzKPSLYCBHADdxuUartT:/m,yw12345678".unicodeScalars.map { .character($0) }
       + [
         .function(1), .function(10), .control("c"), .end, .up, .down, .left, .right,
         .pageUp, .pageDown, .enter, .escape, .function(9), .control("p"), .control("l"),

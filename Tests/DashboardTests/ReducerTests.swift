@@ -93,12 +93,11 @@ import Testing
     #expect(bench.state.selectedHost == bench.simulation.storageNodes[7])
     bench.press("g")
     #expect(bench.state.selectedHost == bench.simulation.storageNodes[0])
-    bench.press("f")
-    bench.type("8")
-    bench.press(.enter)
-    #expect(bench.state.nodeFilter == "8")
-    bench.press(.escape)
-    #expect(bench.state.nodeFilter == "")
+    for (name, typed) in [("n8", "/8"), ("c-west", "/c-west")] {
+      bench.type(typed)
+      bench.press(.enter)
+      #expect(bench.state.target(in: bench.simulation)?.name == name)
+    }
   }
 
   @Test func observer_o_seesThroughTheSelectedNode() {

@@ -49,20 +49,6 @@ import Testing
     }
   }
 
-  @Test func nodes_filterThatFindsNothing_saysSo() throws {
-    let cluster = try Fixture.cluster(seconds: 1)
-    for (width, height) in [(80, 24), (120, 40)] {
-      var state = AppState()
-      state.nodeFilter = "zzz"
-      let lines = Fixture.draw(cluster, state, width: width, height: height).grid.text
-        .split(separator: "\n").map(String.init)
-      let message = try #require(lines.firstIndex { $0.contains("No node matches 'zzz'.") })
-      #expect(lines[message - 1].contains("3 Gossip"))
-    }
-  }
-
-  /// Between two samples, most panels are copied from the last frame. After a sample, a key press
-  /// or a fault, the frame must match one drawn from scratch.
   @Test func frames_afterASampleOrAKey_areDrawnAgain() throws {
     var cluster = try Fixture.cluster(seconds: 12)
     var state = AppState()

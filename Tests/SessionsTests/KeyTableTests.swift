@@ -15,7 +15,7 @@ import Testing
       "default",
       panels + [
         "", "5 Right", ".", ". Tab", "w", "w Tab", "x", "x Down", "P", "?", ",", ", t t l",
-        "p", "c", "O", ":", "/", "f", "F", "I", "O Enter", "O Enter Enter", "O Enter Enter r", "t",
+        "p", "c", "O", ":", "/", "F", "I", "O Enter", "O Enter Enter", "O Enter Enter r", "t",
         "t Left", "t q u o r u m",
       ]
     ),
@@ -178,7 +178,7 @@ import Testing
       live.simulation.actionLog.map(\.action) == [.kill(host: victim), .restart(host: victim)])
   }
 
-  @Test(arguments: [":", "/", "f", "F"])
+  @Test(arguments: [":", "/", "F"])
   func prompt_saysWhatToType(_ key: String) throws {
     var live = try start("default")
     live.play(key)

@@ -21,7 +21,7 @@ import Testing
     "K", "K", "Z", "Z", "b", "4", "9", "2", "5", "z", "d", ".", "w", "w Tab", "w Tab t",
     "x", "3 d", "6",
     "x Tab", "?", ",", "O", "O r a f t Enter", "O Enter", "O Down Enter", "t", "t Enter", "t w",
-    "t End Enter", "t Down Enter", "f 1 Enter", "Enter", "X", "Esc", "Esc", "Esc", "Esc", "Esc",
+    "t End Enter", "t Down Enter", "Enter", "X", "Esc", "Esc", "Esc", "Esc", "Esc",
   ]
 
   /// A lesson in each of its phases, figures, the message view and the orders. A word that begins

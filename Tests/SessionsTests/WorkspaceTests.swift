@@ -176,7 +176,7 @@ import Testing
   @Test(arguments: 1...8 as ClosedRange<UInt64>)
   func escape_fromAnyScreen_endsOnTheDashboard(_ seed: UInt64) throws {
     let keys =
-      "1 2 3 4 5 6 7 8 9 z z t x I w d p P O , ? : / f F . . V o Enter Enter Enter Down Right Tab K"
+      "1 2 3 4 5 6 7 8 9 z z t x I w d p P O , ? : / F . . V o Enter Enter Enter Down Right Tab K"
       .split(separator: " ").map(String.init)
     let live = try LiveDashboard()
     var random = seed

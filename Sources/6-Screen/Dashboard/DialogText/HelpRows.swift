@@ -134,9 +134,7 @@ enum HelpRows {
       return .time
     case .show(.help): return .general
     case .show, .observer, .follow: return .details
-    case .panel, .move, .details, .zoom, .back, .search, .filter,
-      .nextMatch,
-      .previousMatch:
+    case .panel, .move, .details, .zoom, .back, .search:
       return .panels
     default: return .general
     }

@@ -35,7 +35,7 @@ struct CommandPreview {
         return nil
       }
       isGuess =
-        isPlain && ["follow", "search", "filter", "open"].contains(parts[0])
+        isPlain && ["follow", "search", "open"].contains(parts[0])
         || text == "add replica" && trial.product != nil
       sentence =
         actions.first.map { text + ": " + $0.record.summary } ?? Self.effect(of: parts[0], parts[1])

@@ -6,10 +6,7 @@ import ClusterSim
 enum GossipPicture {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let order = NodesPanel.order(scene)
-    guard !order.isEmpty else {
-      canvas.text(2, 1, "No node matches '\(scene.state.nodeFilter)'.", .soft)
-      return
-    }
+    guard !order.isEmpty else { return }
     let rule = Phrase.wrapped(DetectorText(scene).rule, .soft, width: canvas.width - 2)
     let room = canvas.height - SilenceTable.headerRows
     guard order.count + rule.count <= room else { return drawMany(order, rule, scene, &canvas) }

@@ -10,7 +10,7 @@ public enum Intent: Hashable, Sendable {
   case open, returnToCluster
   /// Restart this cluster from time zero.
   case reset
-  case command, search, follow, filter, nextMatch, previousMatch
+  case command, search, follow
 
   case messages
   // Pause, single-step, or return to the latest time.

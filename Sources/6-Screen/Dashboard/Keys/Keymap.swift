@@ -79,10 +79,7 @@ public enum Keymap {
     KeyBinding(
       ": ^P", .command, "Type a command, such as kill n3 or set storage.r 1. Tab completes it."),
     KeyBinding(
-      "/", .search, word: "search", "Find a node by name, or show a database key's replicas."),
-    KeyBinding("n", .nextMatch, "Go to the next matching node."),
-    KeyBinding("N", .previousMatch, "Go to the previous matching node."),
-    KeyBinding("f", .filter, word: "filter", "Show only nodes whose name contains what you type."),
+      "/", .search, word: "search", "Select a node by name, or follow a database key."),
     KeyBinding("F", .follow, word: "follow", "Follow a database key: the ring shows its replicas."),
     KeyBinding(
       ", F2", .show(.settings), word: "settings",

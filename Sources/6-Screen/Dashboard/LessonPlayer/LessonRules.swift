@@ -76,7 +76,7 @@ extension LessonRunner {
       default: return nil
       }
     case .quit, .redraw, .suspend, .nextTheme, .mouse, .copyScreen, .saveRecording, .show, .command,
-      .search, .follow, .filter, .nextMatch, .previousMatch, .normalSpeed, .panel,
+      .search, .follow, .normalSpeed, .panel,
       .move, .details, .zoom, .back, .observer, .lessons, .lessonContinue,
       .lessonHint, .lessonRetry, .lessonSkip, .lessonLeave:
       return nil

@@ -12,13 +12,11 @@ enum NodesPanel: Panel {
   /// Indices into `scene.nodes`, grouped by location. In large clusters, unhealthy nodes come
   /// first.
   private static func groups(_ scene: Scene) -> [[Int]] {
-    let filter = scene.state.nodeFilter
-    return scene.simulation.locationNames.indices.map { location in
+    scene.simulation.locationNames.indices.map { location in
       unhealthyFirst(
         scene.nodes.indices.filter {
           let node = scene.nodes[$0]
           return node.location == location && node.state != .left
-            && (filter.isEmpty || node.name.contains(filter))
         }, scene)
     }
   }
@@ -55,7 +53,7 @@ enum NodesPanel: Panel {
   }
 
   private static func form(_ scene: Scene, _ size: Size) -> Form {
-    if scene.state.nodeFilter.isEmpty, NodeGridView.fits(scene, size) { return .grid }
+    if NodeGridView.fits(scene, size) { return .grid }
     let (groups, name) = (groups(scene), scene.nameWidth)
     let area = Rect(size).inset(left: 1, top: 1)
     return NodeColumns(groups, name: name, in: area).map(Form.rows)
@@ -91,10 +89,7 @@ enum NodesPanel: Panel {
       drawTitle(
         scene.detection.title, note: note(scene, canvas.width, legend: hasLegendRow ? [] : legend),
         scene, &canvas)
-      guard !columns.rows.isEmpty else {
-        canvas.text(2, 1, "No node matches '\(scene.state.nodeFilter)'.", .soft)
-        return
-      }
+      guard !columns.rows.isEmpty else { return }
       drawLocations(scene, columns, &canvas)
       canvas.inside(below) { part in
         if hasLegendRow { part.phrase(0, 0, .longest(legend, within: part.width)) }

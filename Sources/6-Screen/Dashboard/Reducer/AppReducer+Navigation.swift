@@ -91,20 +91,4 @@ extension AppReducer {
       say(.done, "showing \(selected.name)'s view of the cluster; press o for the default view")
     }
   }
-
-  /// Selects the next or previous node whose name contains the text of the last search.
-  mutating func selectMatch(forward: Bool) {
-    let (nodes, selected) = (scene.nodes, scene.selected ?? 0)
-    guard !nodes.isEmpty else { return }
-    let order = (1...nodes.count).lazy.map {
-      nodes[(selected + (forward ? $0 : nodes.count - $0)) % nodes.count]
-    }
-    let text = state.searched
-    guard
-      let match = order.first(where: {
-        $0.state != .left && (text.isEmpty || $0.name.contains(text))
-      })
-    else { return say(.error, "no node matches '\(text)'") }
-    state.select(match.id, in: simulation)
-  }
 }

@@ -19,7 +19,7 @@ extension KeyTable {
       ]
     }
     rows += [
-      ScreenKey("Esc", "back", .essential) { $1.closePrompt() },
+      ScreenKey("Esc", "back", .essential) { $1.state.line = nil },
       .typing("a…z", "type") { $1.type($0, into: line) },
     ]
     self.init(rows: rows)
@@ -97,16 +97,10 @@ extension AppReducer {
     state.overlays = []
   }
 
-  fileprivate mutating func closePrompt() {
-    if state.line?.purpose == .filter { state.nodeFilter = "" }
-    state.line = nil
-  }
-
   fileprivate mutating func type(_ key: Key, into line: LineEntry) {
     var line = line
     guard line.input.handle(key) else { return }
     (line.choice, line.error, line.offer) = (nil, line.lengthError, nil)
-    if line.purpose == .filter { state.nodeFilter = line.input.text }
     state.line = line
   }
 
@@ -162,7 +156,6 @@ extension AppReducer {
       logging(under: state.top?.kind == .settings ? "," : ":") { $0.command(text, line) }
     case .search: search(text)
     case .key: follow(text)
-    case .filter: state.nodeFilter = text
     }
   }
 
@@ -257,7 +250,6 @@ extension AppReducer {
       state.observer = nil
       perform(.observer)
     case .search: search(rest)
-    case .filter: if leaveMessagesForPanels() { state.nodeFilter = rest }
     default: return "'\(word)' takes no argument"
     }
     return nil
@@ -322,15 +314,14 @@ extension AppReducer {
     return assignments
   }
 
-  /// Selects a node whose name contains the text. If no node matches, treats the text as a database
-  /// key and follows that key.
+  /// Selects the server of that name, or the first node whose name contains the text. If there is none,
+  /// follows the text as a database key.
   private mutating func search(_ text: String) {
-    state.searched = text
-    guard names.nodes.contains(where: { $0.contains(text) }) else { return follow(text) }
-    guard let exact = simulation.hostID(named: text), simulation.storageNodes.contains(exact) else {
-      return selectMatch(forward: true)
-    }
-    state.select(exact, in: simulation)
+    let host =
+      simulation.everyServer.first { simulation.host($0).name == text }
+      ?? scene.nodes.first { $0.state != .left && $0.name.contains(text) }?.id
+    guard let host else { return follow(text) }
+    state.select(host, in: simulation)
   }
 
   private mutating func follow(_ key: String) {

@@ -134,6 +134,9 @@ public struct AppReducer {
       say(.error, "That isn't a status table. To describe your cluster, press O and Enter.")
     case .control("s"):
       say(.note, "Ctrl-S does nothing here. R saves the session, and y the screen.")
+    case .character("N") where simulation.settings.storage.usesNumericQuorum,
+      .character("W") where simulation.settings.storage.usesNumericQuorum:
+      say(.note, "\(key) does nothing here. Press 4 to set N, R and W.")
     case .character: say(.error, "\(key) does nothing here; press ? for shortcuts")
     default: break
     }
@@ -184,13 +187,6 @@ public struct AppReducer {
     case .command: state.line = LineEntry(.command)
     case .search: state.line = LineEntry(.search)
     case .follow: state.line = LineEntry(.key)
-    case .filter:
-      guard leaveMessagesForPanels() else { return }
-      state.line = LineEntry(.filter, state.nodeFilter)
-    case .nextMatch: selectMatch(forward: true)
-    case .previousMatch where state.searched.isEmpty:
-      say(.note, "N goes to the previous match of a search (/). To set N, press ? and type N=5.")
-    case .previousMatch: selectMatch(forward: false)
     case .pause: state.isPaused.toggle()
     case .step where state.isPaused: commands.append(.step)
     case .step: say(.note, "pause first (Space), then type :step to run one event")

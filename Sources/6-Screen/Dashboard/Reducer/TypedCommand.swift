@@ -15,7 +15,7 @@ enum TypedCommand {
   static let fillers: Set = ["the", "go", "to", "a", "an", "is", "show"]
 
   /// The commands whose argument may be any word, and so is never rewritten.
-  static let takingAnyWord: Set = ["follow", "search", "filter", "open", "theme", "lesson"]
+  static let takingAnyWord: Set = ["follow", "search", "open", "theme", "lesson"]
 
   private static let verbs = ActionGrammar.verbGuesses.merging([
     "rewind": "back", "where": "follow", "find": "search", "loss": "lossy", "shut": "kill",

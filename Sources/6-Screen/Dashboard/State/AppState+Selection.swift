@@ -41,9 +41,6 @@ extension AppState {
       }
       let replicas = simulation.replicas(ofKey: followedKey)
       return replicas.filter { $0 == leader } + replicas.filter { $0 != leader }
-    case .nodes where !nodeFilter.isEmpty:
-      let matches = simulation.storageNodes.filter { simulation.host($0).name.contains(nodeFilter) }
-      return matches.isEmpty ? simulation.storageNodes : matches
     case .ring, .nodes, .reachability: return simulation.storageNodes
     default: return simulation.everyServer
     }

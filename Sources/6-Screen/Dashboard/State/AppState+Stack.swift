@@ -117,15 +117,6 @@ extension AppState {
     if shownIndex > 0 { stack.remove(at: shownIndex) } else { focus = .clients }
   }
 
-  /// A node is listed only if its name contains this text.
-  public var nodeFilter: String {
-    get { stack.lazy.compactMap(\.filter).first ?? "" }
-    set {
-      stack.removeAll { $0.filter != nil }
-      if !newValue.isEmpty { stack.insert(.filter(newValue), at: firstDialogIndex) }
-    }
-  }
-
   // MARK: The message view
 
   /// The message view, if it is on the screen. Setting it neither opens nor closes one.

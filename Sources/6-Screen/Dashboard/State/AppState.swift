@@ -23,7 +23,6 @@ public struct AppState: Equatable, Sendable {
   var selectedBox = DiagramSelection().box
   /// The value that `-` and `+` change in a sandbox.
   public var quorumField = QuorumField.r
-  public var searched = ""
 
   public var isPaused = false
   /// The requested speed in virtual seconds per second, 0.1 to 100.

@@ -117,8 +117,6 @@ public struct LineEntry: Equatable, Sendable {
     case search
     /// The user is typing the name of a database key to track on the screen.
     case key
-    /// The filter text. A node is listed only if its name contains this text.
-    case filter
   }
 
   public var purpose: Purpose
@@ -163,7 +161,6 @@ public struct LineEntry: Equatable, Sendable {
     case .command: (":", "apply", "type a command, such as kill n3 or set storage.r 1")
     case .search: (" Find what? ", "find", "type a node's name, or a key such as user:1")
     case .key: (" Follow which key? ", "follow", "type a key, such as user:1")
-    case .filter: (" Show which nodes? ", "keep the filter", "type a part of the names to keep")
     }
   }
 }

@@ -4,8 +4,6 @@ import Formatting
 /// A screen that Esc leaves. Each has one part of the top row, its own keys and its own state.
 indirect enum StackEntry: Equatable, Sendable {
   case panel(PanelScreen)
-  /// The text that a node's name must contain to be listed.
-  case filter(String)
   case messages(MessageViewState)
   /// The search of every order, which takes the place of the message view's caption.
   case orders
@@ -14,7 +12,6 @@ indirect enum StackEntry: Equatable, Sendable {
   func name(in simulation: Simulation) -> String {
     switch self {
     case .panel(let screen): screen.panel.title(in: simulation)
-    case .filter(let text): "Filter \(text)"
     case .messages(let view): view.showsExample ? "Shortest" : "Messages"
     case .orders: "Orders"
     case .dialog(let overlay): overlay.name
@@ -25,13 +22,12 @@ indirect enum StackEntry: Equatable, Sendable {
   var isOpaque: Bool {
     switch self {
     case .panel, .messages: true
-    case .filter, .orders, .dialog: false
+    case .orders, .dialog: false
     }
   }
 
   var dialog: Overlay? { if case .dialog(let overlay) = self { overlay } else { nil } }
   var messages: MessageViewState? { if case .messages(let view) = self { view } else { nil } }
-  var filter: String? { if case .filter(let text) = self { text } else { nil } }
 }
 
 /// The dashboard, a lesson's screen, the system diagram, or the zoom of one panel.
