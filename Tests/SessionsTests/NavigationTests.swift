@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Platform
+import Products
 import ScenarioFiles
 import Testing
 
@@ -148,6 +149,19 @@ import Testing
     #expect(line.contains(/✂ east.* \d+%.* fail/), "\(line)")
     live.play("':kill n1, c-east' Enter +4")
     #expect(live.session.shown.line(0).contains(/\d+%.* fail/), "\(live.text)")
+  }
+
+  @Test(arguments: Product.all.map(\.id) + ["default", "raft-dc-outage", "failover-async"])
+  func zoom_hasItsPanelsName_inItsTitleAndInTheTopRow(_ name: String) throws {
+    let scenario = try NamedCluster.find(name, folder: nil).applying(overrides: Self.light)
+    var live = try LiveDashboard(scenario, width: 120, height: 40)
+    let dashboard = live.text
+    for digit in 2...5 where dashboard.contains(try Regex("[─┬├] \(digit) [A-Z]")) {
+      live.play("\(digit)")
+      let title = " \(digit) \(location(live)[1])"
+      #expect(dashboard.contains(title) && live.session.shown.line(1).contains(title), "\(title)")
+    }
+    #expect(live.state.isZoomed)
   }
 
   @Test func z_zoomsInOnALessonsPanel_whileDigitsAnswer() throws {

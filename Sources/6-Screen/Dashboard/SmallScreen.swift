@@ -50,7 +50,7 @@ enum SmallScreen {
     }
     canvas.inside(Rect(x: 0, y: y, width: canvas.width, height: nodeRows + 1)) { part in
       part.hline(0, 0, part.width)
-      part.title(3, scene.detection.title, note)
+      part.title(3, PanelID.nodes.title(in: scene.simulation), note)
       let shown = NodesPanel.order(scene).prefix(nodeRows * 2)
       let name = scene.nameWidth + 1
       for (position, index) in shown.enumerated() {

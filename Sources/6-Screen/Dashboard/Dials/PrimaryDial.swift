@@ -27,7 +27,8 @@ struct PrimaryDial {
     let targets = Settings.ReplicationReads.allCases.filter { target in
       target == .primary || offersReplicas || known.contains { $0.replication.reads == target }
     }
-    let titles = targets.map { $0 == .primary ? "primary reads" : "replica reads" }
+    let leader = simulation.settings.leaderWord
+    let titles = targets.map { ($0 == .primary ? leader : "replica") + " reads" }
     let values = zip(targets, titles).flatMap { target, title in
       modes.map {
         Dial.Value(

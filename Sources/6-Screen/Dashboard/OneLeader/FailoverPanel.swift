@@ -11,7 +11,8 @@ enum FailoverPanel {
     let noun = isRaft ? "election" : "failover"
     let term = scene.simulation.latestLeadership(ofGroup: scene.followedGroup)?.term
     let note = isRaft ? term.map { "term \($0)" } : nil
-    NodesPanel.drawTitle(noun.capitalizedFirst, note: .soft(note ?? ""), scene, &canvas)
+    NodesPanel.drawTitle(
+      PanelID.nodes.title(in: scene.simulation), note: .soft(note ?? ""), scene, &canvas)
     let width = canvas.width - 1
     canvas.phrase(1, 1, .longest(state(watch, scene), within: width))
     var x = 1

@@ -62,8 +62,7 @@ enum CachePanel: Panel {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }
     if LeadershipView.isShown(scene.simulation) {
-      drawTitle(
-        scene.settings.leadersWord.capitalizedFirst, note: .soft("last 30s"), scene, &canvas)
+      drawTitle(id.title(in: scene.simulation), note: .soft("last 30s"), scene, &canvas)
       return LeadershipView.draw(scene, &canvas)
     }
     if let table = CacheTable(scene) { return table.draw(&canvas) }

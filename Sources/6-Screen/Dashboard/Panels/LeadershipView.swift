@@ -85,7 +85,7 @@ enum LeadershipView {
   ///
   ///     n1 ━━━━━━━━━━━━━━━·············· n2 ━━━━━━━━━━
   static func drawRow(_ scene: Scene, _ canvas: inout Canvas) {
-    let title = "Who was " + scene.leaders.word
+    let title = PanelID.cache.title(in: scene.simulation)
     let own = recent(scene).filter { $0.group == scene.followedGroup }
     let isFlat = canvas.height < 2
     let gaps =

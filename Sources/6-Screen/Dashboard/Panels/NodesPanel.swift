@@ -68,7 +68,7 @@ enum NodesPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if scene.showsLeaderPicture { return FailoverPanel.draw(scene, &canvas) }
     if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
-      drawTitle(scene.detection.title, note: note(scene, canvas.width), scene, &canvas)
+      drawTitle(id.title(in: scene.simulation), note: note(scene, canvas.width), scene, &canvas)
       return ZoomFrame.draw(scene, sentences: DetectorText(scene).sentences, &canvas) {
         GossipPicture.draw(scene, &$0)
       }
@@ -78,7 +78,7 @@ enum NodesPanel: Panel {
       drawTitle("Gossip", note: NodeGridView.note(scene), scene, &canvas)
       NodeGridView.draw(scene, &canvas)
     case .summary(let summary):
-      drawTitle(scene.detection.title, note: note(scene, canvas.width), scene, &canvas)
+      drawTitle(id.title(in: scene.simulation), note: note(scene, canvas.width), scene, &canvas)
       summary.draw(scene, &canvas)
     case .rows(let columns):
       let below = canvas.bounds.inset(left: 2, top: columns.end, right: 1)
@@ -87,7 +87,8 @@ enum NodesPanel: Panel {
       let hasLegendRow =
         !legend.isEmpty && below.height > (events(scene, below.size).isEmpty ? 0 : 1)
       drawTitle(
-        scene.detection.title, note: note(scene, canvas.width, legend: hasLegendRow ? [] : legend),
+        id.title(in: scene.simulation),
+        note: note(scene, canvas.width, legend: hasLegendRow ? [] : legend),
         scene, &canvas)
       guard !columns.rows.isEmpty else { return }
       drawLocations(scene, columns, &canvas)
@@ -101,7 +102,8 @@ enum NodesPanel: Panel {
 
   /// - Parameter legend: Wordings of the bars' legend, if the note has to hold it.
   private static func note(_ scene: Scene, _ width: Int, legend: [Phrase] = []) -> Phrase {
-    let room = width - scene.detection.title.columns - 9
+    let title = id.title(in: scene.simulation)
+    let room = width - title.columns - 9
     if let warning = deadObserver(scene, within: room) { return warning }
     var (notes, extras) = (scene.detection.notes(scene.settings), [Phrase]())
     if scene.settings.actsOnGossip, let observer = scene.observer {
@@ -113,6 +115,9 @@ enum NodesPanel: Panel {
     {
       // Each side of a partition hears other nodes.
       notes = [.soft("seen by a majority of voters"), .soft("seen by a majority")]
+    }
+    if title != scene.detection.title, scene.detection.exists {
+      notes = notes.map { .soft(scene.detection.title + ": ") + $0 } + notes
     }
     func with(_ extras: [Phrase]) -> [Phrase] {
       extras.flatMap { extra in notes.map { [$0, extra].joined("   ") } }

@@ -31,7 +31,8 @@ enum QuorumZoom {
     let settings = scene.settings
     switch settings.storage.engine {
     case .primaryReplica:
-      let target = settings.replication.reads == .primary ? "the primary" : "any replica"
+      let target =
+        settings.replication.reads == .primary ? "the " + scene.leaders.word : "any replica"
       return "\(settings.replication.mode.rawValue), reads from \(target)"
     case .multiPrimary: return "N=\(scene.promises.n), \(settings.storage.versions.rawValue)"
     case .raft:

@@ -13,7 +13,7 @@ enum ReachabilityPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let isGossip = scene.settings.actsOnGossip
-    let title = isGossip ? "Gossip matrix" : "Reachability"
+    let title = id.title(in: scene.simulation)
     let row = Phrase.soft(isGossip ? "row = observer" : "row = receiver")
     let legend =
       Phrase("··", Style(.failed))

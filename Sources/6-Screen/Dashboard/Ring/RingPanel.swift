@@ -22,7 +22,9 @@ enum RingPanel: Panel {
     }
     let marks = RingMarks(scene)
     let size = canvas.bounds.size
-    let (title, notes) = heading(scene, marks)
+    let previewed = scene.ringPreview == nil ? nil : scene.previewedSettings.ring.scheme
+    let title = title(scene.simulation, previewed ?? scene.simulation.placement.scheme)
+    let notes = notes(scene, marks)
     drawTitle(
       title, note: .longest(notes.map(Phrase.soft), within: size.width - title.columns - 10), scene,
       &canvas)
@@ -107,51 +109,52 @@ enum RingPanel: Panel {
     canvas.phrase(1, canvas.height - 1, keyRow(scene, marks, isNumbered: isNumbered, width: width))
   }
 
-  /// Returns the panel's title, and several wordings of the note beside the title, longest first.
-  private static func heading(_ scene: Scene, _ marks: RingMarks) -> (String, [String]) {
+  /// Returns several wordings of the note beside the title, longest first.
+  private static func notes(_ scene: Scene, _ marks: RingMarks) -> [String] {
     guard !marks.model.isOneShard else {
       let isPrimary = scene.settings.storage.engine == .primaryReplica
       if scene.simulation.replicaGroups.joined().contains(where: \.hasFallenBack) {
-        return ("Replication", ["semi-sync, now async", "now async"])
+        return ["semi-sync, now async", "now async"]
       }
       let mode = isPrimary ? scene.settings.replication.mode.rawValue : "1 shard"
-      return ("Replication", isPrimary ? ["1 shard, " + mode, mode] : [mode])
+      return isPrimary ? ["1 shard, " + mode, mode] : [mode]
     }
     guard marks.model.target.form != .shards else {
       let shards = counted(marks.model.arcs.count, scene.settings.shardWord)
       let note = "\(shards) by \(scene.settings.storage.sharding.rawValue)"
-      return (
-        scene.settings.shardWord.capitalizedFirst + "s",
-        [note + (marks.hasLeaders ? ", ★ \(scene.leaders.word)" : ""), note, shards]
-      )
+      return [note + (marks.hasLeaders ? ", ★ \(scene.leaders.word)" : ""), note, shards]
     }
-    let tiles = ["one tile per key, labeled with its owner", "key → owner"]
     let ring = scene.ringPreview == nil ? nil : scene.previewedSettings.ring
     switch ring?.scheme ?? scene.simulation.placement.scheme {
     case .ring where scene.simulation.hasGivenRing:
       let tokens = counted(marks.model.target.ranges.count, "token")
       let range = RingPositions(scene, marks).map { " on the positions 0 to \($0.size - 1)" }
-      return ("Hash ring", ["consistent hashing, \(tokens)\(range ?? ", as given")", tokens])
+      return ["consistent hashing, \(tokens)\(range ?? ", as given")", tokens]
     case .ring:
       let count = (ring ?? scene.settings.ring).vnodes
       let tokens = counted(count, "token")
-      return (
-        "Hash ring",
-        [
-          "consistent hashing, \(tokens) (\(plural(count, "virtual node"))) per node",
-          "\(tokens) per node", counted(marks.model.target.ranges.count, "token"),
-        ]
-      )
-    case .ketama:
-      return (
-        "Hash ring", ["ketama, \(counted(marks.model.target.ranges.count, "point"))", "ketama"]
-      )
-    case .modulo: return ("Hash mod N", tiles)
-    case .range:
-      return ("Key ranges", ["sorted keys, each labeled with its owner", "sorted keys"])
-    case .jump: return ("Jump hash", tiles)
-    case .rendezvous: return ("Rendezvous hash", tiles)
-    case .maglev: return ("Maglev hash", tiles)
+      return [
+        "consistent hashing, \(tokens) (\(plural(count, "virtual node"))) per node",
+        "\(tokens) per node", counted(marks.model.target.ranges.count, "token"),
+      ]
+    case .ketama: return ["ketama, \(counted(marks.model.target.ranges.count, "point"))", "ketama"]
+    case .range: return ["sorted keys, each labeled with its owner", "sorted keys"]
+    case .modulo, .jump, .rendezvous, .maglev:
+      return ["one tile per key, labeled with its owner", "key → owner"]
+    }
+  }
+
+  static func title(_ simulation: Simulation, _ scheme: PlacementScheme) -> String {
+    if case let shards = simulation.shardCounts.values.reduce(0, +), shards > 0 {
+      return shards == 1 ? "Replication" : simulation.settings.shardWord.capitalizedFirst + "s"
+    }
+    return switch scheme {
+    case .ring, .ketama: "Hash ring"
+    case .modulo: "Hash mod N"
+    case .range: "Key ranges"
+    case .jump: "Jump hash"
+    case .rendezvous: "Rendezvous hash"
+    case .maglev: "Maglev hash"
     }
   }
 

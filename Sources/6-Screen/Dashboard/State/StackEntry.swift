@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import Studies
 
 /// A screen that Esc leaves. Each has one part of the top row, its own keys and its own state.
 indirect enum StackEntry: Equatable, Sendable {
@@ -66,14 +67,20 @@ public struct Home: Equatable, Sendable {
 }
 
 extension PanelID {
-  fileprivate func title(in simulation: Simulation) -> String {
+  /// The name in the top row. The panel's title begins with it, on the dashboard and in the zoom.
+  func title(in simulation: Simulation) -> String {
     let settings = simulation.settings
+    var hasOneLeader: Bool { LeaderPicture.nodeRows(simulation) != nil }
     return switch self {
     case .lesson: "Charts"
-    case .ring: settings.storage.engine == .leaderless ? "Hash ring" : "Shards"
+    case .ring: RingPanel.title(simulation, simulation.placement.scheme)
+    case .nodes where hasOneLeader: settings.storage.engine == .raft ? "Election" : "Failover"
     case .nodes: FailureDetection(settings).title
-    case .cache where OtherServerPanel.tier(simulation) != nil: "Servers"
-    case .cache where LeadershipView.isShown(simulation): settings.leadersWord.capitalizedFirst
+    case .cache where OtherServerPanel.tier(simulation) != nil:
+      OtherServerPanel.tier(simulation)!.name.capitalizedFirst
+    case .cache where LeadershipView.isShown(simulation):
+      hasOneLeader ? "Who was " + settings.leaderWord : settings.leadersWord.capitalizedFirst
+    case .reachability where settings.actsOnGossip: "Gossip matrix"
     default: rawValue.capitalizedFirst
     }
   }
