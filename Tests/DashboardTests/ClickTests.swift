@@ -80,15 +80,16 @@ import Testing
 
   @Test func list_homeEndAndPages() throws {
     var bench = ReducerBench()
-    bench.state.overlays = [Overlay(.definitions)]
-    bench.press(.end)
-    #expect(bench.state.top?.row == Definitions.all.count - 1)
+    let overlay = Overlay(.settings)
+    let count = overlay.settings(Scene(bench.simulation, bench.state)).count(bench.context.size)
+    bench.press(",", .end)
+    #expect(bench.state.top?.row == count - 1)
     bench.press(.home)
     #expect(bench.state.top?.row == 0)
     // PgDn moves by the visible rows, and never skips one.
     bench.press(.pageDown)
     let page = try #require(bench.state.top?.row)
-    #expect((11..<Definitions.all.count).contains(page))
+    #expect((11..<count).contains(page))
     // End scrolls the last line to the bottom and no further, so a single Up scrolls back.
     bench.press(.escape)
     bench.context.size = Size(width: 80, height: 12)

@@ -36,7 +36,7 @@ import Testing
     check("help", Fixture.running, Overlay(.help))
     check("settings", Fixture.running, Overlay(.settings, filter: "cache", row: 2))
     check("open", Fixture.running, Overlay(.open))
-    check("definitions", Fixture.running, Overlay(.definitions))
+    check("definitions", Fixture.running, Overlay(.help, filter: "definitions"))
     check("consistency", Fixture.running, Overlay(.consistency))
   }
 

@@ -36,7 +36,7 @@ import Testing
       nil, Overlay(.help), Overlay(.faults), Overlay(.faultList), Overlay(.partition),
       Overlay(.settings),
       Overlay(.lessons),
-      Overlay(.definitions), Overlay(.open), Overlay(.why), Overlay(.consistency),
+      Overlay(.help, filter: "definitions"), Overlay(.open), Overlay(.why), Overlay(.consistency),
       .details(.faults), .details(.key("user:1")), .details(.node(cluster.storageNodes[0])),
     ]
     for (width, height) in [(20, 3), (40, 12), (60, 16), (80, 24), (120, 40), (200, 50)] {

@@ -26,6 +26,11 @@ import Testing
     ("cache size 500", "set cache.capacity 500", "Set the cache size to 500 keys (now 1,000)."),
     ("traffic 1200", "set workload.rate 1200", "Set the traffic to 1,200 req/s (now 20)."),
     ("storage.hints false", "set storage.hints false", "Set storage.hints to false (now true)."),
+    ("invalidation none", "set cache.invalidate none", "Set invalidation to none (now all)."),
+    (
+      "timeout 1s", "suspect_after 500ms dead_after 500ms",
+      "Set the failure detector's timeout to 1s (now 3s)."
+    ),
     ("kill n7", "kill n7", "Kill n7: the process dies, the disk stays."),
     ("observer n6", "observe n6", "Show the cluster as n6 sees it."),
   ])
@@ -60,13 +65,53 @@ import Testing
     ("raft.heartbeat 10ms", "No effect"), ("W=5", "Set W to 5"),
     ("storage.engine raft", "This restarts"), ("split brain", "Partition"),
     ("add a node", "Add a node"), ("cache size", "cache: max objects"),
-    ("save", "Save the session"),
+    ("save", "Save the session"), ("tokens 64", "Set the tokens per node to 64"),
     ("reset", "Reset the cluster"), ("ramp", "ramp: "),
   ])
   func firstRow_saysWhatEnterWillDo(typed: String, expected: String) throws {
     var live = try Self.dashboard()
     let row = Self.ask(typed, &live)
     #expect(row.contains(expected), "\(live.text)")
+  }
+
+  @Test(arguments: ["? Enter", "? k Backspace Enter", "? End Enter Enter"])
+  func enter_beforeAnythingIsChosen_doesNothing(_ keys: String) throws {
+    var live = try Self.dashboard()
+    live.play(keys)
+    #expect(live.state.top?.kind == .help && live.simulation.actionLog.isEmpty)
+    #expect(!live.text.contains("│ ▶"), "\(live.text)")
+  }
+
+  @Test(arguments: [
+    ("stale", "stale: "), ("what is stale", "stale: "), ("What does p99 mean?", "p50, p99: "),
+    ("failed", "failed: "), ("writes lost", "lost write"), ("writes behind", "writes behind"),
+    ("ops/s", "ops/s: "), ("no quorum", "no quorum"), ("alive", "observer, alive"),
+    ("no answer", "no-answer: "), ("what is a quorum", "Quorum: "), ("what is ttl", "TTL"),
+  ])
+  func wordOfTheScreen_isDefined(typed: String, start: String) throws {
+    var live = try Self.dashboard()
+    #expect(Self.ask(typed, &live).hasPrefix(start), "\(live.text)")
+  }
+
+  @Test(arguments: ["what is kill", "what is kill n1", "what is a partition", "what's undo"])
+  func question_changesNothing(_ typed: String) throws {
+    var live = try Self.dashboard()
+    _ = Self.ask(typed, &live)
+    live.play("Enter")
+    #expect(live.simulation.actionLog.isEmpty && live.state.top?.kind != .partition)
+  }
+
+  @Test(arguments: [
+    [], ["membership.detector=phi"], ["membership.detector=swim"], ["storage.engine=raft"],
+    ["storage.engine=primary-replica"],
+  ])
+  func nameOfEveryDial_findsIt(_ overrides: [String]) throws {
+    let start = try LiveDashboard("default", ["workload.rate=20"] + overrides)
+    for dial in PanelCatalog.all.flatMap({ $0.dials(start.simulation) }) {
+      var live = start
+      _ = Self.ask(dial.title, &live)
+      #expect(live.text.contains("\(dial.title): open its dial."), "\(live.text)")
+    }
   }
 
   @Test func tab_completesAsThePromptDoes() throws {

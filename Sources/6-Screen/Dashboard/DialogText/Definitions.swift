@@ -1,19 +1,18 @@
 /// The glossary of the terms on the screen.
 enum Definitions {
   struct Entry {
-    let group: String
     let term: String
     let meaning: String
   }
 
-  static let all = screen + details + failures
-
-  private static let screen: [Entry] = [
+  static let all: [Entry] = [
     (
       "availability",
       "the share of the latest requests that succeeded. Panel 1 shows the share that failed, "
         + "for reads and writes apart if they differ."
     ),
+    ("failed", "the request was rejected, or timed out. w shows why."),
+    ("req/s", "the requests that all clients send each second. ( and ) change it."),
     (
       "waiting",
       "the request has had no response for a second or more (it is stalled). "
@@ -22,7 +21,7 @@ enum Definitions {
     ("stale", "the read missed a write that had been acknowledged before the read began."),
     ("fresh", "the read got the latest value within 1s."),
     (
-      "newer writes",
+      "writes behind, lacks newer writes",
       "the acknowledged writes that are newer than a replica's value. + marks a lower bound."
     ),
     (
@@ -44,7 +43,7 @@ enum Definitions {
         + "A failover loses it, and an earlier heal saves it."
     ),
     (
-      "lost write",
+      "lost write, writes lost",
       "an acknowledged write that was destroyed, or overwritten in a conflict, by a skewed clock "
         + "or by a retry. A conflict harms only a client that builds on what it read."
     ),
@@ -53,6 +52,10 @@ enum Definitions {
       "the failed or waiting requests and stale reads between an action and the next one, "
         + "minus those in the same run without the action. "
         + "@ marks an action scheduled by the scenario."
+    ),
+    (
+      "no quorum, reaches, needs",
+      "a data center's clients have a quorum if they reach as many of the key's replicas as a request needs."
     ),
     ("reachable keys", "the keys that clients on one side of a partition can both read and write."),
     (
@@ -63,21 +66,18 @@ enum Definitions {
     ),
     ("heartbeats", "a spike (in a zoom, a square) for each second in which a heartbeat arrived."),
     (
-      "state",
-      "each node's status as seen by the node in the panel title; "
+      "observer, alive, suspected, looks dead",
+      "each node's status is as the observer sees it, which is the node in the panel's title; "
         + "press o to see the selected node's view. "
         + "A node that 'looks dead' or is 'unreachable' is running, but isn't heard."
     ),
-    ("ops/s per node", "the reads and writes this node serves as a replica."),
+    ("ops/s", "the reads and writes this node serves as a replica."),
     (
       "hints",
       "writes that this node missed. Other nodes store them until it recovers (hinted handoff)."
     ),
     ("divergent keys", "keys whose replicas have different values."),
     ("detected after", "how long it took until every running node detected the fault."),
-  ].map { Entry(group: "On the screen", term: $0.0, meaning: $0.1) }
-
-  private static let details: [Entry] = [
     ("p50, p99", "50% (the median) or 99% of responses took at most this long."),
     (
       "quorum cost",
@@ -103,7 +103,7 @@ enum Definitions {
     (
       "predicted",
       "the value that a published formula predicts for these settings. "
-        + "Press Enter to see the formula's source and any assumption that does not hold here."
+        + "After p, Enter shows the formula's source and any assumption that does not hold here."
     ),
     ("hit ratio", "the share of reads served from the cache."),
     (
@@ -129,9 +129,6 @@ enum Definitions {
       "Raft elects at most one leader per term. A write is committed once a majority has it. "
         + "Lag is the number of log entries that this node does not have yet."
     ),
-  ].map { Entry(group: "In detail views", term: $0.0, meaning: $0.1) }
-
-  private static let failures: [Entry] = [
     ("not-enough-replicas", "too few replicas were reachable. Nothing was written."),
     ("timeout", "too few replicas responded in time. The write may still have been applied."),
     ("no-answer", "the client got no response at all. The write may still have been applied."),
@@ -140,5 +137,5 @@ enum Definitions {
     ("disconnected", "the connection was refused or closed."),
     ("not-leader", "the server answered that it doesn't lead."),
     ("no-web-server", "the load balancer had no healthy web server left."),
-  ].map { Entry(group: "Why a request fails", term: $0.0, meaning: $0.1) }
+  ].map { Entry(term: $0.0, meaning: $0.1) }
 }

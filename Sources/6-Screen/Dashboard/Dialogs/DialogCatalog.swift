@@ -9,7 +9,6 @@ extension Overlay.Kind {
 
   static let help = Self("keys") { HelpDialog.dialog($0, $1, $2) }
   static let settings = Self("settings") { $0.settings($1) }
-  static let definitions = Self("definitions") { overlay, _ in overlay.definitions() }
   static let predictions = Self("predictions") { $0.predictions($1) }
   public static let why = Self("why") { WhyDialog($0, $1) }
   static let consistency = Self("guarantees") { ConsistencyMenu.dialog($0, $1) }

@@ -11,8 +11,8 @@ enum HelpDialog {
     var intent: Intent?
     /// Whether the covered screen offers the key in its footer, given room.
     var isSuggested = false
-    /// What Enter does.
-    let run: (inout AppReducer) -> Void
+    /// What Enter does. A definition has nothing to run.
+    var run: ((inout AppReducer) -> Void)?
   }
 
   private struct State: PageState {
@@ -63,8 +63,9 @@ enum HelpDialog {
       }
     var dialog = ListDialog("Keys", width: 100, overlay, rows: page.rows, enterLabel: "run") {
       index, reducer in
-      reducer.logging(under: "?", page.entries[index].run)
+      if let run = page.entries[index].run { reducer.logging(under: "?", run) }
     }
+    if let index = dialog.chosenIndex, page.entries[index].run == nil { dialog.enterLabel = "" }
     dialog.prompt = filter.isEmpty ? examples(scene) : .soft("find or do: ")
     guard !filter.isEmpty else { return dialog }
     // The longest meanings of settings are wrapped instead.
@@ -90,6 +91,7 @@ enum HelpDialog {
   private static func search(
     _ text: String, in index: HelpSearch, _ scene: Scene, _ lessons: () -> [LessonEntry]
   ) -> [Entry] {
+    if let subject = HelpSearch.subject(ofQuestion: text) { return index.answers(about: subject) }
     guard let preview = CommandPreview(text, scene, lessons) else {
       return index.entries(for: text)
     }
@@ -127,7 +129,7 @@ enum HelpDialog {
     let count = all.count { !$0.row.isHiddenUntilSearch }
     let rest = ListRow(
       group: page.first?.row.group ?? "", key: "…", name: "",
-      text: "Show all \(count) keys. Or type what you want to do.")
+      text: "Show all \(count) keys. Or type what to do, or a word to define.")
     return page + [
       Entry(row: rest) { $0.state.overlays.append(Overlay(.help, state: State(showsAll: true))) }
     ]

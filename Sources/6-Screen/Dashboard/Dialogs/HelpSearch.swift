@@ -1,9 +1,11 @@
 import ClusterSim
 import Formatting
 import Products
+import ScenarioFiles
 import TextSearch
 
-/// What a text in the help finds: keys, commands, databases, lessons, and settings by their names.
+/// What a text in the help finds: keys, commands, definitions, databases, lessons, and settings and
+/// dials by their names.
 struct HelpSearch {
   private struct Item {
     let entry: HelpDialog.Entry
@@ -24,7 +26,7 @@ struct HelpSearch {
     let (settings, product) = (scene.settings, scene.trialReducer().product)
     func add(
       _ row: ListRow, _ names: [String], also others: String? = nil,
-      run: @escaping (inout AppReducer) -> Void
+      run: ((inout AppReducer) -> Void)?
     ) {
       let all = others.map { ([$0] + names).joined(separator: " ") }
       items.append(
@@ -46,7 +48,8 @@ struct HelpSearch {
       let values = name.choices.flatMap(\.settings).map(\.value).joined(separator: " ")
       add(
         name, text, name.names,
-        also: "set change increase decrease raise lower more less bigger smaller \(values)")
+        also: "set change increase decrease raise lower more less bigger smaller "
+          + "faster slower longer shorter \(values)")
     }
     items += keys.map { entry in
       let (row, words) = (entry.row, entry.intent.map(HelpRows.words) ?? HelpRows.Words())
@@ -85,6 +88,15 @@ struct HelpSearch {
       let asked = ["open", "switch", "use", "try"].flatMap { verb in names.map { verb + " " + $0 } }
       add(row, names + asked) { $0.command("open " + id, LineEntry(.command)) }
     }
+    for panel in PanelCatalog.all {
+      for dial in panel.dials(scene.simulation) {
+        let selection = DialSelection(panel: panel.id, title: dial.title)
+        let row = ListRow(group: "Dials", name: "", text: "\(dial.title): open its dial.")
+        add(row, [Self.words(of: dial.title[...]).joined(separator: " ")]) {
+          ($0.state.overlays, $0.state.dial) = ([], selection)
+        }
+      }
+    }
     for setting in SettingCatalog.all where setting.ignored(in: settings) == nil {
       let last = String(setting.path.split(separator: ".").last!)
       add(SettingName(setting), setting.meaning, setting.spellings + [last])
@@ -111,19 +123,51 @@ struct HelpSearch {
     return kept.isEmpty ? all : kept
   }
 
+  /// What a question such as `what is a hinted handoff?` is about. Nil if the text is no question.
+  static func subject(ofQuestion text: String) -> String? {
+    text.wholeMatch(of: /(?i)(?:what(?: is| are| does|'?s)|define) +(.+?)(?: means?)?\??/)
+      .map { words(of: $0.1).joined(separator: " ") }
+  }
+
+  /// The definitions of a subject, and then what else it finds. A question never changes the cluster.
+  func answers(about subject: String) -> [HelpDialog.Entry] {
+    let found = entries(for: subject, skipsDrastic: true)
+    return found.filter { $0.run == nil } + found.filter { $0.run != nil }
+  }
+
+  /// The screen's words come just after a key or a setting of the very same name. Those of the course
+  /// come after its lesson, and only if the screen has no such word.
+  private static func definitions(_ text: String) -> [(score: Int, entry: HelpDialog.Entry)] {
+    func entry(_ term: String, _ meaning: String) -> HelpDialog.Entry {
+      HelpDialog.Entry(row: ListRow(group: "Definitions", name: "", text: "\(term): \(meaning)"))
+    }
+    let search = ReviewSearch(text)
+    let wantsAll = search.isExactName([.names(["definitions", "glossary"], 1)])
+    let (exact, afterLesson) = (search.score([.text(text, 10)]) - 1, 6)
+    let own = Definitions.all.compactMap { definition in
+      let names = [ReviewSearch.Field.names([definition.term], 1)]
+      let score =
+        wantsAll || search.isExactName(names) ? exact : min(afterLesson, search.score(names))
+      return score > 0 ? (score: score, entry: entry(definition.term, definition.meaning)) : nil
+    }
+    guard !own.contains(where: { $0.score == exact }) else { return own }
+    return Catalog.review.flatMap(\.terms).filter { search.isExactName([$0.names]) }
+      .map { (afterLesson, entry($0.name, $0.definition)) } + own
+  }
+
   /// The entries for a text, the best first.
-  func entries(for text: String) -> [HelpDialog.Entry] {
+  func entries(for text: String, skipsDrastic: Bool = false) -> [HelpDialog.Entry] {
     let words = Self.words(of: text[...])
     if words.count > 1, ["lesson", "learn", "teach", "explain"].contains(words[0]) {
       let topic = words.dropFirst().filter { !["me", "on", "about"].contains($0) }
       let found = ReviewSearch(topic.joined(separator: " ")).best(lessons, \.fields)
       if !found.isEmpty { return found.map(Self.entry) }
     }
-    let (search, each) = (
-      ReviewSearch(words.joined(separator: " ")), words.map { ReviewSearch($0) }
-    )
+    let phrase = words.joined(separator: " ")
+    let (search, each) = (ReviewSearch(phrase), words.map { ReviewSearch($0) })
     let scores = items.map { item -> Int in
       let row = item.entry.row
+      if skipsDrastic, !item.verbs.isEmpty { return 0 }
       if text.count == 1, row.text.hasPrefix(text + ":") { return .max }
       if row.key != ":" || item.entry.intent != nil,
         row.key.split(separator: " ").contains(text[...])
@@ -139,7 +183,7 @@ struct HelpSearch {
       let hasVerb = score == 0 || item.verbs.isEmpty || each.contains { $0.score(item.verbs) > 0 }
       return hasVerb ? score : 0
     }
-    return items.indices.filter { scores[$0] > 0 }
-      .sorted { (scores[$1], $0) < (scores[$0], $1) }.map { items[$0].entry }
+    let found = zip(scores, items.map(\.entry)).filter { $0.0 > 0 } + Self.definitions(phrase)
+    return found.indices.sorted { (found[$1].0, $0) < (found[$0].0, $1) }.map { found[$0].1 }
   }
 }

@@ -228,7 +228,7 @@ struct ListDialog: Dialog {
     canvas.paragraph(1, shown.upperBound + 1, text, .text, width: width)
   }
 
-  private var chosen: Int { max(0, min(overlay.row, rows.count - 1)) }
+  private var chosen: Int { min(overlay.row, rows.count - 1) }
 
   private func drawValues(_ values: [Phrase], _ y: Int, on background: Role, _ canvas: inout Canvas)
   {
@@ -251,6 +251,6 @@ struct ListDialog: Dialog {
       width: min(textEnd(row, canvas.width), start - 1) - nameColumn)
   }
 
-  /// The selected row's index in the full list; nil if no row passes the filter.
-  var chosenIndex: Int? { rows.isEmpty ? nil : rows[chosen].index }
+  /// The selected row's index in the full list; nil if no row is selected.
+  var chosenIndex: Int? { chosen < 0 ? nil : rows[chosen].index }
 }

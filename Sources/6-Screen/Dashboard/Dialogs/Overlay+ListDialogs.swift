@@ -69,16 +69,6 @@ extension Overlay {
     "network.loss",
   ]
 
-  func definitions() -> ListDialog {
-    ListDialog(
-      "Definitions", width: 116, self,
-      rows: cached(for: kind) {
-        Definitions.all.map { ListRow(group: $0.group, name: $0.term, text: $0.meaning) }
-      },
-      enterLabel: ""
-    ) { _, _ in }
-  }
-
   func predictions(_ scene: Scene) -> ListDialog {
     let all = scene.predictions
     let rows = all.map { prediction in

@@ -58,7 +58,7 @@ public enum Keymap {
   private static let basics: [KeyBinding] = [
     KeyBinding(
       "? F1", .show(.help), word: "help",
-      "Find a key, a setting, a database or a lesson, or type a command. Enter runs it."),
+      "Find a key, a definition, a setting, a database or a lesson, or type a command."),
     KeyBinding("q F10 ^C", .quit, word: "quit", "Quit the program."),
   ]
 

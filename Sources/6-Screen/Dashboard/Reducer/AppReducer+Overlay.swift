@@ -14,7 +14,7 @@ extension AppReducer {
 
   /// Edits the filter and selects the first matching row.
   mutating func filter(_ key: Key) {
-    if overlay.filter.handle(key) { overlay.select(row: 0) }
+    if overlay.filter.handle(key) { overlay.select(row: overlay.startingRow) }
   }
 
   mutating func moveRow(_ move: Move) {

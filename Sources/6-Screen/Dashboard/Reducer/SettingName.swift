@@ -22,6 +22,8 @@ struct SettingName {
     case complement
     /// The timer moves several settings. A bare number counts `unit`.
     case timer(ClusterTimer, unit: SimDuration?)
+    /// The time until a silent node is declared dead. Its two stages keep their proportion.
+    case detection
     /// Every node stores all keys, so the number is reached by adding or removing nodes.
     case members(MachineKind)
   }
@@ -76,15 +78,21 @@ struct SettingName {
       sync.choices += levels
     }
     let link = simulation.locationNames.count > 1 ? "network.between" : "network.local"
-    return own + [
+    var timeout = SettingName(
+      "timeout, failure timeout, detection timeout",
+      "membership.suspect_after membership.dead_after",
+      noun: "the failure detector's timeout")
+    timeout.scale = .detection
+    let detects = simulation.settings.actsOnGossip && timeout.hasEffect(in: simulation.settings)
+    return own + (detects ? [timeout] : []) + [
       replicas, SettingName("N", "storage.n"), SettingName("R, read quorum", "storage.r"),
       SettingName("W, write quorum", "storage.w"),
       SettingName(
-        "quorum, consistency, consistency level", "storage.r storage.w", "storage.quorum",
+        "quorum, consistency, consistency level, R and W", "storage.r storage.w", "storage.quorum",
         noun: "R and W"
       ),
       SettingName(
-        "cache, cache size", "cache.capacity", "cache.enabled", "cache.policy", "cache.mode",
+        "cache, cache size, size", "cache.capacity", "cache.enabled", "cache.policy", "cache.mode",
         noun: "the cache size", unit: " keys"),
       SettingName(
         "traffic, load, request rate", "workload.rate", noun: "the traffic", unit: " req/s"),
@@ -95,6 +103,12 @@ struct SettingName {
       SettingName(
         "loss, packet loss, drop packets, lose packets", "network.loss", noun: "the packet loss"),
       sync, failover,
+      SettingName(
+        "tokens, tokens per node, virtual nodes", "ring.vnodes", noun: "the tokens per node"),
+      SettingName("placement", "ring.scheme"), SettingName("invalidation", "cache.invalidate"),
+      SettingName("coalescing", "cache.coalesce"), SettingName("period", "membership.swim_period"),
+      SettingName("suspicion", "membership.suspicion_mult"),
+      SettingName("threshold", "membership.phi_threshold"),
     ]
   }
 
@@ -119,6 +133,7 @@ struct SettingName {
   private func value(in settings: Settings) -> SettingValue {
     switch (scale, setting.get(settings)) {
     case (.timer(let timer, _), _): .span(timer.value)
+    case (.detection, _): .span(settings.membership.suspectAfter + settings.membership.deadAfter)
     case (.complement, .number(let share)): .number(1 - share)
     case (_, let value): value
     }
@@ -163,6 +178,10 @@ struct SettingName {
     case (.timer(let timer, _), .span(let time)?):
       let least = timer.least.flatMap { $0 > time ? " The real one is at least \($0)." : nil }
       return change(shown, sets(timer.settings(at: time)), note: least ?? "")
+    case (.detection, .span(let time)?):
+      let (first, second) = (settings.membership.suspectAfter, settings.membership.deadAfter)
+      let suspect = SimDuration.seconds(time.seconds * first.seconds / (first + second).seconds)
+      return change(shown, sets(zip(paths[0], [suspect, time - suspect]).map { ($0, "\($1)") }))
     case (.complement, .number(let share)?):
       return change(shown, sets([(setting.path, NumberFormat.trimmed(1 - share, 9))]))
     case (.members(let kind), .integer(let count)?):

@@ -110,6 +110,13 @@ enum TypedCommand {
     {
       words = words.dropFirst() + [leadingValues[first] ?? first]
     }
+    // `add 100ms latency` is `latency +100ms`, and `drop 10% of packets` is `drop packets 10%`.
+    if case let all = Array(words), all.count > 2, ["add", "drop", "lose"].contains(all[0]),
+      all[1].first?.isNumber == true
+    {
+      let noun = all.dropFirst(2).filter { $0 != "of" }
+      words = (all[0] == "add" ? noun + ["+" + all[1]] : [all[0]] + noun + [all[1]])[...]
+    }
     let known = SettingName.all(simulation, product: product)
     /// The longest name with which the words begin.
     func name(at words: ArraySlice<String>) -> (name: SettingName, length: Int)? {

@@ -13,7 +13,7 @@ public struct Overlay: Equatable, Sendable {
   public var heading: String?
   public var filter = InputLine(limit: Overlay.filterLimit)
   /// In a list, the selected row among those that match the filter. In a text dialog, the first
-  /// visible line.
+  /// visible line. It is -1 while nothing is selected.
   public var row = 0
   /// The first visible line of a list; nil keeps the selected row in the middle.
   var first: Int?
@@ -27,12 +27,15 @@ public struct Overlay: Equatable, Sendable {
   /// The filter's length is limited, because each keystroke searches all rows for all words.
   private static let filterLimit = 60
 
-  public init(_ kind: Kind, filter: String = "", row: Int = 0) {
+  public init(_ kind: Kind, filter: String = "", row: Int? = nil) {
     self.kind = kind
     name = String(kind.name.prefix { $0 != ":" }).capitalizedFirst
     self.filter = InputLine(filter, limit: Self.filterLimit)
-    self.row = row
+    self.row = row ?? startingRow
   }
+
+  /// The help selects nothing until the user types or moves, because its first row kills a node.
+  var startingRow: Int { kind == .help && filter.text.isEmpty ? -1 : 0 }
 
   mutating func select(row: Int, first: Int? = nil) {
     (self.row, self.first) = (row, first)
