@@ -189,6 +189,17 @@ import Testing
     #expect(live.simulation.settings == expected)
   }
 
+  @Test(
+    arguments: ["redis", "failover-async"],
+    ["A", "':add replica' Enter", "? 'add replica x2' Enter"])
+  func newReplica_leavesTheReadsWhereTheyAre(name: String, keys: String) throws {
+    var live = try Self.start(name)
+    let nodes = live.simulation.storageNodes.count
+    live.play("\(keys) +8")
+    #expect(live.simulation.storageNodes.count > nodes)
+    #expect(live.simulation.settings.replication.reads == .primary)
+  }
+
   @Test(arguments: [
     (": 'R=3' Enter", ":"), ("? 'R=3' Enter", "?"), (", 'storage.r ' Enter 3 Enter Esc", ","),
     ("a", "a"),

@@ -36,7 +36,7 @@ struct CommandPreview {
       }
       isGuess =
         isPlain && ["follow", "search", "open"].contains(parts[0])
-        || text == "add replica" && trial.product != nil
+        || typed == "add replica" && trial.product != nil
       sentence =
         actions.first.map { text + ": " + $0.record.summary } ?? Self.effect(of: parts[0], parts[1])
     }

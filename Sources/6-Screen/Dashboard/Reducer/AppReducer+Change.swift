@@ -12,6 +12,9 @@ extension AppReducer {
     context.status.product.flatMap { Product(named: $0, simulation.settings) }
   }
 
+  /// What adds a replica. The action `add replica` also moves the reads, which a lesson may count on.
+  var replicaKind: MachineKind { hasLesson && product == nil ? .replica : simulation.replicaKind }
+
   /// Applies a fault to the current selection. The fault's magnitude is the one chosen in the menu,
   /// or else the default.
   mutating func act(_ record: FaultDefinition, with choice: String? = nil) {
@@ -45,7 +48,7 @@ extension AppReducer {
       if state.focus == .quorum { state.selectedHost = host.id }
     case .key: words.append(state.followedKey)
     case .newNode where simulation.joinsAsSpare:
-      words = ["add", simulation.replicaKind(of: product).rawValue] + beside
+      words = ["add", replicaKind.rawValue] + beside
     case .newNode:
       // The names of the nodes that have left the cluster can't be reused.
       let nodes = simulation.storageViews.map(\.name)

@@ -15,7 +15,8 @@ extension AppReducer {
     guard let kind = selection.box.machineKind(simulation.settings) else {
       return say(.note, "This tier has a fixed size. Press ← or → to select another tier.")
     }
-    inject(.add(kind))
+    // A database's clients go on reading where they did.
+    inject(.add(kind == .replica && product != nil ? replicaKind : kind))
   }
 
   mutating func removeMachine() {

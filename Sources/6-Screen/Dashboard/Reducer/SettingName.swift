@@ -53,7 +53,7 @@ struct SettingName {
     }
     var replicas = SettingName(
       "replicas, replication factor, rf, copies", "storage.n", noun: "the replication factor")
-    if simulation.joinsAsSpare { replicas.scale = .members(simulation.replicaKind(of: product)) }
+    if simulation.joinsAsSpare { replicas.scale = .members(simulation.replicaKind) }
     var writes = SettingName(
       "writes, write ratio, write share", "workload.read_share", noun: "the share of writes")
     writes.scale = .complement

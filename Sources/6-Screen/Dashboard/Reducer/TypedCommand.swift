@@ -3,7 +3,7 @@ import Products
 import ScenarioFiles
 
 /// What a text that is typed after `:` or `?` asks for. A command that is valid as it stands is left
-/// alone. Any other is read word by word, and never as a sentence.
+/// alone, but for the kind of replica that it adds. Any other is read word by word, and never as a sentence.
 enum TypedCommand {
   /// A command in the prompt's own syntax, which may still be wrong.
   case text(String)
@@ -27,9 +27,13 @@ enum TypedCommand {
   ]
   private static let units: Set = ["req/s", "rps", "qps", "keys"]
 
-  init(_ typed: String, _ simulation: Simulation, _ names: ActionNames, product: Product?)
+  init(
+    _ typed: String, _ simulation: Simulation, _ names: ActionNames, product: Product?,
+    replica: MachineKind
+  )
     throws(SettingError)
   {
+    let typed = typed.replacing(/\badd replica\b/, with: "add \(replica.rawValue)")
     func isAction(_ text: String) -> Bool {
       !text.hasPrefix("set ") && (try? ActionGrammar.parseList(text, names: names)) != nil
     }
@@ -45,7 +49,7 @@ enum TypedCommand {
     }
     guard !words.isEmpty else { return }
     words[0] = Self.takingAnyWord.contains(words[0]) ? words[0] : words[0].lowercased()
-    let forms = Self.actions(words, names, replica: simulation.replicaKind(of: product))
+    let forms = Self.actions(words, names, replica: replica)
     if let action = forms.first(where: isAction) {
       self = .text(action)
     } else if let setting = try Self.settings(words, simulation, product) {
@@ -158,8 +162,8 @@ enum TypedCommand {
 }
 
 extension Simulation {
-  /// What adds one replica. A product's clients go on reading where they did.
-  func replicaKind(of product: Product?) -> MachineKind {
-    product != nil && settings.storage.engine == .primaryReplica ? .standby : .replica
+  /// What adds one replica, and leaves the reads where they are.
+  var replicaKind: MachineKind {
+    settings.storage.engine == .primaryReplica ? .standby : .replica
   }
 }
