@@ -16,7 +16,7 @@ import Testing
     }
     let normal = line(Fixture.running, AppState())
     let keys = try #require(
-      normal.prefixMatch(of: #/ \? help +K kill +P partition +U heal +\[ rewind/#), "\(normal)")
+      normal.prefixMatch(of: #/ \? help +K kill n1 +P partition +U heal +\[ rewind/#), "\(normal)")
     #expect(line(broken, AppState()) == normal && normal.hasSuffix("q quit"))
     var state = AppState()
     state.isPaused = true

@@ -21,7 +21,7 @@ enum PanelKeys {
   /// takes the place of the digits.
   private static func general(_ scene: Scene) -> [ScreenKey] {
     [
-      ScreenKey(.fault(.kill), ScreenKey.killVerb(scene), .permanent),
+      .kill(scene, .permanent),
       ScreenKey(.fault(.partition), "partition", .permanent),
       ScreenKey(.healAll, "heal", .permanent), ScreenKey(.seek(-1), "rewind", .permanent),
       ScreenKey(.panel(2), "look inside", .high, name: "2-5"),

@@ -114,12 +114,8 @@ extension ScreenKey {
 
   /// Kills the selected host, or starts it if it is dead.
   static func kill(_ scene: Scene, _ priority: Priority = .normal) -> ScreenKey {
-    ScreenKey(.fault(.kill), "\(killVerb(scene)) \(scene.selectedName)", priority)
-  }
-
-  /// What K would do to the selected host.
-  static func killVerb(_ scene: Scene) -> String {
-    scene.selectedHost?.state == .killed ? "restart" : "kill"
+    let verb = scene.selectedHost?.state == .killed ? "restart" : "kill"
+    return ScreenKey(.fault(.kill), "\(verb) \(scene.selectedName)", priority)
   }
 
   /// Enter in a dialog. The dialog closes before `action` runs.
