@@ -311,8 +311,11 @@ import Testing
       start, theme: try ThemeStore.find("dark"), terminal: ScriptedTerminal(), keepsProgress: false)
   }
 
-  @Test func figure_thatAsksForIt_startsPaused() throws {
-    #expect(try start("chord-figure2").state.isPaused)
+  @Test func figure_inAZoom_startsPaused_andEnterPlaysIt() throws {
+    let session = try start("chord-figure2")
+    #expect(session.state.isPaused)
+    session.handleKeys(.enter)
+    #expect(!session.state.isPaused && session.state.top == nil)
   }
 
   @Test(arguments: [("prove-cap", "CAP theorem"), ("ddia-9-6", "Figures")])

@@ -11,7 +11,8 @@ enum PanelKeys {
     guard scene.state.isZoomed else { return [.help] + general(scene) + [quit] }
     return [.help, .pause(scene, .low)] + DialKeys.rows(scene) + own(scene) + [
       // Enter only applies a preview, so that pressing it once too often does nothing.
-      .note("Enter", ""), ScreenKey(.healAll, "heal", .high),
+      scene.state.home.story == nil ? .note("Enter", "") : .playFigure,
+      ScreenKey(.healAll, "heal", .high),
       ScreenKey(.details, "details", .high, help: "Show the details of this panel."),
       ScreenKey(.back, "back", .essential), quit.with(.low),
     ]

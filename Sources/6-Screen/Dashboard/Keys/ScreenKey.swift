@@ -112,6 +112,10 @@ extension ScreenKey {
     scene.state.isPaused ? pause("resume", .essential) : pause("pause", priority)
   }
 
+  static var playFigure: ScreenKey {
+    ScreenKey("Enter", "play or pause the figure", .helpOnly) { $1.perform(.pause) }
+  }
+
   /// Kills the selected host, or starts it if it is dead.
   static func kill(_ scene: Scene, _ priority: Priority = .normal) -> ScreenKey {
     let verb = scene.selectedHost?.state == .killed ? "restart" : "kill"

@@ -102,9 +102,8 @@ struct MessageKeys {
   /// Every key that has a meaning of its own in the view, whether or not the footer offers it.
   private var own: [ScreenKey] {
     let inPanels = ScreenKey.note(scene.lesson == nil ? "z d Enter" : "z d", Self.panelsOnly)
-    let inFigure = ScreenKey("Enter", "play or pause the figure") { $1.perform(.pause) }
     return
-      ((scene.state.home.story == nil || view.isNetwork ? [] : [inFigure])
+      ((scene.state.home.story == nil || view.isNetwork ? [] : [.playFigure])
       + [move, next, subject, back("back"), inPanels, release] + requests
       + [network.toggle, network.orders] + jumps)
       .map { $0.with(.helpOnly) }
