@@ -165,6 +165,7 @@ import Testing
 
   @Test(arguments: [
     ("--kind postgresql --nodes 3", "kill n1", "sold-paid-gone"),
+    ("--kind redis --nodes 3", "kill n1", "sold-paid-gone"),
     ("--kind redis --nodes 3", "partition peers n1", "two-captains"),
     ("--kind etcd --nodes 2", "kill n1", "three-of-five"),
     ("--kind cassandra --nodes 3 --write all", "kill n1", "nobody-noticed"),

@@ -76,15 +76,17 @@ extension Risk {
     }
   }
 
+  /// Nil if the lesson on that cause stages another kind of failure.
   private func lesson(on cause: LostWrite.Cause, _ engine: Settings.Engine) -> String? {
     switch cause {
     case .failover: lessonOnLostReplicas(.primaryReplica)
     case .splitBrain: "two-captains"
     case .wiped, .message: engine == .primaryReplica ? "sold-paid-gone" : nil
-    case .conflict: engine == .multiPrimary ? "two-tills" : "where-is-my-milk"
-    case .clocks: "half-a-second"
-    case .unsynced: "pull-the-plug"
-    case .hints: "any-three"
+    case .conflict where engine == .multiPrimary: "two-tills"
+    case .conflict: action.isPartition ? "where-is-my-milk" : nil
+    case .clocks: action.verb == .skew ? "half-a-second" : nil
+    case .unsynced: engine == .primaryReplica ? lessonOnLostReplicas(engine) : nil
+    case .hints: action.isPartition ? "any-three" : nil
     case .cache: "saved-on-the-shelf"
     case .queue: "the-letter-can-wait"
     case .repeated: nil
