@@ -20,6 +20,10 @@ import Testing
     case observes(String)
     case rewound(seconds: Int)
     case lesson
+    /// The help's first row defines this term.
+    case defined(String)
+    case restarted(String)
+    case speed(Double)
     case nothing
 
     static func did(_ actions: String...) -> Outcome { .did(actions) }
@@ -44,12 +48,16 @@ import Testing
     if live.session.timeline.product != before.session.timeline.product {
       return .opened(live.session.timeline.product ?? "")
     }
+    if live.session.workspace.number != before.session.workspace.number {
+      return .restarted(live.session.workspace.label)
+    }
     if !actions.isEmpty { return .did(actions.map(\.action.text)) }
     if let line = state.line { return line.error == nil ? .prompt(line.input.text) : .nothing }
     if let top = state.top { return top.kind == .help ? .nothing : .dialog(top.kind.name) }
     if let dial = OpenDial(state, simulation) { return .dial(dial.dial.title) }
     if state.focus != before.state.focus { return .panel(PanelCatalog.digit(state.focus) ?? 0) }
     if state.followedKey != before.state.followedKey { return .follows(state.followedKey) }
+    if state.speed != before.state.speed { return .speed(state.speed) }
     if let observer = state.observer { return .observes(simulation.host(observer).name) }
     let back = Int((before.simulation.now - simulation.now).seconds)
     return back > 0 ? .rewound(seconds: back) : .nothing
@@ -59,12 +67,27 @@ import Testing
     var live = try start(name)
     live.play("+16")
     for (phrase, meant) in phrases {
-      #expect(outcome(of: "? '\(phrase)' Enter", from: live) == meant, "\(phrase)")
+      #expect(outcome(ofPhrase: phrase, from: live) == meant, "\(phrase)")
     }
+  }
+
+  /// A change that restarts the cluster is confirmed.
+  private static func outcome(ofPhrase phrase: String, from before: LiveDashboard) -> Outcome {
+    var live = before
+    live.play("? '\(phrase)'")
+    if let term = live.text.firstMatch(of: /Definitions *│\n.*│ ▶ +(.+?):/)?.1 {
+      return .defined(String(term))
+    }
+    live.play("Enter")
+    let keys = "? '\(phrase)' Enter" + (live.state.line?.offer == nil ? "" : " Enter")
+    return outcome(of: keys, from: before)
   }
 
   private static let synchronous = Outcome.did(
     "set replication.mode sync", "set replication.max_in_sync 2", "set replication.min_in_sync 1")
+
+  private static let detectsIn1s = Outcome.did(
+    "set membership.suspect_after 500ms", "set membership.dead_after 500ms")
 
   @Test func tasksWithKeys() throws {
     var (ring, postgres) = (try Self.start("default"), try Self.start("postgres"))
@@ -82,6 +105,84 @@ import Testing
     #expect(Self.outcome(of: "w", from: postgres) == .dialog(Overlay.Kind.why.name))
     #expect(Self.outcome(of: "P", from: postgres) == .dialog(Overlay.Kind.partition.name))
     #expect(Self.outcome(of: "Right A", from: postgres) == .did("add standby in west"))
+  }
+
+  @Test func firstTasks_onTheOpeningCluster() throws {
+    var live = try Self.start("default")
+    live.play("+1")
+    let tasks: KeyValuePairs<String, Outcome> = [
+      "Down Down Down Down Down Down K": .did("kill n7"), "K U": .did("kill n1", "heal 1"),
+      "4 Down Enter": .did("set storage.w 3"),
+      "2 Right Right Enter": .restarted("Leaderless, 64 tokens"),
+      "Down P Right Right Enter": .did("partition isolate n2"), "A": .did("join n9"),
+      "/ 'cart:9' Enter": .follows("cart:9"), "Down Down Down Down Down o": .observes("n6"),
+      "5 Tab Tab Left Enter": .did("set cache.ttl 1s"),
+      "? 'halve ttl' Enter": .did("set cache.ttl 1.5s"), "5 C": .did("cold-cache"),
+      "3 Left Enter": Self.detectsIn1s, "K u": .did("kill n1", "restart n1"), "-": .speed(0.5),
+      "t 'quorum' Enter": .lesson, "t 'quorum' Enter X": .nothing,
+    ]
+    for (keys, meant) in tasks { #expect(Self.outcome(of: keys, from: live) == meant, "\(keys)") }
+    #expect(Self.outcome(ofPhrase: "stale", from: live) == .defined("stale"))
+  }
+
+  @Test func firstTasks_onRedis() throws {
+    var live = try Self.start("redis")
+    live.play("+1")
+    let tasks: KeyValuePairs<String, Outcome> = [
+      "? 'freeze' Enter 'n1' Enter": .did("freeze n1"), "w": .dialog("why"),
+      "3 Left Enter": .did("set replication.lease 10.5s"), "A": .did("add standby in east"),
+      "O 'etcd' Enter": .opened("etcd"), "O 'kafka' Enter": .opened("kafka"),
+    ]
+    for (keys, meant) in tasks { #expect(Self.outcome(of: keys, from: live) == meant, "\(keys)") }
+    live.play("^S")
+    #expect(live.text.contains("R saves the session"))
+  }
+
+  @Test func firstPhrases_onTheOpeningCluster() throws {
+    try Self.check(
+      "default",
+      [
+        "kill n7": .did("kill n7"), "write quorum 3": .did("set storage.w 3"),
+        "consistency level all": .did("set storage.read_level all", "set storage.write_level all"),
+        "vnodes 64": .restarted("Leaderless, 64 tokens"),
+        "isolate n2": .did("partition isolate n2"), "add node": .did("join n9"),
+        "where is cart:9": .follows("cart:9"), "ttl 5s": .did("set cache.ttl 5s"),
+        "flush cache": .did("cold-cache"), "slow down": .speed(0.5),
+        "double the traffic": .did("set workload.rate 40.0"),
+        "decommission n3": .did("decommission n3"), "reset": .restarted("Leaderless (2)"),
+        "failure timeout 1s": Self.detectsIn1s,
+        "what is a hinted handoff": .defined("Hinted handoff"), "show logs": .panel(6),
+        "add 100ms latency": .did("set network.between 108ms"),
+        "drop 10% of packets": .did("set network.loss 0.1"),
+      ])
+    var live = try Self.start("default")
+    live.command("kill n7")
+    for phrase in ["restart n7", "undo"] {
+      #expect(Self.outcome(ofPhrase: phrase, from: live) == .did("restart n7"), "\(phrase)")
+    }
+  }
+
+  @Test func firstPhrases_onRedis() throws {
+    try Self.check(
+      "redis",
+      [
+        "freeze master": .did("freeze n1"), "kill the master": .did("kill n1"),
+        "lost writes": .dialog("why"),
+        "down-after-milliseconds 5000": .did("set replication.lease 5.5s"),
+        "open kafka": .opened("kafka"), "promote n2": .did("promote n2"),
+        "split brain": .dialog("partition"),
+        "min-replicas-to-write 1": .did("set replication.min_replicas 1"),
+        "read from replicas": .did("set replication.reads any"), "replication lag": .panel(2),
+        "go back 10 seconds": .rewound(seconds: 10), "compare with etcd": .nothing,
+        "appendfsync always": .nothing, "make replication synchronous": .nothing,
+        "who is master": .panel(5), "take down east": .nothing, "export config": .nothing,
+        "faster failover": .dial("down-after-milliseconds"),
+        "add replica in west": .did("add standby in west"),
+      ])
+    // Enter would write a file.
+    var live = try Self.start("redis")
+    live.play("? 'save'")
+    #expect(live.text.contains(/▶ R +Save the session/), "\(live.text)")
   }
 
   @Test func phrasesOnARing() throws {
@@ -105,7 +206,7 @@ import Testing
         "set traffic to 1,500 req/s": .did("set workload.rate 1500.0"),
         "traffic -25%": .did("set workload.rate 15.0"), "W +1": .did("set storage.w 3"),
         "kill n1 and n2": .did("kill n1", "kill n2"), "crash node 3": .did("kill n3"),
-        "cut off west": .did("partition data-center west"), "gossip": .panel(3),
+        "cut off west": .did("partition data-center west"), "gossip": .dial("Timeout"),
         "turn off read repair": .did("set storage.read_repair false"),
         "add 2 nodes in west": .did("add replica x2 in west"), "cache stampede": .lesson,
         "consistency one": .did("set storage.read_level one", "set storage.write_level one"),
