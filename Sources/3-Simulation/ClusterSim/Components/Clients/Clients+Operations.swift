@@ -77,6 +77,7 @@ extension Clients {
       let isGreedy =
         greedyRate > 0 && workloadStream.unit() * totalRate(world.settings.workload) < greedyRate
       let isStatic = isRead && world.settings.tiers.cdn.staticShare > 0 && readsStaticFile(&world)
+      guard key != mutedKey else { return scheduleArrival(location: location, &world) }
       if !isRead, world.settings.workload.readModifyWrite,
         !splits.contains(where: { $0.key == key })
       {

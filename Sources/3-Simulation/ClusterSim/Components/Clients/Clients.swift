@@ -20,6 +20,8 @@ package struct Clients {
   var hotShare: Double?
   /// The key that gets `hotShare` of the requests.
   static var hotKey: UInt32 { 0 }
+  /// A key for which the workload sends nothing, because a `QuorumTrial` needs it to itself.
+  var mutedKey: UInt32?
   var queries: Queries
   var siblingSessions = SiblingSessions()
   var recorder: RunRecorder<HistoryLine>?
