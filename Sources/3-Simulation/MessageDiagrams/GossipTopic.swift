@@ -195,6 +195,11 @@ final class GossipTopic: MessageTopic {
     }
   }
 
+  func amend(_ row: inout MessageRow, in simulation: Simulation) {
+    row.heartbeat = row.states.first.flatMap { entry(at: $0.host, simulation) }
+      .map { Self.round($0.counter, $0.incarnation) }
+  }
+
   // MARK: Timeouts
 
   func rows(after event: TopicEvent, changes: [HostLabel], in simulation: Simulation)

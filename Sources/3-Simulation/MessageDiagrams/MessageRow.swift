@@ -72,6 +72,8 @@ public struct MessageRow: Sendable {
   public internal(set) var operations: [UInt64] = []
   /// The value that the message carries, which is 0 for a key that was never written.
   public internal(set) var value: UInt64?
+  /// The heartbeat that the row's host has just learned of. A newer one has a higher number.
+  var heartbeat: UInt64?
   /// How the operation ended, if it ended in this row.
   public internal(set) var outcome: OperationTrace.Outcome?
   public internal(set) var harm: Harm?
