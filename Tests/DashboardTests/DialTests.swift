@@ -138,7 +138,7 @@ import Testing
     var state = AppState()
     state.focus = .quorum
     let cache = DrawCache()
-    while cache.advanceDial(cluster, state) {}
+    while cache.advanceZoom(cluster, state) {}
     var canvas = Canvas(width: 80, height: 24)
     Screen.draw(Scene(cluster, state, cache: cache), &canvas)
     let text = canvas.grid.text

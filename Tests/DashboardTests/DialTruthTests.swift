@@ -334,7 +334,7 @@ import Testing
     var state = AppState()
     state.focus = .cache
     let screen = Fixture.draw(cluster, state, width: 80, height: 24).grid.text
-    let shown = [/(\d+)% of reads never/, /hit ratio +(\d+)%/].map {
+    let shown = [/(\d+)% of reads never/, /cache (\d+)% hit/].map {
       screen.firstMatch(of: $0).flatMap { Double($0.1) }
     }
     let dial = CacheDials.all(cluster)[1]
@@ -344,7 +344,7 @@ import Testing
     for percent in shown {
       #expect(abs(try #require(percent) - 100 * #require(trial.figures[0].value)) < 4)
     }
-    #expect(screen.contains(/Why reads miss +\d+% cache down/), "\(screen)")
+    #expect(screen.contains(/Why reads miss: \d+% cache down/), "\(screen)")
   }
 
   @Test func draws_becomeARange_orTheWorstOutcomeWithItsCount() {

@@ -393,7 +393,8 @@ import Testing
     let shares = try Self.placement(.ring, 1...8, tokens: 16).shares
     let largest = NumberFormat.fixed(shares.max()! * 8, 1)
     let owned = NumberFormat.percent(shares[0])
-    #expect(Self.screen(bench.simulation, bench.state).text.contains("16 tokens: n1 owns \(owned)"))
+    let text = Self.screen(bench.simulation, bench.state).text
+    #expect(text.contains("Preview with 16 tokens:") && text.contains("n1 owns \(owned)"))
     let dial = RingDials.all(bench.simulation)[0]
     let settings = dial.values[2].applied(to: bench.simulation.settings)
     let firstDraw = Experiment.Run(

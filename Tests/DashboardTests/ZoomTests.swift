@@ -27,7 +27,7 @@ import Testing
     let cluster = try Fixture.cluster(seconds: 30, actions: [(20, Self.partition.action)])
     let (state, cache) = (Self.zoomed(panel), DrawCache())
     // The cells of a grid are blank until they are measured.
-    while panel == .quorum, cache.advanceDial(cluster, state) {}
+    while panel == .quorum, cache.advanceZoom(cluster, state) {}
     for (width, height) in [(80, 24), (120, 40), (200, 50)] {
       var canvas = Canvas(width: width, height: height)
       Screen.draw(Scene(cluster, state, cache: cache), &canvas)
@@ -57,22 +57,25 @@ import Testing
     while study.advance(dial, in: cluster) != .idle {}
     let cells = Dictionary(
       uniqueKeysWithValues: zip(dial.values.map(\.label), study.figures(of: dial, in: cluster)))
-    func outcomes(_ label: String) throws -> Outcomes { try #require(cells[label]?[0].outcomes) }
+    func share(_ row: Dial.Row, _ label: String) throws -> Double {
+      try #require(zip(dial.rows, cells[label] ?? []).first { $0.0.name == row.name }?.1.value)
+    }
     #expect(cells.count == 9)
     cluster.run(until: cluster.now + .seconds(12))
-    #expect(try outcomes("R=2 W=2") == cluster.metrics.outcomes.recentInDatabase(.seconds(10)))
-    let one = try outcomes("R=1 W=1")
-    #expect(one.stale * 10 > one.total)
+    let own = cluster.metrics.outcomes.recentInDatabase(.seconds(10))
+    #expect(try share(.databaseFailures, "R=2 W=2") == own.worst.share(\.unserved))
+    #expect(try share(.databaseStaleReads, "R=2 W=2") == own.staleShare)
+    #expect(try share(.databaseStaleReads, "R=1 W=1") > 0.1)
     // Neither side has every replica, so few writes succeed with W=3. That comes too late for the
     // writes that only one side has, and the cell must not call its reads fresh.
-    let all = try outcomes("R=1 W=3")
-    #expect(all.failed > 0 && all.stale > 0)
+    #expect(
+      try share(.databaseFailures, "R=1 W=3") > 0 && share(.databaseStaleReads, "R=1 W=3") > 0)
     #expect(cells["R=1 W=3"]?.contains { $0.text == "fresh for new writes" } == true)
   }
 
   private static func quorumZoom(_ cluster: Simulation) -> String {
     let (state, cache) = (zoomed(.quorum), DrawCache())
-    while cache.advanceDial(cluster, state) {}
+    while cache.advanceZoom(cluster, state) {}
     var canvas = Canvas(width: 80, height: 24)
     Screen.draw(Scene(cluster, state, cache: cache), &canvas)
     return canvas.grid.text
@@ -95,10 +98,10 @@ import Testing
       }
     }
     let text = Self.quorumZoom(try cluster(seconds: 6, seed: 1, [], r: 2, w: 2))
-    let grid = text[try #require(text.firstRange(of: "R=1")).lowerBound...]
+    let grid = text[try #require(text.firstRange(of: "R and W")).lowerBound...]
     #expect(!grid.contains(/\s0(\.0)?%/), "\(text)")
-    let cells = grid.matches(of: /always fresh|can be stale|% stale/).map {
-      $0.output != "always fresh"
+    let cells = grid.matches(of: /overlap|can be stale|% stale/).map {
+      $0.output != "overlap"
     }
     try #require(cells.count == 9, "\(text)")
     for (index, canBeStale) in cells.enumerated() {
@@ -110,18 +113,21 @@ import Testing
 
   /// The replicas of user:1 are n1 in east, and n7 and n8 in west.
   @Test(arguments: [
-    (nil, 2, "■■□ □■■"), (Action.kill(host: "n1"), 2, "■■ ■■"), (.kill(host: "n7"), 1, "■□ □■"),
-    (.kill(host: "n8"), 3, "■■✗ ■■✗"), (.partition(.dataCenter(location: "west")), 2, "□■■ □■■"),
+    (nil, 2, ["W=2 acknowledge", "in both", "▽ later", "R=2: the newest wins", "✓ fresh"]),
+    (Action.kill(host: "n1"), 2, ["down", "╰ in both ─╯  ╰ in both ─╯", "✓ fresh"]),
+    (.kill(host: "n8"), 3, ["The write reaches 2 replicas, and needs 3.", "2 of 3", "✗ rejected"]),
+    (
+      .partition(.dataCenter(location: "west")), 2,
+      ["✓ in", "unreachable", "✂", "1 of 2", "✗ rejected"]
+    ),
+    (.partition(.dataCenter(location: "west")), 1, ["R+W < N", "▼ old", "8 of 8 tries"]),
   ])
-  func quorumPicture_usesReplicasThatAnswer(_ fault: Action?, _ size: Int, _ expected: String)
-    throws
-  {
-    let cluster = try Fixture.cluster(seconds: 0.1, actions: fault.map { [(0, $0)] } ?? []) {
+  func quorumPicture_drawsWhatHappened(_ fault: Action?, _ size: Int, _ words: [String]) throws {
+    let cluster = try Fixture.cluster(seconds: 8, actions: fault.map { [(0, $0)] } ?? []) {
       ($0.ring.vnodes, $0.storage.r, $0.storage.w) = (3, size, size)
     }
-    let rows = Fixture.draw(cluster, Self.zoomed(.quorum), width: 80, height: 24).grid.text
-      .split(separator: "\n").filter { $0.hasPrefix(" a write") || $0.hasPrefix(" a read") }
-    #expect(rows.map { $0.filter("■□✗".contains) }.joined(separator: " ") == expected)
+    let text = Self.quorumZoom(cluster)
+    for word in words { #expect(text.contains(word), "\(text)") }
   }
 
   @Test func crash_gossipForecastMatchesTheRun() throws {

@@ -140,7 +140,7 @@ import Testing
     for second in [4.0, 10] {
       simulation.run(until: .zero + .seconds(second))
       let text = try Self.rows(of: .quorum, simulation, cache: cache).joined()
-      let shown = try #require(text.firstMatch(of: try Regex("\(victim) +([\\d,]+)")))
+      let shown = try #require(text.firstMatch(of: try Regex("\(victim) is ([\\d,]+) writes? behind")))
       let count = Int(shown[1].substring!.filter(\.isNumber))!
       let missed = history.requests("writes", in: 1..<second).count { write in
         !write.hasFailed && write.began + write.latency! <= second
@@ -155,7 +155,8 @@ import Testing
     for (versions, isCounted) in [("last-write-wins", true), ("vector", false)] {
       var simulation = try Self.cluster("storage: {versions: \(versions)}", seed: 1, actions: [])
       simulation.run(until: .zero + .seconds(1))
-      #expect(try Self.rows(of: .quorum, simulation).joined().contains("newer") == isCounted)
+      let text = try Self.rows(of: .quorum, simulation).joined()
+      #expect(text.contains(/up to date|behind/) == isCounted)
     }
   }
 
@@ -168,7 +169,7 @@ import Testing
     var state = AppState()
     state.followedKey = simulation.keyName(0)
     let scene = Scene(simulation, state, cache: DrawCache())
-    #expect((scene.writesBehind(on: scene.replicasByLocation) != nil) == isCounted)
+    #expect((scene.writesBehind(on: scene.replicas.map(simulation.host)) != nil) == isCounted)
   }
 
   /// The marked part of the ring is compared with the keys that a location can't read or write.

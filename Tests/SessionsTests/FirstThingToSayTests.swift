@@ -54,7 +54,7 @@ import Testing
     #expect(screen.simulation.metrics.total.staleFromCache > 0)
     #expect(text.contains("the database alone"))
     // R+W > N holds for six of the nine settings.
-    #expect(text.split(separator: "always fresh").count - 1 == 6, "\(text)")
+    #expect(text.ranges(of: "overlap").count == 6, "\(text)")
   }
 
   @Test func replicationFactor_stopsAtTheNumberOfNodes() throws {

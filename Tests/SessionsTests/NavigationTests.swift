@@ -130,7 +130,7 @@ import Testing
     #expect(live.simulation.actionLog.isEmpty)
   }
 
-  @Test(arguments: ["K kill n1", "newer writes"])
+  @Test(arguments: ["K kill n1", "west reaches"])
   func doubleClick_inAPanel_changesNothingElse(_ text: String) throws {
     var live = try LiveDashboard("default", Self.light)
     live.play("K Down +3")

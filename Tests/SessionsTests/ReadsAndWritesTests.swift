@@ -47,16 +47,17 @@ import Testing
   @Test func everyQuorum_showsWhatReadsAndWritesGet() throws {
     var opening = try ScriptedScreen(small: Self.opening([]))
     let grid = opening.text(after: "+1 P Enter +6 4 +0.1")
-    let cells = ["reads", "writes"].map { kind in
-      grid.matches(of: /(reads|writes) +\S+ (\d+)% fail/).filter { $0.1 == kind }
-        .map { 100 - Double($0.2)! }
+    // The titles have the shares that fail: of reads for each R, and of writes for each W.
+    let titles = ["R", "W"].map { size in
+      grid.matches(of: /([RW])=\d (\d+)% fail/).filter { $0.1 == size }.map { 100 - Double($0.2)! }
     }
-    try #require(cells.allSatisfy { $0.count == 9 }, "\(grid)")
+    try #require(titles.allSatisfy { $0.count == 3 }, "\(grid)")
     for cell in 0..<9 {
       let (r, w) = (cell % 3 + 1, cell / 3 + 1)
       let scenario = try Self.opening(["storage.r=\(r)", "storage.w=\(w)"])
       let served = try Self.served(scenario, under: Self.west)
-      #expect(Self.agree(cells.map { $0[cell] }, served, within: 9), "\(served)\n\(grid)")
+      #expect(
+        Self.agree([titles[0][r - 1], titles[1][w - 1]], served, within: 9), "\(served)\n\(grid)")
       var screen = try ScriptedScreen(small: scenario)
       let text = screen.text(after: "+1 P Enter +7")
       #expect(Self.agree(Self.shown(in: text), served, within: 14), "\(served)\n\(text)")

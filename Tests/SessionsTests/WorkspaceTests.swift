@@ -13,7 +13,7 @@ import Testing
   @Test(arguments: ["Z 1 +1 S", "{ 1 Space +1 S"])
   func quorumGrid_inAnotherRun_isMeasuredAgain(_ restart: String) throws {
     var live = try LiveDashboard("default", ["workload.rate=50"])
-    func failedWithMajorities() throws -> Int {
+    func failedWithMajorities() throws -> Double {
       live.play("4")
       live.settle()
       live.play("1")
@@ -21,10 +21,10 @@ import Testing
       let figures = live.session.workspace.drawCache.dialStudy.figures(
         of: dial, in: live.simulation)
       let present = try #require(dial.present(in: live.simulation.settings))
-      return try #require(figures[present].first?.outcomes).failed
+      return try #require(figures[present].first?.value)
     }
     live.play("+2 P Enter +2")
-    #expect(try failedWithMajorities() > 10)
+    #expect(try failedWithMajorities() > 0.1)
     live.play(restart + " +2")
     #expect(try failedWithMajorities() == 0)
   }

@@ -68,7 +68,7 @@ public enum Glyphs: String, CaseIterable, Sendable {
     case "→", "▶", "▸", "›", "»": ">"
     case "←", "◀", "‹", "«": "<"
     case "↑", "▲": "^"
-    case "↓", "▼": "v"
+    case "↓", "▼", "▽": "v"
     case "×", "✗", "✘", "╳", "✂": "x"
     case "✓", "✔": "+"
     case "╱": "/"

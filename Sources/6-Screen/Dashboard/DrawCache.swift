@@ -1,5 +1,7 @@
 import CellUI
 import ClusterSim
+import Lessons
+import MessageDiagrams
 import Plots
 
 /// A cache of values that are slow to compute and seldom change. The drawing loop keeps the cache
@@ -17,6 +19,8 @@ public final class DrawCache {
   private(set) var record = NodeRecord()
   let pictures = PictureCache()
   private(set) var dialStudy = DialStudy()
+  private(set) var quorumStudy = QuorumStudy()
+  public var heartbeat: HeartbeatSpread? { didSet { pictures.metricsChanged() } }
   public var gossipSpread = GossipSpread()
   /// The number of keys whose replicas differ. It is updated at each metrics sample while the
   /// cluster recovers from a fault, and is 0 otherwise.
@@ -27,19 +31,27 @@ public final class DrawCache {
 
   public init() {}
 
-  /// Measures the open dial for about a millisecond. Returns false if there is nothing to measure.
-  public func advanceDial(_ simulation: Simulation, _ state: AppState, product: String? = nil)
-    -> Bool
-  {
-    var dial: Dial?
+  /// Works for about a millisecond on the quorum's picture, or else on the open dial. Returns false if
+  /// there is nothing to measure.
+  public func advanceZoom(
+    _ simulation: Simulation, _ state: AppState, lesson: LessonRunner? = nil, product: String? = nil
+  ) -> Bool {
+    var open: OpenDial?
     if state.isZoomed {
       let inputs: [any Equatable] = [
         state.focus, state.dial, product, simulation.now, simulation.actionLog.count,
         simulation.settings,
       ]
-      dial = memo.value(for: inputs) { OpenDial(state, simulation, product: product)?.dial }
+      open = memo.value(for: inputs) { OpenDial(state, simulation, product: product) }
     }
-    let progress = dialStudy.advance(dial, in: simulation)
+    var progress = DialStudy.Progress.idle
+    if state.isInSpotlight(.quorum, lesson), simulation.settings.storage.engine == .leaderless {
+      progress = quorumStudy.advance(
+        key: state.followedKey, previewing: open?.previewed, in: simulation)
+    } else {
+      quorumStudy = QuorumStudy()
+    }
+    if progress == .idle { progress = dialStudy.advance(open?.dial, in: simulation) }
     if progress == .foundFigures { pictures.metricsChanged() }
     return progress != .idle
   }
@@ -56,7 +68,8 @@ public final class DrawCache {
   ) {
     // Silences grow between two metrics samples, and the zoom draws them as they do.
     let showsSilences =
-      state.focus == .nodes && record.nodes.count < GossipSnapshot.minNodes
+      state.focus == .nodes && state.profile.showsMotion
+      && record.nodes.count < GossipSnapshot.minNodes
     // No panel shows the speed, or what happens in a dialog that dims it.
     var shown = state
     shown.speed = 1
@@ -108,6 +121,7 @@ public final class DrawCache {
 /// data changes.
 final class PictureCache {
   let ringModel = Memo()
+  let keys = Memo()
   var writesBehind = WritesBehind()
   enum Part: Hashable {
     case panel(PanelID)

@@ -292,11 +292,15 @@ extension LessonRunner {
   }
 }
 
-extension Scene {
+extension AppState {
   /// Whether a panel is zoomed, or is the one that a lesson teaches with.
-  func isInSpotlight(_ panel: PanelID) -> Bool {
-    state.isZoomed && state.focus == panel || lesson?.instrument.map(PanelID.init) == panel
+  func isInSpotlight(_ panel: PanelID, _ lesson: LessonRunner?) -> Bool {
+    isZoomed && focus == panel || lesson?.instrument.map(PanelID.init) == panel
   }
+}
+
+extension Scene {
+  func isInSpotlight(_ panel: PanelID) -> Bool { state.isInSpotlight(panel, lesson) }
 }
 
 extension PanelID {

@@ -31,7 +31,10 @@ extension Panel {
     _ title: String, note: Phrase = "", _ scene: Scene, _ canvas: inout Canvas
   ) {
     canvas.title(PanelCatalog.digit(id), title, note)
-    canvas.clickable(Rect(x: 1, y: 0, width: title.columns + 4, height: 1), .title(id))
+    let frame = Rect(x: 1, y: 0, width: title.columns + 4, height: 1)
+    canvas.clickable(frame, .title(id))
+    guard let pointer = scene.pointer, pointer.panel == id else { return }
+    canvas.restyle(frame) { _ in Style(.strong, .bold, on: pointer.area, backgroundShade: 4) }
   }
 }
 

@@ -1,5 +1,6 @@
 import ClusterSim
 import Lessons
+import MessageDiagrams
 import Plots
 import Predictions
 import Products
@@ -57,6 +58,10 @@ public final class Scene {
   var usable: [Double] { cache?.usable ?? simulation.locationNames.map { _ in 1 } }
   let pictures: PictureCache
   var dialStudy: DialStudy { cache?.dialStudy ?? DialStudy() }
+  var quorumStudy: QuorumStudy { cache?.quorumStudy ?? QuorumStudy() }
+  var heartbeat: HeartbeatSpread? { cache?.heartbeat }
+  /// The instrument that shows why clients are harmed.
+  private(set) lazy var pointer = CausePointer(self)
   /// The dial of the zoomed panel, if it has one.
   private(set) lazy var dial = OpenDial(state, simulation, product: status.product)
   /// It has the same count of divergent keys as the cost panel's chart, so that the headline agrees

@@ -77,7 +77,6 @@ public enum Screen {
         }
       canvas.clickable(tile.frame, .panel(tile.panel))
       scene.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { panel.draw(scene, &$0) }
-      if panel.id == .ring { RingPanel.drawRequests(scene, &canvas) }
     }
     guard !layout.example.isEmpty else { return }
     canvas.inside(layout.example) { room in

@@ -5,7 +5,6 @@ extension Simulation.State {
   /// and settles lost writes, so these happen on that grid.
   mutating func takeSample() {
     world.metrics.sample(at: world.now)
-    world.requestSample.beginPeriod(at: world.now)
     explainStalls()
     world.messages.trim()
     world.operations.trim()
@@ -36,7 +35,7 @@ extension Simulation.State {
     checkClocks()
     if !world.hasGroups { ring.reconcile(&world) }
     noteTerms()
-    sampleCaches()
+    if !injected.activeFaults.isEmpty { endColdCacheFaults() }
     advanceRamp()
     clients.retimeArrivals(&world)
     sampleWebTier()
@@ -75,13 +74,6 @@ extension Simulation.State {
       served[node.index] = recent[0] + recent[1]
     }
     work.record(served)
-  }
-
-  /// Updates each cache server's recent hit ratio, and ends the cold-cache faults whose caches have
-  /// warmed up. Called whenever metrics are sampled.
-  mutating func sampleCaches() {
-    for index in caches.servers.indices { caches.servers[index].sample() }
-    if !injected.activeFaults.isEmpty { endColdCacheFaults() }
   }
 
   mutating func sampleTraffic() {

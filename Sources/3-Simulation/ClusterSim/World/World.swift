@@ -103,7 +103,6 @@ package struct World {
   // The metrics recorded during the run.
   package var metrics: Metrics
   package var traces: TraceRing
-  var requestSample: RequestSample
   var log = EventLog()
   package var ledger = WriteLedger()
   var queuedWrites = QueuedWrites()
@@ -143,7 +142,6 @@ package struct World {
     baseLatencies = settings.baseLatencies(between: configuration.locations.map(\.name))
     metrics = Metrics(locations: configuration.locations.count)
     traces = TraceRing(settings.observe)
-    requestSample = RequestSample(rate: settings.workload.rate)
     entryPoints = configuration.locations.map { _ in [] }
     servingLocations = Array(configuration.locations.indices)
   }

@@ -193,7 +193,7 @@ struct CacheDials {
     let steady = Experiment(for: Self.measuredTime, rows: usual + rows + [.failed])
     return Dial(
       title: title, trade: trade, values: values, settleTime: Self.settleTime,
-      experiments: [steady, experiment].compactMap { $0 },
+      experiments: [steady, experiment].compactMap { $0 }, mainRows: usual.count,
       scope: now.ttl > Self.maxWait ? "after 60s" : nil, noEffect: idleness)
   }
 

@@ -4,33 +4,41 @@ import Studies
 
 // The rows about the database alone, which leave out what a cache adds or hides.
 extension Dial.Row {
-  static var meanRead: Dial.Row { latency("read", \.databaseReads) }
-  static var meanWrite: Dial.Row { latency("write", \.databaseWrites) }
-  static var readP99: Dial.Row { latency("read p99", \.databaseReads, at: .detail) }
-  static var writeP99: Dial.Row { latency("write p99", \.databaseWrites, at: .detail) }
+  static var meanRead: Dial.Row { latency(of: .read) }
+  static var meanWrite: Dial.Row { latency(of: .write) }
+  static var readP99: Dial.Row { latency(of: .read, at: .detail) }
+  static var writeP99: Dial.Row { latency(of: .write, at: .detail) }
 
-  /// A grid has means in its titles, and p99s in its cells.
-  static func latency(
-    _ word: String, _ histogram: KeyPath<ForkProbe, LatencyHistogram>, at place: Place = .cell
-  ) -> Dial.Row {
-    Dial.Row(
-      place == .detail ? word : "mean " + word, place == .detail ? .tail : .duration, at: place
+  /// A grid has p99s in its cells. Its titles have means, or the share that fails if that is notable.
+  static func latency(of kind: RequestKind, at place: Place = .cell) -> Dial.Row {
+    let word = kind == .read ? "read" : "write"
+    return Dial.Row(
+      place == .detail ? word + " p99" : "mean " + word, place == .detail ? .tail : .duration,
+      at: place
     ) { run in
-      guard let latencies = run.end.metrics.probe?[keyPath: histogram] else { return .unknown }
-      let figure: Figure = place == .detail ? .p99(latencies) : .meanLatency(latencies)
-      return figure.captioned { "\(word) \($0)" }
+      guard let probe = run.end.metrics.probe else { return .unknown }
+      let latencies = kind == .read ? probe.databaseReads : probe.databaseWrites
+      guard place != .detail else { return Figure.p99(latencies).captioned { "\(word) p99 \($0)" } }
+      // R and W say which kind of request they are about.
+      let isNamed = run.settings.storage.engine == .leaderless
+      let mean = Figure.meanLatency(latencies).captioned { "\(isNamed ? "takes" : word) \($0)" }
+      let own = run.databaseOutcomes[kind]
+      guard place != .cell, case let unserved = Figure.unserved(own), unserved.role != nil else {
+        return mean
+      }
+      let share = unserved.text + (own.stalled > own.failed ? " wait" : " fail")
+      return Figure(
+        mean.text, value: mean.value, role: unserved.role,
+        caption: isNamed ? share : "\(kind.plural) \(share)", brief: share)
     }
   }
 
-  /// The share of requests that failed or are still waiting, with the bar of a grid's cell.
+  /// The share of requests that failed or are still waiting.
   static var databaseFailures: Dial.Row {
     Dial.Row("failed", .share) { run in
       let (outcomes, clients) = (run.databaseOutcomes, run.clients)
       guard outcomes.total > 0 else { return .unknown }
-      let word = outcomes.stalled > outcomes.failed ? "waiting" : "failed"
       var figure = Figure.unserved(outcomes)
-      if figure.role != nil { figure.caption = "\(figure.text) \(word)" }
-      figure.outcomes = outcomes
       if clients.readLatency.count * 10 > clients.reads * 9,
         clients.writeLatency.count * 2 < clients.writes
       {
@@ -76,7 +84,9 @@ extension Dial.Row {
         default: nil
         }
       if let text { figure = Figure(text, rank: promise.holdsInModel ? 0 : 1) }
-      figure.caption = figure.text
+      let isOverlap = figure.rank == 0 && run.settings.storage.engine == .leaderless
+      figure.caption =
+        isOverlap && !missesPastWrites && promise.holds == true ? "overlap" : figure.text
       // Writes that were lost earlier are missed with every value, so they say nothing about this one.
       if let share = run.databaseOutcomes.staleShare, share > 0, !run.missesLostWrites {
         figure.caption = NumberFormat.percent(share) + " stale"

@@ -57,6 +57,8 @@ struct Dial {
   var settleTime: (Settings) -> SimDuration = { _ in .seconds(2) }
   let experiments: [Experiment]
   var grid: Grid?
+  /// How many rows a low table always has. It adds one of the others, if that tells the values apart.
+  var mainRows = Int.max
   /// A request rate that is enough for the experiments, if they hardly depend on the traffic.
   var sufficientRate: Double?
   /// What the figures are limited to, such as `databaseScope`.
@@ -148,6 +150,19 @@ extension Dial.Value {
     actions(from: settings).contains {
       if case .set(let path, _) = $0 { SettingCatalog.find(path)?.live == false } else { false }
     }
+  }
+
+  /// The cluster with this value, or nil if the cluster rejects it.
+  func fork(of cluster: Simulation, isObserved: Bool = false) -> Fork? {
+    guard needsNewCluster(from: cluster.settings) else {
+      return try? Fork(cluster, applying: actions(from: cluster.settings), isObserved: isObserved)
+    }
+    var configuration = cluster.presentConfiguration()
+    configuration.settings = applied(to: configuration.settings)
+    guard var new = try? Simulation(configuration) else { return nil }
+    // The lasting faults are planned for time zero.
+    new.run(until: .zero)
+    return Fork(new, isObserved: isObserved)
   }
 
   func holds(in settings: Settings) -> Bool { actions(from: settings).isEmpty }

@@ -36,7 +36,7 @@ struct DialTrial {
   init(_ value: Dial.Value, of dial: Dial, on cluster: Simulation, neighbor: [Figure]? = nil) {
     (self.dial, self.cluster, self.neighbor) = (dial, cluster, neighbor)
     settings = value.applied(to: cluster.settings)
-    guard dial.needsForks, var fork = Self.fork(cluster, with: value) else { return }
+    guard dial.needsForks, var fork = value.fork(of: cluster) else { return }
     fork.holdLoad()
     if let rate = dial.sufficientRate, rate < settings.workload.rate {
       try? fork.apply(.rate(rate))
@@ -49,18 +49,6 @@ struct DialTrial {
     nextDraw = max(start.now + dial.settleTime(settings), reacted ?? .zero)
     nextDraw = min(nextDraw, start.now + Self.longest)
     settling = fork
-  }
-
-  private static func fork(_ cluster: Simulation, with value: Dial.Value) -> Fork? {
-    guard value.needsNewCluster(from: cluster.settings) else {
-      return try? Fork(cluster, applying: value.actions(from: cluster.settings))
-    }
-    var configuration = cluster.presentConfiguration()
-    configuration.settings = value.applied(to: configuration.settings)
-    guard var new = try? Simulation(configuration) else { return nil }
-    // The lasting faults are planned for time zero.
-    new.run(until: .zero)
-    return Fork(new)
   }
 
   /// Works for about a millisecond.

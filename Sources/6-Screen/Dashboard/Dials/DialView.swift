@@ -30,10 +30,29 @@ struct DialView {
     let frame = 2 + 3 * margin
     guard let grid = open.dial.grid else {
       // All tables of a panel are equally high, so that Tab doesn't move the picture.
-      let rows = open.tabs.filter { $0.grid == nil }.map(\.rows.count).max() ?? 0
-      return frame + 1 + rows
+      let tables = open.tabs.filter { $0.grid == nil }
+      let rows = tables.map { min($0.rows.count, isRoomy ? .max : $0.mainRows) }
+      return frame + 1 + max(tableRows.count, rows.max() ?? 0)
     }
     return frame + DialGrid(self, grid).height(within: available - frame)
+  }
+
+  /// The indices of the rows that a table shows.
+  var tableRows: [Int] {
+    let (dial, rows) = (open.dial, open.dial.rows)
+    guard !isRoomy, rows.count > dial.mainRows else { return Array(rows.indices) }
+    let isMeasured = figures.allSatisfy { $0.count == rows.count }
+    let telling = rows.indices.dropFirst(dial.mainRows).filter { row in
+      isMeasured
+        && figures.contains { one in figures.contains { rows[row].isWorse(one[row], than: $0[row]) }
+        }
+    }
+    // The caption must find its figures on the screen.
+    let claimed = (dial.trade.gains + dial.trade.costs).map(\.row)
+    let extra =
+      telling.last { claimed.contains(rows[$0].name) }
+      ?? telling.first { rows[$0].name == Dial.Row.failed.name }
+    return Array(0..<dial.mainRows) + (extra.map { [$0] } ?? [])
   }
 
   func draw(_ canvas: inout Canvas) {
@@ -95,7 +114,10 @@ struct DialView {
     }
     let verb = open.opensNewCluster ? " opens a new cluster with " : " chooses "
     let choice = Phrase.key("Enter") + .soft(verb) + .strong(value.label)
-    guard let about = value.about else { return notes + [choice] }
+    let tolerance = zip(dial.rows, figures[open.cursor]).first {
+      $0.0.name == QuorumDials.tolerance.name
+    }
+    guard let about = value.about ?? tolerance?.1.caption else { return notes + [choice] }
     return notes + [choice + .soft(": " + about), .soft(about.capitalizedFirst), choice]
   }
 

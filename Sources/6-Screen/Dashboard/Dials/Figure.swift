@@ -9,7 +9,7 @@ struct Figure: Equatable {
   var value: Double?
   /// Orders a figure that has no number among the others of its row.
   var rank: Double?
-  /// A shorter text, for when it has to say in how many draws it happened.
+  /// A shorter text, for a grid's title, or for when it has to say in how many draws it happened.
   let brief: String?
   /// The color of a figure that is bad news.
   var role: Role?
@@ -20,8 +20,6 @@ struct Figure: Equatable {
   var remark: String?
   /// Why the caption is not what its cell's titles suggest. A grid marks the caption with a star.
   var footnote: String?
-  /// The outcomes that a grid draws as the cell's bar.
-  var outcomes: Outcomes?
 
   /// The rank of a figure that is worse than any number, such as a failover that doesn't happen.
   static let worstRank = 1e12

@@ -33,7 +33,7 @@ struct GossipDials {
       title: title, trade: trade, values: values,
       settleTime: {
         learns && $0.membership.detector == .phi ? $0.membership.gossipInterval * 40 : .seconds(2)
-      }, experiments: [crash, trouble, Self.calm], sufficientRate: 0)
+      }, experiments: [crash, trouble, Self.calm], mainRows: 3, sufficientRate: 0)
   }
 
   /// A dial whose values wait longer and longer before they give up on a node.

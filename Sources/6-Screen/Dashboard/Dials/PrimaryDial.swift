@@ -35,10 +35,10 @@ struct PrimaryDial {
           "\($0.label), \(title)", setting: $0.changes + [("replication.reads", target.rawValue)])
       }
     }
-    let write = Dial.Row.latency("write", \.databaseWrites, at: .columnTitle)
+    let write = Dial.Row.latency(of: .write, at: .columnTitle)
     let steady = Experiment(rows: [
       .databaseFailures, .freshness, .databaseStaleReads,
-      .latency("read", \.databaseReads, at: .rowTitle), write, .readP99, .writeP99,
+      .latency(of: .read, at: .rowTitle), write, .readP99, .writeP99,
     ])
     let (crash, partition, replicaCrash) = (crash, partition, replicaCrash)
     let isOneMode = modes.count == 1

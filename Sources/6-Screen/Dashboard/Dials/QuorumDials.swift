@@ -27,8 +27,8 @@ enum QuorumDials {
     let failed = Dial.Row.databaseFailures
     let rows = [
       failed, .freshness, tolerance, .databaseStaleReads,
-      .latency("read", \.databaseReads, at: .columnTitle),
-      .latency("write", \.databaseWrites, at: .rowTitle), .readP99, .writeP99,
+      .latency(of: .read, at: .columnTitle), .latency(of: .write, at: .rowTitle), .readP99,
+      .writeP99,
     ]
     let trade = Trade(
       subject: "Larger quorums",
@@ -155,8 +155,8 @@ enum QuorumDials {
   }
 
   /// How many of a key's replicas may be down, whichever they are, while reads and writes succeed.
-  private static var tolerance: Dial.Row {
-    Dial.Row("failures tolerated", .outcome, better: .higher) { run in
+  static var tolerance: Dial.Row {
+    Dial.Row("failures tolerated", .outcome, better: .higher, at: .detail) { run in
       let promises = run.end.promises
       guard let count = promises.rules.tolerance else {
         return promises.isQuorumPossible

@@ -8,26 +8,47 @@ import Studies
 struct CacheText {
   private let scene: Scene
   private let chart: CacheChart
-  /// What became of the reads of the last `span`.
-  let recent: CacheRecord.Counts
-  let seconds: Double
+  private let recent: CacheRecord.Counts
 
-  private static let span = CacheView.recentSpan.seconds
   /// The slices of one second count as one spike.
   private static let spikeSlices = Int(1 / OutcomeRecord.slice.seconds)
 
   init(_ scene: Scene, _ chart: CacheChart) {
     (self.scene, self.chart) = (scene, chart)
-    let slice = OutcomeRecord.slice.seconds
-    // End at a whole second, so that the numbers stand still long enough to be read.
-    let end = Int(scene.now.seconds.rounded(.down) / slice)
-    let slices = max(0, end - Int(Self.span / slice))..<end
-    recent = scene.simulation.metrics.caches.counts(in: slices)
-    seconds = Double(slices.count) * slice
+    recent = scene.simulation.metrics.caches.counts(in: scene.cacheWindow)
   }
 
-  /// The database's reads per second.
-  var load: Double? { seconds > 0 ? Double(recent.databaseReads) / seconds : nil }
+  /// The way of the reads from the clients to the database, in wordings from long to short.
+  var flow: [Phrase] {
+    let busiest = scene.nodes.filter { $0.state == .up }
+      .map { scene.simulation.sustainedUtilization(of: $0.id) }.max()
+    let load = Phrase(NumberFormat.percent(busiest, decimals: 0))
+    let ratio = Phrase.bold(NumberFormat.percent(recent.hitRatio, decimals: 0) + " hit", .fresh)
+    func way(_ line: String, _ database: Phrase) -> Phrase {
+      func arrow(_ count: Int) -> Phrase {
+        .soft(" \(line)─ ") + Phrase(scene.cacheRate(count)) + .soft(" reads/s \(line)▶ ")
+      }
+      let cache = arrow(recent.hits + recent.misses) + .strong("cache ") + ratio
+      return .strong("clients") + (scene.settings.cache.enabled ? cache : "")
+        + arrow(recent.databaseReads) + .strong("database") + database
+    }
+    let most = .soft(" up to ") + load + .soft(" busy")
+    return [
+      way("───", .soft(", busiest node ") + load), way("─", most), way("", most), way("", ""),
+    ]
+  }
+
+  /// The reasons for recent misses, most frequent first, in wordings from long to short.
+  var reasons: [Phrase] {
+    let reasons = MissReason.allCases.filter { recent.misses($0) * 100 >= max(1, recent.misses) }
+      .sorted { (recent.misses($1), $0.rawValue) < (recent.misses($0), $1.rawValue) }
+      .map {
+        "\(NumberFormat.wholePercent(Double(recent.misses($0)) / Double(recent.misses)))% \(Self.name($0))"
+      }
+    return reasons.indices.reversed().map {
+      .soft("Why reads miss: ") + Phrase(reasons[...$0].joined(separator: ", "))
+    }
+  }
 
   var sentences: [Phrase] {
     guard scene.settings.cache.enabled else {
@@ -38,12 +59,12 @@ struct CacheText {
       }
       return [.strong("This cluster has no cache, so every read goes to the database.")]
     }
-    let spared = recent.hits + recent.coalesced
-    guard spared + recent.databaseReads > 0 else {
+    guard recent.hits + recent.misses > 0 else {
       return [.strong("No read has reached the cache lately.")]
     }
-    let share = NumberFormat.percent(Double(spared) / Double(spared + recent.databaseReads))
-    return [.strong("\(share) of reads never reach the database.")]
+    let spared = Double(recent.hits + recent.coalesced) / Double(recent.hits + recent.misses)
+    let share = NumberFormat.percent(min(1, spared), decimals: 0)
+    return [filling ?? .strong("Right now, \(share) of reads never reach the database.")]
       + [outage ?? unreachableKeys ?? staleness ?? spike].compactMap { $0 }
   }
 
@@ -80,7 +101,10 @@ struct CacheText {
     let since = scene.simulation.currentSlice - Int(10 / OutcomeRecord.slice.seconds)
     guard let latest = chart.spikes.last?.slice, latest >= since else { return nil }
     let spikes = chart.spikes.filter { $0.slice > latest - Self.spikeSlices }.map(\.counts)
-    guard let counts = spikes.max(by: { $0.misses < $1.misses }),
+    guard
+      let counts = spikes.max(by: {
+        $0.databaseReads + $0.coalesced < $1.databaseReads + $1.coalesced
+      }),
       let reason = counts.misses(.flushed) * 4 > counts.misses
         ? .flushed : MissReason.allCases.first(where: { counts.misses($0) * 2 > counts.misses })
     else { return nil }
@@ -92,12 +116,12 @@ struct CacheText {
     let isBurst = scene.simulation.faults.contains {
       $0.action.isBurst && $0.at <= time + OutcomeRecord.slice && time <= $0.endedAt ?? time
     }
-    if isBurst, reason != .flushed { return Phrase("The burst sent it \(peak).") }
+    if isBurst, reason != .flushed { return Phrase("The burst's peak was \(peak).") }
     switch reason {
-    case .flushed: return Phrase("The flush sent it \(peak).")
-    case .expired: return Phrase("An expiry sent it \(peak).")
-    case .invalidated: return Phrase("A write sent it \(peak).")
-    case .neverCached: return Phrase("Warming up took \(peak).")
+    case .flushed: return Phrase("The flush's peak was \(peak).")
+    case .expired: return Phrase("An expiry's peak was \(peak).")
+    case .invalidated: return Phrase("A write's peak was \(peak).")
+    case .neverCached: return Phrase("Warming up peaked at \(peak).")
     case .evicted, .serverDown: return nil
     }
   }
@@ -111,6 +135,22 @@ struct CacheText {
     case .flushed: "flushed"
     case .serverDown: "cache down"
     }
+  }
+}
+
+extension Scene {
+  /// The time slices of every present figure about the caches. They are those that panel 1 describes,
+  /// or those since the change that panel 1 has yet to measure.
+  var cacheWindow: Range<Int> {
+    unmeasuredChange.map { Diagnosis.slice(at: $0)..<Diagnosis.slice(at: now) + 1 }
+      ?? diagnosis.window
+  }
+
+  /// A count of the `cacheWindow`, per second.
+  func cacheRate(_ count: Int) -> String {
+    let end = min(now, Diagnosis.start(of: cacheWindow.upperBound))
+    let seconds = (end - Diagnosis.start(of: cacheWindow.lowerBound)).seconds
+    return seconds > 0.1 ? NumberFormat.count(Int((Double(count) / seconds).rounded())) : "-"
   }
 }
 

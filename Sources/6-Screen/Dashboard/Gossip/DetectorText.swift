@@ -196,6 +196,21 @@ struct DetectorText {
     return [calm, Phrase("The longest silence is \(NumberFormat.age(silence)).")]
   }
 
+  /// Says what the other nodes make of the observer, or else of the node that they doubt most.
+  var agreement: Phrase {
+    let censuses = scene.nodes.indices.filter { scene.nodes[$0].state != .left }
+      .map { (node: $0, census: scene.simulation.census(of: scene.nodes[$0].id)) }
+      .filter { $0.census.suspect + $0.census.dead > 0 }
+    let most = censuses.min { $0.census.alive < $1.census.alive }
+    guard let (node, census) = censuses.first(where: { $0.node == scene.observer }) ?? most else {
+      return scene.up > 1 ? .soft("All \(scene.up) running nodes agree.") : ""
+    }
+    let (isDead, all) = (census.dead >= census.suspect, census.alive + census.suspect + census.dead)
+    let verdict = isDead ? "looks dead to \(census.dead)" : "is suspected by \(census.suspect)"
+    return Phrase(
+      "\(name(node)) \(verdict) of \(counted(all, "other")).", Style(isDead ? .failed : .stale))
+  }
+
   private var election: [Phrase] {
     guard overdue.isEmpty else {
       let verb = overdue.count == 1 ? "asks" : "ask"
@@ -277,6 +292,13 @@ struct DetectorText {
         "A primary fails after \(Self.time(replication.lease)) of silence\(timer ?? ""). \(fence)\(manual)"
     case .gossip: return gossipRule + manual
     }
+  }
+
+  /// The rule of a gossip round for a title, in wordings from long to short.
+  var roundNotes: [Phrase] {
+    let round = "every \(Self.time(membership.gossipInterval)), each node tells "
+    let whom = counted(min(membership.fanout, scene.present - 1), "random other")
+    return [round + whom + " what it knows", round + whom].map(Phrase.soft)
   }
 
   private var gossipRule: String {

@@ -1,9 +1,45 @@
 import CellUI
 import ClusterSim
 
-/// The picture in the failure detector's zoom: the table of silences and, as far as there is room,
-/// the detector's rule, the recent heartbeats and the recent events.
+/// The picture in the failure detector's zoom: the table of silences and, as far as there is room, how
+/// one heartbeat spread or else the detector's rule, the recent heartbeats and the recent events.
 enum GossipPicture {
+  /// Whether a zoom of this size has the tree of a heartbeat. Its dial takes up to nine rows.
+  static func hasTree(_ scene: Scene, in size: Size) -> Bool {
+    let dial = scene.dial == nil ? 0 : ZoomFrame.isRoomy(size) ? 12 : 7
+    return size.width - HeartbeatTree.width(scene, within: size.width) >= scene.nameWidth + 42
+      && size.height - 2 - dial >= SilenceTable.headerRows + scene.nodes.count + 1
+      && HeartbeatChoice(scene.state, scene.simulation, lesson: scene.lesson) != nil
+  }
+
+  /// Draws the silences on the left, and the tree on the right.
+  static func drawWithTree(_ scene: Scene, _ canvas: inout Canvas) {
+    let order = NodesPanel.order(scene)
+    let width = HeartbeatTree.width(scene, within: canvas.width)
+    // The rows are spread out as far as the history lets them, or instead of it.
+    let withPast = [3, 2, 1].first { ($0 + 1) * order.count + 7 <= canvas.height }
+    let rowHeight = withPast ?? (2 * order.count + 3 <= canvas.height ? 2 : 1)
+    let table = SilenceTable(
+      scene, order, rows: order.count, rowHeight: rowHeight, width: canvas.width - width - 1)
+    let rows = min(canvas.height, max(table.height + 2, 10))
+    let top = withPast == nil && canvas.height > rows ? 1 : 0
+    let (left, right) = Rect(x: 0, y: top, width: canvas.width, height: rows).splitRight(width)
+    canvas.inside(left) { part in
+      let observer = scene.observer.map { scene.short(scene.nodes[$0].name, scene.nameWidth) }
+      part.phrase(1, 0, .strong(observer.map { "Heard by \($0)" } ?? ""))
+      table.draw(&part)
+      part.phrase(1, rows - 1, DetectorText(scene).agreement, end: part.width - 1)
+    }
+    canvas.vline(right.x - 1, top, rows)
+    canvas.inside(right.inset(left: 1, right: 1)) { part in
+      scene.pictures.draw(.panel(.nodes), [scene.heartbeat, scene.up], &part) {
+        HeartbeatTree(scene)?.draw(&$0)
+      }
+    }
+    guard withPast != nil else { return }
+    canvas.inside(canvas.bounds.inset(top: rows + 1)) { drawPast(order, scene, &$0) }
+  }
+
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let order = NodesPanel.order(scene)
     guard !order.isEmpty else { return }

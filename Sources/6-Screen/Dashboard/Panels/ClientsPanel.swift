@@ -96,7 +96,14 @@ enum ClientsPanel: Panel {
       canvas.clickable(Rect(x: x, y: 0, width: 1, height: canvas.height), .time(instant))
     }
     if hasAxis { return drawMarks(scene, chart, &canvas) }
-    drawEvents(scene, &canvas, isOverChart: true, chart.column(of:))
+    let marks = drawEvents(scene, &canvas, isOverChart: true, chart.column(of:))
+    // Until something happens, nothing else says what the green is.
+    let shown = record.recent(.seconds(seconds))
+    guard marks == nil, past(scene) != nil, shown.total > 0, shown.share(\.fresh) > 0.9 else {
+      return
+    }
+    let label = " fresh answers, last \(Int(seconds))s "
+    canvas.phrase(1, canvas.height - 1, .longest([.pressed(label)], within: canvas.width - 2))
   }
 
   /// Marks each action in the last row, with its name if that fits before the next mark. The latest has

@@ -40,7 +40,7 @@ enum CostPanel: Panel {
       draw(rows, scene, &canvas, height: height, showsTimes: isZoomed || canvas.width >= 100)
     }
     let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
-    let why: Phrase = rows.why.isEmpty ? "" : .key("w") + .soft(" why")
+    let why: Phrase = scene.pointer?.note ?? (rows.why.isEmpty ? "" : .key("w") + .soft(" why"))
     guard rows.writes == nil else {
       return drawTitle("CAP trade-off", notes: [planned.next, why, undo], scene, &canvas)
     }

@@ -1,10 +1,8 @@
 import CellUI
 import ClusterSim
 import Formatting
-import Studies
 
-/// Each location's cache hit ratio, as a bar and a figure. They are of the period that panel 1
-/// describes, or of the time since the change that panel 1 has yet to measure.
+/// Each location's cache hit ratio, as a bar and a figure.
 struct HitRatios {
   private struct Ratio {
     let name: Phrase
@@ -21,14 +19,10 @@ struct HitRatios {
   init(_ scene: Scene) {
     self.scene = scene
     let (simulation, names) = (scene.simulation, scene.simulation.shortLocationNames)
-    let sinceChange = scene.unmeasuredChange.map {
-      Diagnosis.slice(at: $0)..<Diagnosis.slice(at: scene.now) + 1
-    }
     let quoted = names.count == 1 ? scene.lesson?.quotedValue(of: "hit_ratio", in: simulation) : nil
     let selected = CachePanel.selectedServer(scene) == nil ? nil : scene.selectedHost?.location
     ratios = names.enumerated().map { location, name in
-      let shares = simulation.metrics.caches.hitRatio(
-        in: sinceChange ?? scene.diagnosis.window, of: location)
+      let shares = simulation.metrics.caches.hitRatio(in: scene.cacheWindow, of: location)
       let figure =
         quoted.map { NumberFormat.percent($0) } ?? NumberFormat.percent(shares?.all, decimals: 0)
       return Ratio(
@@ -55,7 +49,11 @@ struct HitRatios {
   var notes: [Phrase] {
     let stale = Phrase("■", Style(.staleArea, shade: 15)) + .soft(" stale hits")
     let parts = (ratios.contains { $0.stale > 0 } ? [stale] : []) + (remark.map { [$0] } ?? [])
-    return [parts.joined("  ")] + parts
+    let reads = scene.cacheRate(
+      scene.simulation.metrics.caches.counts(in: scene.cacheWindow).databaseReads)
+    let loads = ["go to the database", "to the database"].map { Phrase.soft("\(reads)/s " + $0) }
+    guard !parts.isEmpty else { return loads }
+    return [(parts + loads.suffix(1)).joined("  "), parts.joined("  ")] + parts
   }
 
   /// Draws the locations side by side, or below each other if that gives them room for their bars.

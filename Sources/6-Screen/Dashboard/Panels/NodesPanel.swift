@@ -68,9 +68,14 @@ enum NodesPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if scene.showsLeaderPicture { return FailoverPanel.draw(scene, &canvas) }
     if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
-      drawTitle(id.title(in: scene.simulation), note: note(scene, canvas.width), scene, &canvas)
-      return ZoomFrame.draw(scene, sentences: DetectorText(scene).sentences, &canvas) {
-        GossipPicture.draw(scene, &$0)
+      let text = DetectorText(scene)
+      let hasTree = GossipPicture.hasTree(scene, in: canvas.bounds.size)
+      let rule = Phrase.longest(text.roundNotes, within: canvas.width - 16)
+      drawTitle(
+        id.title(in: scene.simulation), note: hasTree ? rule : note(scene, canvas.width), scene,
+        &canvas)
+      return ZoomFrame.draw(scene, sentences: text.sentences, &canvas) {
+        hasTree ? GossipPicture.drawWithTree(scene, &$0) : GossipPicture.draw(scene, &$0)
       }
     }
     switch form(scene, canvas.bounds.size) {

@@ -41,7 +41,7 @@ enum QuorumPanel: Panel {
     guard !isLeaderless || scene.lesson == nil else {
       return drawControls(scene, in: area, &canvas)
     }
-    drawTitleWithKey(scene, &canvas)
+    drawTitleWithKey(notes: notes(scene), scene, &canvas)
     canvas.inside(area) { part in
       let rule = rule(scene, width: width)
       let verdicts = QuorumVerdicts(scene, height: part.height - rule.count).lines(width: width)
@@ -54,10 +54,9 @@ enum QuorumPanel: Panel {
 
   /// Such as `Quorum of the key ◆ user:1`, with the settings as its note. The key comes first, unless
   /// all keys fare alike.
-  private static func drawTitleWithKey(_ scene: Scene, _ canvas: inout Canvas) {
+  static func drawTitleWithKey(notes: [Phrase], _ scene: Scene, _ canvas: inout Canvas) {
     let (key, room) = (scene.followedLabel, canvas.width - 9)
     let keyed = scene.leaders.groups == 1 ? [] : ["Quorum of the key " + key, "Quorum " + key]
-    let notes = notes(scene)
     let title =
       keyed.first { $0.columns + notes.last!.columns <= room }
       ?? keyed.first { $0.columns <= room + 3 } ?? "Quorum"
@@ -84,15 +83,34 @@ enum QuorumPanel: Panel {
     }
   }
 
-  /// A row such as `lacks newer writes: n1 47  n7  0  n8  0`, if it can be counted and fits.
+  /// A row such as `n1 is 14 writes behind n7 and n8`, if that can be counted and fits.
   private static func writesBehind(_ scene: Scene, width: Int) -> [Phrase] {
-    let replicas = scene.replicasByLocation
-    guard !replicas.isEmpty, let counts = scene.writesBehind(on: replicas) else { return [] }
-    let cells = zip(replicas, counts).map { replica, count in
-      scene.coloredName(replica.id, width: 8) + (count.columns < 2 ? "  " : " ") + count
+    let replicas = scene.replicas.sorted().map(scene.simulation.host)
+    guard let counts = scene.writesBehind(on: replicas), let most = counts.max() else { return [] }
+    func names(_ isIncluded: (Int) -> Bool) -> [Phrase] {
+      zip(replicas, counts).filter { isIncluded($1) }.map { scene.coloredName($0.0.id, width: 8) }
     }
-    let line = Phrase.soft("lacks newer writes: ") + cells.joined("  ")
-    return line.columns <= width ? [line] : []
+    func listed(_ names: [Phrase]) -> Phrase {
+      names.count > 1
+        ? names.dropLast().joined(", ") + .soft(" and ") + names.last! : names.joined("")
+    }
+    let (behind, current) = (names { $0 > 0 }, names { $0 == 0 })
+    var wordings: [Phrase]
+    if behind.isEmpty {
+      let (noun, verb) = current.count == 1 ? ("replica ", " is") : ("replicas ", " are")
+      let end = Phrase.soft(verb + " up to date")
+      wordings = [.soft("its " + noun) + current.joined(" ") + end, current.joined(" ") + end]
+    } else {
+      let verb =
+        behind.count == 1
+        ? " is " : counts.contains { (1..<most).contains($0) } ? " are up to " : " are "
+      // One write is often just on its way.
+      let distance =
+        Phrase.soft(verb) + .bold(counted(most, "write") + " behind", most > 1 ? .stale : .text)
+      wordings = [listed(behind) + distance, Phrase(counted(behind.count, "replica")) + distance]
+      if !current.isEmpty { wordings.insert(wordings[0] + " " + listed(current), at: 0) }
+    }
+    return wordings.first { $0.columns <= width }.map { [$0] } ?? []
   }
 
   /// Returns a hint that names the key which switches R and W.

@@ -136,17 +136,13 @@ extension Scene {
     return sides.contains { side in sides.contains { $0.intersection(side).isEmpty } }
   }
 
-  /// How far each of these replicas of the followed key is behind, such as `47`. Nil if that
+  /// How far each of these replicas of the followed key is behind. Nil if that
   /// can't be counted, or would hide that two sides drift apart: the one that wrote last has a 0.
-  func writesBehind(on replicas: [HostView]) -> [Phrase]? {
+  func writesBehind(on replicas: [HostView]) -> [Int]? {
     if situation.isPartitioned, bothSidesWrite { return nil }
     let counts = replicas.compactMap {
       pictures.writesBehind.count(ofKey: state.followedKey, on: $0.id, in: simulation)
     }
-    guard counts.count == replicas.count else { return nil }
-    return counts.map {
-      let text = NumberFormat.count($0)
-      return $0 == 0 ? .soft(text) : .bold(text, .stale)
-    }
+    return counts.count == replicas.count ? counts : nil
   }
 }

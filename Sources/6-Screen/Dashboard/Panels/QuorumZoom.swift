@@ -6,24 +6,28 @@ enum QuorumZoom {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let picture: any ReplicationPicture =
       switch scene.settings.storage.engine {
-      case .leaderless: OverlapPicture(scene)
+      case .leaderless: QuorumPicture(scene)
       case .multiPrimary: BacklogPicture(scene)
       default: LogPicture(scene)
       }
-    QuorumPanel.drawTitle(
-      "Quorum", note: .longest([.soft(note(scene))], within: canvas.width - 15), scene, &canvas)
+    if let settings = (picture as? QuorumPicture)?.settings {
+      let sizes = PromiseText.sizes(scene.simulation.promises(with: settings), settings)
+      QuorumPanel.drawTitleWithKey(notes: [.strong(sizes)], scene, &canvas)
+    } else {
+      QuorumPanel.drawTitle(
+        "Quorum", note: .longest([.soft(note(scene))], within: canvas.width - 15), scene, &canvas)
+    }
     let hasMargin = ZoomFrame.isRoomy(canvas.bounds.size)
-    ZoomFrame.draw(scene, sentences: picture.sentences, pictureRows: picture.rows, &canvas) {
-      part in
+    // What clients get says more than a further line in each of nine cells.
+    let rows = picture.rows + (hasMargin && picture is QuorumPicture ? 8 : 0)
+    ZoomFrame.draw(scene, sentences: picture.sentences, pictureRows: rows, &canvas) { part in
       var area = part.bounds.inset(left: 1, right: 1)
       let step = area.height >= 2 * picture.rows ? 2 : 1
       if !hasMargin, area.height > picture.rows * step - step + 1 {
         area = area.inset(top: 1)
       }
       let used = part.inside(area) { picture.draw(&$0, step: step) }
-      if scene.settings.storage.engine != .leaderless {
-        part.inside(area.inset(top: used + 1)) { drawSurroundings(scene, &$0) }
-      }
+      part.inside(area.inset(top: used + 1)) { drawSurroundings(scene, &$0) }
     }
   }
 
@@ -35,23 +39,22 @@ enum QuorumZoom {
         settings.replication.reads == .primary ? "the " + scene.leaders.word : "any replica"
       return "\(settings.replication.mode.rawValue), reads from \(target)"
     case .multiPrimary: return "N=\(scene.promises.n), \(settings.storage.versions.rawValue)"
-    case .raft:
+    default:
       let label = RaftDial.describe(settings.raft.reads).label
       let reads =
         scene.status.product == nil ? "reads: " + label : scene.capChoice.name(in: settings)
       return "N=\(scene.promises.n), " + reads
-    default: return PromiseText.sizes(scene.promises, settings)
     }
   }
 
-  /// Fills the room below a group's picture with who can reach the group, who has led it, and what
+  /// Fills the room below the picture with who can reach the replicas, who has led them, and what
   /// clients have got.
   private static func drawSurroundings(_ scene: Scene, _ canvas: inout Canvas) {
     let lines = QuorumVerdicts(scene).lines(width: canvas.width)
     guard lines.count <= canvas.height else { return }
     canvas.lines(0, 0, lines)
     var rest = canvas.bounds.inset(top: lines.count + 1)
-    if scene.settings.storage.engine != .multiPrimary, rest.height >= 4 {
+    if ![.multiPrimary, .leaderless].contains(scene.settings.storage.engine), rest.height >= 4 {
       let (leaders, below) = rest.splitTop(LeadershipView.rows(scene) + 2)
       canvas.text(0, leaders.y, "Who was \(scene.leaders.word) in the last 30s", .soft)
       canvas.inside(leaders.inset(left: -1)) { LeadershipView.draw(scene, &$0) }
@@ -73,7 +76,7 @@ protocol ReplicationPicture {
 extension Scene {
   /// A host's name in its own color, or in red if it is not running.
   func coloredName(_ id: NodeID, width: Int) -> Phrase {
-    let host = simulation.host(id)
+    let host = shown(id)
     return host.state == .up ? label(host, width: width) : .bold(short(host.name, width), .failed)
   }
 }

@@ -18,7 +18,8 @@ struct OwnershipBars {
   /// Draws a title row, and below it as many nodes as fit around the selected one. The nodes form
   /// two columns if that shows all of them and one column would not.
   ///
-  /// - Parameter withLoad: Whether to add the requests per second that each node serves.
+  /// - Parameter withLoad: Whether to add a bar for the requests per second that each node serves. A
+  ///   rebalance's figures take their place.
   func draw(withLoad: Bool, _ canvas: inout Canvas) {
     let isShards = marks.model.current.form == .shards
     let rows = canvas.height - 1
@@ -32,18 +33,29 @@ struct OwnershipBars {
     let note =
       count < owners.count
       ? "\(count) of \(NumberFormat.count(owners.count))" : isShards ? "" : "\(even) would be even"
-    canvas.section(
-      !isShards ? "Ownership" : marks.hasLeaders ? "Keys led" : "Keys stored", .soft(note))
+    let hasLoad =
+      withLoad && !isSplit && canvas.width >= name + 30 && marks.model.given.isEmpty
+      && !scene.simulation.isQuiet
+    let (left, right) = canvas.bounds.splitRight(hasLoad ? (canvas.width - name - 2) / 2 : 0)
+    canvas.inside(left) {
+      $0.section(
+        !isShards ? "Ownership" : marks.hasLeaders ? "Keys led" : "Keys stored", .soft(note))
+    }
+    if hasLoad { canvas.inside(right) { $0.section("Load", .soft("ops/s")) } }
+    let busiest = owners.map(\.servedPerSecond).max() ?? 0
     let selected = owners.firstIndex { $0.id == marks.selected } ?? 0
     let first = DialView.window(count, of: owners.count, around: selected).lowerBound
     let shares = owners.map { share($0.id) }
     let largest = shares.max() ?? 0
-    let width = (canvas.width - 1) / (isSplit ? 2 : 1)
+    let width = (left.width - 1) / (isSplit ? 2 : 1)
     for place in 0..<count {
       let frame = Rect(x: place / height * width, y: 1 + place % height, width: width, height: 1)
       let (node, share) = (owners[first + place], shares[first + place])
       canvas.inside(frame) {
-        draw(node, share, of: largest, nameWidth: name, withLoad: withLoad, &$0)
+        draw(node, share, of: largest, nameWidth: name, hasNote: !hasLoad, &$0)
+      }
+      canvas.inside(Rect(x: right.x, y: frame.y, width: right.width, height: 1)) {
+        drawLoad(of: node, busiest: busiest, &$0)
       }
       canvas.clickable(frame, .host(node.id))
     }
@@ -54,7 +66,7 @@ struct OwnershipBars {
   }
 
   private func draw(
-    _ node: HostView, _ share: Double, of largest: Double, nameWidth: Int, withLoad: Bool,
+    _ node: HostView, _ share: Double, of largest: Double, nameWidth: Int, hasNote: Bool,
     _ canvas: inout Canvas
   ) {
     let (isSelected, isDown) = (node.id == marks.selected, marks.down.contains(node.id))
@@ -65,18 +77,30 @@ struct OwnershipBars {
       canvas.put(1, 0, isDown ? "✗" : "▸", isDown ? style.with(.bold) : .strong)
     }
     canvas.text(2, 0, scene.short(node.name, nameWidth), style.with(.bold), width: nameWidth)
-    let hasNote = canvas.width >= 33
+    let hasNote = hasNote && canvas.width >= 33
     let end = canvas.width - (hasNote ? 12 : 0)
     let barWidth = max(0, end - nameWidth - 8)
-    let cells = share > 0 ? max(1, Int((share / largest * Double(barWidth)).rounded())) : 0
-    canvas.text(nameWidth + 3, 0, String(repeating: "■", count: cells), style)
+    canvas.text(nameWidth + 3, 0, Self.bar(share, of: largest, width: barWidth), style)
     canvas.textRight(end, 0, NumberFormat.percent(min(1, share)), .text)
     guard hasNote else { return }
-    let note = isDown ? Phrase("down", Style(.failed)) : handover(node.id)
-    canvas.phrase(end + 2, 0, note)
-    guard note.isEmpty, withLoad else { return }
+    canvas.phrase(end + 2, 0, isDown ? Phrase("down", Style(.failed)) : handover(node.id))
+  }
+
+  private func drawLoad(of node: HostView, busiest: Double, _ canvas: inout Canvas) {
+    guard !marks.down.contains(node.id) else {
+      canvas.text(2, 0, "down", Style(.failed))
+      return
+    }
+    let bar = Self.bar(node.servedPerSecond, of: busiest, width: canvas.width - 8)
+    canvas.text(2, 0, bar, marks.style(node.id))
     let rate = NumberFormat.compact(Int(node.servedPerSecond.rounded()))
-    canvas.phraseRight(canvas.width, 0, Phrase(rate) + .soft(" ops/s"))
+    canvas.textRight(canvas.width - 1, 0, rate, .text)
+  }
+
+  private static func bar(_ value: Double, of largest: Double, width: Int) -> String {
+    String(
+      repeating: "■",
+      count: value > 0 ? max(1, Int((value / largest * Double(width)).rounded())) : 0)
   }
 
   /// Describes the share of keys that a node gave up in the rebalance, and the share that it took

@@ -36,9 +36,12 @@ struct RingCaption {
     return scene.situation.isPartitioned && scene.ringPreview == nil && !isMisleading
   }
 
-  /// - Parameter glyphs: Those of a ring that can mark the keys which a fault affects. The zoom has
-  ///   bands for that.
-  init(_ scene: Scene, _ marks: RingMarks, markingWith glyphs: Glyphs? = nil) {
+  /// - Parameters:
+  ///   - glyphs: Those of a ring that can mark the keys which a fault affects. The zoom has bands for
+  ///     that.
+  ///   - isDense: Whether the ring has too many tokens to color, so that only lit arcs say something.
+  init(_ scene: Scene, _ marks: RingMarks, markingWith glyphs: Glyphs? = nil, isDense: Bool = false)
+  {
     let rebalance = RingModel.rebalance(scene.simulation)
     if marks.model.isOneShard {
       let replicas = counted(marks.model.current.ranges[0].replicas.count, "replica")
@@ -53,7 +56,8 @@ struct RingCaption {
       let selection = Self.selection(scene, marks)
       self.init(
         [.soft("with " + what)] + selection.lines,
-        [.strong("Preview with \(what):")] + selection.sentences)
+        [.strong("Preview with \(what):")] + Self.placement(scene, marks, "would be on")
+          + selection.sentences)
     } else if Self.showsSides(scene), glyphs == nil {
       self = Self.sides(scene)
     } else if Self.showsSides(scene), let glyphs, let side = Self.selectedSide(scene, glyphs) {
@@ -92,7 +96,9 @@ struct RingCaption {
           + standIns)
     } else if !marks.down.isEmpty {
       self = Self.down(scene, marks, glyphs)
-    } else if glyphs != nil, scene.state.focus != .ring, scene.lesson == nil {
+    } else if Self.showsSides(scene) {
+      self = Self.sides(scene)
+    } else if glyphs != nil, !isDense, scene.state.focus != .ring, scene.lesson == nil {
       let replicas = RingPanel.replicaLabels(scene, marks)
       let perRow = max(1, 14 / (replicas.reduce(2) { max($0, $1.columns) } + 1))
       let rows = stride(from: 0, to: replicas.count, by: perRow).map {
@@ -101,9 +107,30 @@ struct RingCaption {
       let key = scene.followedLabel.replacing(" (", with: "\n(").split(separator: "\n")
       self.init(key.map { .strong(String($0)) } + [.soft("is stored on")] + rows)
     } else {
-      self = Self.selection(scene, marks)
+      let (selection, key) = (Self.selection(scene, marks), Self.placement(scene, marks, "is on"))
+      let rule = Self.rule(scene, marks).map { [.strong($0)] + key }
+      self.init(selection.lines, (rule ?? []) + selection.sentences)
       namesSelection = true
     }
+  }
+
+  /// How a leaderless cluster finds a key's replicas.
+  private static func rule(_ scene: Scene, _ marks: RingMarks) -> String? {
+    guard marks.model.current.form != .shards else { return nil }
+    return switch scene.simulation.placement.scheme {
+    case .ring, .ketama: "A key walks clockwise to its \(counted(scene.replicas.count, "replica"))."
+    case .modulo: "A key's hash mod the number of nodes picks its owner."
+    case .range: "Each node owns a range of the sorted keys."
+    case .jump: "A key's hash jumps along the numbered nodes."
+    case .rendezvous: "A key goes to the nodes that score highest for it."
+    case .maglev: "A key's hash picks a slot in a table of nodes."
+    }
+  }
+
+  /// A sentence such as `◆ user:1 is on n1 n7 n8.`, unless the key is hidden.
+  private static func placement(_ scene: Scene, _ marks: RingMarks, _ verb: String) -> [Phrase] {
+    guard !scene.hidesFollowedKey else { return [] }
+    return [.strong(scene.followedLabel) + " \(verb) " + RingPanel.replicas(scene, marks) + "."]
   }
 
   private static func swatch(_ mark: KeyMark, _ glyphs: Glyphs) -> Phrase {

@@ -70,6 +70,8 @@ struct RingFigure {
       .reduce(Phrase()) { $0 + " " + Phrase("■", $1.0.style) + .soft(" " + $1.1) }
   }
 
+  var isDense: Bool { circle.isDense }
+
   /// Whether the replicas of the followed key are numbered inside the ring.
   var numbersReplicas: Bool { model.current.form == .ring && hasWalk && !circle.isDense }
 
@@ -105,7 +107,6 @@ struct RingFigure {
       mark(key, "○", circle.walkRadius)
     }
     for (cell, text) in keyMarks { canvas.text(cell.x, cell.y, text, .strong) }
-    if scene.showsRequestDots { canvas.mark(canvas.bounds, as: circle.requestDots) }
   }
 
   /// The followed key's diamond, and the numbers of its replicas.

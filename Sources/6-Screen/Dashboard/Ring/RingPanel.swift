@@ -51,24 +51,11 @@ enum RingPanel: Panel {
         hasBands = figure.showsSides
         picture.inside(area) { part in
           figure.draw(&part)
-          // The sentence above the picture says the same as the caption.
-          if scene.showsRequestDots {
-            return drawMiddle([.soft("dots are"), .soft("requests")], in: figure, &part)
-          }
-          guard !hasBands else { return }
           drawMiddle(middle(caption, [], width: figure.freeColumns), in: figure, &part)
         }
       }
       picture.inside(side) { RingZoom(scene, marks).draw(hasBands: hasBands, &$0) }
     }
-  }
-
-  /// Draws the requests over the ring that has just been drawn or copied.
-  static func drawRequests(_ scene: Scene, _ screen: inout Canvas) {
-    guard let region = screen.regions.last(where: { $0.meaning is RequestDots }),
-      let dots = region.meaning as? RequestDots
-    else { return }
-    screen.inside(region.frame) { dots.draw(scene.simulation, &$0) }
   }
 
   private static func drawSmall(_ scene: Scene, _ marks: RingMarks, _ canvas: inout Canvas) {
@@ -80,7 +67,9 @@ enum RingPanel: Panel {
     let hasKeyRow = isGrid || canvas.height >= 16 || keys != nil
     let keyRows = keys.map { min($0.keys.count, canvas.height / 4) } ?? (hasKeyRow ? 1 : 0)
     let (area, below) = canvas.bounds.splitBottom(keyRows)
-    let caption = RingCaption(scene, marks, markingWith: canvas.glyphs)
+    let isDense =
+      !isGrid && RingFigure(scene, marks, area.size, hasKeyLegend: false)?.isDense == true
+    let caption = RingCaption(scene, marks, markingWith: canvas.glyphs, isDense: isDense)
     var named = marks
     named.mayLightSelection = caption.namesSelection
     let figure =
@@ -227,12 +216,21 @@ enum RingPanel: Panel {
   ) -> [Phrase] {
     let key = key ?? scene.state.followedKey
     let leader = scene.leaders.leader(ofKey: key, scene.simulation)
-    let space = marks.model.current
+    let (simulation, space) = (scene.simulation, marks.model.current)
     let replicas =
-      scene.simulation.position(ofKey: key, in: space).map {
-        space.ranges[space.index(at: $0)].replicas
+      if let position = simulation.position(ofKey: key, in: space) {
+        space.form == .ring
+          ? marks.model.walk(from: position).filter { $0.rank != nil }.map(\.node)
+          : space.ranges[space.index(at: position)].replicas
+      } else if scene.ringPreview == nil {
+        simulation.replicas(ofKey: key)
+      } else {
+        scene.pictures.ringModel.value(for: [
+          key, scene.previewedSettings, simulation.targetPlacement,
+        ]) {
+          simulation.replicas(ofKey: key, with: scene.previewedSettings)
+        }
       }
-      ?? scene.simulation.replicas(ofKey: key)
     return replicas.enumerated().map { rank, node in
       .strong((node == leader ? "★" : "") + (isNumbered ? "\(rank + 1):" : "")) + marks.label(node)
     }

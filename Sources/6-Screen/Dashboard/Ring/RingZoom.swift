@@ -72,7 +72,10 @@ struct RingZoom {
         case .key where marks.model.current.form == .ring: KeyWalk.draw(scene, marks, &part)
         case .key:
           part.section("◆ " + scene.state.followedKey)
-          part.phrase(2, 1, .soft("is stored on ") + RingPanel.replicas(scene, marks))
+          part.phrase(
+            2, 1,
+            .soft(scene.ringPreview == nil ? "is stored on " : "would be on ")
+              + RingPanel.replicas(scene, marks))
         case .keysInUse: keys?.drawSection(&part)
         case .load: ReplicaLoad.draw(scene, &part)
         }

@@ -5,10 +5,6 @@ extension Scene {
   /// The value of a ring's dial that the picture shows instead of the cluster's own.
   var ringPreview: Dial.Value? { state.focus == .ring && !hidesFigures ? dial?.previewed : nil }
 
-  var showsRequestDots: Bool {
-    state.isZoomed && state.profile.showsMotion && !simulation.isQuiet && ringPreview == nil
-  }
-
   /// Building a ring's model visits every token, so it is kept. That of shards is not: there are few
   /// of them, and their leaders and groups can change while the placement stays the same.
   var ringModel: RingModel {

@@ -2,7 +2,7 @@
 /// same when the user opens another cluster, starts a lesson or goes back.
 public struct Profile: Equatable, Sendable {
   public var isMouseOn = true
-  /// Whether requests move across the ring.
+  /// Whether the silences in the gossip zoom grow between two metrics samples.
   public var showsMotion = true
   /// Lines typed at the prompt, oldest first, at most `historyLimit`.
   var history: [String] = []

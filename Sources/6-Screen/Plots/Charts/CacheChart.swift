@@ -31,8 +31,8 @@ public struct CacheChart {
 
   /// The color and the shade of each layer, from the bottom up.
   private static let layers: [(role: Role, shade: UInt8, name: String)] = [
-    (.text, 5, "miss"), (.text, 10, "coalesced"), (.staleArea, 12, "stale hit"),
-    (.freshArea, 12, "hit"),
+    (.text, 5, "miss"), (.text, 10, "coalesced"),
+    (.staleArea, StackedOutcomes.shade, "stale hit"), (.freshArea, StackedOutcomes.shade, "hit"),
   ]
   /// The least number of slices that a column averages.
   private static let smoothing = 4
@@ -96,17 +96,10 @@ public struct CacheChart {
       if heights[2] < 0.125 { (heights[2], heights[3]) = (0, heights[3] + heights[2]) }
       // A few misses among many hits still get a sliver.
       if rates[0] > 0.02 * top { heights[0] = max(heights[0], 0.125) }
-      for row in 0..<canvas.height {
-        // The hits get brighter toward the top.
-        let level = (Double(row) + 0.5) / Double(canvas.height)
-        let layers = Self.layers.enumerated().map { index, layer -> Canvas.Layer in
-          (
-            heights[index], layer.role,
-            layer.role == .freshArea ? UInt8(3 + 11 * level * level) : layer.shade
-          )
-        }
-        canvas.stack(layers, x: x, row: row)
+      let layers = Self.layers.enumerated().map { index, layer -> Canvas.Layer in
+        (heights[index], layer.role, layer.shade)
       }
+      for row in 0..<canvas.height { canvas.stack(layers, x: x, row: row) }
     }
   }
 }

@@ -1,12 +1,10 @@
 import CellUI
 
 /// Draws request outcomes as stacked columns.
-///
-/// Fresh responses form a green area that gets brighter toward the top. The height of this gradient
-/// follows a smoothed response rate, so that random variation doesn't change the cells' colors as
-/// the chart scrolls.
 public struct StackedOutcomes {
   private static let kinds: [Role] = [.freshArea, .staleArea, .failedArea]
+  /// Each outcome has one color, because the steps of a gradient would read as layers of their own.
+  public static let shade: UInt8 = 11
   /// The smallest fraction of a cell's height that an outcome must fill in order to be drawn.
   private static let minFill = 0.06
   /// The smallest fraction that stalled requests must fill to get their hatching, which takes the
@@ -20,9 +18,6 @@ public struct StackedOutcomes {
   private let stalled: [Double]
   /// The columns whose stalled requests have failed since, and are therefore hatched in red.
   private let timedOut: Set<Int>
-  /// For each chart column, the height in terminal rows at which the green area's gradient reaches
-  /// full brightness.
-  private let surface: [Double]
   private let height: Double
 
   /// A stalled request has no answer yet, so it has none of the colors that say what an answer is
@@ -41,29 +36,6 @@ public struct StackedOutcomes {
     self.height = Double(height)
     self.columns = columns.map { SIMD3($0[0], $0[1], $0[2]) * Double(height) }
     stalled = columns.map { $0[3] * Double(height) }
-    surface = Self.surface(self.columns.map { $0[0] }, self.height)
-  }
-
-  private static func surface(_ fresh: [Double], _ height: Double) -> [Double] {
-    // `level` is the height at which the chart's green gradient is brightest. Initially, this is
-    // the height that represents the configured request rate.
-    var level = height / 1.04
-    var follows = false
-    return fresh.indices.map { column in
-      var (sum, all) = (0.0, 0.0)
-      for neighbor in max(0, column - 3)..<min(fresh.count, column + 4)
-      where abs(fresh[neighbor] - fresh[column]) < 0.12 * height {
-        let weight = Double(4 - abs(neighbor - column))
-        sum += weight * fresh[neighbor]
-        all += weight
-      }
-      let change = sum / all - level
-      follows = abs(change) > (follows ? 0.02 : 0.09) * height
-      // Move `level` only part of the way toward the new value, so that the gradient changes
-      // smoothly between columns. In the first column, jump straight to the value.
-      if follows { level += column == 0 ? change : 0.6 * change }
-      return level
-    }
   }
 
   public func draw(_ canvas: inout Canvas) {
@@ -78,11 +50,11 @@ public struct StackedOutcomes {
           tops.clamped(lowerBound: cell, upperBound: above)
           - bottoms.clamped(lowerBound: cell, upperBound: above)
         if waiting >= Self.minHatch || waiting > Self.minFill && parts.max() <= Self.minFill {
-          canvas.put(x, row, Self.hatch.scalar, hatchStyle(x, low))
+          canvas.put(x, row, Self.hatch.scalar, hatchStyle(x))
         } else if waiting > Self.minFill {
-          drawBelowWaiting(x, row, low, parts, &canvas)
+          drawBelowWaiting(x, row, parts, &canvas)
         } else {
-          drawCell(x, row, low, parts, &canvas)
+          drawCell(x, row, parts, &canvas)
         }
       }
     }
@@ -90,29 +62,26 @@ public struct StackedOutcomes {
 
   /// Draws a cell in which stalled requests lie on answered ones. Those get the color of most of them.
   private func drawBelowWaiting(
-    _ x: Int, _ y: Int, _ low: Double, _ parts: SIMD3<Double>, _ canvas: inout Canvas
+    _ x: Int, _ y: Int, _ parts: SIMD3<Double>, _ canvas: inout Canvas
   ) {
     let kind = parts.indices.max { parts[$0] < parts[$1] }!
-    let above = hatchStyle(x, low)
+    let above = hatchStyle(x)
     canvas.put(
       x, y, canvas.glyphs.column(max(1, min(7, Int((parts.sum() * 8).rounded())))),
       Style(
-        Self.kinds[kind], on: above.background, shade: shade(kind, low + 0.5, x),
+        Self.kinds[kind], on: above.background, shade: Self.shade,
         backgroundShade: above.backgroundShade))
   }
 
-  private func hatchStyle(_ x: Int, _ low: Double) -> Style {
+  private func hatchStyle(_ x: Int) -> Style {
     guard timedOut.contains(x) else { return Self.hatch.style }
-    return Style(.page, on: .failedArea, backgroundShade: shade(2, low + 0.5, x))
+    return Style(.page, on: .failedArea, backgroundShade: Self.shade)
   }
 
   /// Draws one character cell of the chart. A cell has room for two colors, so it shows at most two
   /// kinds of request outcome. The boundary between them is rounded to an eighth of the cell's
-  /// height. If a cell shows only one outcome, it uses two shades of that color for a smoother
-  /// gradient.
-  private func drawCell(
-    _ x: Int, _ y: Int, _ low: Double, _ parts: SIMD3<Double>, _ canvas: inout Canvas
-  ) {
+  /// height.
+  private func drawCell(_ x: Int, _ y: Int, _ parts: SIMD3<Double>, _ canvas: inout Canvas) {
     var shown = parts.replacing(with: 0, where: parts .<= Self.minFill)
     guard shown.max() > 0 else { return }
     var empty = max(0, 1 - parts.sum())
@@ -128,36 +97,14 @@ public struct StackedOutcomes {
     }
     let lower = shown[0] > 0 ? 0 : shown[1] > 0 ? 1 : 2
     let upper = (lower + 1..<3).first { shown[$0] > 0 }
-    if upper == nil && empty < Self.minFill {
-      canvas.put(
-        x, y, "▀",
-        Style(
-          Self.kinds[lower], on: Self.kinds[lower], shade: shade(lower, low + 0.75, x),
-          backgroundShade: shade(lower, low + 0.25, x)))
-      return
-    }
+    let isFull = upper == nil && empty < Self.minFill
     let filled = upper == nil ? 1 - empty : parts[lower]
+    // A full cell has the color as its background too, for fonts that leave a gap between rows.
+    let above = isFull ? lower : upper
     canvas.put(
-      x, y, canvas.glyphs.column(max(1, min(7, Int((filled * 8).rounded())))),
+      x, y, isFull ? "▀" : canvas.glyphs.column(max(1, min(7, Int((filled * 8).rounded())))),
       Style(
-        Self.kinds[lower], on: upper.map { Self.kinds[$0] } ?? .page,
-        shade: shade(lower, low + 0.5, x),
-        backgroundShade: upper.map { shade($0, low + 0.8, x) } ?? 0))
-  }
-
-  /// Returns the shade of an outcome's color at height `at` in a chart column. The height is in
-  /// terminal rows.
-  private func shade(_ kind: Int, _ at: Double, _ column: Int) -> UInt8 {
-    let depth: Double
-    switch kind {
-    case 0:
-      let share = min(1, at / max(1, surface[column]))
-      depth = share * (0.4 + 0.6 * share)
-    case 1: depth = 0.75
-    default:
-      let share = at / height
-      depth = 0.25 + 0.75 * share * (0.8 + 0.2 * share)
-    }
-    return UInt8(max(0, min(15, (depth * 15).rounded())))
+        Self.kinds[lower], on: above.map { Self.kinds[$0] } ?? .page, shade: Self.shade,
+        backgroundShade: above == nil ? 0 : Self.shade))
   }
 }

@@ -29,12 +29,6 @@ struct PolarGrid {
     return Point(Int(x.rounded(.down)), Int(y.rounded(.down)))
   }
 
-  /// The cell of a point, and the bit of its braille dot in that cell.
-  func dot(_ turns: Double, _ radius: Double) -> (cell: Point, bit: UInt32) {
-    let (x, y) = location(turns, radius)
-    return (cell(turns, radius), Self.bits[(Int(y * 4) & 3) * 2 + (Int(x * 2) & 1)])
-  }
-
   /// The distance of the middle of a cell from the center.
   func radius(of cell: Point) -> Double {
     let (x, y) = offset(Double(cell.x * 2 + 1), Double(cell.y * 4 + 2))

@@ -51,8 +51,6 @@ public struct RingCircle {
   public var innermost: Double { bands.indices.last.map(radius(ofBand:)) ?? inner }
   public var walkRadius: Double { innermost - 4 }
 
-  public var requestDots: RequestDots { RequestDots(model.current, dial, landing: innermost - 1) }
-
   /// The cell at an angle, in turns from the top, and a radius.
   public func cell(_ turns: Double, _ radius: Double) -> Point { dial.cell(turns, radius) }
 

@@ -111,8 +111,8 @@ public struct RingModel {
   public struct Stop: Equatable {
     public let position: Double
     public let node: NodeID
-    /// The rank of this token's node among the key's replicas, counted from 1. Nil if the walk
-    /// around the ring skips the token.
+    /// How many of the key's replicas the walk has found, with this token's node. Nil if the walk
+    /// skips the token.
     public let rank: Int?
   }
 
@@ -128,7 +128,7 @@ public struct RingModel {
     for step in current.ranges.indices where !missing.isEmpty {
       let range = current.ranges[(first + step) % current.ranges.count]
       let node = range.replicas[0]
-      let rank = missing.remove(node).flatMap(replicas.firstIndex).map { $0 + 1 }
+      let rank = missing.remove(node).map { _ in replicas.count - missing.count }
       stops.append(Stop(position: range.end, node: node, rank: rank))
     }
     return stops

@@ -29,7 +29,7 @@ struct DatabaseJob: BackgroundJob {
 }
 
 /// Keeps the measurements behind the panels up to date: what each action cost, the what-if
-/// runs, the open dial and the spread of gossip. They live in the workspace, so they survive a
+/// runs, the open zoom and the spread of gossip. They live in the workspace, so they survive a
 /// visit to another cluster.
 struct RunAnalysisJob: BackgroundJob {
   static func owner(in state: AppState) -> PageID? { .dashboard }
@@ -38,16 +38,20 @@ struct RunAnalysisJob: BackgroundJob {
 
   func advance(_ session: Session) -> JobProgress {
     let hasWhatIfs = session.activeLesson?.runner.stage ?? .done == .done
-    return Self.advance(
-      &session.workspace.timeline, session.workspace.drawCache, session.workspace.state,
-      hasWhatIfs: hasWhatIfs) ? .worked : .idle
+    // A zoom comes first, because it hides the panels that show the rest.
+    let isZoomWork = session.workspace.drawCache.advanceZoom(
+      session.timeline.simulation, session.state, lesson: session.activeLesson?.runner,
+      product: session.timeline.product)
+    return isZoomWork
+      || Self.advance(
+        &session.workspace.timeline, session.workspace.drawCache, session.workspace.state,
+        hasWhatIfs: hasWhatIfs)
+      ? .worked : .idle
   }
 
   private static func advance(
     _ timeline: inout Timeline, _ cache: DrawCache, _ state: AppState, hasWhatIfs: Bool
   ) -> Bool {
-    // An open dial comes first, because its zoom hides the panels that show the rest.
-    if cache.advanceDial(timeline.simulation, state, product: timeline.product) { return true }
     let hasWorked =
       timeline.advanceCounterfactuals()
       || hasWhatIfs && timeline.advanceWhatIfs(isWatched: state.top?.kind == .why)

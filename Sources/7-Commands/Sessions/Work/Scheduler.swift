@@ -50,7 +50,7 @@ struct Scheduler {
   /// All jobs, most urgent first.
   fileprivate static var jobs: [any BackgroundJob.Type] {
     [
-      MessageJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
+      MessageJob.self, HeartbeatJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
       LessonEndJob.self,
       FailureJob.self, ImprovementJob.self, DatabaseJob.self, WriteComparisonJob.self,
       ExampleJob.self, RunAnalysisJob.self, PreloadJob.self,

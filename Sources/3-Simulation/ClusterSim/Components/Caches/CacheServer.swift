@@ -18,10 +18,6 @@ package struct CacheServer {
   var flushes = 0
   /// Whether a flush timer is in the event queue.
   var flushArmed = false
-  /// The hit ratio over the last `CacheView.recentSpan`; NaN if there were no requests.
-  private(set) var recentRatio = Double.nan
-  /// The counters at each sample of that span, oldest first.
-  private var sampled = [(hits: 0, gets: 0)]
 
   init(host: NodeID) { self.host = host }
 
@@ -40,15 +36,6 @@ package struct CacheServer {
     dirty.removeAll()
     leaders.removeAll()
     flushArmed = false
-  }
-
-  mutating func sample() {
-    let gets = store.hits + store.misses
-    let first = sampled[0]
-    recentRatio =
-      gets == first.gets ? .nan : Double(store.hits - first.hits) / Double(gets - first.gets)
-    sampled.append((store.hits, gets))
-    if Metrics.samplePeriod * sampled.count > CacheView.recentSpan { sampled.removeFirst() }
   }
 }
 

@@ -8,9 +8,6 @@ extension Clients {
   mutating func observeInvocation(_ operation: inout Operation, _ world: inout World) {
     record(operation, .invoke, &world)
     operation.trace = world.traces.begin(operation)
-    operation.isSampled =
-      !operation.holds
-      && world.requestSample.offer(operation.trace, key: operation.key, at: world.now)
     guard world.settings.observe.verdict, !operation.isStatic else { return }
     operation.checkerID = checker.invoke(
       process: Int64(operation.process), key: operation.key,
@@ -41,9 +38,6 @@ extension Clients {
     world.traces.end(
       operation.trace, outcome.1, Versioned(version: found.version, value: value), failure,
       at: world.now.nanoseconds)
-    if operation.isSampled {
-      world.requestSample.end(operation.trace, as: kind == .ok ? .fresh : .failed, at: world.now)
-    }
     if !userOperations.isEmpty {
       noteUserResult(
         operation, values: hasSiblings ? world.vector.table.valueCount(found.set) : 1, &world)
@@ -64,7 +58,6 @@ extension Clients {
     let age = read.invoked - since
     world.traces.stale(read.trace, by: age, versions: versions)
     world.metrics.wasStale(read, source: source, by: age, versions: versions, at: world.now)
-    if read.isSampled { world.requestSample.end(read.trace, as: .stale, at: world.now) }
   }
 
   @inline(never)

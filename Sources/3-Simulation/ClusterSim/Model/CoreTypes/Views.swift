@@ -109,9 +109,6 @@ public struct CacheView: Sendable {
   public let dirty: Int
   /// The number of dirty keys that a write-back cache has sent to the database.
   public let flushes: Int
-  public static let recentSpan = SimDuration.seconds(5)
-  /// The hit ratio over the last `recentSpan`, or NaN if there were no requests.
-  public let recentRatio: Double
   public var hitRatio: Double? {
     hits + misses == 0 ? nil : Double(hits) / Double(hits + misses)
   }

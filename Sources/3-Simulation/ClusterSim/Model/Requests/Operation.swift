@@ -68,8 +68,6 @@ package struct Operation: BitwiseCopyable {
   var hasSearched = false
   /// Whether the operation has been counted as stalled.
   var isStalled = false
-  /// Whether the operation is in the `RequestSample`.
-  var isSampled = false
   /// Why the operation stalled. The cause is found at the first metrics sample after that.
   var stallCause: Cause?
 

@@ -48,8 +48,7 @@ extension Simulation {
       hits: cache.store.hits,
       misses: cache.store.misses, evictions: cache.store.evictions, expired: cache.store.expired,
       invalidated: cache.store.invalidated, coalesced: cache.coalesced,
-      staleFills: cache.staleFills, dirty: cache.dirty.count, flushes: cache.flushes,
-      recentRatio: cache.recentRatio)
+      staleFills: cache.staleFills, dirty: cache.dirty.count, flushes: cache.flushes)
   }
 
   /// The contents of the cache server at this index in `cacheServers`, or nil if it has more than

@@ -26,8 +26,6 @@ extension Simulation {
 
   public var traces: TraceRing { _read { yield world.traces } }
 
-  public var requestSample: RequestSample { world.requestSample }
-
   public var log: EventLog { _read { yield world.log } }
 
   public var retransmissions: Int { world.retransmissions.count }

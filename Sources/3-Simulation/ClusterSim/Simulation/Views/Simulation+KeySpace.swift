@@ -34,6 +34,14 @@ extension Simulation {
   /// once any current rebalance has finished.
   public func keySpace(with settings: Settings) -> KeySpace { keySpace(placement(with: settings)) }
 
+  /// The replicas that a key would have in `keySpace(with:)`.
+  public func replicas(ofKey key: String, with settings: Settings) -> [NodeID] {
+    let placement = placement(with: settings)
+    return placement.list(
+      for: key, token: world.token(ofKey: key),
+      count: min(settings.storage.n, placement.ring.members.count))
+  }
+
   /// Returns a key's position in `space`, which must be this cluster's key space. If the keys are
   /// sharded, the position is the middle of the key's shard. Returns nil if `space` gives each key
   /// its own range.

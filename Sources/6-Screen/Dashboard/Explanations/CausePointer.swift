@@ -1,0 +1,47 @@
+import CellUI
+import ClusterSim
+import Studies
+
+/// Points from the first screen at the instrument that shows the cause which Why has named for a while.
+struct CausePointer {
+  let panel: PanelID
+  /// The color of the harm.
+  let area: Role
+
+  private static let slices = Int(2 / OutcomeRecord.slice.seconds)
+
+  init?(_ scene: Scene) {
+    // In a lesson, the digits answer.
+    guard !scene.state.isZoomed, scene.lesson == nil, scene.diagnosis.affectsClients,
+      case .cause(let key)? = Why(scene).subject,
+      let finding = scene.explanation.mainReasons.first(where: { $0.finding.key == key })?.finding,
+      let panel = Self.instrument(showing: finding, in: scene.simulation)
+    else { return nil }
+    let window = scene.diagnosis.window
+    let hasLasted = [Self.slices / 2, Self.slices].allSatisfy { age in
+      let slices = max(0, window.lowerBound - age)..<max(0, window.upperBound - age)
+      let earlier = Diagnosis(scene.simulation, slices: slices)
+      return (earlier.mainFailures + earlier.mainStaleReads).contains { $0.key == key }
+    }
+    guard hasLasted else { return nil }
+    (self.panel, area) = (panel, finding.kind.isStale ? .staleArea : .failedArea)
+  }
+
+  /// Such as `4 see why`.
+  var note: Phrase { PanelCatalog.digit(panel).map { .key("\($0)") + .soft(" see why") } ?? "" }
+
+  private static func instrument(showing finding: Diagnosis.Finding, in simulation: Simulation)
+    -> PanelID?
+  {
+    let host = finding.hosts.first.map { simulation.host($0).kind }
+    let hasCache = CachePanel.showsHitRatios(simulation)
+    return switch finding.kind {
+    case .noQuorum, .noReplica, .replica, .syncReplica, .tooFewInSync: .quorum
+    case .noLeader, .formerLeader, .falseSuspicion: .nodes
+    case .unresponsive where host == .storage, .unreachable where host == .storage: .nodes
+    case .unresponsive where host == .cache && hasCache, .cache where hasCache: .cache
+    case .overloaded where host == .storage && finding.isHotKey, .shardMove: .ring
+    default: nil
+    }
+  }
+}

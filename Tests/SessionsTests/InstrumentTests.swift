@@ -1,0 +1,61 @@
+import ClusterSim
+import Sessions
+import Testing
+
+/// The instruments agree with each other, and with the run.
+@Suite struct InstrumentTests {
+  private static func text(_ keys: String, of name: String = "default") throws -> String {
+    var screen = try ScriptedScreen(small: name)
+    return screen.text(after: keys + " +0")
+  }
+
+  @Test func firstScreen_offersTheInstrumentOfALastingCause() throws {
+    #expect(try !Self.text("+3").contains("see why"))
+    #expect(try !Self.text("+3 P Enter +1.5").contains("see why"))
+    #expect(try Self.text("+3 P Enter +10").contains("4 see why"))
+    #expect(try Self.text("+3 ':set cache.invalidate none' Enter +8").contains("5 see why"))
+  }
+
+  @Test(arguments: ["+5", "+5 C +1", "+5 P Enter +6"])
+  func databaseReads_areTheSameInThePanelAndItsZoom(_ keys: String) throws {
+    let panel = try #require(
+      try Self.text(keys).firstMatch(of: /([\d,]+)\/s (go )?to the database/))
+    let zoom = try Self.text(keys + " 5")
+    #expect(zoom.contains("\(panel.1) reads/s ▶ database"), "\(zoom)")
+    let ratio = try #require(zoom.firstMatch(of: /cache (\d+%) hit/))
+    #expect(zoom.contains("\(ratio.1) of reads never reach the database"))
+  }
+
+  @Test func ringPreview_namesTheReplicasThatTheValueGives() throws {
+    var screen = try ScriptedScreen(small: "default")
+    let preview = screen.text(after: "+1 2 Tab Right")
+    var configuration = screen.simulation.configuration
+    configuration.settings.ring.scheme = .modulo
+    let cluster = try Simulation(configuration)
+    let names = cluster.replicas(ofKey: "user:1").map { cluster.host($0).name }
+    #expect(preview.contains("user:1 would be on \(names.joined(separator: " "))."), "\(preview)")
+  }
+
+  @Test func heartbeatTree_holdsStill_andFollowsTheFaults() throws {
+    func tree(_ keys: String) throws -> String {
+      try Self.text(keys).split(separator: "\n").compactMap {
+        $0.firstMatch(of: /│ (.*)/)?.1
+      }.joined(separator: "\n")
+    }
+    #expect(try tree("+3 3").contains("All 8 knew after"))
+    #expect(try tree("+3 3 +1") == tree("+3 3 +1 +1 +1"))
+    #expect(try tree("+3 3 +1 Down").contains("How n2's heartbeat spread"))
+    #expect(try tree("+3 K +20 3").contains("How n1's last heartbeat spread"))
+    #expect(try tree("+3 P Enter 3").contains("It didn't reach n6, n7 and n8."))
+    #expect(try tree("+3 3 +1 K +1 [ [ [").contains("How n1's heartbeat spread"))
+  }
+
+  @Test func quorumPicture_withoutTraffic_showsYourOwnRequests() throws {
+    let keys = "':set workload.rate 0' Enter ':write user:1 via n1' Enter +1 "
+    #expect(try Self.text(keys + "4").contains("none since"))
+    let text = try Self.text(keys + "':read user:1 via n7' Enter +1 4")
+    for words in ["1. east writes", "2. west reads", "✓ fresh", "Your requests."] {
+      #expect(text.contains(words), "\(text)")
+    }
+  }
+}
