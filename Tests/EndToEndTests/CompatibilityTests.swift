@@ -4,7 +4,7 @@ import Testing
 struct CompatibilityTests {
   private static let versions = [
     "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293", "ee93e32",
-    "64bf942", "494774f", "c1ad173", "97b8ea4",
+    "64bf942", "494774f", "c1ad173", "97b8ea4", "d097aea",
   ]
 
   /// Runs lines of `bash` in the folder of a version's files.
@@ -53,6 +53,7 @@ struct CompatibilityTests {
       ("494774f/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("c1ad173/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("97b8ea4/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("d097aea/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -239,6 +240,7 @@ struct CompatibilityTests {
     ("494774f", "a-million-people", " steps done\n"),
     ("c1ad173", "a-million-people", " steps done\n"),
     ("97b8ea4", "a-million-people", " 2 of 4 steps done\n"),
+    ("d097aea", "a-million-people", " 2 of 4 steps done\n"),
   ])
   func progress_ofACourse_isWhole(version: String, lesson: String, progress: String) {
     let outcome = Self.shell(
@@ -342,6 +344,27 @@ struct CompatibilityTests {
   func clusters_ofFormat11_areWhole(name: String, parts: [String]) {
     let outcome = Self.shell(
       "97b8ea4", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  @Test(arguments: [
+    ("recordings/phrases", "218cd93543676134"), ("recordings/postgres-replay", "30a88052c7695644"),
+    ("state/recording-postgresql-0m18s", "96cf5dcf28575acd"),
+  ])
+  func recordings_ofFormat12_reachTheirState(file: String, hash: String) {
+    let outcome = Self.shell("d097aea", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""state_hash": "\#(hash)""#), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("scenarios/kafka-voters", [#"voters: "{a: 1, b: 1, c: 1}""#, "discovery: ask"]),
+    ("scenarios/patroni-settings", ["lease: 19.5s", "sets use_pg_rewind to on"]),
+    ("state/last-cluster", [#"pg3: [n3, "10.5.0.3"]"#, "kill: pg3"]),
+  ])
+  func clusters_ofFormat12_areWhole(file: String, parts: [String]) {
+    let outcome = Self.shell(
+      "d097aea", "\"$CT\" \(file).yaml --plain --record ~/again > /dev/null; cat ~/again")
     for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
   }
 
