@@ -174,9 +174,16 @@ extension PastedCluster {
     mentions = lines.mentions(of: names + spellings, product: product).filter {
       !isIgnored($0, $0.indices.lowerBound)
     }
-    guard let (name, unit) = product.timeout?.setting else { return }
+    guard let timer = product.timeout, let (name, unit) = timer.setting else { return }
     timeout = configured(name) { value in
-      value.duration(unit: unit).flatMap { FailoverTimer.range.contains($0) ? $0 : nil }
+      guard let time = value.duration(unit: unit), FailoverTimer.range.contains(time) else {
+        return nil
+      }
+      var settings = Settings()
+      let fits = timer.settings(of: product, for: time).allSatisfy {
+        (try? settings.set($0.path, to: $0.value)) != nil
+      }
+      return fits ? time : nil
     }
   }
 

@@ -591,7 +591,7 @@ extension SettingCatalog {
       "replicas that a write needs besides the primary. semi-sync waits for that many; "
         + "async rejects writes while fewer have responded within in_sync_timeout"),
     bytes(
-      "replication.max_lag", \.replication.maxLag, 0...(1 << 30),
+      "replication.max_lag", \.replication.maxLag, 0...(1 << 40),
       "a replica that lacks more of the log is not promoted, like Patroni's "
         + "maximum_lag_on_failover; 0: no limit"),
     span(
@@ -610,7 +610,8 @@ extension SettingCatalog {
       "a node serves reads even while it considers the cluster down"),
     span(
       "replication.retry_after", \.replication.retryAfter,
-      "how long Sentinels wait after a failover that found no replica", anySpan),
+      "how long Sentinels wait after a failover that found no replica",
+      .zero...longSpan.upperBound),
     flag(
       "replication.unclean_election", \.replication.uncleanElection,
       "if no in-sync replica is left, promote an out-of-sync one, which can lose writes"),
@@ -650,7 +651,7 @@ extension SettingCatalog {
       "replication.fetch_timeout", \.replication.fetchTimeout,
       "with failover voters: how long a replica waits for a silent primary before it follows "
         + "the new one, as in MongoDB",
-      anySpan),
+      .zero...timer.upperBound),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
       "a replica uses one of its workers to apply each replicated write, and receives the log "
