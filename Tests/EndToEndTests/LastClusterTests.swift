@@ -19,6 +19,12 @@ struct LastClusterTests {
     screen.key("s")
     screen.wait("saved as my-cluster.yaml")
     #expect(remembered == screen.folder.read(".local/state/clustertop/my-cluster.yaml"))
+
+    // A replica set with so many arbiters doesn't open.
+    let arbiters = (1...17).map { ", { name: 'b\($0):1', stateStr: 'ARBITER' }" }.joined()
+    screen.paste("{ members: [{ name: 'a:1', stateStr: 'PRIMARY' }\(arbiters)] }\n")
+    screen.wait("'17' is not valid")
+    #expect(screen.folder.read(Self.file) == remembered)
     screen.key("C-c")
     screen.wait("READY.")
 

@@ -43,10 +43,13 @@ extension Session {
   /// Only the live dashboard reads or writes the user's last cluster.
   var remembersCluster: Bool { keepsProgress && self is DashboardSession }
 
-  /// The file has the addresses of the user's servers, so nobody else may read it.
+  /// A cluster that doesn't open leaves the remembered one alone. The file has the addresses of the
+  /// user's servers, so nobody else may read it.
   func rememberMyCluster() {
     let cluster = state.own.cluster
-    guard remembersCluster, cluster.problem == nil else { return }
+    guard remembersCluster, cluster.problem == nil, (try? cluster.simulation()) != nil else {
+      return
+    }
     do throws(Failure) {
       try StateFolder.write(Self.lastClusterFile, cluster.file, isPrivate: true)
     } catch {
