@@ -32,6 +32,7 @@ struct RisksTests {
   @Test(arguments: [
     "'wait 1s, kill n1'", "'kill n1, wait 1s'", "'kill n1, wait soon, kill n2'",
     "'kill n1, wait 5s, kill n2' --for 5s", "'kill n1, wait 1s, restart n2'",
+    "'kill n1\(String(repeating: ", wait 1h", count: 24)), restart n1'",
   ])
   func wrongWait_getsOneLine(options: String) {
     let outcome = Program.run("risks default --at 1s --fail " + options)

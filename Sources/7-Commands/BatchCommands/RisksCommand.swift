@@ -88,9 +88,12 @@ struct RisksCommand {
       throw Failure("--fail: `wait` goes between two actions; --at and --for set the other times")
     }
     let waited = failure.waits.values.reduce(SimDuration.zero, +)
+    guard waited < Scenario.maxDuration else {
+      throw Failure("--fail: the waits add up to \(waited); together they must be less than 24h")
+    }
     span =
       try arguments.duration(.failureDuration, in: .milliseconds(1)...Scenario.maxDuration)
-      ?? RiskStudy.span + waited
+      ?? min(RiskStudy.span + waited, Scenario.maxDuration)
     guard waited < span else {
       throw Failure("--for \(span) ends before the last action of --fail, which is \(waited) later")
     }
