@@ -147,6 +147,34 @@ struct CompatibilityTests {
     #expect(outcome.output.matches(of: old).map(\.0) == [])
   }
 
+  @Test(arguments: [
+    ("run default --set replication.canvass=1s", "replication.election_timeout"),
+    ("compare default --vary path.feed.copy=a,b", "path.feed.denormalize"),
+    ("explain storage.shard_patience", "storage.shard_move_timeout"),
+    ("explain answerable_reads", "readable_keys"),
+    ("new --kind kafka --acks all", "--write"), ("new --copies 3", "--replicas"),
+    ("lesson bank-cart-feed --plain", "pacelc"),
+    ("--theme colorblind --print-theme", "colour-blind-safe"),
+  ])
+  func earlierName_whenTyped_isRefusedWithItsReplacement(command: String, replacement: String) {
+    let outcome = Program.run(command)
+    #expect(outcome.code == 2 && outcome.errors.contains("mean '\(replacement)'?"), "\(outcome)")
+  }
+
+  /// The search also finds other entries for this word.
+  @Test func earlierMetric_isExplainedWithItsReplacement() {
+    #expect(Program.run("explain answered").output.contains("mean 'succeeded'?"))
+  }
+
+  @Test(arguments: [
+    ("afresh", "reset"), ("layout", "zoom"), ("lesson one-door", "one-big-server"),
+    ("set replication.canvass 1s", "replication.election_timeout"),
+  ])
+  func earlierName_atThePrompt_isRefusedWithItsReplacement(line: String, replacement: String) {
+    let outcome = Program.run("picture --size 160x40 --format text --keys \"':\(line)' Enter\"")
+    #expect(outcome.output.contains("mean '\(replacement)'?"), "\(outcome)")
+  }
+
   @Test func lastTheme_underAnEarlierName_isUsed() {
     let outcome = Program.shell(
       """

@@ -5,8 +5,9 @@
 /// does not suggest `n1`.
 public enum Nearest {
   /// Returns the name in `names` that the misspelled `word` was meant to be. Returns nil unless
-  /// exactly one name is close enough.
+  /// exactly one name is close enough, or has replaced `word` since an earlier release.
   public static func name(to word: String, among names: [String]) -> String? {
+    if let current = Renames.replacements(of: word).first(where: names.contains) { return current }
     let typos = names.compactMap { name in edits(from: word, to: name).map { (name, $0) } }
     let fewest = typos.map(\.1).min()
     let best = Set(typos.filter { $0.1 == fewest }.map(\.0))

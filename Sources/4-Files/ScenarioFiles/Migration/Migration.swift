@@ -1,3 +1,5 @@
+import ClusterSim
+
 /// Turns a stored file of any release into a current one as it is read, so that nothing else knows an
 /// earlier name. Files have no format number, and a current file stays as it is.
 public enum Migration {

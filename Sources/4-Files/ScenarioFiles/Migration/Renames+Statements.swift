@@ -1,3 +1,5 @@
+import ClusterSim
+
 extension Renames {
   /// The sentences that built-in statements had while marks were stored under sentences. Each line
   /// has a statement's ID and one of its sentences.

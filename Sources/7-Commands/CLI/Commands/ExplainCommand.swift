@@ -43,8 +43,10 @@ extension Command {
       } else {
         let isMissing = text == nil && found.isUndefined
         let shown = arguments.has(.all) ? found : found.closest
+        let renamed = Renames.metric(name).flatMap(MetricCatalog.find)
+        let advice = renamed.map { "; did you mean '\($0.name)'?" } ?? "."
         try Explanation.print(
-          shown, with: isMissing ? "No entry for '\(Sanitized.line(name))'." : text)
+          shown, with: isMissing ? "No entry for '\(Sanitized.line(name))'\(advice)" : text)
         if case let rest = found.count - shown.count, rest > 0 {
           let command = "clustertop explain --all " + Sanitized.line(name)
           try Descriptor.print("\n\(counted(rest, "more entry", "more entries")): \(command)\n")
