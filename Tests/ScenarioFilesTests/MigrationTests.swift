@@ -127,4 +127,72 @@ struct MigrationTests {
     guard case .choices(let choices)? = steps[1].predict?.kind else { throw CancellationError() }
     #expect(choices.map(\.text) == ["answered", "none"])
   }
+
+  private static func lesson(_ step: String, _ top: String = "") -> String {
+    let usual = ["say": "S", "hint": "H", "conclude": "C", "goal": "{G: nodes.up = 2}"]
+    let rest = usual.filter { !step.contains($0.key + ":") }.map { "\($0): \($1)" }.sorted()
+    let fields = ([step] + rest + ["act: [{kill: n1}]"]).filter { !$0.isEmpty }
+    return
+      "nodes: {east: 3}\nlesson: {title: T, topic: T, \(top) steps: [{\(fields.joined(separator: ", "))}]}"
+  }
+
+  /// `@` stands for a metric.
+  @Test(arguments: [
+    lesson(#"say: "Most ({@} so far) :) {@}""#), lesson(#"conclude: "(({@}""#),
+    lesson(#"goal: {"({@})": nodes.up = 2}"#), lesson("", #"explain: {resize: "{@}"},"#),
+    lesson(#"conclude: "{$m}""#, "numbers: [{m: @}, {m: failed}],"),
+    lesson(#"predict: {ask: "({@})", choices: {a: failed = 0, b: failed > 0}}"#),
+    lesson(#"published: {by: B, figure: F, yours: "({@})", share: "@"}"#),
+    #"{nodes: {east: 3}, opens: {screen: messages}, story: {title: T, ask: "({@})", until: 1s, conclude: "{@}"}}"#,
+  ])
+  func earlierMetric_inAnyText_readsAsTheCurrentOne(text: String) throws {
+    let names = MetricCatalog.all.map(\.name)
+    for (old, new) in Renames.metricWords {
+      let name = try #require(names.first { $0.split(separator: ".").contains(new[...]) })
+      let current = (try? Metric.parse(name)) == nil ? name + "(east)" : name
+      #expect(
+        try Self.read(text.replacing("@", with: current.replacing(new, with: old)))
+          == Self.read(text.replacing("@", with: current)), "\(old)")
+    }
+  }
+
+  /// `@` stands for a setting.
+  @Test(arguments: [
+    lesson("offer: {O: set @ 1s}"), lesson("control: $s 1s 2s", "numbers: [{s: @}],"),
+    lesson("expect: settings.@ = 1s"), lesson(#"say: "({settings.@})""#),
+    lesson("instead: {I: [{set: $s 1s}]}", "numbers: [{s: @}],"),
+  ])
+  func earlierSetting_whereItIsEvaluated_readsAsTheCurrentOne(text: String) throws {
+    #expect(
+      try Self.read(text.replacing("@", with: "replication.canvass"))
+        == Self.read(text.replacing("@", with: "replication.election_timeout")))
+  }
+
+  /// A learner's progress finds its lesson by these texts.
+  @Test func prose_staysAsItIs() throws {
+    let prose = "Were replication.canvass and partition data-centre answered?"
+    let predict = "{ask: '\(prose)', choices: {replication.canvass: failed = 0, b: failed > 0}}"
+    let text = Self.lesson("say: '\(prose)', hint: '\(prose)', predict: \(predict)")
+    let step = try #require(Self.read(text).lesson).steps[0]
+    #expect([step.say.words, step.hint, step.predict?.ask.words] == [prose, prose, prose])
+    guard case .choices(let choices)? = step.predict?.kind else { throw CancellationError() }
+    #expect(choices[0].text == "replication.canvass")
+  }
+
+  /// `@` stands for the filling that brings the text to its limit.
+  @Test(arguments: [
+    ("say: '%'", "{answered} @", "x", 600), ("hint: '%'", "replication.canvass @", "x", 200),
+    ("offer: {O: '%'}", "set replication.canvass @1s", " ", 200),
+    ("expect: '%'", "answered @> 0", " ", 512),
+  ])
+  func limit_appliesToWhatWasWritten(field: String, text: String, filling: String, limit: Int) {
+    func read(length: Int) throws(ScenarioError) {
+      let full = text.replacing(
+        "@", with: String(repeating: filling, count: length + 1 - text.count))
+      _ = try Self.read(Self.lesson(field.replacing("%", with: full)))
+    }
+    #expect(throws: Never.self) { try read(length: limit) }
+    let error = #expect(throws: ScenarioError.self) { try read(length: limit + 1) }
+    #expect(error?.message.hasSuffix("\(limit + 1) characters; expected at most \(limit)") == true)
+  }
 }

@@ -157,7 +157,7 @@ struct ActionListReader {
   private func action(
     _ part: YAMLNode.Entry, _ value: YAMLNode, _ names: ActionNames?
   ) throws(ScenarioError) -> Action {
-    let record = FaultCatalog.find(part.key)
+    let (record, value) = (FaultCatalog.find(part.key), value.withCurrentNames())
     if value.entries != nil, let record {
       throw value.fail(
         "`\(part.key)` takes plain arguments, not a mapping; write "

@@ -114,7 +114,7 @@ public struct Assumption: Equatable, Sendable {
         return Assumption(note, doubt: doubt, isGeneric: isGeneric, isContradicted: isContradicted)
       }
       let (path, value) = try (fields.require("setting"), fields.require("value"))
-      let setting = try path.line(limit: 100)
+      let setting = try path.withCurrentNames().line(limit: 100)
       let text = try SettingFields.text(of: value, setting)
       var settings = Settings()
       do throws(SettingError) {

@@ -78,7 +78,7 @@ public struct Doubt: Equatable, Sendable {
     }
     func list(_ name: String) throws(ScenarioError) -> [String] {
       try (fields[name]?.list(limit: maxChanges) ?? []).map { item throws(ScenarioError) in
-        try item.line(name, limit: 200)
+        try item.withCurrentNames().line(name, limit: 200)
       }
     }
     return Doubt(

@@ -220,7 +220,7 @@ struct DesignReader {
 
   private func part(_ node: YAMLNode) throws(ScenarioError) -> Design.Part {
     let fields = try node.fields(Self.partFields)
-    let set = try fields.require("set")
+    let set = try fields.require("set").withCurrentNames()
     let values = try fields.require("values")
     var targets: [Design.Part.Target] = []
     for word in try words(set) {

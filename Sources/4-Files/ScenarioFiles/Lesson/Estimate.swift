@@ -158,7 +158,7 @@ extension LessonReader {
     let doubt =
       "\(calculation.doubts.listed) (\(node.file):\(source.position.line)); "
       + "write one plain number per operand, with spaces around `*`, `/` and `+`"
-    let setting = try fields["set"]?.line(limit: 80)
+    let setting = try fields["set"]?.withCurrentNames().line(limit: 80)
     let estimate = Estimate(
       name: try numberName(fields.require("name")),
       ask: try fields.require("ask").line(limit: 120), unit: unit,

@@ -130,11 +130,12 @@ extension LessonReader {
       throw node.fail("`offer` has room for at most 9 actions")
     }
     return try entries.map { entry throws(ScenarioError) in
-      let text = try entry.value.line("an action", limit: 200)
+      let value = entry.value.withCurrentNames()
+      let text = try value.line("an action", limit: 200)
       do throws(LineError) {
         return Lesson.Offer(
           label: Sanitized.line(entry.key), action: try ActionGrammar.parse(text, names: names))
-      } catch { throw entry.value.fail(error) }
+      } catch { throw value.fail(error) }
     }
   }
 
@@ -205,7 +206,8 @@ extension LessonReader {
       control.name = entries[0].key
       return control
     }
-    let words = try node.line("control", limit: 200).split(separator: " ").map(String.init)
+    let words = try node.withCurrentNames().line("control", limit: 200).split(separator: " ").map(
+      String.init)
     guard let path = words.first, let setting = SettingCatalog.find(path) else {
       throw node.fail(SettingCatalog.message(forUnknown: words.first ?? ""))
     }

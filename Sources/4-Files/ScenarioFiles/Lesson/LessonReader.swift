@@ -121,7 +121,8 @@ struct LessonReader {
 extension YAMLNode {
   /// Reads a lesson text, which may embed metrics in braces (`{…}`). `{{` is a brace itself.
   func lessonText(_ what: String? = nil, names: ActionNames) throws(ScenarioError) -> LessonText {
-    let text = try text(what, limit: 600)
+    let node = withCurrentNames(in: .template)
+    let text = try node.text(what, limit: 600)
     var parts: [LessonText.Part] = []
     var rest = text[...]
     while let open = rest.firstIndex(of: "{") {
@@ -133,12 +134,12 @@ extension YAMLNode {
       let column = text.distance(from: text.startIndex, to: open) + 1
       guard let close = rest[open...].firstIndex(of: "}") else {
         let message = "'{' starts a {METRIC} placeholder, but the '}' is missing"
-        throw fail(LineError(column: column, message: message))
+        throw node.fail(LineError(column: column, message: message))
       }
       if open > rest.startIndex { parts.append(.text(String(rest[..<open]))) }
       let metric = String(rest[open..<close].dropFirst())
       do { parts.append(.metric(try Metric.parse(metric, names: names))) } catch {
-        throw fail(error, offset: column)
+        throw node.fail(error, offset: column)
       }
       rest = rest[rest.index(after: close)...]
     }

@@ -154,7 +154,7 @@ struct OnCallReader {
   /// Reads an incident's action and returns its text. Validates the action by parsing it with the
   /// first server's name in place of HOST.
   private func action(_ node: YAMLNode) throws(ScenarioError) -> String {
-    let text = try node.line("an action", limit: 100)
+    let text = try node.withCurrentNames().line("an action", limit: 100)
     do {
       _ = try ActionGrammar.parse(OnCall.fill(text, names.nodes.first ?? ""), names: names)
     } catch { throw node.fail(error.message) }

@@ -12,7 +12,10 @@ extension Migration {
   static func convertingTexts(_ root: YAMLNode) throws(ScenarioError) -> YAMLNode {
     func escaping(_ key: String, in node: YAMLNode) -> YAMLNode {
       guard let value = node[key], let text = value.scalarText else { return node }
-      return node.setting(key, value.with(.scalar(text.replacing("{", with: "{{"), .block)))
+      let edits = text.enumerated().filter { $1 == "{" }.map { index, _ in
+        YAMLNode.Edit(range: index..<index, text: "{")
+      }
+      return node.setting(key, value.applying(edits))
     }
     return try root.mappingSteps { _, step throws(ScenarioError) in
       var predict = step["predict"].map { escaping("ask", in: $0) }
@@ -94,7 +97,8 @@ extension Migration {
 
   /// Makes each clause a goal that describes itself, unless there are alternatives or too many.
   private static func converting(_ goal: Condition, of step: YAMLNode) -> YAMLNode {
-    guard let node = step["goal"], let text = node.scalarText else { return step }
+    guard let node = step["goal"]?.withCurrentNames(in: .condition), let text = node.scalarText
+    else { return step }
     let isDivided =
       goal.alternatives.count == 1 && goal.alternatives[0].count <= Lesson.Step.maxGoals
     let joints = PlacedWord.all(in: text).filter {
@@ -115,7 +119,7 @@ extension Migration {
   /// Without `max`, the slider ended at 20 times the tolerance.
   private static func addingMaximum(to node: YAMLNode) -> YAMLNode {
     guard let number = node["number"], number["max"] == nil,
-      let unit = (try? number["metric"]?.scalarText.map { try Metric.parse($0) })?.unit,
+      let unit = try? number["metric"]?.metric(nil).unit,
       let tolerance = number["tolerance"]?.scalarText.flatMap(unit.parse), unit != .share
     else { return node }
     return node.setting("number", number.setting("max", number.plain(unit.text(20 * tolerance))))

@@ -2,6 +2,9 @@ import ClusterSim
 
 /// Turns a stored file of any release into a current one as it is read, so that nothing else knows an
 /// earlier name. Files have no format number, and a current file stays as it is.
+///
+/// Fields are renamed before the file is read. A name inside a value is renamed by the reader that
+/// evaluates it, through `YAMLNode.withCurrentNames`, so prose stays as its author wrote it.
 public enum Migration {
   /// Every value keeps its position. Throws if a field is given under two of its names.
   static func scenario(_ root: YAMLNode) throws(ScenarioError) -> YAMLNode {
@@ -9,7 +12,7 @@ public enum Migration {
     return try dividingProof(renaming(convertingTexts(root), at: ""))
   }
 
-  package static func action(_ text: String) -> String { text.applying(edits(text, at: "actions")) }
+  package static func action(_ text: String) -> String { text.applying(edits(text, in: .settings)) }
 
   package static func lesson(_ id: String) -> String { Renames.lessons[id] ?? id }
 
@@ -39,20 +42,15 @@ public enum Migration {
     "review.statements.measure", "review.statements.tradeoff",
   ]
 
-  /// The values that are a condition or a metric.
-  private static let conditions: Set = [
-    "objectives", "lesson.steps.goal", "lesson.steps.goal.*", "lesson.steps.expect",
-    "lesson.steps.predict.choices.*", "lesson.steps.predict.number.metric",
-    "lesson.steps.published.share", "review.statements.measure.*", "review.statements.tradeoff.*",
-    "story.expect", "story.variant.expect",
-  ]
-
-  /// The texts that may have a `{METRIC}`. So may the description of a goal.
-  private static let texts: Set = [
-    "lesson.steps.say", "lesson.steps.conclude", "lesson.steps.predict.ask",
-    "lesson.steps.published.yours", "story.settings", "story.ask", "story.try", "story.conclude",
-    "story.variant.conclude",
-  ]
+  /// What a reader evaluates in a value.
+  enum Syntax {
+    /// An action, or any other text in which a path is a setting.
+    case settings
+    /// A condition or a metric.
+    case condition
+    /// Prose that may have a `{METRIC}`.
+    case template
+  }
 
   private static let lessonIDs: Set = [
     "review.terms.*.see", "review.questions.lesson", "story.lesson",
@@ -64,7 +62,7 @@ public enum Migration {
   {
     switch node.content {
     case .scalar(let text, _):
-      return ["name", "about"].contains(path) ? node : node.applying(edits(text, at: path))
+      return node.applying(edits(text, at: path))
     case .sequence(let items):
       let renamed = try items.enumerated().map { index, item throws(ScenarioError) in
         // Only the first item of a partition can be its shape.
@@ -88,42 +86,51 @@ public enum Migration {
   }
 
   private static func key(_ key: String, in path: String) -> String {
-    if path == "lesson.steps.goal" { return key.applying(edits(key, at: "lesson.steps.say")) }
+    if labeled.contains(path) { return key }
     if let field = Renames.fields[path]?[key] { return field }
     // A setting's path may be divided among nested mappings in any way, below any other path.
     let whole = ".\(path).\(key)"
     guard let new = Renames.settings.first(where: { whole.hasSuffix("." + $0.key) }) else {
       return key
     }
-    return replacingLastPart(of: key, with: new.value)
+    return (key.split(separator: ".").dropLast() + [new.value[...]]).joined(separator: ".")
   }
 
-  private static func replacingLastPart(of path: String, with part: String) -> String {
-    (path.split(separator: ".").dropLast() + [part[...]]).joined(separator: ".")
-  }
-
-  /// A setting's whole path means that setting in any text, also in a hint that says what to type.
+  /// Renames the words that mean something only in their field.
   private static func edits(_ text: String, at path: String) -> [YAMLNode.Edit] {
-    var previous = path.hasSuffix(".partition") ? "partition" : ""
-    let (isCondition, isText) = (conditions.contains(path), texts.contains(path))
+    if lessonIDs.contains(path) {
+      return Renames.lessons[text].map { [YAMLNode.Edit(range: 0..<text.count, text: $0)] } ?? []
+    }
+    let isPartition = path.hasSuffix(".partition")
+    guard isPartition || path == "lesson.steps.design.parts.set" else { return [] }
+    return PlacedWord.all(in: text).prefix(isPartition ? 1 : .max).compactMap { word in
+      word.replaced(by: (isPartition ? Renames.partitions : Renames.designTargets)[word.text])
+    }
+  }
+
+  fileprivate static func edits(_ text: String, in syntax: Syntax) -> [YAMLNode.Edit] {
+    var previous = ""
     return PlacedWord.all(in: text).compactMap { word in
       defer { previous = word.text }
-      var new: String?
-      if let last = Renames.settings[String(word.text.trimmingPrefix("settings."))] {
-        new = replacingLastPart(of: word.text, with: last)
-      } else if isCondition && word.brackets == "" || isText && word.brackets == "{" {
-        let parts = word.text.split(separator: ".").map(String.init)
-        let metric = parts.map { Renames.metricWords[$0] ?? $0 }
-        if metric != parts { new = MetricCatalog.find(metric.joined(separator: "."))?.name }
-      } else if previous == "partition" {
-        new = Renames.partitions[word.text]
-      } else if path == "lesson.steps.design.parts.set" {
-        new = Renames.designTargets[word.text]
-      } else if lessonIDs.contains(path), word.text == text {
-        new = Renames.lessons[text]
+      if syntax == .settings {
+        return word.replaced(
+          by: previous == "partition" ? Renames.partitions[word.text] : Renames.setting(word.text))
       }
-      return new.map { YAMLNode.Edit(range: word.range, text: $0) }
+      // A word in a metric's parentheses is a host or a location.
+      guard word.brackets.last == (syntax == .template ? "{" : nil) else { return nil }
+      let setting = Renames.setting(String(word.text.trimmingPrefix("settings.")))
+      return word.replaced(
+        by: setting.map { "settings." + $0 }
+          ?? Renames.metric(word.text).flatMap(MetricCatalog.find)?.name)
     }
+  }
+}
+
+extension YAMLNode {
+  /// The value with the current name of each setting and metric in it. A built-in file has no others.
+  func withCurrentNames(in syntax: Migration.Syntax = .settings) -> YAMLNode {
+    guard let text = scalarText, !file.hasPrefix("built-in:") else { return self }
+    return applying(Migration.edits(text, in: syntax))
   }
 }
 
@@ -134,6 +141,10 @@ struct PlacedWord {
   let range: Range<Int>
   /// The parentheses and braces that are open around it.
   let brackets: String
+
+  fileprivate func replaced(by name: String?) -> YAMLNode.Edit? {
+    name.map { YAMLNode.Edit(range: range, text: $0) }
+  }
 
   static func all(in text: String) -> [PlacedWord] {
     var (words, word, brackets) = ([PlacedWord](), "", "")

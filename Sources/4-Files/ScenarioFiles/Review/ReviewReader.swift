@@ -121,7 +121,8 @@ struct ReviewReader {
     _ fields: YAMLFields, _ name: String, limit: Int = 120
   ) throws(ScenarioError) -> [String] {
     try (fields[name]?.list(limit: 64) ?? []).map { item throws(ScenarioError) in
-      try item.line("an entry of `\(name)`", limit: limit)
+      try (name == "varies" ? item.withCurrentNames() : item).line(
+        "an entry of `\(name)`", limit: limit)
     }
   }
 

@@ -30,8 +30,9 @@ extension YAMLNode {
   public func text(_ what: String? = nil, limit: Int) throws(ScenarioError) -> String {
     var text = try scalar(what)[...]
     while let last = text.last, last == "\n" || last == " " { text.removeLast() }
-    guard text.count <= limit else {
-      throw fail("\(what ?? label) has \(text.count) characters; expected at most \(limit)")
+    let length = text.count - addedLength
+    guard length <= limit else {
+      throw fail("\(what ?? label) has \(length) characters; expected at most \(limit)")
     }
     guard !text.isEmpty else { throw fail("\(what ?? label) is empty") }
     return String(text)
@@ -76,13 +77,16 @@ extension YAMLNode {
   }
 
   func condition(_ names: ActionNames?) throws(ScenarioError) -> Condition {
-    let text = try line("a condition", limit: Condition.textLimit)
-    do { return try Condition.parse(text, names: names) } catch { throw fail(error) }
+    let node = withCurrentNames(in: .condition)
+    let text = try node.line("a condition", limit: Condition.textLimit)
+    var parser = ConditionParser(text, names: names)
+    do { return try parser.condition(text) } catch { throw node.fail(error) }
   }
 
-  func metric(_ names: ActionNames) throws(ScenarioError) -> Metric {
-    let text = try scalar("a metric")
-    do { return try Metric.parse(text, names: names) } catch { throw fail(error) }
+  func metric(_ names: ActionNames?) throws(ScenarioError) -> Metric {
+    let node = withCurrentNames(in: .condition)
+    let text = try node.scalar("a metric")
+    do { return try Metric.parse(text, names: names) } catch { throw node.fail(error) }
   }
 
   // MARK: Errors

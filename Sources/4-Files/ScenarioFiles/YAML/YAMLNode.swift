@@ -74,9 +74,12 @@ extension YAMLNode {
   func applying(_ edits: [Edit]) -> YAMLNode {
     guard case .scalar(let text, let style) = content, !edits.isEmpty else { return self }
     var edited = with(.scalar(text.applying(edits), style))
-    edited.edits = self.edits + edits.reversed()
+    (edited.label, edited.edits) = (label, self.edits + edits.reversed())
     return edited
   }
+
+  /// The number of characters that edits have added. They don't count toward a limit.
+  var addedLength: Int { max(0, edits.reduce(0) { $0 + $1.text.count - $1.range.count }) }
 
   /// The index that a character of the text had before any edit.
   func indexInFile(_ index: Int) -> Int {
