@@ -195,4 +195,18 @@ struct MigrationTests {
     let error = #expect(throws: ScenarioError.self) { try read(length: limit + 1) }
     #expect(error?.message.hasSuffix("\(limit + 1) characters; expected at most \(limit)") == true)
   }
+
+  @Test(arguments: ["", "{text: A, when: failed >= 0}"])
+  func lessonOfFormat0_mayHaveFewChoicesAndManyBraces(choice: String) throws {
+    let say = String(repeating: "{", count: 400)
+    let text = """
+      lesson:
+        title: T
+        topic: T
+        steps: [{say: '\(say)', predict: {ask: A, choices: [\(choice)]}, goal: failed > 0, hint: H, conclude: C}]
+        proof: {for: 1s, actions: [], bypasses: []}
+      """
+    let step = try #require(Self.read(text).lesson).steps[0]
+    #expect(step.say.words == say && (step.predict == nil) == choice.isEmpty)
+  }
 }

@@ -55,8 +55,8 @@ extension LessonReader {
       choices.append(
         .init(text: Sanitized.line(entry.key), when: try entry.value.condition(names)))
     }
-    guard (2...9).contains(choices.count) else {
-      throw node.fail("a prediction must have 2 to 9 choices")
+    guard (1...9).contains(choices.count) else {
+      throw node.fail("a prediction must have 1 to 9 choices")
     }
     return choices
   }

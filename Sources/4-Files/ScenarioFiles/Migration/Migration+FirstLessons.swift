@@ -27,6 +27,7 @@ extension Migration {
             value: fields.require("when"))
         }
         predict = predict?.setting("choices", list.with(.mapping(choices))).setting("number", nil)
+        if choices.isEmpty { predict = nil }
       }
       return escaping("say", in: step).setting("predict", predict)
     }
