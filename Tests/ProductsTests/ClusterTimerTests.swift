@@ -24,7 +24,8 @@ import Testing
       for (path, text) in timer.settings(at: value) { try settings.set(path, to: text) }
       let written = try Self.settings(id, timeout: value)
       #expect(settings.replication == written.replication && settings.raft == written.raft)
-      #expect(ClusterTimer(settings)?.value == value)
+      #expect(
+        ClusterTimer(settings)?.value == (id == "postgresql" ? max(value, .seconds(20)) : value))
       #expect(
         !settings.replication.fencing || settings.replication.stepDown <= settings.replication.lease
       )

@@ -113,7 +113,8 @@ import Testing
 
   /// The options are another way to the same scenario.
   @Test(arguments: [
-    (patroni, #""ttl": 20, "retry_timeout": 5,"#, "--failover-timeout 20s"),
+    (patroni, #""ttl": 20,"#, "--failover-timeout 20s"),
+    (patroni, "ttl: 5", "--failover-timeout 5s"),
     (mongo, "$ mongosh 'mongodb://db1/?appName=a&w=1'", "--write 1"),
     (kafka, "$ kafka-console-producer --producer-property acks=1", "--write 1"),
     (kafka, "acks=-1", "--write all"),
@@ -177,7 +178,6 @@ import Testing
 
   @Test(arguments: [
     ("--kind mongodb --nodes 7 --voters 1", "at most 7"),
-    ("--kind patroni --nodes 2 --failover-timeout 19s", "less than 20s"),
     ("--kind consul --nodes 3 --failover-timeout 200ms", "less than 1s"),
     ("--kind consul --nodes 3 --failover-timeout 11s", "more than 10s"),
   ])
@@ -186,6 +186,16 @@ import Testing
     let evidence = try Evidence(
       for: [.kill(host: "n2")], in: Simulation(scenario.configuration), of: scenario)
     #expect(evidence?.basis == .generic && evidence?.difference?.contains(words) == true)
+  }
+
+  @Test func ttlBelowTheMinimum_isRaised_unlessTheLeaseIsSetItself() throws {
+    let scenario = try ProductFailure.scenario("--kind patroni --nodes 2 --failover-timeout 19s")
+    #expect(scenario.configuration.settings.replication.lease == .milliseconds(19_500))
+    #expect(scenario.assumptions.contains { $0.note.contains("raises ttl to its minimum of 20s") })
+    let short = try scenario.applying(overrides: ["replication.lease=14s"])
+    let evidence = try Evidence(
+      for: [.kill(host: "n2")], in: Simulation(short.configuration), of: short)
+    #expect(evidence?.basis == .generic && evidence?.difference?.contains("less than 20s") == true)
   }
 
   @Test(arguments: [

@@ -216,12 +216,14 @@ import Testing
 
   @Test func phrasesOnPostgreSQL() throws {
     let waits = Outcome.dial("What a request waits for")
+    let shortest = Outcome.did(
+      "set replication.lease 19.5s", "set replication.step_down 9.5s",
+      "set replication.in_sync_timeout 500ms")
     try Self.check(
       "postgres",
       [
         "sync": waits, "sync replication": waits, "failover": .dial("ttl"), "ttl": .dial("ttl"),
-        "failover 5s": .did("set replication.lease 2.5s", "set replication.step_down 2.5s"),
-        "ttl 20": .did("set replication.lease 15s", "set replication.step_down 10s"),
+        "failover 5s": shortest, "ttl 20": shortest,
         "kill the primary": .did("kill n1"), "switchover": .prompt("promote "),
         "add replica west": .did("add standby in west"), "add replica": .did("add standby in east"),
         "isolate primary": .did("partition isolate n1"), "switch to mysql": .opened("mysql"),

@@ -123,8 +123,8 @@ struct FailoverTimer: Sendable {
       } else if scaled.contains(setting.path)
         || setting.path == "replication.step_down" && ratio < 1
       {
-        // A primary must step down before its shorter lease runs out.
-        seconds = usual * ratio
+        // A primary must step down before its shorter lease runs out. Patroni counts whole seconds.
+        seconds = product.decider == .leaseStore ? (usual * ratio).rounded(.down) : usual * ratio
       } else {
         return nil
       }

@@ -4,8 +4,9 @@ import Formatting
 extension Product {
   /// One of the product's own settings, such as `ttl` or `acks`, and what it is in the simulation.
   public struct Word: Sendable {
+    public typealias Changes = [(path: String, value: String)]
     /// A value that stands for particular settings, such as the `all` of `acks`.
-    public typealias Choice = (value: String, settings: [(path: String, value: String)])
+    public typealias Choice = (value: String, settings: Changes)
 
     public let name: String
     /// The settings that take any other value as it is.
@@ -13,6 +14,25 @@ extension Product {
     public var choices: [Choice] = []
     /// What a bare number counts, if this is the failover timer.
     public var timerUnit: SimDuration?
+
+    /// Adds to the changes of this word what follows from them, as it does when the word is pasted.
+    public func completing(_ changes: Changes, in settings: Settings) -> Changes {
+      let silence = UserCluster.maxReplicaSilence
+      switch name {
+      case "loop_wait":
+        let half = (try? SimDuration.parse(changes[0].value).get()) ?? .zero
+        let timeouts = ClusterTimer(settings)?.settings(loopWait: Int(2 * half.seconds)) ?? []
+        return timeouts.isEmpty ? changes : timeouts
+      case "appendonly" where !settings.storage.pageCache:
+        let always = changes.filter { $0.path == "storage.fsync" }
+        return always + [("storage.page_cache", "true"), ("storage.sync_interval", "1s")]
+      case "min-replicas-to-write"
+      where changes[0].value != "0"
+        && settings.replication.inSyncTimeout == Settings().replication.inSyncTimeout:
+        return changes + [(silence.path, silence.value)]
+      default: return changes
+      }
+    }
   }
 
   /// The words of `timeout` and `terms`, and those of `settings` whose note is nothing but a name.

@@ -84,9 +84,11 @@ extension UserCluster {
       chosenTimeout < least
     {
       remarks.append(
-        "\(timer.name) can't be less than \(least), so a real failover takes longer than shown")
+        product.decider == .leaseStore
+          ? "Patroni raises ttl to its minimum of \(least)"
+          : "\(timer.name) can't be less than \(least), so a real failover takes longer than shown")
     }
-    if let patroniTimers, let ttl = failoverTimer?.value,
+    if product.decider == .leaseStore, let ttl = (failoverTimer?.value).map(product.timerInEffect),
       case let adjusted = patroniTimers.adjusted(to: ttl), adjusted != patroniTimers
     {
       remarks.append(

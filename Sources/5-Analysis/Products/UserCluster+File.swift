@@ -193,8 +193,10 @@ extension UserCluster {
     path: "replication.in_sync_timeout", value: "10s", meaning: "min-replicas-max-lag")
 
   private var timeoutLines: [Line] {
-    if let patroniTimers, let ttl = failoverTimer?.value { return patroniTimers.settings(ttl: ttl) }
-    return chosenTimeout.flatMap { product.timeout?.settings(of: product, for: $0) } ?? []
+    guard let timer = failoverTimer, chosenTimeout != nil || patroniTimers != PatroniTimers() else {
+      return []
+    }
+    return product.timerSettings(at: timer.value, patroniTimers)
   }
 
   private var choiceLines: [Line] {

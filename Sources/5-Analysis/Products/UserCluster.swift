@@ -45,7 +45,7 @@ public struct UserCluster: Equatable, Sendable {
         && layout.shards.first?.count == nodeCount
       layout.replaceShards(with: keepsOrder ? layout.shards : [])
       (layout.arbiters, pastedVoterCount) = ([], nil)
-      (pastedSettings, patroniTimers) = ([], nil)
+      (pastedSettings, patroniTimers) = ([], PatroniTimers())
       for index in layout.nodes.indices { layout.nodes[index].properties = MemberProperties() }
     }
   }
@@ -68,8 +68,7 @@ public struct UserCluster: Equatable, Sendable {
   var pasteNotes: [Assumption] = []
   /// The values that the paste gives to settings, and that no reader has applied.
   var pastedSettings: [SettingMention] = []
-  /// Nil unless one of Patroni's timers was pasted.
-  var patroniTimers: PatroniTimers?
+  var patroniTimers = PatroniTimers()
   /// What the pasted command never shows.
   var pasteOmission: Assumption?
   /// The number of nodes in the pasted output, or nil if nothing was pasted.

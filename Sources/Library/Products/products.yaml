@@ -483,7 +483,7 @@ mongodb:
     client.down_after: 25s, heartbeatFrequencyMS is 10s, and connectTimeoutMS 20s
     client.pool: true, a connection runs one command at a time
     client.timeout: 30s, serverSelectionTimeoutMS
-    client.attempt_timeout: 30s, one attempt may take the whole timeout
+    client.attempt_timeout: 30s, serverSelectionTimeoutMS
     client.retries: 10, the driver waits for a new primary and retries
   terms:
     write.majority: w:majority
@@ -900,7 +900,7 @@ consul:
     observe.reads_modeled: false, a read in the default mode can be stale after an election
     storage.timeout: 7s, rpc_hold_timeout
     client.timeout: 7s, rpc_hold_timeout
-    client.attempt_timeout: 7s, one attempt may take the whole timeout
+    client.attempt_timeout: 7s, rpc_hold_timeout
     client.retries: 10, a request waits for a leader
     client.discovery: monitor, an agent stays with one server, and leaves one that gossip reports failed
     client.down_after: 5s, assumed, for gossip to report it

@@ -113,9 +113,7 @@ struct RealSetting: Sendable {
   ) -> RealSetting {
     let use = Use.applied { value, cluster in
       guard let seconds = value.count(in: 0...300) else { return false }
-      var timers = cluster.patroniTimers ?? PatroniTimers()
-      set(&timers, seconds)
-      cluster.patroniTimers = timers
+      set(&cluster.patroniTimers, seconds)
       return true
     }
     return RealSetting(name, path, use: use)
@@ -290,10 +288,6 @@ extension UserCluster {
 
   /// Applies each pasted value that the model has, unless the paste has another one too.
   mutating func applyPastedSettings() {
-    if product.decider == .leaseStore, let ttl = chosenTimeout, let least = product.timeout?.least {
-      (chosenTimeout, patroniTimers) = (max(ttl, least), PatroniTimers())
-      if ttl < least { add(note: "Patroni raises ttl to its minimum of \(least)") }
-    }
     for real in RealSetting.all(of: product) {
       guard case .applied(let apply) = real.use,
         let mention = pastedSettings.agreed(on: real.names[0])

@@ -14,6 +14,7 @@ struct SettingName {
   var paths: [[String]]
   var choices: [Product.Word.Choice] = []
   var scale = Scale.same
+  private var word: Product.Word?
 
   /// How a value becomes that of the settings.
   enum Scale {
@@ -47,6 +48,7 @@ struct SettingName {
     let timer = ClusterTimer(simulation.settings)
     let own = (product?.words ?? []).map { word in
       var name = SettingName(word.name)
+      name.word = word
       (name.paths, name.choices) = (word.paths.isEmpty ? [] : [word.paths], word.choices)
       if let timer, let unit = word.timerUnit { name.scale = .timer(timer, unit: unit) }
       return name
@@ -149,7 +151,7 @@ struct SettingName {
   /// Reads a typed value.
   func change(to typed: String, in settings: Settings) throws(SettingError) -> Change {
     func sets(_ changes: [(path: String, value: String)]) -> [String] {
-      changes.map { "set \($0.path) \($0.value)" }
+      (word?.completing(changes, in: settings) ?? changes).map { "set \($0.path) \($0.value)" }
     }
     func change(_ shown: String, _ actions: [String], note: String = "") -> Change {
       let sentence = "Set \(noun) to \(shown) (now \(text(in: settings)))." + note
@@ -176,8 +178,8 @@ struct SettingName {
     let shown = parsed.map { Self.shown($0, kind) + unit } ?? typed
     switch (scale, parsed) {
     case (.timer(let timer, _), .span(let time)?):
-      let least = timer.least.flatMap { $0 > time ? " The real one is at least \($0)." : nil }
-      return change(shown, sets(timer.settings(at: time)), note: least ?? "")
+      let note = timer.objection(to: time).map { " " + $0 }
+      return change(shown, sets(timer.settings(at: time)), note: note ?? "")
     case (.detection, .span(let time)?):
       let (first, second) = (settings.membership.suspectAfter, settings.membership.deadAfter)
       let suspect = SimDuration.seconds(time.seconds * first.seconds / (first + second).seconds)
