@@ -236,4 +236,37 @@ import Testing
     #expect(scenario.configuration.zones.count == machines)
     #expect(scenario.assumptions.contains(where: \.isGeneric) == isGeneric)
   }
+
+  /// The stale share of reads that may go to any node.
+  private static func staleShare(_ text: String) throws -> Double {
+    let scenario = try ProductFailure.cluster("--read any", pasting: text).scenario()
+    var simulation = try Simulation(
+      scenario.applying(overrides: ["workload.keys=100"]).configuration)
+    simulation.run(until: .second(5))
+    return try #require(try Metric.parse("stale_share").value(in: simulation, since: nil))
+  }
+
+  @Test func replicaWithNoloadbalance_servesNoReads() throws {
+    let lagging = "Replica | streaming | 3 | 900 |"
+    #expect(try Self.staleShare(Paste.patroni(lagging)) > 0.25)
+    #expect(try Self.staleShare(Paste.patroni(lagging + " noloadbalance: true")) == 0)
+    #expect(try Self.contradicted(Paste.patroni(lagging + " noloadbalance: true")) == [])
+    #expect(try Self.contradicted(Self.patroni + "noloadbalance: true") == ["noloadbalance"])
+  }
+
+  @Test(arguments: ["'30min'", "'30 min'", "1800000"])
+  func applyDelay_putsItsStandbyBehind(_ value: String) throws {
+    func delays(_ text: String) throws -> [Double] {
+      try UserCluster(pasting: text).scenario().configuration.nodes.map(
+        \.properties.replayLag.seconds)
+    }
+    let (line, current) = ("recovery_min_apply_delay = \(value)", "a | streaming | async | ")
+    #expect(try delays(Paste.standbys(current) + line) == [0, 1800])
+    #expect(try Self.staleShare(Paste.standbys(current) + line) > 0.25)
+    let lagging = Paste.standbys(current, "b | streaming | async | 00:00:09")
+    #expect(try delays(lagging + line) == [0, 0, 1800])
+    let alike = Paste.standbys(current, "b | streaming | async | ")
+    #expect(try delays(alike + line) == [0, 0, 0])
+    #expect(try Self.contradicted(alike + line) == ["recovery_min_apply_delay"])
+  }
 }

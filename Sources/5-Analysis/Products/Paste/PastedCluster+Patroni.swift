@@ -30,7 +30,7 @@ extension PastedCluster {
         "nosync|sync_priority: 0|nostream": .neverSynchronous,
         "replicatefrom": .remark("simulated as following the primary"),
         "failover_priority|sync_priority": .remark("simulated with equal priorities"),
-        "clonefrom|noloadbalance": .harmless,
+        "noloadbalance": .hidden, "clonefrom": .harmless,
       ])
     /// The default of `maximum_lag_on_failover`, in bytes.
     static let maxLag = 1 << 20

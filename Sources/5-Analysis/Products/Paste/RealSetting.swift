@@ -179,7 +179,23 @@ struct RealSetting: Sendable {
       $0.write.isAsynchronous ? nil : "on|remote_write|remote_apply"
     },
     timeout("statement_timeout", "client.timeout storage.timeout"),
+    .init("recovery_min_apply_delay", nil, use: .applied(delayStandby)),
   ]
+
+  /// A configuration doesn't say whose it is. It must be that of the only standby, or of the only one that lags.
+  @Sendable private static func delayStandby(by value: Value, in cluster: inout UserCluster) -> Bool
+  {
+    guard let delay = value.duration(), MemberProperties.lags.contains(delay) else { return false }
+    guard delay > .zero else { return true }
+    let nodes = cluster.layout.nodes
+    let standbys = nodes.indices.filter { $0 != cluster.layout.shards.first?.first ?? 0 }
+    let lagging = standbys.filter {
+      max(nodes[$0].properties.lag, nodes[$0].properties.replayLag) > .zero
+    }
+    guard let only = [standbys, lagging].first(where: { $0.count == 1 }) else { return false }
+    cluster.layout.nodes[only[0]].properties.replayLag = delay
+    return true
+  }
 
   private static let patroni: [RealSetting] = [
     patroniTimer("loop_wait", "replication.in_sync_timeout") { $0.loopWait = $1 },
@@ -199,6 +215,7 @@ struct RealSetting: Sendable {
     .init("failsafe_mode", is: "off", nil, .isolation),
     member("nofailover", is: "false", \.isPromotable),
     member("nosync", is: "false", \.acknowledges),
+    member("noloadbalance", is: "false", \.isReadable),
   ]
 
   private static let mongodb: [RealSetting] = [
@@ -298,7 +315,7 @@ extension UserCluster {
       if changed.overrides != overrides, changed.settings == settings {
         pastedSettings = changed.pastedSettings
       } else if problem != nil || (try? changed.scenario()) != nil {
-        let isUsed = changed.lines != lines
+        let isUsed = changed.lines != lines || changed.layout != layout
         self = changed
         if isUsed { add(note: mention.note) }
       }
@@ -334,6 +351,7 @@ extension UserCluster {
       return own.uniqued(by: \.value.description).last { mention in
         var changed = self
         return !apply(mention.value, &changed) || changed.settings != settings
+          || changed.layout != layout
       }.map { ($0, "the default") }
     case .compared(let assumed):
       guard let texts = assumed(self)?.split(separator: "|", omittingEmptySubsequences: false)

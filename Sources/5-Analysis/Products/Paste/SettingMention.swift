@@ -149,10 +149,17 @@ extension PastedLines {
 
   /// A number may follow another word, as in `mymaster 5000` or `Long('10000')`.
   private static func value(in text: Substring) -> SettingMention.Value {
-    let values = text.drop { " :=|>".contains($0) }.prefix { !",;&|}".contains($0) }
+    let words = text.drop { " :=|>".contains($0) }.prefix { !",;&|}".contains($0) }
       .split { " \"'()".contains($0) }.map { $0.last == "." ? $0.dropLast() : $0 }
       .drop { ["level", "set", "to", "is"].contains($0.lowercased()) }
-      .prefix(2).map(SettingMention.Value.init)
+      .prefix(2)
+    // PostgreSQL allows a space before a unit, as in `'30 min'`.
+    if text.has("'"), words.count == 2,
+      case .duration(let time) = SettingMention.Value(words.joined(separator: " "))
+    {
+      return .duration(time)
+    }
+    let values = words.map(SettingMention.Value.init)
     return values.first { !$0.isWord } ?? values.first ?? .word("")
   }
 }
