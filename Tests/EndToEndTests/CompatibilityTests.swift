@@ -175,6 +175,14 @@ struct CompatibilityTests {
     #expect(outcome.output.contains("mean '\(replacement)'?"), "\(outcome)")
   }
 
+  @Test func verdict_onAFileWithoutALaterRule_saysToRunNewAgain() {
+    let outcome = Self.shell(
+      "ee93e32", "\"$CT\" risks scenarios/etcd.yaml --set workload.rate=40 --at 2s --fail 'kill n1'"
+    )
+    let text = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(text.contains("run `clustertop new` again"), "\(outcome)")
+  }
+
   @Test func lastTheme_underAnEarlierName_isUsed() {
     let outcome = Program.shell(
       """

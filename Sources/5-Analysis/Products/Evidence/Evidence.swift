@@ -133,12 +133,17 @@ extension Evidence {
     let source = objections.firstIndex { $0 == nil && invented == nil }.flatMap {
       covering[$0].source
     }
-    let objection = objections.compactMap { $0 }.last.map {
-      "\($0.path) \($0.text(in: settings))"
+    let objection = objections.compactMap { $0 }.last.map { setting in
+      // An earlier `new` left out the rules that the product has got since.
+      let isLeftOut =
+        product.setting(setting.path) != nil && setting.get(settings) == setting.get(Settings())
+      return "\(setting.path) \(setting.text(in: settings))"
+        + (isLeftOut
+          ? ", so if this file is from an earlier release, run `clustertop new` again" : "")
     }
     let uncovered = source == nil ? objection.map { "no source covers \($0)" } : nil
     differences =
-      lacking.map { ["this file lacks \($0.path) \($0.value), which `clustertop new` sets"] }
+      lacking.map { ["this file lacks \($0.path) \($0.value), so run `clustertop new` again"] }
       ?? ([limit, uncovered] + (isModeled ? entries.map(\.difference) : [])).compactMap { $0 }
       .uniqued
     switch source {
