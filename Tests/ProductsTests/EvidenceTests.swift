@@ -336,6 +336,8 @@ import Testing
     ("--kind etcd --nodes 3", "partition peers n3,remove n2", "refuses a removal"),
     ("--kind mongodb --nodes 2 --voters 1", "kill n2", "flow control"),
     ("--kind postgresql --nodes 3 --voters 0", "kill n2,kill n3", "without etcd"),
+    ("--kind redis --nodes 3", "promote n2", "and then loses them"),
+    ("--kind scylladb --nodes 3", "partition bridge n2", "pings each peer"),
   ])
   func verdict_namesAKnownDifference(_ options: String, _ actions: String, _ words: String) throws {
     #expect(try Self.evidence(options, actions).difference?.contains(words) == true)

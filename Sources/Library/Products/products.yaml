@@ -165,6 +165,9 @@ scylladb:
       differs: speculative retries, which ask a further replica when one is late, are not modeled
     - events: empty-return
       differs: a real node that lost its data must be replaced, and then streams it
+    # https://github.com/scylladb/scylladb/issues/8488
+    - events: partial-partition
+      differs: a real node pings each peer itself, and marks one down that only others can reach
   differs:
     Modeled as Cassandra with vnodes and its Java driver; tablets are not modeled.
     Drivers set the timestamps. The clocks of clients are not modeled, and neither are logins.
@@ -617,6 +620,9 @@ redis:
     - events: crash > empty-return, crash follower > restart
       cluster: any
       documented: https://github.com/redis/docs/blob/main/content/operate/oss_and_stack/management/replication.md
+    # https://github.com/redis/redis/issues/6062
+    - events: switchover
+      differs: after SENTINEL FAILOVER, the real former master accepts writes for some seconds, and then loses them
   differs:
     With Sentinel, whose quorum is taken to be a majority. WAIT is not modeled.
   tunable: replication.serve_stale replication.retry_after storage.page_cache storage.sync_interval replication.in_sync_timeout
