@@ -105,7 +105,7 @@ struct ToolTests {
     ("--nodes a,b,c --join b=3", "nodes that change weight: b"),
     ("--nodes a,b,c --leave a --join a --scheme modulo", "move to the end of the list: a"),
     ("--nodes a,b,c --leave b --join d", "counted in both of these"),
-    ("--nodes 3 --join n4 --scheme redis-slots", "only the surplus, 25.00% of them"),
+    ("--nodes 3 --join n4 --scheme redis-slots", "only its surplus slots"),
     ("--nodes a:11211,b:11211 --scheme ketama", "libmemcached"),
   ])
   func ring_saysWhatChanges(_ arguments: String, _ words: String) {

@@ -1,6 +1,7 @@
-import ClusterSim
 import Reports
 import Testing
+
+@testable import ClusterSim
 
 /// Compares the placements of products with the real ones, on 5,000 keys with and without hash tags.
 @Suite struct ProductPlacementTests {
@@ -25,6 +26,19 @@ import Testing
     let owners = Self.keys.map { placement.owners(of: $0, count: 1)[0] }
     #expect(Array(owners.prefix(first.count)) == first)
     #expect(owners.reduce(0) { $0 &* 31 &+ UInt64($1) } == checksum)
+  }
+
+  /// These are the slots of a fourth master after `redis-cli --cluster rebalance` of Redis 7.0.
+  @Test func redisSlots_afterAJoin_areThoseOfRebalance() throws {
+    let (nodes, hash) = ((0..<4).map { PlacementNode("n\($0)") }, ProductPlacement.redisSlots.hash)
+    let before = try Placement(.range, nodes: nodes.dropLast(), hash: hash)
+    let after = try Placement(.range, nodes: nodes, hash: hash, previous: before)
+    #expect(after.shares == [0.25, 0.25, 0.25, 0.25])
+    for var key in Self.keys {
+      let slot = key.withUTF8 { Int(hash.value(of: KeyBytes($0))) } % 16_384
+      let moves = [0...1364, 5461...6826, 10923...12287].contains { $0.contains(slot) }
+      #expect(after.owners(of: key, count: 1) == (moves ? [3] : before.owners(of: key, count: 1)))
+    }
   }
 
   /// ketama recomputes every node's points when a weight changes, so more keys move than on a ring.

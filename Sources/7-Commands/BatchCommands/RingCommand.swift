@@ -26,7 +26,8 @@ extension Option {
     "replicas", value: "N",
     "replication factor (default 3; 1 for a cache pool, redis-slots and kafka)")
   static let join = Option(
-    "join", value: "LIST", "add nodes, or give them another weight, and report how many keys move")
+    "join", value: "LIST",
+    "add nodes, or a count of them, or give nodes another weight, and report how many keys move")
   static let leave = Option("leave", value: "LIST", "remove nodes and report how many keys move")
   static let bound = Option(
     "bound", value: "C",
@@ -54,6 +55,9 @@ extension Command {
       before anything is printed. With --keys, --format json prints one line per key, such as \
       {"key": "...", "owners": ["n2", "n3", "n1"]}. With --join or --leave, each line also has \
       "owners_after", and the last line has "moves".
+      A number after --join is a count. If a node's name is a number too, it is a name, unless that \
+      node exists. To name a node 3 in any case, write 3=1.
+      With --replicas, a node's share is that of the keys of which it stores a replica.
       Without --keys, moves are counted over \
       \(NumberFormat.count(RingCommand.sampleSize)) generated keys.
       --bound uses consistent hashing with bounded loads (Mirrokni et al.) and counts a repeated key \
@@ -73,11 +77,15 @@ struct RingCommand {
   private let nodes: [PlacementNode]
   /// The nodes after `--join` and `--leave`, or nil if neither option is given.
   private let nodesAfter: [PlacementNode]?
+  /// Nil unless `--join` is a number.
+  private let joinNumber: JoinNumber?
   private let scheme: PlacementScheme
   private let product: ProductPlacement?
   private let hash: KeyHash?
   private let virtualNodes: Int
   private let replicas: Int
+  /// Whether the user asked for several replicas, so that the shares are of those.
+  private let showsReplicas: Bool
   private let bound: Double?
   private let path: String?
   private let column: String?
@@ -97,6 +105,7 @@ struct RingCommand {
     }
     let product = arguments.text(.scheme).flatMap(ProductPlacement.init)
     self.product = product
+    let nodes: [PlacementNode]
     if let file {
       nodes = file.nodes
     } else if let count = Int(list), (1...Placement.nodeLimit).contains(count) {
@@ -127,11 +136,17 @@ struct RingCommand {
     replicas =
       try arguments.integer(.replicas, in: 1...Placement.nodeLimit)
       ?? (product == nil && !isCachePool ? 3 : 1)
+    showsReplicas = arguments.has(.replicas) && replicas > 1
     bound = try arguments.number(.bound, in: 1...1000)
     path = arguments.text(.keys)
     column = arguments.text(.column)
     isJSON = arguments.wantsJSON
-    nodesAfter = try Self.change(nodes, arguments)
+    let joinNumber = try JoinNumber(arguments, nodes: nodes)
+    let changed = try Self.change(nodes, arguments, joinNumber)
+    let isPool = takesHash && file?.scheme != nil
+    self.joinNumber = joinNumber
+    self.nodes = isPool ? ServerPool.inTwemproxyOrder(nodes) : nodes
+    nodesAfter = isPool ? changed.map(ServerPool.inTwemproxyOrder) : changed
     if bound != nil && scheme != .ring {
       throw Failure("--bound needs --scheme ring, not \(schemeName)")
     }
@@ -147,6 +162,18 @@ struct RingCommand {
         "these are libketama's owners; libmemcached (PHP, pylibmc) leaves the port 11211 out of a "
           + "server's name and finds others, which --hash md5 shows")
     }
+    if scheme == .modulo, arguments.has(.hash), hash?.function != .murmur2, !isPool,
+      [nodes, changed ?? []].contains(where: { $0 != ServerPool.inTwemproxyOrder($0) })
+    {
+      Descriptor.note(
+        "the nodes are numbered in your order; twemproxy sorts them by name, which --nodes "
+          + "nutcracker.yml shows")
+    }
+    if case .name(let name) = joinNumber {
+      Descriptor.note(
+        "--join \(name) names one node, because other names are numbers too; to add several, list them"
+      )
+    }
     if arguments.has(.vnodes), scheme != .ring {
       Descriptor.note("--vnodes has no effect on --scheme \(schemeName)")
     }
@@ -154,7 +181,7 @@ struct RingCommand {
   }
 
   private static func change(
-    _ nodes: [PlacementNode], _ arguments: Arguments
+    _ nodes: [PlacementNode], _ arguments: Arguments, _ number: JoinNumber?
   ) throws(Failure) -> [PlacementNode]? {
     var after = nodes
     if let list = arguments.text(.leave) {
@@ -172,14 +199,7 @@ struct RingCommand {
     if let list = arguments.text(.join) {
       let staying = after
       var joining = try NodeList.parse(list, .join)
-      // Partitions are named by numbers, so one that exists already can only be meant as a count.
-      if let count = Int(list), count > 0,
-        staying.contains(where: { $0.name == list && $0.weight == 1 }),
-        let last = nodes.compactMap({ Int32($0.name) }).max(), count <= Placement.nodeLimit
-      {
-        joining = (1...count).map { PlacementNode("\(Int(last) + $0)") }
-        Descriptor.note("--join \(list) is taken as a count, since \(list) exists already")
-      }
+      if case .count(let added) = number { joining = added }
       for node in joining {
         // A node that only changes its weight keeps its position, which some schemes depend on.
         if let index = staying.firstIndex(where: {
@@ -233,20 +253,22 @@ struct RingCommand {
   private func tally(keys: KeyInterner?, count: Int) throws(Failure) -> RingTally {
     let before = try placement(nodes, keys, .nodes)
     var after: Placement?
-    if let nodesAfter { after = try placement(nodesAfter, keys, .join) }
+    if let nodesAfter { after = try placement(nodesAfter, keys, .join, previous: before) }
     return RingTally(before, after, replicas: replicas, bound: bound, keys: count)
   }
 
   private func placement(
-    _ nodes: [PlacementNode], _ keys: KeyInterner?, _ option: Option
+    _ nodes: [PlacementNode], _ keys: KeyInterner?, _ option: Option, previous: Placement? = nil
   ) throws(Failure) -> Placement {
     do {
-      return try Placement(scheme, nodes: nodes, virtualNodes: virtualNodes, keys: keys, hash: hash)
+      return try Placement(
+        scheme, nodes: nodes, virtualNodes: virtualNodes, keys: keys, hash: hash, previous: previous
+      )
     } catch { throw Failure("--\(option.name): \(error)") }
   }
 
   private mutating func finish(_ tally: RingTally) throws(Failure) {
-    let report = RingReport(tally: tally, product: product, virtualNodes: virtualNodes)
+    let report = report(tally, isSample: false)
     if isJSON {
       if let moves = report.movesJSON {
         output.append(JSONValue.object([("moves", moves)]).text.utf8)
@@ -264,7 +286,52 @@ struct RingCommand {
   /// estimated from evenly spread 8-byte sample keys.
   private func shares() throws(Failure) -> RingReport {
     var tally = try self.tally(keys: nil, count: 0)
-    if nodesAfter != nil { tally.placeSample(of: Self.sampleSize) }
-    return RingReport(tally: tally, product: product, virtualNodes: virtualNodes, isSample: true)
+    if nodesAfter != nil || showsReplicas && scheme != .ring {
+      tally.placeSample(of: Self.sampleSize)
+    }
+    return report(tally, isSample: true)
+  }
+
+  private func report(_ tally: RingTally, isSample: Bool) -> RingReport {
+    RingReport(
+      tally: tally, product: product, virtualNodes: virtualNodes, joinNumber: joinNumber,
+      showsReplicas: showsReplicas, isSample: isSample)
+  }
+}
+
+/// What a bare number after `--join` stands for.
+enum JoinNumber {
+  case count(added: [PlacementNode])
+  case name(String)
+
+  init?(_ arguments: Arguments, nodes: [PlacementNode]) throws(Failure) {
+    guard let text = arguments.text(.join)?.trimmed, Double(text) != nil,
+      text.allSatisfy({ $0.isNumber || "+-".contains($0) })
+    else { return nil }
+    let last = nodes.compactMap { Int32($0.name) }.max()
+    let leaves = try arguments.text(.leave).map { list throws(Failure) in
+      try NodeList.parse(list, .leave).contains { $0.name == text }
+    }
+    // Where names are numbers, as those of partitions are, only one that is taken must be a count.
+    guard last == nil || leaves != true && nodes.contains(PlacementNode(text)) else {
+      self = .name(text)
+      return
+    }
+    guard let count = Int(text), (1...Placement.nodeLimit).contains(count) else {
+      throw Failure("--join: '\(text)' is not a count from 1 to \(Placement.nodeLimit)")
+    }
+    let taken = Set(nodes.map(\.name))
+    let names = (1...count + nodes.count).map { number in
+      last.map { "\(Int($0) + number)" } ?? "n\(nodes.count + number)"
+    }
+    self = .count(
+      added: names.filter { !taken.contains($0) }.prefix(count).map { PlacementNode($0) })
+  }
+
+  var text: String {
+    switch self {
+    case .count(let added): "--join \(added.count) is taken as a count"
+    case .name(let name): "--join \(name) is taken as the name of one node"
+    }
   }
 }

@@ -13,7 +13,8 @@ package enum ProductPlacement: String, CaseIterable, Sendable {
 
   package var meaning: String {
     switch self {
-    case .redisSlots: "Redis Cluster's 16,384 slots with {hash tags}, divided evenly in node order"
+    case .redisSlots:
+      "Redis Cluster's 16,384 slots with {hash tags}, divided in node order, then rebalanced"
     case .kafka: "Kafka's Java partitioner, with one partition for each entry of --nodes"
     }
   }

@@ -33,6 +33,19 @@ public struct ServerPool {
     try readLines(text, file: path)
   }
 
+  /// Puts servers into the order in which twemproxy numbers them: shorter names first, and then by
+  /// their bytes. It leaves memcached's usual port out of a name (`nc_conf.c`).
+  package static func inTwemproxyOrder(_ nodes: [PlacementNode]) -> [PlacementNode] {
+    nodes.map {
+      (node: $0, name: Array($0.name.utf8.dropLast($0.name.hasSuffix(":11211") ? 6 : 0)))
+    }
+    .sorted {
+      $0.name.count == $1.name.count
+        ? $0.name.lexicographicallyPrecedes($1.name) : $0.name.count < $1.name.count
+    }
+    .map(\.node)
+  }
+
   private static func choose(
     _ name: String?, _ pools: [YAMLNode.Entry], file: String
   ) throws(ScenarioError) -> YAMLNode.Entry {

@@ -10,8 +10,11 @@ struct RingReport {
   let tally: RingTally
   let product: ProductPlacement?
   let virtualNodes: Int
+  let joinNumber: JoinNumber?
+  /// Whether the shares are of stored replicas, beside those of first owners.
+  let showsReplicas: Bool
   /// True if the user gave no keys. The report then shows each node's share of the whole key space.
-  var isSample = false
+  let isSample: Bool
 
   private var before: Placement { tally.before }
 
@@ -36,17 +39,38 @@ struct RingReport {
     return before.expectedDeviation(virtualNodes: virtualNodes, keys: isSample ? nil : tally.count)
   }
 
+  /// The share of the keys of which each node stores a replica. Nil if only first owners are shown.
+  private func stored(_ placement: Placement, counts: [Int]) -> ReplicaShares? {
+    guard showsReplicas, hasAny else { return nil }
+    let exact = isSample ? placement.replicaShares(count: tally.replicas) : nil
+    return ReplicaShares(
+      exact ?? counts.map { Double($0) / Double(tally.count) }, of: placement.nodes,
+      replicas: tally.replicas)
+  }
+
   // MARK: Text
 
   var text: String {
     var text = schemeName
     if product == nil, let hash = before.hash { text += " by \(hash.function.rawValue)" }
     if before.scheme == .ring { text += ", \(virtualNodes) virtual nodes per unit of weight" }
-    text +=
-      isSample ? "; each share is a fraction of the whole key space\n\n" : ", \(keysText)\n\n"
-    text += table.text
+    let stored = stored(before, counts: tally.replicaCounts)
+    let whole =
+      stored != nil && before.scheme != .ring
+      ? counted(tally.count, "generated key") : "the whole key space"
+    text += isSample ? "; each share is a fraction of \(whole)\n" : ", \(keysText)\n"
+    if stored != nil {
+      let replicas = counted(min(tally.replicas, before.nodes.count), "replica")
+      text += "each key has \(replicas), and a node's share counts all that it stores\n"
+    }
+    text += "\n" + table(stored).text
     if let spread {
-      text += "\nratio of actual to target share: standard deviation \(formatted(spread.deviation))"
+      text += "\nratio of actual to target share: "
+      if let spread = stored?.spread {
+        text += "standard deviation \(formatted(spread.deviation)), largest "
+        text += "\(formatted(spread.largest))\nas first owner: "
+      }
+      text += "standard deviation \(formatted(spread.deviation))"
       if let expectedDeviation { text += " (expected \(formatted(expectedDeviation)))" }
       text += ", largest \(formatted(spread.largest))\n"
     }
@@ -75,18 +99,21 @@ struct RingReport {
       + (tally.lines > tally.count ? " on \(counted(tally.lines, "line"))" : "")
   }
 
-  private var table: TextTable {
+  private func table(_ stored: ReplicaShares?) -> TextTable {
     var head = ["node", "weight", "share", "target", "share / target"]
+    if stored != nil { head.append("as first owner") }
     if !isSample { head += ["keys", "replicas"] }
     if tally.bounded != nil { head.append("capacity") }
     var table = TextTable(head)
     for (index, node) in before.nodes.enumerated() {
-      let wanted = Double(node.weight) / Double(before.weight)
-      let share = hasAny ? amounts[index] / total : nil
+      let wanted = stored?.targets[index] ?? Double(node.weight) / Double(before.weight)
+      let owned = hasAny ? amounts[index] / total : nil
+      let share = stored?.shares[index] ?? owned
       var row = [
         node.name, "\(node.weight)", percent(share), percent(wanted),
         share.map { formatted($0 / wanted) } ?? "-",
       ]
+      if stored != nil { row.append(percent(owned)) }
       if !isSample {
         row += [tally.owned[index], tally.replicaCounts[index]].map(NumberFormat.count)
       }
@@ -123,34 +150,33 @@ struct RingReport {
       NumberFormat.count(moves.replicasMoved),
       percent(Double(moves.replicasMoved) / Double(moves.replicas)), "",
     ])
-    return "\n" + words("join", names.joined) + words("leave", names.left)
+    return "\n" + (joinNumber.map { $0.text + "\n" } ?? "") + words("join", names.joined)
+      + words("leave", names.left)
       + words("change weight", reweighted) + words("move to the end of the list", reordered) + "\n"
-      + tableAfter(after).text + "\n" + (caveat(after).map { "\($0)\n\n" } ?? "") + table.text
+      + tableAfter(after).text + "\n" + (caveat.map { "\($0)\n\n" } ?? "") + table.text
   }
 
   /// Each node's share after the change.
   private func tableAfter(_ after: Placement) -> TextTable {
-    var table = TextTable(["afterward", "weight", "share", "target"])
+    let stored = stored(after, counts: tally.replicaCountsAfter)
+    var table = TextTable(
+      ["afterward", "weight", "share", "target"] + (stored == nil ? [] : ["as first owner"]))
     for (index, node) in after.nodes.enumerated() {
-      table.append([
-        node.name, "\(node.weight)",
-        percent(isSample ? after.shares[index] : share(tally.ownedAfter[index])),
-        percent(Double(node.weight) / Double(after.weight)),
-      ])
+      let owned = isSample ? after.shares[index] : share(tally.ownedAfter[index])
+      let shares =
+        stored.map { [$0.shares[index], $0.targets[index], owned] }
+        ?? [owned, Double(node.weight) / Double(after.weight)]
+      table.append([node.name, "\(node.weight)"] + shares.map(percent))
     }
     return table
   }
 
   /// What the reader must know to apply the moves to the real system.
-  private func caveat(_ after: Placement) -> String? {
+  private var caveat: String? {
     switch product {
     case .redisSlots:
-      let shares = Dictionary(uniqueKeysWithValues: zip(after.nodes.map(\.name), after.shares))
-      let surplus = zip(before.nodes, before.shares).reduce(0) {
-        $0 + max(0, $1.1 - (shares[$1.0.name] ?? 0))
-      }
-      return "The slots are divided anew, in order. `redis-cli --cluster rebalance` moves only the "
-        + "surplus, \(percent(surplus)) of them."
+      return "Each node gives up only its surplus slots, as with `redis-cli --cluster rebalance`. "
+        + "Which node gets which of them can differ."
     case .kafka:
       return "Kafka moves no records: only a key's new records go to its new partition."
         + (names.left.isEmpty ? "" : " It can't remove a partition from a topic.")
@@ -202,6 +228,7 @@ struct RingReport {
   // MARK: JSON
 
   var json: JSONValue {
+    let stored = stored(before, counts: tally.replicaCounts)
     var fields: [(String, JSONValue)] = [
       ("scheme", .string(schemeName)),
       ("vnodes", before.scheme == .ring ? .integer(virtualNodes) : .null),
@@ -213,6 +240,7 @@ struct RingReport {
               ("name", .string(node.name)), ("weight", .integer(node.weight)),
               ("share", .number(before.shares[index])),
               ("wanted", .number(Double(node.weight) / Double(before.weight))),
+              ("replica_share", .number(stored?.shares[index])),
             ])
           })
       ),
@@ -222,6 +250,8 @@ struct RingReport {
           ("deviation", .number(spread?.deviation)),
           ("expected_deviation", .number(expectedDeviation)),
           ("largest", .number(spread?.largest)),
+          ("replica_deviation", .number(stored?.spread.deviation)),
+          ("replica_largest", .number(stored?.spread.largest)),
         ])
       ),
     ]
@@ -246,4 +276,24 @@ struct RingReport {
       ("reweighted", .strings(reweighted)),
     ])
   }
+}
+
+/// The share of the keys that each node stores, as nodetool's "Owns (effective)" shows it.
+private struct ReplicaShares {
+  let shares: [Double]
+  /// The shares in proportion to the weights, except that no node can store a key twice.
+  private(set) var targets: [Double]
+
+  init(_ shares: [Double], of nodes: [PlacementNode], replicas: Int) {
+    (self.shares, targets) = (shares, shares)
+    var left = Double(min(replicas, nodes.count))
+    var weight = nodes.reduce(0) { $0 + $1.weight }
+    for (index, node) in nodes.enumerated().sorted(by: { $0.1.weight > $1.1.weight }) {
+      targets[index] = min(1, left * Double(node.weight) / Double(weight))
+      left -= targets[index]
+      weight -= node.weight
+    }
+  }
+
+  var spread: ShareSpread { ShareSpread(shares, weights: targets.map { Int($0 * 1e12) }) }
 }

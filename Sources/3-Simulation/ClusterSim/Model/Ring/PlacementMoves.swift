@@ -81,6 +81,11 @@ public struct PlacementMoves: Sendable {
       return 1 - sameByRemainder(WeightedSlots(old.nodes), WeightedSlots(new.nodes), before)
     case .jump:
       return 1 - sameByJump(WeightedSlots(old.nodes), WeightedSlots(new.nodes), before)
+    case .range where new.hash != nil:
+      // Hash slots are rebalanced, so a node only gains or only loses.
+      return zip(new.shares, before).reduce(0) {
+        $0 + max(0, $1.0 - ($1.1 < 0 ? 0 : old.shares[$1.1]))
+      }
     case .range: return 1 - sameByOverlap(old.shares, new.shares, before)
     }
   }

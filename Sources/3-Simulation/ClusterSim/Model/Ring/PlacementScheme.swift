@@ -65,10 +65,12 @@ public struct Placement: Sendable {
   ///     names.
   ///   - hash: with `ketama` and `modulo`, places keys as twemproxy does. With `range`, divides
   ///     hash slots instead of names, as Redis Cluster does.
+  ///   - previous: the placement before a change of nodes. Only hash slots depend on it, because
+  ///     they are rebalanced instead of being divided anew.
   /// - Throws: `ParseError` for no nodes, too many, the same name twice, or a weight out of range.
   public init(
     _ scheme: PlacementScheme, nodes: [PlacementNode], virtualNodes: Int = 64,
-    keys: KeyInterner? = nil, hash: KeyHash? = nil
+    keys: KeyInterner? = nil, hash: KeyHash? = nil, previous: Placement? = nil
   ) throws(ParseError) {
     try Self.check(nodes, weights: scheme == .ketama ? 1...1_000_000 : 1...64)
     self.scheme = scheme
@@ -85,7 +87,9 @@ public struct Placement: Sendable {
     case .ketama: table = KetamaPlacement(nodes, hash: hash)
     case .modulo: table = ModuloPlacement(nodes, hash: hash)
     case .range:
-      if let hash {
+      if let previous, let slots = previous.table as? HashSlotPlacement {
+        table = HashSlotPlacement(nodes, rebalancing: slots, of: previous.nodes)
+      } else if let hash {
         table = HashSlotPlacement(nodes, hash: hash)
       } else if let keys, keys.count > 0 {
         table = RangePlacement(nodes, keys: keys)
@@ -118,6 +122,12 @@ public struct Placement: Sendable {
     var list: [Int] = []
     key.withUTF8 { owners(of: KeyBytes($0), count: count, into: &list) }
     return list
+  }
+
+  /// The exact share of the key space of which each node stores one of `count` replicas. Nil for
+  /// any scheme but `ring`.
+  public func replicaShares(count: Int) -> [Double]? {
+    (table as? RingPlacement)?.replicaShares(count: count)
   }
 
   private static func check(

@@ -2,7 +2,7 @@
 package struct RingTally {
   package let before: Placement
   package let after: Placement?
-  private let replicas: Int
+  package let replicas: Int
   package private(set) var bounded: BoundedLoads?
   private var boundedAfter: BoundedLoads?
   /// `placed` holds each key's owner before nodes are added or removed, and `placedAfter` holds its
@@ -23,6 +23,8 @@ package struct RingTally {
   /// The number of replicas that each node holds in the original placement, before any nodes are
   /// added or removed.
   package private(set) var replicaCounts: [Int]
+  /// The number of replicas that each node of `after` holds.
+  package private(set) var replicaCountsAfter: [Int]
   package private(set) var moves: PlacementMoves?
   /// The owners of the last key assigned, as indices into `names`.
   package private(set) var owners: [Int] = []
@@ -39,7 +41,7 @@ package struct RingTally {
     self.replicas = replicas
     owned = Array(repeating: 0, count: before.nodes.count)
     ownedAfter = Array(repeating: 0, count: after?.nodes.count ?? 0)
-    replicaCounts = owned
+    (replicaCounts, replicaCountsAfter) = (owned, ownedAfter)
     names = before.nodes.map { Array($0.name.utf8) }
     namesAfter = after?.nodes.map { Array($0.name.utf8) } ?? []
     if let after { moves = PlacementMoves(from: before, to: after) }
@@ -84,6 +86,7 @@ package struct RingTally {
     owned[owners[0]] += 1
     if let owner = ownersAfter.first { ownedAfter[owner] += 1 }
     for node in owners { replicaCounts[node] += 1 }
+    for node in ownersAfter { replicaCountsAfter[node] += 1 }
     moves?.record(owners, ownersAfter)
   }
 
