@@ -93,6 +93,9 @@ public struct KeyLayout: Sendable {
   public init(
     _ start: [[UInt8]], column: String? = nil, choices: FieldChoices = FieldChoices()
   ) throws(ColumnError) {
+    if column == nil, let statistics = ServerStatistics(start) {
+      throw ColumnError(message: statistics.problem)
+    }
     try self.init(detecting: start, column: column, choices)
     for (number, line) in zip(1..., start) where example == nil && description != nil {
       guard let key = entry(in: line[...], number: number)?.keys.first else { continue }

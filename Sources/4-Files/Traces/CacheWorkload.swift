@@ -125,6 +125,12 @@ package struct CacheWorkload {
         + "as the whole object, so a read of another byte range is a hit here."
   }
 
-  /// Sentences on what was assumed. Empty if the trace has no operations.
-  package var assumptions: [String] { [assumption, partialNote].compactMap { $0 } }
+  /// Sentences on what was assumed.
+  package var assumptions: [String] {
+    let expiry =
+      redis == nil
+      ? "Nothing expires, so a cache with a TTL can have fewer hits."
+      : "Nothing expires, unless a command in the trace gives it a TTL."
+    return [assumption, partialNote, expiry].compactMap { $0 }
+  }
 }

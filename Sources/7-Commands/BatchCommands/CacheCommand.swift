@@ -10,6 +10,9 @@ extension Option {
     "eviction policies to compare (default lru,fifo,lfu,clock,sieve,s3fifo)")
   public static let sizes = Option(
     "size", value: "LIST", "cache sizes to compare, in objects (default 100,1000)")
+  static let target = Option(
+    "target", value: "SHARE",
+    "find the smallest size at which the first policy reaches this hit ratio, such as 90%")
   static let bits = Option("bits", "print one letter per read: H for a hit, M for a miss")
   static let fill = Option(
     "fill", "let every miss fill the cache, for a recording of a Redis that was already warm")
@@ -23,7 +26,9 @@ extension Command {
   public static let cache = Command(
     "cache", operands: "TRACE", count: 1...1,
     "Replays a request trace to compare eviction policies with the optimal policy",
-    options: [.policies, .sizes, .column, .hostField, .statusField, .fill, .bits, .textOrJSON],
+    options: [
+      .policies, .sizes, .target, .column, .hostField, .statusField, .fill, .bits, .textOrJSON,
+    ],
     notes: """
       TRACE is a file with one key per line, or - for standard input. It can also be the output of \
       `redis-cli monitor`, a web server's access log, or a table such as CSV or psql output \
@@ -65,7 +70,9 @@ enum ComparedPolicy: Equatable, Sendable {
 /// Implements `clustertop cache`.
 private struct CacheCommand {
   private let policies: [ComparedPolicy]
+  /// Empty if the table is to show the size that `target` needs.
   private let sizes: [Int]
+  private let target: Double?
   private let path: String
   private let column: String?
   private let choices: FieldChoices
@@ -78,7 +85,12 @@ private struct CacheCommand {
     policies = try Self.policies(arguments.text(.policies))
     wantsBits = arguments.has(.bits)
     fills = arguments.has(.fill)
-    sizes = try Self.sizes(arguments.text(.sizes) ?? (wantsBits ? "100" : "100,1000"))
+    target = try arguments.share(.target)
+    if let list = arguments.text(.sizes) {
+      sizes = try Self.sizes(list)
+    } else {
+      sizes = target != nil ? [] : wantsBits ? [100] : [100, 1000]
+    }
     path = arguments.operands[0]
     column = arguments.text(.column)
     isJSON = arguments.wantsJSON
@@ -86,6 +98,7 @@ private struct CacheCommand {
       host: arguments.text(.hostField), status: arguments.text(.statusField),
       showsValues: !isJSON && FileDescriptor.standardOutput.isTerminal
         && FileDescriptor.standardError.isTerminal)
+    if wantsBits && target != nil { throw Failure("--bits can't be combined with --target") }
     if wantsBits && (policies.count > 1 || sizes.count > 1) {
       throw Failure("--bits needs exactly one policy and one size")
     }
@@ -157,17 +170,26 @@ private struct CacheCommand {
     var report = empty
     let trace = report.workload.trace
     let optimum = BeladyOptimum(trace)
-    let plays = sizes.count * (policies.count { $0 != .optimum } + 1)
+    // A bisection takes one replay for each binary digit of the number of keys.
+    let probes = target == nil ? 0 : Int.bitWidth - trace.keyCount.leadingZeroBitCount + 1
+    let plays = probes + max(1, sizes.count) * (policies.count { $0 != .optimum } + 1)
     let reads = Double(max(1, plays * trace.readCount))
     var bar = ProgressBar("replaying")
-    let watch = ReplayWatch { bar.show(Double($0) / reads) }
-    for size in sizes {
-      let best = optimum.replay(capacity: size, each: watch.each)
+    let watch = ReplayWatch { bar.show(min(1, Double($0) / reads)) }
+    func replay(_ policy: ComparedPolicy, size: Int) -> Int {
+      guard StopSignal.pending == nil else { return 0 }
+      return switch policy {
+      case .online(let online): trace.replay(online, capacity: size, each: watch.each)
+      case .optimum: optimum.replay(capacity: size, each: watch.each)
+      }
+    }
+    if let target {
+      report.target = TargetSize(target, policy: policies[0], trace: trace, hits: replay)
+    }
+    for size in sizes.isEmpty ? [report.target?.size ?? max(1, trace.keyCount)] : sizes {
+      let best = replay(.optimum, size: size)
       for policy in policies {
-        var hits = best
-        if case .online(let online) = policy {
-          hits = trace.replay(online, capacity: size, each: watch.each)
-        }
+        let hits = policy == .optimum ? best : replay(policy, size: size)
         report.rows.append(.init(policy: policy.name, size: size, hits: hits, best: best))
       }
     }

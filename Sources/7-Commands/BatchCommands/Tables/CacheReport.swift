@@ -19,6 +19,7 @@ struct CacheReport {
   /// Why the keys may not be the right ones.
   let warnings: [String]
   var rows: [Row] = []
+  var target: TargetSize?
 
   private var source: String? { layout?.description }
 
@@ -67,7 +68,7 @@ struct CacheReport {
     if let example = layout?.example {
       lines.append("  key \(example.key) is from line \(example.number): \(example.line)")
     }
-    lines += operations + assumptions
+    lines += operations + assumptions + (target.map { ["", $0.text] } ?? [])
     return lines.joined(separator: "\n") + "\n\n" + table.text
   }
 
@@ -126,6 +127,8 @@ struct CacheReport {
             ])
           })
       ),
+      ("target", .number(target?.target)),
+      ("target_size", target?.size.map { .integer($0) } ?? .null),
     ])
   }
 }

@@ -139,6 +139,17 @@ extension Arguments {
     return value
   }
 
+  /// Returns a value such as `90%` or `0.9` as a share. Throws `Failure` unless it is above 0 and at
+  /// most 1.
+  public func share(_ option: Option) throws(Failure) -> Double? {
+    guard let text = text(option) else { return nil }
+    let value = text.hasSuffix("%") ? Double(text.dropLast()).map { $0 / 100 } : Double(text)
+    guard let value, value > 0, value <= 1 else {
+      throw invalidValue(option, text, "a share above 0% and up to 100%, such as 90% or 0.9")
+    }
+    return value
+  }
+
   /// Returns the option's value as a duration. Throws `Failure` if it is invalid or out of `range`.
   public func duration(_ option: Option, in range: ClosedRange<SimDuration>) throws(Failure)
     -> SimDuration?
