@@ -46,32 +46,47 @@ public struct Scenario: Equatable, Sendable {
   /// may refer to these.
   public var names: ActionNames { ActionNames(of: configuration) }
 
-  /// The settings that differ from their defaults but have no effect, each with the reason. A
+  /// The settings that ever differ from their defaults but have no effect, each with the reason. A
   /// setting is left out if an action of the file, or its lesson, may still give it one.
   public var ignoredSettings: [(setting: SettingDefinition, reason: String)] {
     guard lesson == nil, review == nil, onCall == nil, recording == nil else { return [] }
     var defaults = Settings()
     defaults.membership.suspectAfter = configuration.defaultSuspectAfter
     var phases = [configuration.settings]
-    var addsMachines = false
+    var (addsMachines, joins) = (false, false)
     for planned in configuration.actions {
       if case .add = planned.action { addsMachines = true }
+      if case .join = planned.action { joins = true }
       guard case .set(let path, let value) = planned.action else { continue }
       var changed = phases[phases.count - 1]
       if (try? changed.set(path, to: value)) != nil { phases.append(changed) }
     }
     return SettingCatalog.all.compactMap { setting in
-      if setting.path == "ring.vnodes", configuration.hasGivenRing,
-        setting.get(phases[0]) != setting.get(defaults)
-      {
+      guard phases.contains(where: { setting.get($0) != setting.get(defaults) }) else { return nil }
+      if setting.path == "ring.vnodes", configuration.hasGivenRing {
         return (setting, "not with the nodes' `tokens`")
       }
       // A tier's first machine switches it on.
       let isOfTier = setting.path.hasPrefix("cache.") || setting.path.hasPrefix("path.")
-      guard setting.get(phases[0]) != setting.get(defaults), !(addsMachines && isOfTier),
-        phases.allSatisfy({ setting.ignored(in: $0) != nil })
-      else { return nil }
-      return setting.ignored(in: phases[0]).map { (setting, $0) }
+      let reasons = phases.map {
+        setting.ignored(in: $0) ?? (addsMachines || joins ? nil : ignoredByLayout(setting, in: $0))
+      }
+      guard !(addsMachines && isOfTier), !reasons.contains(nil) else { return nil }
+      return reasons[0].map { (setting, $0) }
+    }
+  }
+
+  /// Returns why the setting has no effect on so small a cluster, or nil if it may have one.
+  private func ignoredByLayout(_ setting: SettingDefinition, in settings: Settings) -> String? {
+    let peers = configuration.nodes.count - 1
+    let defaults = Settings().membership
+    return switch setting.path {
+    case "membership.packet" where peers < min(settings.membership.packet, defaults.packet):
+      "all nodes fit in one message"
+    case "cache.invalidate"
+    where configuration.locations.count == 1 && settings.cache.invalidate != .none:
+      "with one data center, own is the same as all"
+    default: nil
     }
   }
 

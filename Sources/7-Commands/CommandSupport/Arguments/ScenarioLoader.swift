@@ -35,7 +35,7 @@ public enum ScenarioLoader {
 
   /// Warns on standard error about each `PATH=VALUE` override that is ignored, or has a surprising
   /// effect, in any of the scenarios. If the user wrote the scenario (`isUserDefined`), the
-  /// settings in the scenario file get the same warnings.
+  /// settings in the scenario file get the same warnings. Those that its actions set always do.
   public static func noteIgnored(
     _ changes: [String], _ scenarios: [Scenario], isUserDefined: Bool = false
   ) {
@@ -49,9 +49,13 @@ public enum ScenarioLoader {
         messages.append("\(path) has no effect here: \(ignored)")
       }
       let paths = changes.map { String($0.prefix { $0 != "=" }) }
-      for (setting, reason) in isUserDefined ? scenario.ignoredSettings : []
-      where !paths.contains(where: { SettingCatalog.find($0)?.path == setting.path }) {
-        messages.append("\(setting.path) has no effect here: \(reason)")
+      let planned = scenario.configuration.actions.compactMap { planned -> String? in
+        if case .set(let path, _) = planned.action { path } else { nil }
+      }
+      for (setting, reason) in scenario.ignoredSettings {
+        let given = paths.first { SettingCatalog.find($0)?.path == setting.path }
+        guard isUserDefined || given != nil || planned.contains(setting.path) else { continue }
+        messages.append("\(given ?? setting.path) has no effect here: \(reason)")
       }
       for warning in scenario.configuration.warnings
       where isUserDefined || paths.contains(where: warning.paths.contains) {

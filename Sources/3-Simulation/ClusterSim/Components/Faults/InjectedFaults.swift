@@ -141,7 +141,8 @@ extension InjectedFaults {
     // The counts in `world.census` already include `observer`, so a total of 1 means that it is the
     // first node to suspect `subject`.
     if world.census.suspecting(subject) + world.census.believingDead(subject) == 1 {
-      world.note(.membership, subject, .suspected(by: world.name(observer)))
+      let detector = world.settings.membership.detector
+      world.note(.membership, subject, .suspected(by: world.name(observer), detector: detector))
     }
     var expected = false
     for index in activeFaults.indices

@@ -1,7 +1,7 @@
 /// A logged event that often happens to several hosts at once, so that one line can name them all.
 public struct HostEvent: Sendable, Equatable {
   public enum Kind: Sendable, Equatable {
-    case suspected(by: String)
+    case suspected(by: String, detector: Settings.Detector)
     case declaredDead(by: String)
     /// The observer is nil if every running node has seen the host.
     case seenAlive(by: String?)
@@ -15,7 +15,8 @@ public struct HostEvent: Sendable, Equatable {
   public var text: String {
     let names = hosts.joined(separator: ", ")
     return switch kind {
-    case .suspected(let observer): "\(observer) suspects \(names): no heartbeats"
+    case .suspected(let observer, let detector):
+      "\(observer) suspects \(names): no \(detector == .swim ? "ack to a ping" : "heartbeats")"
     case .declaredDead(let observer): "\(observer) declares \(names) dead"
     case .seenAlive(let observer):
       "\(observer ?? "every running node") sees \(names) as alive again"

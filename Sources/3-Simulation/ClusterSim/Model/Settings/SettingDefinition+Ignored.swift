@@ -119,11 +119,18 @@ extension SettingDefinition {
       ], .setting("membership.detector", ["phi"])
     ),
     (
-      [
-        "membership.suspect_after", "membership.dead_after", "membership.confirmers",
-        "membership.watch_connections",
-      ],
+      ["membership.phi_min_deviation", "membership.phi_pause"],
+      .setting("membership.phi_model", ["normal"])
+    ),
+    (
+      ["membership.suspect_after", "membership.dead_after", "membership.watch_connections"],
       .setting("membership.detector", ["heartbeat"])
+    ),
+    (
+      [
+        "membership.gossip_interval", "membership.fanout", "membership.packet",
+        "membership.confirmers",
+      ], .not("membership.detector", "swim")
     ),
     (
       [
@@ -133,6 +140,7 @@ extension SettingDefinition {
       ], .setting("cache.enabled", ["true"])
     ),
     (["cache.bound"], .not("cache.servers", "1")),
+    (["cache.coalesce"], .not("cache.mode", "cache-aside")),
     (
       [
         "path.web.workers", "path.web.queue", "path.web.service", "path.web.timeout",
@@ -166,6 +174,7 @@ extension SettingDefinition {
       ], .not("client.retries", "0")
     ),
     (["cache.flush_interval", "cache.dirty_limit"], .setting("cache.mode", ["write-back"])),
+    (["cache.flush_interval"], .not("cache.dirty_limit", "0")),
     (["workload.zipf_theta"], .setting("workload.distribution", ["zipf"])),
     (
       ["workload.users_share", "workload.orders_share"],
