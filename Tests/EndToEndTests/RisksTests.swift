@@ -9,6 +9,23 @@ struct RisksTests {
     #expect((1...4).contains(Double(seconds)!), "\(output)")
   }
 
+  /// A data center that returns after its hints have run out serves old data until a repair. However
+  /// long it was away, the verdict says so. With hints for the whole outage, its reads are soon fresh.
+  @Test(arguments: [60, 200])
+  func staleReads_thatOutlastTheFault_areInTheVerdict(_ seconds: Int) {
+    let outcome = Program.shell(
+      """
+      "$CT" new --kind cassandra --nodes a=3,b=3 --replicas a=3,b=3 --read local_quorum --write local_quorum > c.yaml
+      for window in 5s 1h; do
+        "$CT" risks c.yaml --fail 'outage b, wait \(seconds)s, heal' --set workload.rate=100 --set storage.hint_window=$window > r
+        head -1 r
+      done
+      """)
+    let verdicts = outcome.output.split(separator: "\n")
+    #expect(verdicts.first?.contains("of reads are stale from \(seconds)s") == true, "\(outcome)")
+    #expect(verdicts.last?.contains("at least") == false, "\(outcome)")
+  }
+
   /// The reference is a run in which the scenario plans the same actions. They are timed between two
   /// heartbeats, because a planned action comes before the other events of its instant.
   @Test func wait_delaysTheLaterActions() throws {

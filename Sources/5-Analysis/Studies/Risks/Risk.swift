@@ -107,7 +107,7 @@ public struct Risk: Equatable, Sendable {
     public let record: OutcomeRecord
     /// Nil if clients don't notice the failure.
     public internal(set) var worstHarm: WorstHarm?
-    /// The stale reads, if they outnumber or outlast the requests that `worstHarm` is about.
+    /// The stale reads, if they outlast the fault, or outnumber or outlast the requests of `worstHarm`.
     public internal(set) var staleReads: WorstHarm?
     /// The outcomes of the requests that began in each second of the trial.
     public internal(set) var seconds: [Outcomes] = []

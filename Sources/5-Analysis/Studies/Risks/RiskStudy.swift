@@ -323,9 +323,10 @@ public struct RiskStudy {
         slices[index] = Outcomes()
       }
     }
-    func worstHarm(among kinds: Harm.Kind...) -> WorstHarm? {
+    func worstHarm(among kinds: Harm.Kind..., lastAction: Int = 0) -> WorstHarm? {
       WorstHarm(
-        slices, span: cost.span, usual: usual, recoveryTime: cost.recoveryTime, among: kinds,
+        slices, span: cost.span, usual: usual, recoveryTime: cost.recoveryTime,
+        lastAction: lastAction, among: kinds,
         isRising: outage?.isRising == true, dropsPackets: cost.dropsPackets)
     }
     trial.cost!.seconds = stride(from: 0, to: slices.count, by: HarmSeries.second).map {
@@ -333,11 +334,20 @@ public struct RiskStudy {
     }
     trial.cost!.isHarmedAnyway = usual.share(harm) >= Diagnosis.failingThreshold
     trial.cost!.worstHarm = worstHarm(among: .failedOrWaited, .stale)
-    guard let first = trial.cost!.worstHarm, first.kind != .stale,
-      let stale = worstHarm(among: .stale), stale.kind == .stale
+    let lastAction = Diagnosis.slice(at: risks[trial.index].schedule(from: .zero).last!.at)
+    guard trial.cost!.worstHarm?.kind != .stale,
+      let stale = worstHarm(among: .stale, lastAction: lastAction), stale.kind == .stale
     else { return }
+    guard let first = trial.cost!.worstHarm else {
+      trial.cost!.worstHarm = stale
+      return
+    }
     let all = trial.slices.reduce(Outcomes(), +)
-    if stale.end?.kind == .stale && first.until != nil || all.stale > all.failed + all.waited {
+    let staleEnd = stale.until ?? stale.observed
+    let outlasts =
+      stale.end?.kind == .stale && first.until != nil
+      || lastAction > 0 && staleEnd > OutcomeRecord.slice * (lastAction + HarmSeries.second)
+    if outlasts || all.stale > all.failed + all.waited {
       trial.cost!.staleReads = stale
     }
   }

@@ -74,11 +74,14 @@ extension WorstHarm {
   ///
   /// - Parameters:
   ///   - span: The period after the failure over which a harm must be frequent enough to count.
+  ///   - lastAction: The slice of the last action of a series, such as a heal. Stale reads also count if
+  ///     they are frequent from then on, however long the fault was.
   ///   - kinds: The harms to look for, the gravest first. Slowness comes after all of them.
   ///   - isRising: Whether ever more requests fail even without the failure.
   init?(
     _ slices: [Outcomes], span: SimDuration, usual: Outcomes, recoveryTime: SimDuration?,
-    among kinds: [Harm.Kind], isRising: Bool = false, dropsPackets: Bool = false
+    lastAction: Int = 0, among kinds: [Harm.Kind], isRising: Bool = false,
+    dropsPackets: Bool = false
   ) {
     func series(_ kind: Harm.Kind) -> HarmSeries {
       let swing = dropsPackets ? 0.25 : kind == .stale ? 0.1 : 0.05
@@ -88,6 +91,8 @@ extension WorstHarm {
     let ranges = [all.prefix(Diagnosis.slice(at: .zero + span)), all]
     let frequent = (kinds.map(series) + [slow]).first { series in
       ranges.contains { series.isNoticed(in: $0, isShort: false) }
+        || series.kind == .stale && lastAction > 0
+          && series.isNoticed(in: all.dropFirst(lastAction))
     }
     // A few failures must not hide a slowness that a hundred times as many requests have.
     let isBrief =
