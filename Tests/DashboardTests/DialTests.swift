@@ -90,6 +90,60 @@ import Testing
     }
   }
 
+  /// A catalog of 100,000 items, which are read 200 times a second and cached for an hour.
+  private static func catalog(actions: [(Double, Action)] = []) throws -> Simulation {
+    var settings = Settings()
+    (settings.workload.keys, settings.workload.rate, settings.workload.readShare) = (
+      100_000, 200, 1
+    )
+    (settings.cache.capacity, settings.cache.ttl) = (10_000, .seconds(3600))
+    var cluster = try Simulation(
+      ClusterConfiguration(
+        name: "catalog", locations: [.init(name: "dc")],
+        nodes: (1...3).map { .init(name: "n\($0)", location: "dc") }, settings: settings,
+        actions: actions.map { TimedAction(at: .zero + .seconds($0), action: $1) }))
+    cluster.run(until: .zero + .seconds(3))
+    return cluster
+  }
+
+  /// The expected ratios are those of an LRU simulation that shares no code with this program.
+  @Test func size_ofACacheThatFillsSlowly_isForTheLongRun() throws {
+    let cluster = try Self.catalog()
+    let (dial, _) = try Self.dial("cache.capacity", cluster)
+    #expect(dial.scope == "in the long run")
+    #expect(dial.rows.map(\.name) == ["hit ratio", "database reads/s", "objects in memory"])
+    for (figures, expected) in zip(Self.measure(dial, cluster).suffix(3), [0.72, 0.85, 0.91]) {
+      #expect(abs(try #require(figures[0].value) - expected) < 0.02)
+      #expect(abs(try #require(figures[1].value) - 200 * (1 - expected)) < 4)
+    }
+  }
+
+  @Test func size_withoutAForecast_marksTheCachesThatAreStillFilling() throws {
+    let cluster = try Self.catalog(actions: [(500, .kill(host: "n1"))])
+    let (dial, _) = try Self.dial("cache.capacity", cluster)
+    #expect(dial.scope == "after 60s")
+    let marks = Self.measure(dial, cluster).map { $0[0].text.hasSuffix("so far") }
+    #expect(marks == [false, false, true, true, true])
+  }
+
+  @Test func cacheZoom_whileFilling_addsTheLongRunInTheBackground() throws {
+    var cluster = try Self.catalog()
+    var state = AppState()
+    state.focus = .cache
+    let cache = DrawCache()
+    func screen() -> String {
+      var canvas = Canvas(width: 80, height: 24)
+      cache.forksAdvanced()
+      Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+      return canvas.grid.text
+    }
+    #expect(screen().contains("so far; still filling."))
+    while cache.cacheStudy.longRunHitRatio(in: cluster) == nil, cache.advanceZoom(cluster, state) {}
+    #expect(screen().contains("so far; 72% in the long run."))
+    try cluster.inject(.set(path: "cache.capacity", value: "30000"))
+    #expect(screen().contains("so far; still filling."))
+  }
+
   @Test func lease_dependsOnClocks_alsoWhileNobodyLeads() throws {
     var cluster = try Self.cluster(.raft)
     for server in cluster.raftGroups[0].servers.prefix(2) {

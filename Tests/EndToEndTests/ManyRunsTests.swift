@@ -31,6 +31,18 @@ struct ManyRunsTests {
     #expect(wrong.code == 2 && wrong.errors.contains("--vary storage.engine=paxos"))
   }
 
+  /// The smaller cache has just filled, so both have had the same hits so far.
+  @Test func compare_withAFillingCache_givesEveryVariantsLongRun() {
+    let outcome = Program.shell(
+      """
+      echo 'cluster: {nodes: {dc: 3}}
+      workload: {rate: 100, read_share: 100%, keys: 2000, distribution: uniform}
+      cache: {ttl: 180s}' > s.yaml
+      "$CT" compare s.yaml --for 4s --vary cache.capacity=310,2000
+      """)
+    #expect(outcome.output.contains(/in the long run +15\.\d% +(89|90)\.\d%/), "\(outcome)")
+  }
+
   /// `--vary` compares several values at once, as text, Markdown and JSON.
   @Test func compare_severalEngines_haveAColumnEach() {
     let start = "compare partition --for 2s --vary storage.engine=leaderless,multi-primary,raft"

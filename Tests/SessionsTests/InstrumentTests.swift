@@ -23,7 +23,8 @@ import Testing
     let zoom = try Self.text(keys + " 5")
     #expect(zoom.contains("\(panel.1) reads/s ▶ database"), "\(zoom)")
     let ratio = try #require(zoom.firstMatch(of: /cache (\d+%) hit/))
-    #expect(zoom.contains("\(ratio.1) of reads never reach the database"))
+    let sentence = try #require(zoom.firstMatch(of: /(\d+%) (of reads never reach|so far;)/))
+    #expect(sentence.1 == ratio.1)
   }
 
   @Test func ringPreview_namesTheReplicasThatTheValueGives() throws {

@@ -20,6 +20,7 @@ public final class DrawCache {
   let pictures = PictureCache()
   private(set) var dialStudy = DialStudy()
   private(set) var quorumStudy = QuorumStudy()
+  private(set) var cacheStudy = CacheStudy()
   public var heartbeat: HeartbeatSpread? { didSet { pictures.metricsChanged() } }
   public var gossipSpread = GossipSpread()
   /// The number of keys whose replicas differ. It is updated at each metrics sample while the
@@ -31,8 +32,8 @@ public final class DrawCache {
 
   public init() {}
 
-  /// Works for about a millisecond on the quorum's picture, or else on the open dial. Returns false if
-  /// there is nothing to measure.
+  /// Works for about a millisecond on the quorum's picture or the cache's sentence, or else on the open
+  /// dial. Returns false if there is nothing to measure.
   public func advanceZoom(
     _ simulation: Simulation, _ state: AppState, lesson: LessonRunner? = nil, product: String? = nil
   ) -> Bool {
@@ -50,6 +51,9 @@ public final class DrawCache {
         key: state.followedKey, previewing: open?.previewed, in: simulation)
     } else {
       quorumStudy = QuorumStudy()
+    }
+    if progress == .idle, state.isInSpotlight(.cache, lesson) {
+      progress = cacheStudy.advance(in: simulation)
     }
     if progress == .idle { progress = dialStudy.advance(open?.dial, in: simulation) }
     if progress == .foundFigures { pictures.metricsChanged() }

@@ -58,6 +58,7 @@ public final class Scene {
   var usable: [Double] { cache?.usable ?? simulation.locationNames.map { _ in 1 } }
   let pictures: PictureCache
   var dialStudy: DialStudy { cache?.dialStudy ?? DialStudy() }
+  var cacheStudy: CacheStudy { cache?.cacheStudy ?? CacheStudy() }
   var quorumStudy: QuorumStudy { cache?.quorumStudy ?? QuorumStudy() }
   var heartbeat: HeartbeatSpread? { cache?.heartbeat }
   /// The instrument that shows why clients are harmed.

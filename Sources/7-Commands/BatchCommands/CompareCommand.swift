@@ -89,9 +89,22 @@ extension Command {
     }
   }
 
-  /// Runs all scenarios, one per core at a time, and returns their reports in the same order.
+  /// Returns the scenarios' reports. If one has a hit ratio in the long run, the others get theirs
+  /// too, since the measured ratio of a cache that has just filled is mostly that of its warm-up.
   private static func reports(
     _ scenarios: [Scenario], _ length: SimDuration?
+  ) throws(Failure) -> [JSONValue] {
+    var reports = try runAll(scenarios, length, forecastsFilledCache: false)
+    let lacking = reports.indices.filter { !RunReport.hasSettledHitRatio(reports[$0]) }
+    guard (1..<reports.count).contains(lacking.count) else { return reports }
+    let again = try runAll(lacking.map { scenarios[$0] }, length, forecastsFilledCache: true)
+    for (index, report) in zip(lacking, again) { reports[index] = report }
+    return reports
+  }
+
+  /// Runs all scenarios, one per core at a time, and returns their reports in the same order.
+  private static func runAll(
+    _ scenarios: [Scenario], _ length: SimDuration?, forecastsFilledCache: Bool
   ) throws(Failure) -> [JSONValue] {
     var reports: [JSONValue] = []
     StopSignal.watch()
@@ -99,7 +112,7 @@ extension Command {
       var run = try scenarios[job].newRun(for: length)
       while !run.isFinished, StopSignal.pending == nil { run.advance() }
       if let overload = run.simulation.overload { throw run.scenario.failure(overload) }
-      return RunReport.value(run, build: Build.id)
+      return RunReport.value(run, build: Build.id, forecastsFilledCache: forecastsFilledCache)
     } each: { report, _ in
       reports.append(report)
     }

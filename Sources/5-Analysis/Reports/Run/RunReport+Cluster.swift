@@ -2,13 +2,22 @@ import ClusterSim
 import FileFormats
 
 extension RunReport {
-  static func cache(_ simulation: Simulation) -> JSONValue {
-    .object(
+  static func cache(_ simulation: Simulation, forecastsFilled: Bool) -> JSONValue {
+    let isFilling = simulation.isCacheFilling
+    let forecast = isFilling || forecastsFilled ? CacheForecast(simulation) : nil
+    return .object(
       ServerKind.caches.definitions.json(Servers(simulation, simulation.cacheServers)) + [
         ("writes_lost", .integer(simulation.writesLostWithCaches)),
         ("overflowed", .integer(simulation.cacheOverflows)),
+        ("still_filling", .bool(isFilling)),
+        ("settled_hit_ratio", .number(forecast?.finished().hitRatio)),
         ("servers", servers(.caches, simulation) { outlook(ofCache: $0, simulation) }),
       ])
+  }
+
+  /// Whether a report made by `value` has a hit ratio for the long run.
+  public static func hasSettledHitRatio(_ report: JSONValue) -> Bool {
+    report["cache"]?["settled_hit_ratio"] != .null
   }
 
   /// Returns JSON fields with the measured, optimal and predicted hit ratios for a cache server's

@@ -177,7 +177,19 @@ extension RunReport {
       .map { "\($0.name) \(NumberFormat.count(metrics.total.failures($0)))" }
     return table.lines + [
       "  failures: " + (reasons.isEmpty ? "none" : reasons.joined(separator: ", "))
-    ] + retries(metrics.total)
+    ] + retries(metrics.total) + filling(simulation)
+  }
+
+  private static func filling(_ simulation: Simulation) -> [String] {
+    guard simulation.isCacheFilling else { return [] }
+    let soFar =
+      "  hits: the cache is still filling: "
+      + "\(NumberFormat.percent(simulation.metrics.total.hitRatio)) so far"
+    guard let figures = CacheForecast(simulation)?.finished() else { return [soFar] }
+    return [
+      soFar + "; \(NumberFormat.percent(figures.hitRatio)) in the long run",
+      "        (the same workload through the cache alone, over whole TTLs after the first)",
+    ]
   }
 
   private static func retries(_ clientMetrics: ClientMetrics) -> [String] {

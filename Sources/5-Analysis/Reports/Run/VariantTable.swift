@@ -87,7 +87,7 @@ public struct VariantTable {
     if runs.contains(where: { $0.report["clients"]?["stalled"] != .integer(0) }) {
       rows.append(waiting)
     }
-    rows += phases()
+    rows += phases() + hitRatios()
     rows += Self.metrics.map { row($0) }
     if runs.contains(where: { $0.report["items"]?["acknowledged"] ?? .integer(0) != .integer(0) }) {
       rows.append(
@@ -100,6 +100,24 @@ public struct VariantTable {
     }
     rows.append(Row(label: "messages/operation", cells: runs.map { Self.messages($0.report) }))
     return rows
+  }
+
+  /// The rows that appear only if some variant has a cache.
+  private func hitRatios() -> [Row] {
+    guard runs.contains(where: { $0.report["settings"]?["cache.enabled"] == .bool(true) }) else {
+      return []
+    }
+    let measured = row(RowDefinition(label: "hit ratio", path: "clients.hit_ratio", unit: .share))
+    let areFilling = runs.map { $0.report["cache"]?["still_filling"] == .bool(true) }
+    guard areFilling.contains(true) else { return [measured] }
+    let longRun = zip(runs, areFilling).map { run, isFilling in
+      let ratio = run.report["cache"]?["settled_hit_ratio"]
+      return isFilling && ratio == .null ? "still filling" : Self.text(ratio, .share)
+    }
+    return [
+      Row(label: "hit ratio so far", cells: measured.cells),
+      Row(label: "  in the long run", cells: longRun),
+    ]
   }
 
   /// Whether the availability of reads and that of writes are more than 5 points apart.

@@ -10,6 +10,8 @@ struct CacheDials {
 
   /// The longest that a fork waits for objects to expire.
   private static let maxWait = SimDuration.seconds(60)
+  /// After this many reads for each object that fits, a cache is full, or hardly misses any more.
+  private static let readsToFill = 30.0
 
   static func all(_ simulation: Simulation) -> [Dial] {
     let dials = CacheDials(
@@ -42,28 +44,34 @@ struct CacheDials {
     let trade = Trade(
       subject: "A longer TTL", gains: [.init(Self.databaseReads, "spares the database")],
       costs: [.init(age, "keeps a stale value for longer")])
-    return dial(
-      "TTL", trade,
-      Dial.ladder(steps, including: [configured.ttl, now.ttl], size: \.seconds).map {
-        Dial.Value($0 == .seconds(60) ? "60s" : "\($0)", setting: [("cache.ttl", "\($0)")])
-      }, rows: [.p99], then: hasWrites ? lostInvalidations : nil)
+    let values = Dial.ladder(steps, including: [configured.ttl, now.ttl], size: \.seconds).map {
+      Dial.Value($0 == .seconds(60) ? "60s" : "\($0)", setting: [("cache.ttl", "\($0)")])
+    }
+    // With writes, a TTL's cost is stale reads, which only the whole cluster can show.
+    return hasWrites
+      ? dial("TTL", trade, values, rows: [.p99], then: lostInvalidations)
+      : longRunDial("TTL", trade, values, rows: []) ?? dial("TTL", trade, values, rows: [.p99])
   }
 
   private var size: Dial {
     let keys = min(1_000_000, simulation.settings.workload.keys / now.servers)
     let steps = [1, 3, 10, 30, 100].map { max(1, keys * $0 / 100) }
     let objects = Dial.Row("objects in memory", .count) { run in
-      .count(run.end.cacheServers.indices.reduce(0) { $0 + run.end.cache($1).objects })
+      .count(
+        run.longRun?.objects
+          ?? run.end.cacheServers.indices.reduce(0) { $0 + run.end.cache($1).objects })
     }
     let trade = Trade(
       subject: "Room for more keys per server",
       gains: [.init(Self.databaseReads, "spares the database")],
       costs: [.init(objects, "takes more memory")])
-    return dial(
-      "Size", trade,
-      Dial.ladder(steps, including: [configured.capacity, now.capacity], size: Double.init).map {
-        Dial.Value(NumberFormat.count($0), setting: [("cache.capacity", "\($0)")])
-      }, rows: [objects, .p99])
+    let sizes = Dial.ladder(
+      steps, including: [configured.capacity, now.capacity], size: Double.init)
+    let values = sizes.map {
+      Dial.Value(NumberFormat.count($0), setting: [("cache.capacity", "\($0)")])
+    }
+    return longRunDial("Size", trade, values, rows: [objects])
+      ?? dial("Size", trade, values, rows: [objects, .p99])
   }
 
   private var invalidation: Dial {
@@ -130,6 +138,7 @@ struct CacheDials {
       func sum(_ cluster: Simulation) -> Int {
         cluster.cacheServers.indices.reduce(0) { $0 + cluster.cache($1).evictions }
       }
+      if let rate = run.longRun?.evictionsPerSecond { return .count(Int(rate.rounded())) }
       return .rate(sum(run.end) - sum(run.start), seconds: run.seconds)
     }
     let trade = Trade(
@@ -142,9 +151,9 @@ struct CacheDials {
       return value
     }
     let keys = simulation.settings.workload.keys
-    var dial = dial("Policy", trade, values, rows: [evictions, .p99])
-    dial.scope = "LFU never forgets, unlike Redis's"
-    return dial.pointless(
+    var measured = dial("Policy", trade, values, rows: [evictions, .p99])
+    measured.scope = "LFU never forgets, unlike Redis's"
+    return (longRunDial("Policy", trade, values, rows: [evictions]) ?? measured).pointless(
       if: simulation.cacheServers.indices.allSatisfy { simulation.cache($0).capacity >= keys },
       "Every key fits in this cache, so the policy has nothing to evict.")
   }
@@ -197,10 +206,31 @@ struct CacheDials {
       scope: now.ttl > Self.maxWait ? "after 60s" : nil, noEffect: idleness)
   }
 
+  /// A dial whose figures are all for the long run. Nil if a fork can wait for every value's cache
+  /// to fill, or if the cluster has no forecast.
+  private func longRunDial(
+    _ title: String, _ trade: Trade, _ values: [Dial.Value], rows: [Dial.Row]
+  ) -> Dial? {
+    let workload = simulation.settings.workload
+    let reads =
+      workload.totalRate * workload.readShare * Self.maxWait.seconds
+      / Double(simulation.locationNames.count)
+    guard max(configured.ttl, now.ttl) > Self.maxWait, simulation.canForecastCache,
+      values.contains(where: { value in
+        let cache = value.applied(to: simulation.settings).cache
+        let objects = min(workload.keys, cache.capacity * cache.servers)
+        return cache.ttl > Self.maxWait && reads < Self.readsToFill * Double(objects)
+      })
+    else { return nil }
+    return Dial(
+      title: title, trade: trade, values: values,
+      experiments: [.longRun([Self.hitRatio, Self.databaseReads] + rows)], scope: "in the long run")
+  }
+
   /// Why no setting of the cache matters, if none does.
   private var idleness: String? {
     let workload = simulation.settings.workload
-    if workload.rate + workload.greedyRate == 0 || workload.readShare == 0 {
+    if workload.totalRate == 0 || workload.readShare == 0 {
       return "This workload has no reads for a cache to serve."
     }
     let isDown = simulation.cacheServers.allSatisfy { simulation.host($0).state != .up }
@@ -221,17 +251,24 @@ struct CacheDials {
   /// A read that finds its cache down is a miss too.
   private static var hitRatio: Dial.Row {
     Dial.Row("hit ratio", .share, better: .higher) { run in
+      if let ratio = run.longRun?.hitRatio { return .percent(ratio) }
       let clients = run.clients
       let reads =
         clients.cacheHits + clients.cacheMisses + run.end.metrics.caches.bypassed
         - run.start.metrics.caches.bypassed
-      return .percent(reads == 0 ? nil : Double(clients.cacheHits) / Double(reads))
+      var figure = Figure.percent(reads == 0 ? nil : Double(clients.cacheHits) / Double(reads))
+      if reads > 0, run.end.isCacheFilling {
+        figure.text += " so far"
+        figure.remark = "This cache is still filling, so its figures will change."
+      }
+      return figure
     }
   }
 
   private static var databaseReads: Dial.Row {
     Dial.Row("database reads/s", .count) { run in
-      .rate(
+      if let rate = run.longRun?.databaseReadsPerSecond { return .count(Int(rate.rounded())) }
+      return .rate(
         run.end.metrics.caches.databaseReads - run.start.metrics.caches.databaseReads,
         seconds: run.seconds)
     }

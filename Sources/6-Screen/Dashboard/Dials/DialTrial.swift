@@ -13,6 +13,7 @@ struct DialTrial {
   private var settling: Fork?
   private var nextDraw = Instant.zero
   private var running: Fork?
+  private var forecast: CacheForecast?
   private var nextCheck = Instant.zero
   private var finishedExperiments = 0
   /// The figures of each finished draw of the current experiment, and the events that they took.
@@ -64,6 +65,7 @@ struct DialTrial {
     guard settling != nil, (running ?? settling)?.simulation.overload == nil else {
       return finish(experiment.rows.map { _ in .unknown })
     }
+    if experiment.isLongRun { return advanceForecast(experiment) }
     let length = min(duration, Self.longest)
     guard running != nil else {
       if settle() { begin(experiment, for: length) }
@@ -75,6 +77,19 @@ struct DialTrial {
     let end = nextDraw + length
     if nextCheck == end || experiment.isOver?(run) == true { return record(run, of: experiment) }
     nextCheck = min(end, nextCheck + Experiment.checkInterval)
+  }
+
+  private mutating func advanceForecast(_ experiment: Experiment) {
+    if forecast == nil {
+      guard settle() else { return }
+      forecast = CacheForecast(settling!.simulation)
+      if forecast == nil { finish(experiment.rows.map { _ in .unknown }) }
+      return
+    }
+    forecast!.advance()
+    guard let longRun = forecast!.figures else { return }
+    let run = Experiment.Run(start: cluster, end: cluster, settings: settings, longRun: longRun)
+    finish(experiment.rows.map { $0.figure(run) })
   }
 
   /// Returns true once the next draw can begin.

@@ -10,6 +10,8 @@ struct Experiment {
     let settings: Settings
     /// The number of the draw, counted from 0.
     var draw = 0
+    /// What the caches give in the long run. Only a `longRun` experiment has it.
+    var longRun: CacheForecast.Figures?
 
     var seconds: Double { (end.now - start.now).seconds }
 
@@ -47,6 +49,7 @@ struct Experiment {
   /// Whether the figures are known already. This is asked every `checkInterval`.
   let isOver: ((Run) -> Bool)?
   let rows: [Dial.Row]
+  private(set) var isLongRun = false
 
   static let checkInterval = SimDuration.milliseconds(250)
 
@@ -66,6 +69,13 @@ struct Experiment {
   static func computed(_ row: Dial.Row, draws: Draws) -> Experiment {
     var experiment = Experiment(draws: draws, rows: [row])
     experiment.duration = nil
+    return experiment
+  }
+
+  /// Figures that a `CacheForecast` of the fork gives, instead of the fork itself.
+  static func longRun(_ rows: [Dial.Row]) -> Experiment {
+    var experiment = Experiment(rows: rows)
+    experiment.isLongRun = true
     return experiment
   }
 

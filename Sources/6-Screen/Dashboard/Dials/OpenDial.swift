@@ -76,7 +76,8 @@ struct OpenDial {
 
   /// Where the figures come from.
   var source: String {
-    !dial.needsForks
+    if dial.experiments.contains(where: \.isLongRun) { return "the cache alone" }
+    return !dial.needsForks
       ? "computed"
       : reopening.isEmpty ? "measured in what-if runs" : "measured in new clusters and what-if runs"
   }

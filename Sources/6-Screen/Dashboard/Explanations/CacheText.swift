@@ -64,8 +64,16 @@ struct CacheText {
     }
     let spared = Double(recent.hits + recent.coalesced) / Double(recent.hits + recent.misses)
     let share = NumberFormat.percent(min(1, spared), decimals: 0)
-    return [filling ?? .strong("Right now, \(share) of reads never reach the database.")]
+    return [filling ?? .strong("\(share) of reads never reach the database.")]
       + [outage ?? unreachableKeys ?? staleness ?? spike].compactMap { $0 }
+  }
+
+  private var filling: Phrase? {
+    guard scene.simulation.isCacheFilling, !scene.hidesCause else { return nil }
+    let ratio = scene.hidesFigures ? nil : scene.cacheStudy.longRunHitRatio(in: scene.simulation)
+    let outlook = ratio.map { NumberFormat.percent($0) + " in the long run" } ?? "still filling"
+    let soFar = NumberFormat.percent(recent.hitRatio, decimals: 0)
+    return .strong("Hit ratio \(soFar) so far; \(outlook).")
   }
 
   private var outage: Phrase? {
