@@ -109,7 +109,7 @@ public struct LostWrites: Sendable {
   public func latest(ofGroup group: GroupID) -> [LostWrite] { newest.filter { $0.group == group } }
 
   /// The values of all lost writes that are on record, stranded or not.
-  var values: Set<UInt64> { strandedValues.union(counted.values) }
+  public var values: Set<UInt64> { strandedValues.union(counted.values) }
   func isPermanent(_ value: UInt64) -> Bool { counted[value] != nil }
   func cause(of value: UInt64) -> LostWrite.Cause? { counted[value]?.cause }
   func isStranded(_ value: UInt64) -> Bool { strandedValues.contains(value) }
