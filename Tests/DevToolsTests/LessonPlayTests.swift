@@ -50,7 +50,7 @@ import Testing
     switch words[0] {
     case "x": return #expect(dashboard.draw().text.contains("hat would hurt most?"))
     case "Q": return #expect(dashboard.draw().text.contains("Query costs"))
-    case "O": return #expect(dashboard.draw().text.contains("Databases in a simulated"))
+    case "O": return #expect(dashboard.draw().text.contains("In a simulated 40s partition"))
     case "P": dashboard.press(.enter)
     default: break
     }

@@ -21,87 +21,66 @@ import Testing
     }
   }()
 
-  /// What each side got and the writes that were lost, from the history of a separate run.
-  private func expected(_ run: DatabaseComparison.Run) throws -> (
-    sides: [[String: Double]], lost: Int
-  ) {
-    let cluster = try #require(DatabaseComparison.configuration(of: run))
-    #expect(cluster.nodes.map(\.location) == ["east", "west", "west"])
-    let history = try ExportedHistory(cluster, [], until: .zero + .seconds(45))
-    let all = history.requests("requests", in: 5..<45).filter {
-      $0.latency != nil || $0.began <= 44
-    }
-    try #require(all.allSatisfy { Self.isFromEast[$0.began] != nil })
-    let sides = [true, false].map { isEast in all.filter { Self.isFromEast[$0.began] == isEast } }
-    let acknowledged = sides.map { $0.filter { !$0.isRead && !$0.hasFailed && $0.latency != nil } }
-    let shares = zip(sides, acknowledged.reversed()).map { own, others in
-      // Siblings have no order. A read is stale once the other side has acknowledged a write of its key.
-      let firsts = Dictionary(
-        others.map { ($0.key, $0.began + $0.latency!) }, uniquingKeysWith: min)
-      let reads = own.filter(\.isRead)
-      let stale = reads.count {
-        cluster.settings.storage.versions != .vector
-          ? $0.isStale
-          : $0.latency != nil && !$0.hasFailed && firsts[$0.key, default: 99] < $0.began
-      }
-      return [
-        "failed": 100 * Double(own.count { $0.hasFailed || $0.latency == nil }) / Double(own.count),
-        "stale": 100 * Double(stale) / Double(reads.count),
-      ]
-    }
-    var whole = try Simulation(cluster)
-    whole.run(until: .zero + .seconds(55))
-    for _ in 0..<50 where !whole.areLostWritesSettled { whole.run(until: whole.now + .seconds(1)) }
-    #expect(whole.areLostWritesSettled)
-    if [.raft, .primaryReplica].contains(cluster.settings.storage.engine) {
-      // A failover loses what the east acknowledged, and the few writes that were on their way.
-      let least = acknowledged[1].isEmpty ? 0 : acknowledged[0].count
-      // Sentinel's old master also takes writes for up to 10s after the heal.
-      let late = cluster.settings.replication.decider == .sentinels ? least / 4 : 0
-      #expect((least...least + late + 15).contains(whole.lostWrites.count))
-    }
-    return (shares, whole.lostWrites.count)
+  private static func measured(_ run: DatabaseComparison.Run) throws -> DatabaseComparison.Result {
+    var comparison = DatabaseComparison()
+    while comparison.advance(wanted: [run]) {}
+    return try #require(comparison.results[run])
   }
 
-  private func expect(
-    _ text: some StringProtocol, isWhole: Bool, toBe side: [String: Double], _ note: Comment
-  ) {
-    let shown = String(text).matches(of: /([\d.]+)% (failed|stale)/).map {
-      (word: String($0.2), percent: Double($0.1)!)
-    }
-    for (word, percent) in shown { #expect(abs(percent - side[word]!) <= 1, "\(side) \(note)") }
-    // What is left out is too small for a warning, or else smaller than what the cell shows.
-    for (word, percent) in side where !shown.contains(where: { $0.word == word }) {
-      #expect(percent <= max(4, isWhole ? 0 : 1 + (shown.first?.percent ?? 0)), "\(side) \(note)")
-    }
-  }
-
+  /// The history of a separate run says what each client had after a second, but not what was lost.
   @Test(arguments: Product.listed.filter(\.fitsComparison).map(\.id))
-  func eachRow_equalsTheHistoryOfItsRun(id: String) throws {
+  func eachStrip_equalsTheHistoryOfItsRun(id: String) throws {
     let product = try #require(Product.find(id))
-    var screen = try ScriptedScreen(small: "sandbox")
-    let downs = Array(repeating: "Down", count: 1 + Product.listed.firstIndex(of: product)!)
-    let text = screen.text(after: "O \(downs.joined(separator: " ")) +0")
-    let note = Comment(rawValue: text)
-    let row = try #require(
-      text.firstMatch(of: /▶ [A-Za-z].*? ([\d.]+% \w+|served) +([\d.]+% \w+|served) +([\d,]+)/),
-      note)
-    let own = try expected(.init(product))
-    expect(row.1, isWhole: false, toBe: own.sides[0], note)
-    expect(row.2, isWhole: false, toBe: own.sides[1], note)
-    #expect(Int(row.3.filter(\.isNumber)) == own.lost, note)
-
-    let words = text.split { "│ \n".contains($0) }.joined(separator: " ")
-    let sentences = words.matches(of: /east ([^,:]*), west ([^,]*), ([\d,]+) writes? lost/)
-    let runs =
-      try [own]
-      + (product.comparedOptions == nil ? [] : [expected(.init(product, isSwitched: true))])
-    #expect(sentences.count == runs.count, note)
-    for (sentence, run) in zip(sentences, runs) {
-      expect(sentence.1, isWhole: true, toBe: run.sides[0], note)
-      expect(sentence.2, isWhole: true, toBe: run.sides[1], note)
-      #expect(Int(sentence.3.filter(\.isNumber)) == run.lost, note)
+    for run in [false, true].map({ DatabaseComparison.Run(product, isSwitched: $0) }) {
+      guard let cluster = DatabaseComparison.configuration(of: run) else { continue }
+      #expect(cluster.nodes.map(\.location) == ["east", "west", "west"])
+      let result = try Self.measured(run)
+      let history = try ExportedHistory(cluster, [], until: .zero + .seconds(47))
+      var lostInEast = 0
+      for (isEast, seconds) in zip([true, false], result.sides) {
+        for (second, shown) in zip(5..., seconds) {
+          let sent = history.requests("writes", in: Double(second)..<Double(second + 1))
+            .filter { Self.isFromEast[$0.began] == isEast }
+          let answered = sent.filter { $0.latency ?? .infinity <= 1.000_000_1 }
+          let failed = answered.count(where: \.hasFailed)
+          let note: Comment = "\(isEast ? "east" : "west") at \(second)s: \(shown)"
+          #expect(shown.total == sent.count && shown.failed == failed, note)
+          #expect((shown.kept...shown.kept + shown.lost).contains(answered.count - failed), note)
+          if isEast { lostInEast += shown.lost }
+        }
+      }
+      let (east, west) = (result.sides[0].reduce(.init(), +), result.sides[1].reduce(.init(), +))
+      #expect(east.lost + west.lost <= result.lostWrites)
+      guard [.raft, .primaryReplica].contains(cluster.settings.storage.engine) else { continue }
+      // After a failover, nothing that the east acknowledged during the partition is left.
+      let early = result.sides.map { $0.dropLast().reduce(.init(), +) }
+      #expect(west.lost == 0 && (early[1].kept == 0 ? lostInEast : early[0].kept) == 0)
     }
+  }
+
+  @Test func strip_hasTheHeightOfTheAcknowledgedWrites_andTheShareOfTheLost() {
+    func strip(kept: Int = 0, lost: Int = 0, failed: Int = 0, unanswered: Int = 0) -> Phrase {
+      var writes = DatabaseComparison.Writes()
+      (writes.kept, writes.lost, writes.failed, writes.unanswered) = (
+        kept, lost, failed, unanswered
+      )
+      return DatabaseRow.strip(Array(repeating: writes, count: 40))
+    }
+    #expect(Set(strip(kept: 20, unanswered: 10).text) == ["▅"])
+    #expect(Set(strip(failed: 1, unanswered: 30).text) == ["╱"])
+    #expect(strip(failed: 30, unanswered: 1).parts.allSatisfy { $0.style.role == .failedArea })
+    let yellow = strip(kept: 24, lost: 6).parts.filter { $0.style.role == .staleArea }
+    #expect(yellow.map(\.text.count).reduce(0, +) == 3)
+  }
+
+  @Test func menu_measuresTheSelectedRowFirst_andNoOtherRowsSecondSetting() throws {
+    var live = try LiveDashboard("sandbox")
+    live.play("O Down Down Down Down")
+    let runs = Scene(live.simulation, live.state).wantedDatabaseRuns
+    let mongo = try #require(Product.find("mongodb"))
+    #expect(runs.prefix(2) == [.init(mongo), .init(mongo, isSwitched: true)])
+    #expect(
+      runs.dropFirst(2) == DatabaseRow.products.filter(\.fitsComparison).map { .init($0) }[...])
   }
 
   @Test(arguments: Product.listed.filter(\.fitsComparison).map(\.id))
@@ -163,7 +142,7 @@ import Testing
     #expect(rows[0][0] == lost && lost > 50 && rows[1][0] == 0, "\(text)")
     #expect(rows[1][1] > rows[0][1] + lost / 2 && rows[1][1] <= sent + sent / 10, "\(text)")
     screen.expect(
-      "Enter 1 Enter P Enter +30 Enter +0", says: [DatabaseRow.heading, "linearizable reads"],
+      "Enter 1 Enter P Enter +30 Enter +0", says: [DatabaseRow.title, "linearizable reads"],
       not: ["…"])
   }
 }

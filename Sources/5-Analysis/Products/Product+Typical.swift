@@ -66,8 +66,13 @@ extension Product {
   /// Whether `DatabaseComparison` can give it one leader and two replicas.
   public var fitsComparison: Bool { decider != .masters }
 
+  private static let comparedSites = "east=1,west=2"
+
+  /// Whether its name opens the cluster that `DatabaseComparison` runs.
+  public var opensAsCompared: Bool { typical.nodes == Self.comparedSites && typical.ping == nil }
+
   var comparedCluster: UserCluster? {
-    let sites = "east=1,west=2"
+    let sites = Self.comparedSites
     return fitsComparison
       ? cluster(nodes: sites, replicas: typical.replicas == nil ? nil : sites, ping: nil) : nil
   }

@@ -979,7 +979,7 @@ couchdb:
   writes: quorum one all
   layout:
     nodes: east=2,west=1
-  choice: CouchDB has no such switch. A minority serves requests, whatever r and w are.
+  choice: CouchDB has no such switch. Once its peers are declared dead, a minority serves requests, whatever r and w are.
   sources:
     - https://docs.couchdb.org/en/3.5.1/cluster/theory.html (serves with any two of three nodes down)
   known:

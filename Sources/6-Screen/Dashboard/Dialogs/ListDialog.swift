@@ -10,6 +10,11 @@ struct ListDialog: Dialog {
   var width: Int
   /// Titles above the columns of `ListRow.values`.
   var columns: [String] = []
+  /// What stands before those titles, and in the rule of the detail pane, while values are in sight.
+  var corner = ""
+  var legend = Phrase()
+  /// A row that belongs to the selected one, and stands first in the detail pane.
+  var pinned: ListRow?
   var enterLabel: String
   /// Why Enter does nothing on the selected row, if it does nothing.
   var enterRefusal: String?
@@ -23,6 +28,8 @@ struct ListDialog: Dialog {
   let overlay: Overlay
   private let table: Table
   private var rows: [(index: Int, row: ListRow)] { table.rows }
+  /// The rows that pass the filter.
+  var listedRows: [ListRow] { rows.map(\.row) }
   /// Called when the user presses Enter. The first argument is the selected row's index in the
   /// unfiltered list.
   let onEnter: (Int, inout AppReducer) -> Void
@@ -219,13 +226,25 @@ struct ListDialog: Dialog {
     Scroll.drawBar(
       &canvas, x: canvas.width - 1, y: shown.lowerBound, rows: shown.count, offset: first,
       count: lines.count)
-    if hasValues { drawValues(columns.map(Phrase.soft), 0, on: .page, &canvas) }
+    if hasValues {
+      canvas.text(1, 0, corner, .soft)
+      drawValues(columns.map(Phrase.soft), 0, on: .page, &canvas)
+    }
     guard shown.upperBound < canvas.height, let detail else { return }
     canvas.hline(0, shown.upperBound, canvas.width)
-    let width = canvas.width - 2
-    let fitsWhole = TextWrap.lines(detail.text, width: width).count <= detail.rows
-    let text = TextWrap.sentences(detail.text, width: fitsWhole ? .max : (width - 6) * detail.rows)
-    canvas.paragraph(1, shown.upperBound + 1, text, .text, width: width)
+    if hasValues, !legend.isEmpty {
+      canvas.phraseRight(
+        canvas.width - 1, shown.upperBound, .longest([" " + legend + " "], within: canvas.width))
+    }
+    let (width, top) = (canvas.width - 2, shown.upperBound + (pinned == nil ? 1 : 2))
+    if let pinned {
+      drawRow(pinned, isChosen: false, top - 1, &canvas)
+      canvas.text(textStart(pinned, canvas.width), top - 1, pinned.text, .soft)
+    }
+    let height = shown.upperBound + 1 + detail.rows - top
+    let fitsWhole = TextWrap.lines(detail.text, width: width).count <= height
+    let text = TextWrap.sentences(detail.text, width: fitsWhole ? .max : (width - 6) * height)
+    canvas.paragraph(1, top, text, .text, width: width)
   }
 
   private var chosen: Int { min(overlay.row, rows.count - 1) }

@@ -129,11 +129,11 @@ enum OpenMenu {
     for own in menu.ownClusters {
       add("Your files", own.name, "", .open(own.name), about: own.about)
     }
-    for product in Product.listed {
+    for product in DatabaseRow.products {
       let row = DatabaseRow(product, scene.status)
       rows.append(
         ListRow(
-          group: DatabaseRow.heading, name: product.title, text: row.note, values: row.values,
+          group: row.group, name: product.title, text: row.note, values: row.values,
           keywords: product.aliases.joined(separator: " "), id: product.id,
           nameWidth: DatabaseRow.nameWidth))
       descriptions.append(row.details)
@@ -190,7 +190,31 @@ enum OpenMenu {
           $1.commands.append(.forgetMyCluster)
         })
     }
-    dialog.detail = (rows: 4, text: dialog.chosenIndex.map { descriptions[$0] } ?? "")
+    dialog.detail = (rows: 3, text: dialog.chosenIndex.map { descriptions[$0] } ?? "")
+    (dialog.corner, dialog.legend) = (DatabaseRow.title, DatabaseRow.legend)
+    dialog.pinned = dialog.chosenIndex.flatMap { product(of: rows[$0]) }
+      .flatMap { DatabaseRow($0, scene.status).other }
     return dialog
+  }
+
+  private static func product(of row: ListRow) -> Product? {
+    row.values.isEmpty ? nil : Product.find(row.id)
+  }
+
+  /// The runs that the menu shows, those of the selected row first.
+  fileprivate static func runs(_ overlay: Overlay, _ scene: Scene) -> [DatabaseComparison.Run] {
+    let dialog = dialog(overlay, scene)
+    let chosen = dialog.listedRows.dropFirst(overlay.row).prefix(1).compactMap(product)
+    return chosen.flatMap { [.init($0), .init($0, isSwitched: true)] }
+      + dialog.listedRows.compactMap(product).map { .init($0) }
+  }
+}
+
+extension Scene {
+  /// The runs of the table of databases that the open page shows, the most urgent first.
+  public var wantedDatabaseRuns: [DatabaseComparison.Run] {
+    if let menu = state[page: .open] { return OpenMenu.runs(menu, self) }
+    let own = lesson?.lesson.steps.compactMap { $0.database.flatMap(Product.find) } ?? []
+    return (own + DatabaseRow.products).map { .init($0) }
   }
 }

@@ -87,7 +87,7 @@ struct ClosingPicture {
     case .designs: 4...max(4, 3 + ending.losers.count)
     case .replays(let replays): replays.count + 1...replays.count + 2
     case .twins: 5...6
-    case .databases: 4...2 + Product.listed.count(where: \.fitsComparison)
+    case .databases: 5...3 + Product.listed.count(where: \.fitsComparison)
     case .messages: 6...max(6, min(22, 3 + (ending.diagram?.content?.lines.count ?? 0)))
     case .subject, .outcomes: 5...10
     case .panel(.cluster): 9...14
@@ -140,17 +140,20 @@ struct ClosingPicture {
 
   /// The lesson's own databases come first, and then as many others as fit.
   private func drawDatabases(_ status: SessionStatus, _ canvas: inout Canvas) {
-    Page.rule(DatabaseRow.heading, "", &canvas, y: 0)
+    Page.rule(DatabaseRow.title + " the leader is alone in the east", "", &canvas, y: 0)
     let own = lesson.lesson.steps.compactMap { $0.database.flatMap(Product.find) }
-    let rows = (own + Product.listed).uniqued(by: \.id).filter(\.fitsComparison).map { product in
+    let rows = (own + DatabaseRow.products).uniqued(by: \.id).filter(\.fitsComparison).map {
+      product in
       let row = DatabaseRow(product, status)
       let name = Phrase.strong(product.title.leftAligned(DatabaseRow.nameWidth) + "  ")
       return (name + .soft(row.note), row.values)
     }
-    for (y, (label, values)) in zip(1..., [("", DatabaseRow.columns.map(Phrase.soft))] + rows) {
+    let lines = [("", DatabaseRow.columns.map(Phrase.soft))] + rows
+    for (y, (label, values)) in zip(1..<max(1, canvas.height - 1), lines) {
       canvas.phrase(1, y, label)
-      canvas.phrase(37, y, values.map { $0.rightAligned(13) }.joined(""))
+      canvas.phrase(35, y, values.map { $0.rightAligned(5) }.joined("  "))
     }
+    canvas.phrase(1, min(lines.count + 1, canvas.height - 1), DatabaseRow.legend)
   }
 
   private func drawLosers(_ design: Design, _ canvas: inout Canvas) {

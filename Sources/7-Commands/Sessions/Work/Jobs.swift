@@ -21,10 +21,18 @@ struct DatabaseJob: BackgroundJob {
   }
 
   func advance(_ session: Session) -> JobProgress {
-    let urgent = session.activeLesson?.runner.lesson.steps.compactMap(\.database) ?? []
-    let (hasMore, results) = Self.comparison.withLock { ($0.advance(urgent: urgent), $0.results) }
+    var wanted: [DatabaseComparison.Run] = []
+    if Self.comparison.withLock({ $0.isBetweenRuns }) {
+      wanted =
+        Scene(
+          session.timeline.simulation, session.state, status: session.status,
+          lesson: session.activeLesson?.runner
+        ).wantedDatabaseRuns
+    }
+    let (hasMore, results) = Self.comparison.withLock { ($0.advance(wanted: wanted), $0.results) }
+    let isNew = results.count != session.databaseResults.count
     session.databaseResults = results
-    return hasMore ? .worked : .finished
+    return hasMore || isNew ? .worked : .idle
   }
 }
 
