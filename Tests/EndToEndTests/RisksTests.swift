@@ -83,6 +83,32 @@ struct RisksTests {
     #expect(Program.run(command + "'kill n99'").code == 2)
   }
 
+  /// The west's clients go on once it has a leader, and the east's, which are cut off, don't count.
+  @Test func comparison_saysHowMuchIsLeft_andCountsOnlyTheOtherSitesClients() {
+    let outcome = Program.shell(
+      """
+      "$CT" new --kind mongodb --nodes a=1,b=2 > two.yaml
+      "$CT" new --kind mongodb --nodes a=1,b=1,c=1 > three.yaml
+      "$CT" risks two.yaml three.yaml --set workload.rate=50 --at 4s --for 5s
+      """)
+    let row = /Data center is partitioned +100% until healed 1\/2\S* +[\d.]+s/
+    #expect(outcome.output.contains(row) && !outcome.output.contains("never"), "\(outcome)")
+    #expect(outcome.output.contains("Healthy mean read"))
+  }
+
+  @Test func run_countsTheRequestsThatWaited() throws {
+    let outcome = Program.shell(
+      """
+      "$CT" new --kind kafka --nodes a=1,b=2 > k.yaml
+      echo 'actions: [{at: 2s, partition: data-center a}, {at: 12s, heal: all}]' >> k.yaml
+      "$CT" run k.yaml --set workload.rate=50 --for 20s
+      """)
+    let line = try #require(
+      outcome.output.firstMatch(of: /(\d+) of [\d,]+ requests .* waiting over 1s/), "\(outcome)")
+    // No side is served for the ten seconds, and the requests of the last one wait less.
+    #expect((380...620).contains(Int(line.1)!))
+  }
+
   /// No majority can be in both of two data centers.
   @Test func fix_forTheLossOfEitherSite_needsAThird() {
     let lead = Program.shell(

@@ -57,15 +57,16 @@ import Testing
         from: heading.startIndex, to: try #require(heading.firstRange(of: word)).lowerBound)
     }
     let (strip, recovery, lost) = (
-      try column("0s "), try column("recovers"), try column("lost writes")
+      try column("0s "), try column("how long"), try column("lost")
     )
     let line = Array(String(lines[index]).leftAligned(80))
-    let edges = [3, strip, strip + 7, recovery, recovery + 8, lost + 11]
+    let edges = [3, strip, strip + 7, recovery + 8, lost + 4]
     let cells = zip(edges, edges.dropFirst()).map { String(line[$0..<$1]) }
     let forms = [
       #"[^▁-▇·]+ "#, #"[▁-▆·]+ *"#,
-      #"[ \d.]{4}% (fail|wait|fail or wait|stale|slow) +|[ \d]{5} fails? +| {6}[a-z ]+ "#,
-      #" *(no|partly|at once|in [\d.]+m?s)?"#, #"  +([\d,]+\+?|all)"#,
+      #"([ \d.]{4}% (fail|wait|fail or wait|stale|slow) +|[ \d]{5} fails? +| {6}[a-z ]+ )"#
+        + #" *(([\d.]+% )?until healed|at once|[\d.]+m?s)?"#,
+      #" +([\d,]+\+?|all)"#,
     ]
     for (cell, form) in zip(cells, forms) {
       #expect(cell.wholeMatch(of: try Regex(form)) != nil, "'\(cell)' in\n\(page)")
@@ -74,14 +75,14 @@ import Testing
     #expect(cells[0].contains("*") || row.evidence?.basis != .generic, "\(page)")
     // The next line is another row, or the space below the table.
     #expect(lines[index + 1].contains(/^   \S|^ *$|has a caveat$/), "\(page)")
-    #expect(heading.contains(/s {2,}at worst {2,}recovers {2,}lost writes/), "\(page)")
+    #expect(heading.contains(/s {2,}at worst {2,}how long {2,}lost/), "\(page)")
   }
 
   @Test func strips_shareOneScale_andEndWhereTheHarmDoes() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "3", "workload.rate=30")
     let page = screen.text(after: "+5 x +0")
     let scale = try #require(page.firstMatch(of: /\ (0s +(\d+)s) +at worst/))
-    let row = try #require(page.firstMatch(of: /primary dies[a-z, *]+ (\S+) +100% fail +in (\d+)s/))
+    let row = try #require(page.firstMatch(of: /primary dies[a-z, *]+ (\S+) +100% fail +(\d+)s/))
     let cell = Double(scale.2)! / Double(scale.1.count)
     #expect(row.1.wholeMatch(of: /▆+[▁-▅]?·+/) != nil, "\(page)")
     #expect(abs(cell * Double(row.1.count { $0 != "·" }) - Double(row.2)!) <= cell, "\(page)")
@@ -105,7 +106,7 @@ import Testing
     var live = try Self.dashboard("postgresql")
     live.play("x")
     Self.measure(&live)
-    #expect(live.text.contains(/primary dies.* 100% fail +in 2\ds/), "\(live.text)")
+    #expect(live.text.contains(/primary dies.* 100% fail +2\ds/), "\(live.text)")
     live.play("k i l l")
     #expect(live.text.contains("Break something") && !live.text.contains("% fail"), "\(live.text)")
     live.play("Enter")

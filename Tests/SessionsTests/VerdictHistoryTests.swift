@@ -145,7 +145,7 @@ private struct Clause {
     if let time = cells.recovery.text.wholeMatch(of: /in ([\d.]+)(m?s)/) {
       let back = 5 + Double(time.1)! / (time.2 == "s" ? 1 : 1000)
       expectFew("fail or wait", of: ["requests"], in: min(stop, back + 1)..<stop, below: 1)
-    } else if ["no", "partly"].contains(cells.recovery.text), cost.symptom == nil {
+    } else if cells.recovery.text.hasSuffix("until healed"), cost.symptom == nil {
       let left = ["fail or wait", "stale", "slow"].map {
         history.percent($0, of: "requests", in: stop - 5..<stop)
       }
@@ -195,7 +195,7 @@ private struct Clause {
     }
     #expect(isCellChecked, "\(note): \(cells.worst.text)")
     let lasts = cost.effect.contains(/\bon\b|at least|at the end/)
-    #expect(lasts == ["no", "partly"].contains(cells.recovery.text), "\(note)")
+    #expect(lasts == cells.recovery.text.hasSuffix("until healed"), "\(note)")
     return cost.effect
   }
 

@@ -88,12 +88,20 @@ struct RisksComparison {
 
   private func cell(_ failure: String, _ column: Column) -> String {
     guard let trials = column.trials[failure], let cost = trials[0].cost else { return "-" }
-    let lasting = trials.count { $0.cost!.isLasting }
+    let outcomes = trials.flatMap(Self.outcomesElsewhere)
+    let lasting =
+      outcomes.isEmpty ? trials.count { $0.cost!.isLasting } : outcomes.count { $0.time == nil }
+    let all = max(trials.count, outcomes.count)
+    let some = lasting > 0 && lasting < all ? " \(lasting)/\(all)" : ""
+    let worst = outcomes.max { ($0.share, $0.time ?? .zero) < ($1.share, $1.time ?? .zero) }
+    let time = worst.map(\.time) ?? trials[0].recoveryTime
     let recovery =
-      if cost.isLasting {
-        "never" + (lasting < trials.count ? " \(lasting)/\(trials.count)" : "")
-      } else if let time = trials[0].recoveryTime, time > .zero {
+      if worst.map({ $0.time == nil }) ?? cost.isLasting {
+        (worst.map { Risk.Cost.untilHealed($0.share) } ?? cost.lastingText) + some
+      } else if let time, time > .zero {
         NumberFormat.duration(seconds: time.seconds)
+      } else if worst != nil {
+        outcomes.contains(where: \.isStale) ? "stale" : "ok"
       } else {
         cost.worstHarm.map { $0.kind == .stale ? "stale" : "slow" } ?? "ok"
       }
@@ -102,18 +110,38 @@ struct RisksComparison {
       + (isGeneric ? "*" : "")
   }
 
+  /// What the clients of the other data centers get if one is partitioned: the time until they are
+  /// served again, or else the share that isn't. Of two, either can be that one. Empty for any other failure.
+  private static func outcomesElsewhere(_ risk: Risk) -> [(
+    time: SimDuration?, share: Double, isStale: Bool
+  )] {
+    guard case .partition(.dataCenter(let name)) = risk.action, risk.simultaneous.isEmpty,
+      let cost = risk.cost
+    else { return [] }
+    return (cost.locations.count == 2 ? cost.locations : [name]).map { name in
+      let others = cost.locations.indices.filter { cost.locations[$0] != name }
+      let times = others.map { cost.settlement.recoveryTimes[$0] }
+      let last = others.reduce(Outcomes()) { $0 + cost.lastOutcomes[$1] }
+      let isStale = last.staleShare ?? 0 >= Diagnosis.staleThreshold
+      guard times.contains(nil) else { return (times.compactMap { $0 }.max() ?? .zero, 0, isStale) }
+      return (nil, last.worst.share(\.unserved), isStale)
+    }
+  }
+
   private var rows: [[String]] {
-    let medians = columns.map { $0.health?.medians }
-    return [
-      ["Healthy median read"] + medians.map { NumberFormat.duration(milliseconds: $0?.read) },
-      ["Healthy median write"] + medians.map { NumberFormat.duration(milliseconds: $0?.write) },
-    ] + failures.map { failure in [failure] + columns.map { cell(failure, $0) } }
+    zip(["Healthy mean read", "Healthy mean write"], 0...).map { name, index in
+      [name] + columns.map { NumberFormat.duration(milliseconds: $0.health?.means[index]) }
+    } + failures.map { failure in [failure] + columns.map { cell(failure, $0) } }
   }
 
   private var notes: [String] {
     let (command, cells) = (columns[0].command, rows.dropFirst(2).flatMap { $0.dropFirst() })
     let marks = [
-      ("never ", "never 1/2: service stays harmed for 1 of the 2 hosts or places that can fail."),
+      (
+        "healed",
+        "33% until healed: that share of the requests, or of the reads or writes, stays harmed."
+      ),
+      ("/", "1/2: only for 1 of the 2 hosts or places that can fail."),
       ("stale", "stale: no errors, but stale reads."), ("slow", "slow: no errors, but waits."),
       ("-", "-: the cluster has no such failure, or it wasn't tried."),
       ("+", "+: more writes may be lost."),
@@ -125,6 +153,8 @@ struct RisksComparison {
         + "acknowledged writes are lost. Failures start at \(command.at), and counts cover "
         + "\(command.span). `clustertop risks` with one scenario adds its assumptions and fixes."
     ] + marks.filter { mark in cells.contains { $0.contains(mark.0) } }.map(\.1)
+      + (columns.flatMap(\.trials.values).contains { !Self.outcomesElsewhere($0[0]).isEmpty }
+        ? ["Where a data center is partitioned, only the other ones' clients count."] : [])
       + RisksCommand.untried(columns.flatMap { $0.results?.notTried ?? [] }.uniqued)
       + (instant ? ["No time is assumed before the restart; put `wait 2s` between the two."] : [])
       + columns.flatMap { column in

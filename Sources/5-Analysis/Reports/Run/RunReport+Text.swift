@@ -127,7 +127,9 @@ extension RunReport {
         return "  \(part(own.failed, of: own.total, "\(kind)")) failed."
           + (own.stalled > 0 ? waiting : "")
       }
-    return failed + causes(diagnosis.failures)
+    let late =
+      "  \(part(outcomes.late, of: outcomes.total, "request")) succeeded only after waiting over \(Outcomes.stallAfter)."
+    return failed + causes(diagnosis.failures) + (outcomes.late > 0 ? [late] : [])
       + [
         outcomes.reads == 0
           ? "  No read succeeded."

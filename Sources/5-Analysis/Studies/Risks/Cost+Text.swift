@@ -151,6 +151,17 @@ extension Risk.Cost {
     worstHarm?.end.flatMap { $0.kind.isOutage ? $0.harms[0].share : nil } ?? 0
   }
 
+  /// How much harm is left without a repair, such as `33% until healed`.
+  public var lastingText: String {
+    let share = hidesNewWrites ? nil : harms.compactMap(\.end).first?.harms[0].share
+    return Self.untilHealed(share ?? (settlement.lastingShare > 0 ? settlement.lastingShare : nil))
+  }
+
+  public static func untilHealed(_ share: Double?) -> String {
+    (share.map { NumberFormat.percent($0, decimals: $0 < 0.01 ? 1 : 0) + " " } ?? "")
+      + "until healed"
+  }
+
   /// Whether service never returns to normal.
   public var isLasting: Bool {
     recoveryTime == nil || hidesNewWrites || endShare >= Diagnosis.failingThreshold

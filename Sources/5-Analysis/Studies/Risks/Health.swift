@@ -7,6 +7,9 @@ public struct Health: Equatable, Sendable {
   private let lostWrites: Int
   /// The median and the p99 of reads and of writes, in milliseconds.
   private let latencies: [[Double?]]
+  /// The mean latencies of reads and of writes, in milliseconds. Unlike a median, a mean doesn't jump
+  /// between the near and the far clients where each are about half.
+  public let means: [Double?]
 
   /// Takes the whole run, unless that includes the harm of earlier faults.
   init(_ baseline: Fork) {
@@ -15,6 +18,7 @@ public struct Health: Equatable, Sendable {
     outcomes = run?.clients ?? simulation.metrics.outcomes.total
     lostWrites = run?.lostWrites ?? simulation.lostWrites.count
     let total = simulation.metrics.total
+    means = [total.readLatency, total.writeLatency].map { $0.mean.map { $0 / 1e6 } }
     latencies = [total.readLatency, total.writeLatency].map {
       [$0.milliseconds(0.5), $0.milliseconds(0.99)]
     }

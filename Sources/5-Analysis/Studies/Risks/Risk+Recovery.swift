@@ -38,10 +38,16 @@ extension Risk {
     if case .after(let time)? = recovery { time } else { cost?.recoveryTime }
   }
 
-  private func recovery(at time: SimDuration) -> Recovery {
+  public var endsByItself: Bool { length != nil }
+
+  private var length: SimDuration? {
     switch action {
-    case .burst(_, let length), .hotKey(_, let length): .after(max(.zero, time - length))
-    default: .after(time)
+    case .burst(_, let length), .hotKey(_, let length): length
+    default: nil
     }
+  }
+
+  private func recovery(at time: SimDuration) -> Recovery {
+    .after(max(.zero, time - (length ?? .zero)))
   }
 }

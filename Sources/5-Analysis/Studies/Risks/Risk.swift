@@ -111,6 +111,8 @@ public struct Risk: Equatable, Sendable {
     public internal(set) var staleReads: WorstHarm?
     /// The outcomes of the requests that began in each second of the trial.
     public internal(set) var seconds: [Outcomes] = []
+    /// For each location, the outcomes of the trial's last five seconds.
+    public internal(set) var lastOutcomes: [Outcomes] = []
     /// Whether requests fail or wait without the failure too.
     var isHarmedAnyway = false
     /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.

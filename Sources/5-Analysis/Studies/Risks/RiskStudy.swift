@@ -332,6 +332,9 @@ public struct RiskStudy {
     trial.cost!.seconds = stride(from: 0, to: slices.count, by: HarmSeries.second).map {
       slices[$0...].prefix(HarmSeries.second).reduce(Outcomes(), +)
     }
+    trial.cost!.lastOutcomes = cost.locations.indices.map {
+      trial.fork.simulation.metrics.outcomes.recent(.seconds(5), of: $0)
+    }
     trial.cost!.isHarmedAnyway = usual.share(harm) >= Diagnosis.failingThreshold
     trial.cost!.worstHarm = worstHarm(among: .failedOrWaited, .stale)
     let lastAction = Diagnosis.slice(at: risks[trial.index].schedule(from: .zero).last!.at)

@@ -17,10 +17,11 @@ struct FailureCells {
     recovery =
       switch risk.recovery {
       case nil: ""
-      case .after(.zero)?: "at once"
-      case .after(let time)?: Phrase("in " + NumberFormat.duration(seconds: time.seconds))
-      case .partly?: Phrase("partly", left)
-      case .no?: Phrase("no", left)
+      case .after(.zero)?: "until it ends"
+      case .after(let time)?:
+        Phrase(NumberFormat.duration(seconds: time.seconds) + (risk.endsByItself ? " longer" : ""))
+      case .partly?: Phrase(cost.lastingText, left)
+      case .no?: Phrase(Risk.Cost.untilHealed(nil), left)
       }
   }
 

@@ -25,12 +25,15 @@ struct FailureTable {
     gap = isWide ? 3 : 1
     strip = HarmStrip(results.rows.compactMap(\.worst.cost), width: isWide ? 20 : 7)
     let worst = cells.reduce(11) { max($0, $1.worst.columns) }
-    let (recovery, lost) = ("recovers".columns + gap, "lost writes".columns + max(2, gap))
+    let recovery = cells.reduce("until healed".columns) { max($0, $1.recovery.columns) } + gap
+    let lost = Self.lostTitle(isWide).columns + max(2, gap)
     let room = width - Self.left - strip.width - 2 * gap - worst - recovery - lost - 2
     let start = Self.left + max(1, min(room, 44)) + gap
     starts = (start, start + strip.width + gap)
     ends = (starts.worst + worst + recovery, starts.worst + worst + recovery + lost)
   }
+
+  private static func lostTitle(_ isWide: Bool) -> String { isWide ? "lost writes" : "  lost" }
 
   var width: Int { ends.lost }
   /// The number of lines, with the headings.
@@ -41,8 +44,8 @@ struct FailureTable {
     canvas.text(starts.strip, 0, "0s", .soft)
     canvas.textRight(starts.strip + strip.width, 0, "\(strip.span)s", .soft)
     canvas.text(starts.worst + 2, 0, "at worst", .soft)
-    canvas.textRight(ends.recovery, 0, "recovers", .soft)
-    canvas.textRight(ends.lost, 0, "lost writes", .soft)
+    canvas.textRight(ends.recovery, 0, "how long", .soft)
+    canvas.textRight(ends.lost, 0, Self.lostTitle(gap > 1), .soft)
     let indices = Array(0..<height - 1)
     let first = Scroll.offset(0, selected: chosen, rows: canvas.height - 1, count: indices.count)
     canvas.inside(canvas.bounds.inset(top: 1)) { body in
