@@ -11,6 +11,8 @@ public struct Product: Equatable, Sendable {
   public let aliases: [String]
   /// The command that lists the product's nodes and their locations.
   public let nodesFrom: String
+  /// The driver that its settings for clients stand for.
+  let client: String?
   /// Where the user can look up the replication factor in this product. Nil if every node stores
   /// all keys.
   private let replicasSource: String?
@@ -154,7 +156,8 @@ public struct Product: Equatable, Sendable {
     let fields = try entry.value.fields(
       "a product",
       known: [
-        "name", "kind", "aliases", "nodes", "replicas", "racks", "voters", "timeout", "reads",
+        "name", "kind", "aliases", "nodes", "client", "replicas", "racks", "voters", "timeout",
+        "reads",
         "writes", "layout", "choice", "write_choice", "sources", "known", "differs", "settings",
         "assumes", "terms",
         "tunable",
@@ -193,6 +196,7 @@ public struct Product: Equatable, Sendable {
     self.kind = kind
     aliases = try fields["aliases"].map(line)?[...].words.map(String.init) ?? []
     nodesFrom = try line(fields.require("nodes"))
+    client = try fields["client"].map(line)
     replicasSource = try fields["replicas"].map(line)
     rackSpread = try fields["racks"].map(line).flatMap(Spread.init(rawValue:)) ?? .zone
     voters = try fields["voters"].map { node throws(ScenarioError) in

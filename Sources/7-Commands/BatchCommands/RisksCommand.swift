@@ -311,7 +311,8 @@ struct RisksCommand {
   private func conditions(of study: FailureStudy) -> [String] {
     var lines = [
       "\(scenario.name), seed \(scenario.configuration.seed): each failure starts at \(at); "
-        + "all counts cover \(span), relative to a run without the failure"
+        + "all counts cover \(span), relative to a run without the failure",
+      study.results.clientLine,
     ]
     if let end = study.origin.reactionEnd {
       lines.append(

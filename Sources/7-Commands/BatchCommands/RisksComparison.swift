@@ -159,9 +159,11 @@ struct RisksComparison {
       + (instant ? ["No time is assumed before the restart; put `wait 2s` between the two."] : [])
       + columns.flatMap { column in
         let down = column.results?.outage.map { _ in "down even without a failure" }
-        return ([column.refusal, down].compactMap { $0 } + column.missedObjectives).map {
-          "\(column.name): \($0)"
-        }
+        return
+          ([column.results?.clientLine, column.refusal, down].compactMap { $0 }
+          + column.missedObjectives).map {
+            "\(column.name): \($0)"
+          }
       }
   }
 

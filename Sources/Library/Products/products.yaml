@@ -3,6 +3,7 @@
 #   kind       the answer under which it is listed
 #   aliases    other names that --kind accepts
 #   nodes      the command that shows its nodes
+#   client     the driver that the `client.` settings below stand for
 #   replicas   where its replication factor is shown; without it, every node stores all keys
 #   racks      its `ring.spread` if the nodes have racks; by default `zone`
 #   voters     how many voters on hosts of their own are assumed, then what it calls one
@@ -57,6 +58,7 @@ cassandra:
   name: Cassandra
   kind: leaderless
   nodes: nodetool status
+  client: the Java driver
   replicas: describe keyspace NAME
   racks: rack
   reads: local_one local_quorum each_quorum quorum all one two three
@@ -131,6 +133,7 @@ scylladb:
   kind: leaderless
   aliases: scylla
   nodes: nodetool status
+  client: Cassandra's Java driver
   replicas: describe keyspace NAME
   racks: rack
   reads: local_one local_quorum each_quorum quorum all one two three
@@ -205,6 +208,7 @@ riak:
   name: Riak
   kind: leaderless
   nodes: riak-admin member-status
+  client: the Java client
   replicas: n_val of the bucket type
   reads: quorum one all
   writes: quorum one all
@@ -257,6 +261,7 @@ postgresql:
   kind: primary
   aliases: postgres pg patroni
   nodes: patronictl list
+  client: libpq with several hosts
   voters: 3, etcd member
   timeout:
     name: ttl
@@ -368,7 +373,7 @@ mysql:
   kind: primary
   aliases: mariadb
   nodes: SHOW REPLICAS
-  client: Connector/J
+  client: Connector/J with several hosts
   reads:
     primary: the source; replication.reads=primary
     any: any replica, even a stale one; replication.reads=any
@@ -413,6 +418,7 @@ mongodb:
   kind: primary
   aliases: mongo
   nodes: rs.status()
+  client: PyMongo
   voters: 0, arbiter
   timeout:
     name: electionTimeoutMillis
@@ -500,6 +506,7 @@ kafka:
   name: Kafka
   kind: primary
   nodes: kafka-topics --describe
+  client: the Java producer
   replicas: ReplicationFactor of the topic
   voters: 3, controller
   timeout:
@@ -567,6 +574,7 @@ redis:
   kind: primary
   aliases: valkey sentinel redis-sentinel
   nodes: redis-cli info replication
+  client: redis-py
   voters: 0, Sentinel
   timeout:
     {name: down-after-milliseconds, default: 30s, setting: down-after-milliseconds 1ms,
@@ -651,6 +659,7 @@ redis-cluster:
   kind: primary
   aliases: valkey-cluster
   nodes: redis-cli cluster nodes
+  client: redis-py
   replicas: a master and its replicas
   timeout:
     {name: cluster-node-timeout, default: 15s, setting: cluster-node-timeout 1ms,
@@ -725,6 +734,7 @@ postgresql-plain:
   kind: primary
   aliases: postgres-plain
   nodes: pg_stat_replication
+  client: libpq with several hosts
   reads:
     primary: the primary; replication.reads=primary
     any: any replica, even a stale one; replication.reads=any
@@ -772,6 +782,7 @@ etcd:
   name: etcd
   kind: raft
   nodes: etcdctl endpoint status -w table
+  client: clientv3 without a keepalive
   timeout:
     name: election-timeout
     default: 1s
@@ -865,6 +876,7 @@ consul:
   name: Consul
   kind: raft
   nodes: consul operator raft list-peers
+  client: an agent
   timeout:
     {name: the base election timeout, default: 5s, least: 1s, most: 10s, setting: raft_multiplier 1s,
      stall: raft.step_down 100ms,
@@ -919,6 +931,7 @@ cockroachdb:
   kind: raft
   aliases: cockroach crdb
   nodes: cockroach node status
+  client: a driver behind HAProxy
   replicas: num_replicas of the zone
   timeout:
     {name: the range lease, default: 6s, scales: raft.heartbeat raft.election_min raft.election_max}
@@ -975,6 +988,7 @@ couchdb:
   kind: multi-primary
   aliases: couch
   nodes: GET /_membership
+  client: HTTP behind a load balancer
   replicas: n in the [cluster] section
   reads: quorum one all
   writes: quorum one all

@@ -145,6 +145,7 @@ struct FailurePage: Dialog {
     guard let results else { return }
     let table = FailureTable(results, width: canvas.width)
     let top = gap + max(2, verdict.count) + 1
+    canvas.text(Self.margin, top - 1, results.clientLine, .soft, width: textWidth)
     let help = detailLines(results, width: textWidth)
     // The table keeps its place while the selection moves, unless a row has unusually much to say.
     let room = canvas.height - top - 2 - max(5, help.count)
