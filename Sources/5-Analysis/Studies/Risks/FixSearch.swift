@@ -55,8 +55,9 @@ public struct FixSearch {
   private let risk: Risk
   private let others: [Risk]
   private let origin: Simulation
-  private let cluster: ClusterConfiguration
+  private var cluster: ClusterConfiguration
   private let start: Instant
+  private let remedies: [Remedy]
   private var pending: ArraySlice<Remedy>
   private var trial: Trial?
   /// The cost of the failure on a new cluster without a remedy, if that had to be measured.
@@ -67,6 +68,8 @@ public struct FixSearch {
   private var partial: Fix?
   /// A sentence on the first remedy that kept all writes, but at the price of a lasting outage.
   private var tradeoff: String?
+  /// Whether the remedies are being tried again with another seed, against a control with that seed.
+  private var isSecondRound = false
 
   /// - Parameters:
   ///   - risk: A failure that was measured on `origin`.
@@ -85,7 +88,7 @@ public struct FixSearch {
     (self.risk, self.origin, self.cluster, self.start) = (risk, origin, cluster, start)
     self.health = health
     self.others = others
-    pending = remedies[...]
+    (self.remedies, pending) = (remedies, remedies[...])
     if needsControl, !remedies.isEmpty, let simulation = try? Simulation(cluster) {
       trial = Trial(remedy: nil, cluster: cluster, simulation: simulation)
     }
@@ -113,6 +116,17 @@ public struct FixSearch {
   }
 
   private mutating func beginNextTrial() -> Bool {
+    // A harm that ends can be short by luck, and then no remedy seems to shorten it.
+    if pending.isEmpty, !remedies.isEmpty, partial == nil, tradeoff == nil, !isSecondRound,
+      !risk.cost!.isLasting
+    {
+      cluster.seed &+= 1
+      (isSecondRound, pending) = (true, remedies[...])
+      trial = (try? Simulation(cluster)).map {
+        Trial(remedy: nil, cluster: cluster, simulation: $0)
+      }
+      return true
+    }
     // Giving up a guarantee is worth more than a partial fix only if it ends an outage.
     guard let remedy = pending.popFirst(),
       partial == nil || !remedy.givesUpGuarantee || risk.cost!.isLasting
@@ -131,7 +145,8 @@ public struct FixSearch {
   }
 
   private mutating func judge(_ trial: Trial) {
-    let before = failure(of: trial).cost!
+    let isPaired = isSecondRound && trial.weakest == nil
+    let before = (isPaired ? control : nil) ?? failure(of: trial).cost!
     // A remedy that breaks the healthy cluster would leave the failure nothing to harm.
     guard let study = trial.study, let tried = study.risks.first, let cost = tried.cost,
       study.outage == nil
@@ -143,7 +158,7 @@ public struct FixSearch {
       let isChance =
         before.loss.writes > 0 && !before.differsInLostWrites(from: cost) && !before.isLasting
         && cost.worstHarm != nil
-      guard cost.relief(from: before) == .full, !isChance else { return }
+      guard cost.relief(from: before) == .full, !isChance, !isSecondRound else { return }
       result = .nothing(
         "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
       return
