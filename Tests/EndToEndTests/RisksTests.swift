@@ -96,17 +96,53 @@ struct RisksTests {
     #expect(outcome.output.contains("Healthy mean read"))
   }
 
+  /// A majority of three survives the loss of any site, and one of four needs both sites.
+  @Test func opening_tellsThreeSitesFromTwo() {
+    let openings = ["a=1,b=1,c=1", "a=2,b=2"].map { nodes in
+      Program.shell(
+        """
+        "$CT" new --kind etcd --nodes \(nodes) > e.yaml
+        "$CT" risks e.yaml --set workload.rate=50 --at 3s --for 5s > r; head -1 r
+        """
+      ).output
+    }
+    #expect(!openings[0].contains("but not") && openings[1].contains("but not a data center"))
+  }
+
+  /// Patroni replaces a frozen primary, but clients without a limit on their wait never leave it.
+  @Test func opening_tellsStuckClientsFromAClusterThatIsDown() {
+    let output = Program.run("risks postgres --set workload.rate=50 --set client.timeout=120s")
+      .output
+    #expect(output.hasPrefix("The cluster survives losing any one node"), "\(output)")
+    #expect(output.contains("clients go on sending it 100% of requests"), "\(output)")
+  }
+
+  @Test(arguments: [
+    ("cassandra", "Client: the Java driver, timeout 2s, R=QUORUM W=QUORUM."),
+    ("etcd", "Client: clientv3 with Kubernetes' keepalive, timeout 7s, reads linearizable."),
+  ])
+  func page_namesItsClient(product: String, line: String) {
+    let output = Program.run("risks \(product) --fail 'kill n2' --set workload.rate=50").output
+    #expect(output.contains(line), "\(output)")
+  }
+
+  /// With this seed, the election happens to be quicker than with any remedy.
+  @Test func fix_isSoughtWithASecondSeed() {
+    let output = Program.run("risks etcd --fail 'kill n1' --set workload.rate=100 --seed 2").output
+    #expect(output.contains("election-timeout") && !output.contains("Nothing that was tried"))
+  }
+
   @Test func run_countsTheRequestsThatWaited() throws {
     let outcome = Program.shell(
       """
-      "$CT" new --kind kafka --nodes a=1,b=2 > k.yaml
-      echo 'actions: [{at: 2s, partition: data-center a}, {at: 12s, heal: all}]' >> k.yaml
-      "$CT" run k.yaml --set workload.rate=50 --for 20s
+      "$CT" new --kind mongodb --nodes a=1,b=2 > m.yaml
+      echo 'actions: [{at: 2s, kill: n1}]' >> m.yaml
+      "$CT" run m.yaml --set workload.rate=50 --for 20s
       """)
     let line = try #require(
       outcome.output.firstMatch(of: /(\d+) of [\d,]+ requests .* waiting over 1s/), "\(outcome)")
-    // No side is served for the ten seconds, and the requests of the last one wait less.
-    #expect((380...620).contains(Int(line.1)!))
+    // The election takes 10 to 11.5s, and the requests of its last second wait less.
+    #expect((410...570).contains(Int(line.1)!))
   }
 
   /// No majority can be in both of two data centers.

@@ -44,16 +44,16 @@ import Testing
   }
 
   @Test(arguments: [
-    ("postgresql", "kill n1", 1), ("postgresql", "kill n3", 0), ("etcd", "kill n1", 0),
+    ("postgresql", "kill n1", true), ("postgresql", "kill n3", false), ("etcd", "kill n1", false),
   ])
   func runThatLosesNothing_hasACaveatUnlessALossIsRuledOut(
-    _ product: String, _ failure: String, _ caveats: Int
+    _ product: String, _ failure: String, _ hasCaveat: Bool
   ) throws {
     let scenario = try ProductFailure.scenario(
       "--kind \(product) --nodes 3", overrides: ["workload.read_share=100%"])
     let results = try ProductFailure.study(scenario, of: failure).results
-    #expect(
-      results.rows[0].worst.cost?.lostWritesText == "0" && results.lossCaveat.count == caveats)
+    let cost = try #require(results.rows[0].worst.cost)
+    #expect(cost.lostWritesText == "0" && cost.mayMissLoss == hasCaveat)
   }
 
   /// Whether a failover catches an unreplicated write is chance, so it is no price of the fix.
@@ -132,8 +132,10 @@ import Testing
       Issue.record("\(risk.cost!.effect)")
       return
     }
-    // The queues still reject a few requests for some seconds.
-    #expect(until > .seconds(9) && time < until)
+    // The queues still reject a few requests for 4s after the burst's 10s.
+    #expect(
+      until > .seconds(9) && time == .seconds(4) && risk.cost?.recoveryTime == .seconds(14),
+      "\(time)")
   }
 
   @Test(arguments: ["cassandra", "scylladb"]) func readsOfFewReplicas_areGeneric(_ product: String)

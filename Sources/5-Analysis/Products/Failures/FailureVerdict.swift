@@ -19,11 +19,8 @@ public struct FailureVerdict: Equatable, Sendable {
 extension FailureResults {
   /// A sentence that warns against trusting a count of 0 lost writes, or none if it can be trusted.
   public var lossCaveat: [String] {
-    if failures.contains(where: { $0.risk.cost?.overwritesAnyway == true }) {
-      return ["Some writes overwrite each other even without a failure. Those are not counted."]
-    }
-    return rows.contains { $0.worst.cost?.mayMissLoss == true }
-      ? ["Some failures can lose writes that one run misses."] : []
+    failures.contains { $0.risk.cost?.overwritesAnyway == true }
+      ? ["Some writes overwrite each other even without a failure. Those are not counted."] : []
   }
 
   /// Says what is wrong with the cluster before any failure, if anything is.
@@ -55,7 +52,7 @@ extension FailureVerdict {
     let losses = results.failures.filter { $0.risk.isLoss && !$0.risk.isRefused }.worstFirst(\.risk)
     let nodes = losses.filter(\.kind.subject.isDatabaseNode).gravestFirst
     guard !nodes.isEmpty, losses.allSatisfy({ $0.risk.cost != nil }) else { return nil }
-    let fatal = nodes.filter { $0.risk.cost!.isLasting }
+    let fatal = nodes.filter(\.takesClusterDown)
     let worst = fatal.first ?? nodes[0]
     // A row may join the crash with a freeze or a wipe of about the same cost, and shows the worst.
     let cost = results.rows.first { $0.has(worst) }?.worst.cost ?? worst.risk.cost!
@@ -68,14 +65,17 @@ extension FailureVerdict {
       doubts.uniqued(by: \.assuming).map { "this holds " + $0.text }
       + deciding.compactMap(\.evidence?.difference).uniqued
     let isGeneric = deciding.contains { $0.evidence?.basis == .generic }
+    let stuck = Self.stuckClients(results)
     support =
       "\(isGeneric ? "In the generic model, if" : "If") \(subject) dies, \(cost.consequence)."
       + caveats.map { " \($0.capitalizedFirst)." }.joined()
-      + (Self.worstLoss(results, besides: worst) + results.lossCaveat).map { " " + $0 }.joined()
+      + (stuck + Self.worstLoss(results, besides: worst) + results.lossCaveat).map { " " + $0 }
+      .joined()
     let loss = Self.worstLoss(results, besides: nil) + results.lossCaveat
     let noLoss = results.isMeasured ? ["No single failure lost a write."] : []
     briefSupport =
-      (doubts.map { "This holds assuming \($0.assuming)." }.uniqued + (loss + noLoss).prefix(1))
+      (doubts.map { "This holds assuming \($0.assuming)." }.uniqued + stuck
+      + (loss + noLoss).prefix(1))
       .joined(separator: " ")
     let isBad = !fatal.isEmpty || cost.loss.writes > 0
     culprit = (isBad ? worst : losses.first { $0.risk.cost!.isLasting })?.risk.text
@@ -88,18 +88,29 @@ extension FailureVerdict {
       tone = .unknown
     } else {
       let which = results.hasDeadNode ? "one more node" : "any one node"
-      let verb = isBad || cost.mayMissLoss ? "It recovers from losing" : "You can lose"
+      let verb =
+        !stuck.isEmpty
+        ? "The cluster survives losing"
+        : isBad || cost.mayMissLoss ? "It recovers from losing" : "You can lose"
       conclusion = "\(verb) \(which)" + (others.map { ", but not \($0)." } ?? ".")
       tone = isBad ? .bad : .reassuring
     }
   }
 
+  /// Names the worst failure that the cluster survives while its clients stay with the failed node.
+  private static func stuckClients(_ results: FailureResults) -> [String] {
+    let rows = results.rows.filter { $0.worst.cost?.usesSilentNode == true }
+    guard let row = rows.first, let cost = row.worst.cost else { return [] }
+    let share = NumberFormat.percent(cost.endShare, decimals: 0)
+    return ["But if \(results.event(of: row)), clients go on sending it \(share) of requests."]
+  }
+
   /// Names what the cluster can't do without, apart from its nodes and its only data center.
   private static func indispensable(_ losses: [KnownFailure]) -> String? {
-    let names = losses.filter { $0.risk.cost!.isLasting }.compactMap { loss -> String? in
+    let names = losses.filter(\.takesClusterDown).compactMap { loss -> String? in
       let peers = losses.filter { $0.kind == loss.kind }
       guard peers.count > 1 || loss.kind.subject != .dataCenter else { return nil }
-      guard peers.allSatisfy({ $0.risk.cost!.isLasting }) else {
+      guard peers.allSatisfy(\.takesClusterDown) else {
         return (loss.kind.subject == .dataCenter ? "all of " : "") + loss.risk.victim
       }
       return loss.kind.name(peers.map(\.risk.victim), of: peers.count, areAlike: false)
@@ -124,5 +135,12 @@ extension FailureVerdict {
       $0.harm == .lostWrites && $0.example?.need == .crashesOrPartitions
     }
     return isFound ? ["Several faults in a row do lose writes."] : []
+  }
+}
+
+extension KnownFailure {
+  /// Whether the harm lasts, and not only because of the way in which clients choose a node.
+  fileprivate var takesClusterDown: Bool {
+    risk.cost.map { $0.isLasting && !$0.usesSilentNode } ?? false
   }
 }

@@ -125,6 +125,8 @@ public struct Risk: Equatable, Sendable {
     public let missedObjectives: [Condition]
     /// Whether writes are still acknowledged, but can no longer be read.
     public internal(set) var hidesNewWrites = false
+    /// Whether the cluster serves at the end, but clients still send requests to a node that doesn't answer.
+    public internal(set) var usesSilentNode = false
     /// Whether this is a repair, such as a restart, of a cluster that is failing without it.
     var repairsOutage = false
     /// What keeps a group from replacing its primary, if that is why requests keep failing.

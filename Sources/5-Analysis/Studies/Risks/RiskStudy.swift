@@ -228,10 +228,11 @@ public struct RiskStudy {
       trial.cost!.detectionTime = trial.fork.outcome.detectionTime
       trial.cost!.settlement = trial.fork.settlement
       trial.cost!.hidesNewWrites = trial.fork.simulation.hidesNewWrites
+      let settled = trial.fork.simulation
       if trial.fork.settlement.staysDown {
-        let settled = trial.fork.simulation
-        trial.cost!.obstacle = Diagnosis(settled).failures.first?.obstacle(settled)
+        trial.cost!.obstacle = Diagnosis(reporting: settled).failures.first?.obstacle(settled)
       }
+      trial.cost!.usesSilentNode = trial.fork.recoveryTime == nil && Self.usesSilentNode(settled)
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
       if trial.cost!.laggingSuccessor?.properties.isSeeded == false {
         trial.cost!.losesAllData = true
@@ -439,5 +440,18 @@ extension Simulation {
   public func isAlreadyDone(_ action: Action) -> Bool {
     guard case .kill(let name) = action, let id = hostID(named: name) else { return false }
     return host(id).state == .killed
+  }
+}
+
+extension RiskStudy {
+  /// Whether the cluster could serve every client, but their requests go to a node that is down.
+  private static func usesSilentNode(_ simulation: Simulation) -> Bool {
+    guard let cause = Diagnosis(reporting: simulation).failures.first, cause.share > 0.9,
+      [.unresponsive, .formerLeader].contains(cause.kind),
+      cause.hosts.map(simulation.host).allSatisfy({ $0.kind == .storage && $0.state != .up })
+    else { return false }
+    return !simulation.locationNames.indices.contains {
+      simulation.keyAccess(location: $0).contains(.unavailable)
+    }
   }
 }
