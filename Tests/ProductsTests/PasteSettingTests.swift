@@ -50,7 +50,7 @@ import Testing
   @Test(arguments: [
     (patroni, "use_pg_rewind: true", "replication.rejoin_diverged=true"),
     (patroni, "PATRONI_TTL=20", ""),
-    (patroni, "statement_timeout = 20s", "client.timeout=20s storage.timeout=20s"),
+    (patroni, "statement_timeout = 20s", "storage.timeout=20s"),
     (patroni, "statement_timeout = 15s", ""), (patroni, "statement_timeout = 0", ""),
     (patroni, #"{"ttl":30,"loop_wait":10}"#, ""), (ring, "max_hint_window: 180m", ""),
     (patroni, "retry_timeout: 8", "replication.step_down=13s"),

@@ -347,7 +347,7 @@ postgresql:
     replication.max_lag: 1048576, maximum_lag_on_failover
     replication.rejoin_diverged: false, use_pg_rewind is off
     storage.timeout: 15s, assumed, since statement_timeout is off by default
-    client.timeout: 15s, assumed, since statement_timeout is off by default
+    client.timeout: 15s, assumed, since libpq waits without a limit
     client.discovery: reconnect, libpq with target_session_attrs=primary tries the hosts in their order
     client.pool: true, a connection runs one statement at a time
   assumes:
@@ -768,7 +768,7 @@ postgresql-plain:
     replication.failover: manual, only the action `promote` does
     replication.fencing: false, the primary needs no majority
     storage.timeout: 15s, assumed, since statement_timeout is off by default
-    client.timeout: 15s, assumed, since statement_timeout is off by default
+    client.timeout: 15s, assumed, since libpq waits without a limit
     client.discovery: reconnect, libpq with target_session_attrs=primary tries the hosts in their order
     client.pool: true, a connection runs one statement at a time
   terms:
@@ -974,7 +974,7 @@ cockroachdb:
     raft.max_offset: 500ms, --max-offset
     raft.rejoin_after_wipe: false, a wiped node has a new identity, and no vote
     storage.timeout: 15s, assumed, since statement_timeout is off by default
-    client.timeout: 15s, assumed, since statement_timeout is off by default
+    client.timeout: 15s, assumed, since libpq waits without a limit
     client.attempt_timeout: 15s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leaseholder
     client.discovery: monitor, assumed, as behind the HAProxy of cockroach gen haproxy

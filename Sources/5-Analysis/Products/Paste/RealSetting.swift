@@ -178,7 +178,7 @@ struct RealSetting: Sendable {
     .init("synchronous_commit", "replication.mode") {
       $0.write.isAsynchronous ? nil : "on|remote_write|remote_apply"
     },
-    timeout("statement_timeout", "client.timeout storage.timeout"),
+    timeout("statement_timeout", "storage.timeout"),
     .init("recovery_min_apply_delay", nil, use: .applied(delayStandby)),
   ]
 
