@@ -65,7 +65,7 @@ cassandra:
   writes: local_one local_quorum each_quorum quorum all one two three
   layout:
     # With three replicas on each side, QUORUM would fail on both.
-    nodes: east=3,west=2
+    nodes: east=4,west=3
     replicas: east=3,west=2
   choice:
     strict: QUORUM; storage.read_level=quorum storage.write_level=quorum
@@ -140,7 +140,7 @@ scylladb:
   writes: local_one local_quorum each_quorum quorum all one two three
   layout:
     # With three replicas on each side, QUORUM would fail on both.
-    nodes: east=3,west=2
+    nodes: east=4,west=3
     replicas: east=3,west=2
   choice:
     strict: QUORUM; storage.read_level=quorum storage.write_level=quorum
