@@ -2,7 +2,7 @@ name: jepsen-kafka
 published: Jepsen, Kafka, 2013
 about: >
   The in-sync set shrinks to the leader, which is then partitioned. An unclean election discards
-  what only it had. The share follows from the length of the run, which we chose to match. Try --set
+  what only it had. It loses a fixed number, so the share follows from the length of the run. Try --set
   replication.min_in_sync=2.
 cluster:
   nodes: {here: 5}
@@ -37,7 +37,7 @@ client:
   retries: 10
   routing: direct
   discovery: ask
-for: 205s
+for: 150s
 workload: {rate: 7, read_share: 0%, keys: 1}
 actions:
   - {at: 10s, freeze: [n2, n3, n4, n5]}
