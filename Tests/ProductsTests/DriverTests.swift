@@ -60,11 +60,35 @@ import Testing
   }
 
   /// The Java driver waits for a heartbeat of 30s and its timeout of 5s. Kafka's producer gives up on a
-  /// connection after a `request.timeout.ms` of 30s.
-  @Test(arguments: [("cassandra --nodes 6", 35.0), ("kafka --nodes 3", 30)])
-  func frozenNode_isLeftWhenTheDriverNotices(options: String, seconds: Double) throws {
-    let time = try #require(Self.cost("--kind " + options, "freeze n1").recoveryTime)
+  /// connection after a `request.timeout.ms` of 30s. With Kubernetes' keepalive, a real clientv3 left a
+  /// frozen member after 39s, and gRPC leaves one that acknowledges nothing after the keepalive's 10s.
+  /// HAProxy needs three failed checks, 2s apart for CockroachDB and 5s for CouchDB.
+  @Test(arguments: [
+    ("cassandra --nodes 6", "freeze n1", 35.0), ("kafka --nodes 3", "freeze n1", 30),
+    ("etcd --nodes 3", "freeze n2", 39), ("etcd --nodes a=1,b=1,c=1", "outage b", 10),
+    ("cockroachdb --nodes 3", "freeze n2", 6), ("couchdb --nodes 3", "freeze n3", 12.5),
+  ])
+  func silentNode_isLeftWhenTheDriverNotices(options: String, failure: String, seconds: Double)
+    throws
+  {
+    let time = try #require(
+      Self.cost("--kind " + options, failure, ["client.max_unanswered=0"]).recoveryTime)
     #expect(abs(time.seconds - seconds) < 1.5, "\(time)")
+  }
+
+  /// A third of 300 requests/s go to the frozen node. The 256th is sent after 2.6s, and times out 2s later.
+  @Test func javaDriver_dropsAConnectionWithTooManyOrphans() throws {
+    let cost = try Self.cost("--kind cassandra --nodes 3", "freeze n1", ["workload.rate=300"])
+    #expect(abs(try #require(cost.recoveryTime).seconds - 4.6) < 1)
+  }
+
+  @Test func fileOfEtcdWithoutAKeepalive_getsKubernetes() throws {
+    func client(_ more: String) throws -> Settings.Client {
+      let text = "product: etcd\nclient: {routing: direct, discovery: any\(more)}"
+      return try Scenario.read(Array(text.utf8), file: "old").configuration.settings.client
+    }
+    #expect(try client("").downAfter == .seconds(40) && client("").ackTimeout == .seconds(10))
+    #expect(try client(", down_after: 3s").downAfter == .seconds(3))
   }
 
   @Test(arguments: [("etcd", Settings.Discovery.any), ("pg", .reconnect), ("mongodb", .monitor)])

@@ -73,7 +73,7 @@ cassandra:
     one_site: ONE; storage.read_level=one storage.write_level=one
   sources:
     - https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml (commitlog_sync, timeouts)
-    - https://docs.datastax.com/en/developer/java-driver/4.14/manual/core/configuration/reference (timestamps, dc-failover, heartbeat)
+    - https://docs.datastax.com/en/developer/java-driver/4.14/manual/core/configuration/reference (timestamps, dc-failover, heartbeat, orphans)
     - https://cassandra.apache.org/doc/latest/operating/read_repair.html (blocking read repair)
     - https://github.com/apache/cassandra-java-driver (manual/core/load_balancing and idempotence)
     - https://github.com/apache/cassandra (pickReplica in StorageProxy.java)
@@ -119,6 +119,7 @@ cassandra:
     storage.hint_limit: 1000000, the most that can be simulated; the product keeps its whole window
     client.discovery: monitor, the Java driver sends a request to a local replica of its key
     client.down_after: 35s, its heartbeat interval of 30s, and a timeout of 5s
+    client.max_unanswered: 256, advanced.connection.max-orphan-requests
     client.timeout: 2s, basic.request.timeout of the Java driver
     client.attempt_timeout: 2s, one attempt may take the whole timeout
     client.retries: 1, the driver tries one more node
@@ -195,6 +196,7 @@ scylladb:
     storage.hint_limit: 1000000, the most that can be simulated; the product keeps its whole window
     client.discovery: monitor, as in Cassandra's Java driver
     client.down_after: 35s, as in Cassandra's Java driver
+    client.max_unanswered: 256, as in Cassandra's Java driver
     client.timeout: 2s, as in Cassandra's Java driver
     client.attempt_timeout: 2s, one attempt may take the whole timeout
     client.retries: 1, the driver tries one more node
@@ -782,7 +784,7 @@ etcd:
   name: etcd
   kind: raft
   nodes: etcdctl endpoint status -w table
-  client: clientv3 without a keepalive
+  client: clientv3 with Kubernetes' keepalive
   timeout:
     name: election-timeout
     default: 1s
@@ -804,6 +806,8 @@ etcd:
   sources:
     - https://etcd.io/docs/latest/tuning/
     - https://etcd.io/docs/latest/learning/design-client/
+    - https://github.com/kubernetes/apiserver (keepalive, in storagebackend/factory/etcd3.go)
+    - https://github.com/grpc/proposal/blob/master/A18-tcp-user-timeout.md
   known:
     - events:
         crash follower, outage leader no-majority, member-change leader remove,
@@ -814,12 +818,7 @@ etcd:
     - events: outage leader no-majority, outage follower > crash leader no-majority
       cluster: nodes=5
       measured: etcd 3.4
-    - events: partition leader data-center, partition leader data-center > heal
-      cluster: nodes=3 read=serializable
-      measured: etcd 3.4
-    - events:
-        partition follower peers, partition leader peers, pause follower, partition leader data-center,
-        partition leader data-center > heal
+    - events: partition follower peers, partition leader peers
       cluster: nodes=3
       measured: etcd 3.4
     - events: crash, outage, partition, crash|outage > crash|outage|restart, partition > heal
@@ -867,7 +866,9 @@ etcd:
     client.timeout: 7s, 5s plus two election timeouts
     client.attempt_timeout: 7s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leader
-    client.discovery: any, clientv3 uses all endpoints in turn, and has no keepalive by default
+    client.discovery: any, clientv3 uses all endpoints in turn
+    client.down_after: 40s, Kubernetes' keepalive of 30s, and its timeout of 10s
+    client.ack_timeout: 10s, gRPC sets TCP_USER_TIMEOUT to the keepalive's timeout
   terms:
     members.votes=true: etcdctl member promote
     members.votes=false: etcdctl member remove
@@ -921,7 +922,7 @@ consul:
     client.timeout: 7s, rpc_hold_timeout
     client.attempt_timeout: 7s, rpc_hold_timeout
     client.retries: 10, a request waits for a leader
-    client.discovery: monitor, an agent stays with one server, and leaves one that gossip reports failed
+    client.discovery: any, each agent picks a server at random, and leaves one that gossip reports failed
     client.down_after: 5s, assumed, for gossip to report it
   terms:
     members.votes=false: consul leave
@@ -977,7 +978,7 @@ cockroachdb:
     client.timeout: 15s, assumed, since libpq waits without a limit
     client.attempt_timeout: 15s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leaseholder
-    client.discovery: monitor, assumed, as behind the HAProxy of cockroach gen haproxy
+    client.discovery: any, assumed, as behind the HAProxy of cockroach gen haproxy
     client.down_after: 6s, three of HAProxy's checks, 2s apart
     client.pool: true, a connection runs one statement at a time
   terms:
@@ -988,7 +989,7 @@ couchdb:
   kind: multi-primary
   aliases: couch
   nodes: GET /_membership
-  client: HTTP behind a load balancer
+  client: HTTP behind HAProxy
   replicas: n in the [cluster] section
   reads: quorum one all
   writes: quorum one all
@@ -998,9 +999,12 @@ couchdb:
   sources:
     - https://docs.couchdb.org/en/3.5.1/cluster/theory.html (serves with any two of three nodes down)
   known:
-    - events: crash, pause, crash > restart, crash > empty-return
+    - events: crash, crash > restart, crash > empty-return
       cluster: nodes=3 read=quorum write=quorum
       measured: CouchDB 3.3
+    - events: pause
+      cluster: nodes=3 read=quorum write=quorum
+      documented: https://github.com/apache/couchdb/blob/main/rel/haproxy.cfg
     - events: crash
       cluster: read=quorum|one write=quorum|one
       documented: https://docs.couchdb.org/en/3.5.1/cluster/theory.html
@@ -1022,6 +1026,7 @@ couchdb:
     storage.anti_entropy: true, internal replication refills a node by itself
     client.timeout: 60s, request_timeout in the [fabric] section
     client.pool: true, a connection has one HTTP request at a time
+    client.down_after: 12500ms, three checks of the HAProxy in rel/haproxy.cfg, 5s apart
     membership.detector: heartbeat, stands in for Erlang's ticks
     membership.watch_connections: true, Erlang reports a closed connection at once
     membership.suspect_after: 60s, net_ticktime

@@ -42,10 +42,14 @@ extension World {
     settings.client.hasPool && isDriverLink(from, to)
   }
 
-  /// Holds up a connection that its driver never replaces until TCP sends again. Returns false if
-  /// the client has given up on this message.
+  /// Holds up a driver's connection until TCP sends again. Returns false if the client has given up
+  /// on this message, or on the connection.
   mutating func backOff(_ handle: UInt64) -> Bool {
     let message = messages[handle]
+    let (from, to) = (Int(message.from), Int(message.to))
+    let (client, server) = hosts[from].kind == .clients ? (from, to) : (to, from)
+    let isUp = clients[Int(hosts[client].location)].isUp
+    guard server >= isUp.count || isUp[server] else { return false }
     let due = retransmissions.backOff(
       message, first: settings.network.retransmit.nanoseconds, now: now.nanoseconds)
     let time = streams.arrival(

@@ -6,6 +6,7 @@ extension World {
   mutating func learnServer(_ server: NodeID, location: Int) {
     while clients[location].lastPong.count <= server.index {
       clients[location].lastPong.append(now.nanoseconds)
+      clients[location].unanswered.append(0)
       clients[location].isUp.append(true)
     }
   }
@@ -25,10 +26,8 @@ extension World {
   mutating func pingServers(location: Int) -> [NodeID] {
     var marked: [NodeID] = []
     let host = clients[location].host
-    let limit = now.nanoseconds - settings.client.downAfter.nanoseconds
     for server in pinged(by: location) {
-      let silent = clients[location].lastPong[server.index] < limit
-      if silent, clients[location].isUp[server.index],
+      if clients[location].isUp[server.index], givesUp(on: server, location: location),
         hosts[server.index].kind != .storage || heedsPings
       {
         markServer(server, location, downFor: "no response to pings")
@@ -43,23 +42,33 @@ extension World {
     return marked
   }
 
-  /// Whether clients avoid a silent node. A driver without heartbeats doesn't, but a choice among
-  /// equal nodes is assumed to have health checks.
+  /// Whether a server has been silent for too long. The host of a frozen process still acknowledges
+  /// packets, so `client.ack_timeout` doesn't notice that.
+  private func givesUp(on server: NodeID, location: Int) -> Bool {
+    let silence = now.nanoseconds - clients[location].lastPong[server.index]
+    if silence > settings.client.downAfter.nanoseconds { return true }
+    let (most, timeout) = (settings.client.maxUnanswered, settings.client.ackTimeout)
+    if most > 0, clients[location].unanswered[server.index] >= most { return true }
+    return timeout > .zero && silence > timeout.nanoseconds
+      && (hosts[server.index].isPoweredOff || !reachable(clients[location].host, server))
+  }
+
+  /// Whether clients avoid a silent node. A driver that holds on to its leader doesn't, but a choice
+  /// among equal nodes is assumed to have health checks.
   private var heedsPings: Bool {
     guard settings.client.routing == .direct, !settings.path.isEnabled,
       settings.workload.queryShare == 0
     else { return true }
     return switch settings.client.discovery {
-    case .monitor: true
-    case .fixed, .any: false
+    case .monitor, .any: true
+    case .fixed: false
     case .reconnect, .ask: !hasLeaders || settings.readsAnyReplica
     }
   }
 
   /// Clients avoid a node that has refused a connection, until it responds to a ping.
   mutating func noteRefusal(by node: NodeID, location: Int) {
-    guard clients[location].isUp[node.index], heedsPings || settings.client.discovery == .any
-    else { return }
+    guard clients[location].isUp[node.index], heedsPings else { return }
     markServer(node, location, downFor: "connection refused")
   }
 
@@ -73,6 +82,7 @@ extension World {
     let server = NodeID(message.from)
     guard message.failure == 0 else { return noteRefusal(by: server, location: location) }
     clients[location].lastPong[server.index] = now.nanoseconds
+    clients[location].unanswered[server.index] = 0
     if !clients[location].isUp[server.index] { markServer(server, location, downFor: nil) }
   }
 

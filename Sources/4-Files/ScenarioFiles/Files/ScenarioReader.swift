@@ -205,7 +205,7 @@ public struct ScenarioReader {
     if values["membership.suspect_after"] == nil {
       cluster.settings.membership.suspectAfter = cluster.defaultSuspectAfter
     }
-    if values["client.discovery"] == nil, let product = try root["product"]?.line(limit: 64) {
+    if let product = try root["product"]?.line(limit: 64) {
       cluster.settings.adoptDriver(of: product) { values[$0] == nil }
     }
     cluster.trace = try traces.trace(values)

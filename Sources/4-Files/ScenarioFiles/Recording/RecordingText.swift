@@ -140,11 +140,10 @@ public enum RecordingText {
     var defaults = Settings()
     defaults.membership.suspectAfter = configuration.defaultSuspectAfter
     return ScenarioReader.settingSections.compactMap { section in
-      // A file without `client.discovery` would get the driver of its product.
       let changed = SettingCatalog.all.filter {
         $0.path.hasPrefix(section + ".")
           && ($0.get(settings) != $0.get(defaults)
-            || $0.path == "client.discovery" && settings.client.routing == .direct)
+            || settings.pathsThatChooseDriver.contains($0.path))
       }
       if changed.isEmpty { return nil }
       let fields = changed.map {

@@ -81,7 +81,11 @@ extension Clients {
     of operation: Operation, after reason: FailureReason, _ world: inout World
   ) {
     let location = Int(operation.location)
-    guard world.routesDirectly, !operation.isBackingOff, location < drivers.connections.count,
+    guard world.settings.client.routing == .direct, !operation.isBackingOff else { return }
+    if reason == .noAnswer, Int(operation.server) < world.clients[location].unanswered.count {
+      world.clients[location].unanswered[Int(operation.server)] += 1
+    }
+    guard location < drivers.connections.count,
       [.noAnswer, .timeout, .disconnected, .notLeader].contains(reason)
     else { return }
     let group = world.shardGroup(of: operation.key)

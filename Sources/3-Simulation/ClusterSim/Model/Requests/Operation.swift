@@ -149,6 +149,8 @@ package struct ClientGroup {
   /// The time at which each host last responded to a ping. A new server is treated as if it had
   /// just responded.
   var lastPong: ContiguousArray<Int64> = []
+  /// The requests that have timed out at each host since then.
+  var unanswered: ContiguousArray<Int> = []
   /// Whether each host responded within `client.down_after`.
   var isUp: ContiguousArray<Bool> = []
   /// The nodes that clients use as coordinators. These are the reachable storage nodes in the

@@ -436,6 +436,14 @@ extension SettingCatalog {
     span(
       "client.down_after", \.client.downAfter,
       "clients stop using a server that hasn't responded for this long"),
+    span(
+      "client.ack_timeout", \.client.ackTimeout,
+      "like client.down_after, for a server that is unreachable or has no power, and so "
+        + "acknowledges no packet; 0s: off", .zero...timer.upperBound),
+    integer(
+      "client.max_unanswered", \.client.maxUnanswered, 0...100_000,
+      "the driver stops using a server once this many requests have timed out since it last "
+        + "responded; 0: off"),
     choice(
       "client.routing", \.client.routing,
       "round-robin: clients use each node in turn as coordinator; "

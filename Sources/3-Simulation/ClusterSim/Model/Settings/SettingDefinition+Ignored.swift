@@ -100,7 +100,8 @@ extension SettingDefinition {
       .setting("replication.reads", ["any"])
     ),
     (
-      ["raft.forwarding", "client.discovery", "client.pool"], .setting("client.routing", ["direct"])
+      ["raft.forwarding", "client.discovery", "client.pool", "client.max_unanswered"],
+      .setting("client.routing", ["direct"])
     ),
     (["replication.start_up"], .setting("replication.failover", ["cold"])),
     (

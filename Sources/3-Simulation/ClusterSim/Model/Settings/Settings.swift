@@ -338,6 +338,10 @@ public struct Settings: Equatable, Sendable {
     public var pingInterval = SimDuration.milliseconds(500)
     /// Clients stop using a server that has not responded for this long, until it responds again.
     public var downAfter = SimDuration.milliseconds(1200)
+    /// Like `downAfter`, for a server whose host doesn't even acknowledge packets. Zero turns it off.
+    public var ackTimeout = SimDuration.zero
+    /// Clients also stop using a server once this many requests in a row have timed out there.
+    public var maxUnanswered = 0
     /// How long a client waits for a response before it abandons the operation.
     public var timeout = SimDuration.milliseconds(1000)
     /// The maximum number of retries of a failed operation. No retry starts after `timeout` has
@@ -577,7 +581,7 @@ extension Settings {
     /// Follows every node by heartbeats. Requests wait while no node says that it leads. On a ring,
     /// they go to a replica of their key.
     case monitor
-    /// Uses all nodes in turn, wherever they are, and skips only those that refuse the connection.
+    /// Uses all nodes in turn, wherever they are, and skips those that refuse or stay silent.
     case any
   }
 
