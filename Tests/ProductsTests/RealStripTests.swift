@@ -24,15 +24,25 @@ import Testing
     #expect(!Self.strip("F F o o").agrees(with: [outage(2)]))
   }
 
-  private static var shares: (simulated: String, real: String) {
-    get throws {
-      let cases = try StripCase.all.get()
-      let count = Double(cases.flatMap(\.names).count)
-      return (
-        NumberFormat.percent(Double(cases.flatMap(\.agreeing).count) / count),
-        NumberFormat.percent(cases.map(\.agreeingAmongReal).reduce(0, +) / count)
-      )
+  /// The shares of strips that agree with `count` real runs, over every choice of those runs.
+  private static func shares(against count: Int) throws -> (simulated: String, real: String) {
+    var (simulated, real): ([Bool], [Bool]) = ([], [])
+    for trial in try StripCase.all.get() {
+      for name in trial.names {
+        let runs = trial.realStrips(name)
+        for index in runs.indices {
+          let others = Array(runs[..<index] + runs[(index + 1)...])
+          for chosen in count == 1 ? others.map({ [$0] }) : [others] {
+            simulated.append(trial.simulated.strips[name]!.agrees(with: chosen))
+            real.append(runs[index].agrees(with: chosen))
+          }
+        }
+      }
     }
+    func share(_ all: [Bool]) -> String {
+      NumberFormat.percent(Double(all.count { $0 }) / Double(all.count))
+    }
+    return (share(simulated), share(real))
   }
 
   @Test func table_isCurrent() throws {
@@ -86,16 +96,20 @@ import Testing
     return lines.joined(separator: "\n")
   }
 
-  @Test func manualAndReadme_haveThePictureAndTheShares() throws {
+  @Test func manual_hasThePictureAndTheShares() throws {
     let page = RecordedFile("Sources/Manual/model.md")
     let picture = "```text\n\(try Self.picture())\n```"
     #expect(page.holds(page.text.replacing(/```text\npostgresql: [^`]*```/, with: picture)))
-    let shares = try Self.shares
     let manual = page.text.replacing("\n", with: " ")
     #expect(manual.contains(picture.replacing("\n", with: " ")))
-    #expect(manual.contains("\(shares.simulated) of the simulated strips agree"))
-    #expect(manual.contains("agrees with the other two in \(shares.real)"))
-    let isInReadme = RecordedFile("README.md").text.contains(" \(shares.simulated) ")
-    #expect(isInReadme, "\(shares)")
+    for (count, name) in [(1, "one real run"), (2, "either of two")] {
+      let shares = try Self.shares(against: count)
+      let row = "| \(name) | \(shares.simulated) | \(shares.real) |"
+      let hasRow = manual.contains(row)
+      #expect(hasRow, "\(row)")
+    }
+    let disagreeing = try StripCase.all.get().count { !$0.agrees }
+    let hasCount = manual.contains("\(disagreeing) of the 26 cases disagree")
+    #expect(hasCount, "\(disagreeing)")
   }
 }
