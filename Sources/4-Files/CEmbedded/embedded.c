@@ -263,6 +263,7 @@ static const unsigned char manual_pages[] = {
 #embed "../../Manual/published.md" suffix(, 0,)
 #embed "../../Manual/performance.md" suffix(, 0,)
 #embed "../../Manual/compatibility.md" suffix(, 0,)
+#embed "../../Manual/changelog.md" suffix(, 0,)
 #embed "../../Manual/index.md" suffix(, 0,)
 };
 
