@@ -1,6 +1,9 @@
 // The connections of directly routed clients. A host refuses them if its process is gone. A power
 // failure, a freeze and a partition are silence.
 extension World {
+  @inline(__always)
+  var driver: DriverRules { DriverRules(settings, hasLeaders: hasLeaders) }
+
   /// Whether the receiver of a message refuses it, rather than losing it or handling it.
   /// It is `mutating` only because the compiler otherwise copies the whole world for each call.
   mutating func refuses(_ message: Message) -> Bool {

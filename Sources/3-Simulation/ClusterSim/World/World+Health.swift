@@ -53,17 +53,10 @@ extension World {
       && (hosts[server.index].isPoweredOff || !reachable(clients[location].host, server))
   }
 
-  /// Whether clients avoid a silent node. A driver that holds on to its leader doesn't, but a choice
-  /// among equal nodes is assumed to have health checks.
+  /// Whether clients avoid a silent node. Web servers and multi-key queries have health checks.
   private var heedsPings: Bool {
-    guard settings.client.routing == .direct, !settings.path.isEnabled,
-      settings.workload.queryShare == 0
-    else { return true }
-    return switch settings.client.discovery {
-    case .monitor, .any: true
-    case .fixed: false
-    case .reconnect, .ask: !hasLeaders || settings.readsAnyReplica
-    }
+    settings.client.routing != .direct || settings.path.isEnabled
+      || settings.workload.queryShare > 0 || driver.avoidsSilentNodes
   }
 
   /// Clients avoid a node that has refused a connection, until it responds to a ping.

@@ -165,9 +165,7 @@ extension World {
     let message = messages[handle]
     if isDatagram(message.kind) { return false }
     let (from, to) = (NodeID(message.from), NodeID(message.to))
-    if settings.client.discovery == .any, !settings.client.hasPool, isDriverLink(from, to) {
-      return backOff(handle)
-    }
+    if isDriverLink(from, to), driver.waitsForBackoff { return backOff(handle) }
     // A pool closes the connection of a request that it has given up on.
     if isPooled(from, to), message.kind == .clientWrite, !operations.contains(message.operation) {
       return false

@@ -47,15 +47,14 @@ struct ClientRetries {
 // from the first attempt to the last response. Each attempt has its own handle, so that responses
 // to an abandoned attempt are dropped.
 extension Clients {
-  private static var attemptTimedOut: UInt32 { 0 }
+  /// What an event of the kind `clientRetry` stands for.
+  enum Timer: UInt32 {
+    case attemptTimedOut, backoffEnded, operationTimedOut, searchTimedOut, connectionClosed
+  }
 
-  private static var backoffEnded: UInt32 { 1 }
-
-  private static var operationTimedOut: UInt32 { 2 }
-
-  static var searchTimedOut: UInt32 { 3 }
-
-  static var connectionClosed: UInt32 { 4 }
+  func set(_ timer: Timer, at time: Int64, for subject: UInt64, _ world: inout World) {
+    world.queue.push(time: time, kind: .clientRetry, a: timer.rawValue, b: subject)
+  }
 
   /// Whether a failed attempt may still have taken effect. That is possible only if the operation
   /// is a write and a server may have started to apply it.
@@ -77,9 +76,7 @@ extension Clients {
     else {
       return
     }
-    world.queue.push(
-      time: world.now.nanoseconds + client.attemptTimeout.nanoseconds, kind: .clientRetry,
-      a: Self.attemptTimedOut, b: handle)
+    set(.attemptTimedOut, at: (world.now + client.attemptTimeout).nanoseconds, for: handle, &world)
   }
 
   /// Schedules a retry after a failed attempt, or returns false if no retry is allowed. A retried
@@ -121,26 +118,24 @@ extension Clients {
     world.report(.failed(reason, site, retry: handle), of: operation)
     // Push the event directly instead of using `operationDeadlines`, where inserting a deadline out
     // of order is slow.
-    world.queue.push(time: end, kind: .clientRetry, a: Self.operationTimedOut, b: handle)
-    world.queue.push(
-      time: world.now.nanoseconds + wait, kind: .clientRetry, a: Self.backoffEnded, b: handle)
+    set(.operationTimedOut, at: end, for: handle, &world)
+    set(.backoffEnded, at: world.now.nanoseconds + wait, for: handle, &world)
     return true
   }
 
   /// Called when a backoff ends, an attempt times out, or a search or the whole operation does.
   mutating func retryDue(_ event: Event, _ groups: inout ReplicaGroups, _ world: inout World) {
-    if event.a == Self.searchTimedOut { return continueSearch(event.b, &world) }
-    if event.a == Self.connectionClosed {
-      return closeConnection(to: NodeID(event.node), location: Int(event.b), &world)
-    }
-    guard world.operations.contains(event.b) else { return }
-    if event.a == Self.backoffEnded {
-      sendRetry(event.b, &groups, &world)
-    } else if event.a == Self.operationTimedOut {
+    switch Timer(rawValue: event.a)! {
+    case .searchTimedOut: continueSearch(event.b, &world)
+    case .connectionClosed: closeConnection(to: NodeID(event.node), location: Int(event.b), &world)
+    case _ where !world.operations.contains(event.b): break
+    case .backoffEnded: sendRetry(event.b, &groups, &world)
+    case .operationTimedOut:
       let operation = world.operations.remove(event.b)
       world.closeCacheRequest(operation)
       fail(operation, .noAnswer, &world)
-    } else if scheduleRetry(world.operations[event.b], .noAnswer, &world) {
+    case .attemptTimedOut:
+      guard scheduleRetry(world.operations[event.b], .noAnswer, &world) else { return }
       world.closeCacheRequest(world.operations.remove(event.b))
     }
   }

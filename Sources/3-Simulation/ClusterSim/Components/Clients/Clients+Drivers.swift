@@ -14,19 +14,17 @@ extension Clients {
       return send(handle, to: NodeID(node), &world)
     }
     drivers.connect(location, &groups, &world)
-    let group = world.shardGroup(of: operation.key)
-    let host = drivers.connections[location][group].host
-    if drivers.connections[location][group].isOpen || client.discovery == .fixed {
-      return send(handle, to: host, &world)
-    }
+    let (id, search) = (world.connection(of: operation), world.driver.search)
+    let host = drivers[id].host
+    if drivers[id].state == .open || search == .never { return send(handle, to: host, &world) }
     world.operations[handle].server = host.rawValue
     (world.operations[handle].isBackingOff, world.operations[handle].hasSearched) = (true, true)
     // Without retries, `client.timeout` limits each step of a search, and not the whole.
-    if client.discovery == .monitor || client.retries > 0 { setDeadline(of: handle, &world) }
-    if client.discovery == .monitor {
-      drivers.connections[location][group].waiting.append(handle)
+    if search == .heartbeats || client.retries > 0 { setDeadline(of: handle, &world) }
+    if search == .heartbeats {
+      drivers[id].waiting.append(handle)
     } else {
-      beginSearch(location: location, group: group, for: handle, &groups, &world)
+      beginSearch(id, for: handle, &groups, &world)
     }
   }
 
@@ -41,15 +39,13 @@ extension Clients {
         for: operation.key, location: location, besides: operation.coordinator, &world)
     }
     drivers.connect(location, &groups, &world)
-    let group = world.shardGroup(of: operation.key)
-    let connection = drivers.connections[location][group]
-    if !connection.isOpen, !connection.isSearching,
-      [.reconnect, .ask].contains(world.settings.client.discovery)
-    {
-      drivers.connections[location][group].isSearching = true
-      beginSearch(location: location, group: group, for: nil, &groups, &world)
+    let id = world.connection(of: operation)
+    let host = drivers[id].host
+    if drivers[id].state == .closed, [.members, .hearsay].contains(world.driver.search) {
+      drivers[id].state = .searching
+      beginSearch(id, for: nil, &groups, &world)
     }
-    return connection.host.rawValue
+    return host.rawValue
   }
 
   private mutating func send(_ handle: UInt64, to node: NodeID, _ world: inout World) {
@@ -85,23 +81,17 @@ extension Clients {
     if reason == .noAnswer, Int(operation.server) < world.clients[location].unanswered.count {
       world.clients[location].unanswered[Int(operation.server)] += 1
     }
-    guard location < drivers.connections.count,
-      [.noAnswer, .timeout, .disconnected, .notLeader].contains(reason)
+    guard [.noAnswer, .timeout, .disconnected, .notLeader].contains(reason),
+      world.driver.seeksLeader
     else { return }
-    let group = world.shardGroup(of: operation.key)
-    guard group.index < drivers.connections[location].count,
-      drivers.connections[location][group].host.rawValue == operation.coordinator
-    else { return }
-    // Kafka's producer has one connection to a broker, and closes it when a request times out.
-    let client = world.settings.client
-    if drivers.connections[location][group].isOpen, client.discovery == .ask, !client.hasPool,
-      reason == .noAnswer
-    {
+    let id = world.connection(of: operation)
+    guard drivers.has(id), drivers[id].host.rawValue == operation.coordinator else { return }
+    if drivers[id].state == .open, world.driver.closesOnTimeout, reason == .noAnswer {
       world.queue.push(
         time: world.now.nanoseconds, kind: .clientRetry, node: operation.coordinator,
-        a: Self.connectionClosed, b: UInt64(location))
+        a: Timer.connectionClosed.rawValue, b: UInt64(location))
     }
-    drivers.connections[location][group].isOpen = false
+    drivers[id].close()
   }
 
   /// Ends the attempts that wait on a location's connection to a node.
@@ -142,22 +132,21 @@ extension Clients {
   // MARK: Searches
 
   private mutating func beginSearch(
-    location: Int, group: GroupID, for operation: UInt64?, _ groups: inout ReplicaGroups,
+    _ id: Drivers.ConnectionID, for operation: UInt64?, _ groups: inout ReplicaGroups,
     _ world: inout World
   ) {
-    var hosts = groups.servers.hosts(ofGroup: group)
-    if world.settings.client.discovery == .ask {
+    var hosts = groups.servers.hosts(ofGroup: id.group)
+    if world.driver.search == .hearsay {
       if !world.sentinels.isEmpty {
         hosts = world.sentinels
       } else if world.settings.storage.engine == .primaryReplica {
         hosts = world.storageNodes.filter { world.isMember($0) }
       }
       retries.stream.shuffle(&hosts)
-      let failed = drivers.connections[location][group].host
+      let failed = drivers[id].host
       hosts = hosts.filter { $0 != failed } + hosts.filter { $0 == failed }
     }
-    askNext(
-      .init(location: location, group: group, operation: operation, unasked: hosts[...]), &world)
+    askNext(.init(connection: id, operation: operation, unasked: hosts[...]), &world)
   }
 
   private mutating func askNext(_ search: Drivers.Search, _ world: inout World) {
@@ -165,24 +154,24 @@ extension Clients {
     if let operation = search.operation, !world.operations.contains(operation) { return }
     guard let host = search.unasked.popFirst() else {
       if let operation = search.operation { return failAttempt(operation, .noCoordinator, &world) }
-      drivers.connections[search.location][search.group].isSearching = false
+      if drivers[search.connection].state == .searching {
+        drivers[search.connection].state = .closed
+      }
       return
     }
     let (handle, client) = (drivers.searches.insert(search), world.settings.client)
-    sendHello(to: host, location: search.location, group: search.group, search: handle, &world)
+    sendHello(to: host, on: search.connection, search: handle, &world)
     let timeout = client.retries > 0 ? client.attemptTimeout : client.timeout
-    world.queue.push(
-      time: (world.now + timeout).nanoseconds, kind: .clientRetry, a: Self.searchTimedOut,
-      b: handle)
+    set(.searchTimedOut, at: (world.now + timeout).nanoseconds, for: handle, &world)
   }
 
   private func sendHello(
-    to host: NodeID, location: Int, group: GroupID, search: UInt64?, _ world: inout World
+    to host: NodeID, on id: Drivers.ConnectionID, search: UInt64?, _ world: inout World
   ) {
-    let client = world.clients[location].host
+    let client = world.clients[id.location].host
     world.send(
       Message(kind: .hello, from: client.rawValue, to: host.rawValue, tag: search ?? 0) {
-        ($0.logGroup, $0.isHeartbeat) = (group, search == nil)
+        ($0.logGroup, $0.isHeartbeat) = (id.group, search == nil)
       })
   }
 
@@ -198,12 +187,12 @@ extension Clients {
       return continueSearch(reply.search, &world)
     }
     let search = drivers.searches.remove(reply.search)
-    var connection = drivers.connections[search.location][search.group]
-    if !connection.isOpen { (connection.host, connection.isOpen) = (NodeID(reply.leader), true) }
-    if search.operation == nil { connection.isSearching = false }
-    drivers.connections[search.location][search.group] = connection
+    let id = search.connection
+    if drivers[id].state != .open {
+      drivers[id] = .init(host: NodeID(reply.leader), term: drivers[id].term)
+    }
     guard let operation = search.operation, world.operations.contains(operation) else { return }
-    send(operation, to: connection.host, &world)
+    send(operation, to: drivers[id].host, &world)
   }
 
   // MARK: Heartbeats
@@ -215,35 +204,37 @@ extension Clients {
     let silent = world.pingServers(location: location)
     guard world.settings.client.routing == .direct else { return }
     if world.hasLeaders { drivers.connect(location, &groups, &world) }
-    guard world.settings.client.discovery == .monitor else { return }
+    guard world.driver.search == .heartbeats else { return }
     for node in silent where world.hosts[node.index].kind == .storage {
       closeConnection(to: node, location: location, &world)
     }
     guard world.hasLeaders else { return }
     for group in groups.servers.groups.groupIDs {
-      var connection = drivers.connections[location][group]
-      if silent.contains(connection.host) { connection.isOpen = false }
-      connection.waiting.removeFirst(
-        connection.waiting.prefix { !world.operations.contains($0) }.count)
-      drivers.connections[location][group] = connection
+      let id = Drivers.ConnectionID(location: location, group: group)
+      if silent.contains(drivers[id].host) { drivers[id].close() }
+      let ended = drivers[id].waiting.prefix { !world.operations.contains($0) }.count
+      drivers[id].waiting.removeFirst(ended)
       for host in groups.servers.hosts(ofGroup: group) {
-        sendHello(to: host, location: location, group: group, search: nil, &world)
+        sendHello(to: host, on: id, search: nil, &world)
       }
     }
   }
 
   private mutating func receiveHeartbeat(_ reply: Message, _ world: inout World) {
-    let (location, group) = (Int(world.hosts[Int(reply.to)].location), reply.logGroup)
-    let known = drivers.connections[location][group]
+    let location = Int(world.hosts[Int(reply.to)].location)
+    let id = Drivers.ConnectionID(location: location, group: reply.logGroup)
+    let known = drivers[id]
     guard reply.leader != .max else {
       guard reply.from == known.host.rawValue else { return }
-      drivers.connections[location][group].isOpen = false
-      drivers.connections[location][group].term = 0
+      drivers[id].close()
+      drivers[id].term = 0
       return
     }
-    guard reply.term > known.term || reply.term == known.term && !known.isOpen else { return }
+    guard reply.term > known.term || reply.term == known.term && known.state != .open else {
+      return
+    }
     let leader = NodeID(reply.leader)
-    drivers.connections[location][group] = .init(host: leader, term: reply.term)
+    drivers[id] = .init(host: leader, term: reply.term)
     for handle in known.waiting where world.operations.contains(handle) {
       send(handle, to: leader, &world)
     }

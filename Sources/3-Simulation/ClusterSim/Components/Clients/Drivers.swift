@@ -5,30 +5,50 @@ import Containers
 struct Drivers {
   /// A driver's connection to the leader of one replica group.
   struct Connection {
+    enum State {
+      case open
+      /// From a failure until the driver has found a leader.
+      case closed
+      /// Closed, while a search runs for requests through a cache, which don't wait for it.
+      case searching
+    }
+
     /// The node that the driver takes for the leader, or took for it last.
     var host: NodeID
     /// The newest term that a heartbeat has reported.
     var term: UInt32 = 0
-    /// False from a failure until the driver has found a leader.
-    var isOpen = true
+    var state = State.open
     /// The operations that wait until a heartbeat finds a leader.
     var waiting: [UInt64] = []
-    /// The search on behalf of requests through a cache, which don't wait for it.
-    var isSearching = false
+
+    mutating func close() { if state == .open { state = .closed } }
+  }
+
+  struct ConnectionID {
+    let location: Int
+    let group: GroupID
   }
 
   /// A search for a leader, which waits for the answer of one host at a time.
   struct Search {
-    let location: Int
-    let group: GroupID
+    let connection: ConnectionID
     /// The request that waits for the search.
     let operation: UInt64?
     var unasked: ArraySlice<NodeID>
   }
 
   /// By location, and then by group.
-  var connections: [[Connection]] = []
+  private var connections: [[Connection]] = []
   var searches = PayloadSlab<Search>()
+
+  subscript(id: ConnectionID) -> Connection {
+    _read { yield connections[id.location][id.group] }
+    _modify { yield &connections[id.location][id.group] }
+  }
+
+  func has(_ id: ConnectionID) -> Bool {
+    id.location < connections.count && id.group.index < connections[id.location].count
+  }
 
   /// Gives a new location or group its connections. The clients start while all is well, so they
   /// know the leader, if there is one.
@@ -42,7 +62,7 @@ struct Drivers {
       connections[location].append(
         Connection(
           host: groups.servers[server].host, term: engine.ledTerm(of: server) ?? 0,
-          isOpen: leader != nil))
+          state: leader == nil ? .closed : .open))
     }
   }
 
@@ -89,7 +109,11 @@ struct Drivers {
 extension World {
   /// Whether a directly routed client sends this kind of request to the key's leader.
   func needsLeader(_ kind: Operation.Kind) -> Bool {
-    hasLeaders && settings.client.discovery != .any
-      && (kind == .write || !settings.readsAnyReplica)
+    driver.seeksLeader && (kind == .write || !settings.readsAnyReplica)
+  }
+
+  /// The connection on which a request goes to its key's leader.
+  mutating func connection(of operation: Operation) -> Drivers.ConnectionID {
+    .init(location: Int(operation.location), group: shardGroup(of: operation.key))
   }
 }

@@ -107,7 +107,7 @@ extension ReplicaGroups {
     let (host, group) = (NodeID(hello.to), hello.logGroup)
     var reply = hello.acknowledgment(.helloReply)
     reply.other = .max
-    if world.settings.client.discovery == .ask, !world.followersForward {
+    if world.driver.search == .hearsay, !world.followersForward {
       reply.other = engine?.announcedLeader(of: group, at: host, servers)?.rawValue ?? .max
     } else if let server = servers.server(of: group, on: host),
       let term = engine!.servedTerm(of: server, &servers, &world)

@@ -105,11 +105,12 @@ extension Simulation {
 extension Simulation {
   /// The node that a location's driver takes for a group's leader. Nil if it connects to any node.
   public func leader(ofGroup group: GroupID, knownTo location: Int) -> NodeID? {
-    let connections = state.clients.drivers.connections
-    guard world.routesDirectly, world.needsLeader(.write), !world.followersForward,
-      location < connections.count, group.index < connections[location].count
+    let (drivers, id) = (
+      state.clients.drivers, Drivers.ConnectionID(location: location, group: group)
+    )
+    guard world.routesDirectly, world.needsLeader(.write), !world.followersForward, drivers.has(id)
     else { return nil }
-    return connections[location][group].host
+    return drivers[id].host
   }
 }
 
