@@ -101,6 +101,24 @@ import Testing
     #expect(try discovery("routing: direct, discovery: fixed") == .fixed)
   }
 
+  /// The leader survives, but waits for its followers, so only the producer's requests time out.
+  @Test func kafkasConsumers_keepTheirConnection_whenTheProducerLosesIt() throws {
+    let got = try Self.outcomes(
+      "--kind kafka --nodes a=1,b=2 --shards n1+n2+n3", ["workload.read_share=50%"], last: 8,
+      ("freeze n2,freeze n3", 37))
+    let harmed = Harm.Kind.failedOrWaited.count
+    #expect(got.of(.read).share(harmed) == 0 && got.of(.write).share(harmed) > 0.7)
+  }
+
+  @Test(arguments: [(110.0, false), (125, true)])
+  func kafkasProducer_retriesForItsDeliveryTimeout(seconds: Double, fails: Bool) throws {
+    let end = try ProductFailure.simulation(
+      "--kind kafka --nodes 3", overrides: ["workload.rate=5"]
+    )
+    .fork(applying: ProductFailure.actions("kill n1,kill n2,kill n3"), for: .seconds(seconds))
+    #expect((end.metrics.total.failed > 0) == fails)
+  }
+
   // MARK: Servers
 
   /// With both real standbys unreachable for 40s, no write failed, and all committed later.

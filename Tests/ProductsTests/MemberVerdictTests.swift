@@ -51,7 +51,7 @@ import Testing
       Paste.standbys("s1 | streaming | sync |", "s2 | streaming | async |"), "kill s1",
       writesDown
     ),
-    (topic("unclean.leader.election.enable=false"), "kill n1", down),
+    (topic("unclean.leader.election.enable=false"), "kill n1", "100% wait from then on"),
     (
       topic("unclean.leader.election.enable=true"), "kill n1",
       "writes lost, and what n2 missed in 30s"
@@ -146,7 +146,8 @@ import Testing
     let kafka = try Self.study(Self.scenario(Self.topic("min.insync.replicas=2")), "kill n3")
     #expect(
       kafka.outage?.extent == "writes are down" && kafka.outage?.laggingHosts == ["n2", "n3"])
-    #expect(kafka.risks[0].cost?.effect == Self.writesDown)
+    // The producer retries for 120s, which is longer than the test.
+    #expect(kafka.risks[0].cost?.effect == "100% of writes wait from then on")
   }
 
   @Test(arguments: [

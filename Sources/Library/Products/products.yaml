@@ -563,6 +563,8 @@ kafka:
     client.timeout: 120s, delivery.timeout.ms
     client.attempt_timeout: 30s, request.timeout.ms
     client.retries: 10, producers retry
+    client.retry_backoff: 115ms, so that the ten backoffs fill delivery.timeout.ms; real ones are at most 1s
+    client.retry_jitter: 0%, likewise
   terms:
     write.all: acks=all
     write.1: acks=1

@@ -49,7 +49,8 @@ struct ClientRetries {
 extension Clients {
   /// What an event of the kind `clientRetry` stands for.
   enum Timer: UInt32 {
-    case attemptTimedOut, backoffEnded, operationTimedOut, searchTimedOut, connectionClosed
+    case attemptTimedOut, backoffEnded, operationTimedOut, searchTimedOut, producerClosed,
+      consumersClosed
   }
 
   func set(_ timer: Timer, at time: Int64, for subject: UInt64, _ world: inout World) {
@@ -127,7 +128,10 @@ extension Clients {
   mutating func retryDue(_ event: Event, _ groups: inout ReplicaGroups, _ world: inout World) {
     switch Timer(rawValue: event.a)! {
     case .searchTimedOut: continueSearch(event.b, &world)
-    case .connectionClosed: closeConnection(to: NodeID(event.node), location: Int(event.b), &world)
+    case .producerClosed:
+      closeConnection(to: NodeID(event.node), location: Int(event.b), for: .write, &world)
+    case .consumersClosed:
+      closeConnection(to: NodeID(event.node), location: Int(event.b), for: .read, &world)
     case _ where !world.operations.contains(event.b): break
     case .backoffEnded: sendRetry(event.b, &groups, &world)
     case .operationTimedOut:

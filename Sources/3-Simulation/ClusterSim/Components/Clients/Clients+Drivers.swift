@@ -89,15 +89,18 @@ extension Clients {
     if drivers[id].state == .open, world.driver.closesOnTimeout, reason == .noAnswer {
       world.queue.push(
         time: world.now.nanoseconds, kind: .clientRetry, node: operation.coordinator,
-        a: Timer.connectionClosed.rawValue, b: UInt64(location))
+        a: (id.isConsumers ? Timer.consumersClosed : .producerClosed).rawValue, b: UInt64(location))
     }
     drivers[id].close()
   }
 
-  /// Ends the attempts that wait on a location's connection to a node.
-  mutating func closeConnection(to node: NodeID, location: Int, _ world: inout World) {
+  /// Ends the attempts that wait on a location's connection to a node, or those of one kind.
+  mutating func closeConnection(
+    to node: NodeID, location: Int, for kind: Operation.Kind? = nil, _ world: inout World
+  ) {
     let stuck = world.operations.handles {
       $0.location == location && !$0.isBackingOff && !$0.holds && $0.server == node.rawValue
+        && (kind ?? $0.kind) == $0.kind
     }
     for handle in stuck { failAttempt(handle, .noAnswer, &world) }
   }

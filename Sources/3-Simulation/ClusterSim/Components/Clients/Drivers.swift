@@ -27,6 +27,10 @@ struct Drivers {
   struct ConnectionID {
     let location: Int
     let group: GroupID
+    /// Whether it is only for reads.
+    var isConsumers = false
+
+    fileprivate var row: Int { 2 * location + (isConsumers ? 1 : 0) }
   }
 
   /// A search for a leader, which waits for the answer of one host at a time.
@@ -37,32 +41,34 @@ struct Drivers {
     var unasked: ArraySlice<NodeID>
   }
 
-  /// By location, and then by group.
+  /// By `ConnectionID.row`, and then by group.
   private var connections: [[Connection]] = []
   var searches = PayloadSlab<Search>()
 
   subscript(id: ConnectionID) -> Connection {
-    _read { yield connections[id.location][id.group] }
-    _modify { yield &connections[id.location][id.group] }
+    _read { yield connections[id.row][id.group] }
+    _modify { yield &connections[id.row][id.group] }
   }
 
   func has(_ id: ConnectionID) -> Bool {
-    id.location < connections.count && id.group.index < connections[id.location].count
+    id.row < connections.count && id.group.index < connections[id.row].count
   }
 
   /// Gives a new location or group its connections. The clients start while all is well, so they
   /// know the leader, if there is one.
   mutating func connect(_ location: Int, _ groups: inout ReplicaGroups, _ world: inout World) {
-    while connections.count <= location { connections.append([]) }
-    while connections[location].count < groups.servers.groups.count {
-      let group = GroupID(index: connections[location].count)
+    let row = ConnectionID(location: location, group: .first).row
+    while connections.count <= row + 1 { connections.append([]) }
+    while connections[row].count < groups.servers.groups.count {
+      let group = GroupID(index: connections[row].count)
       let engine = groups.engine as! any LeaderEngine
       let leader = engine.leader(of: group, &groups.servers, &world)
       let server = leader ?? groups.servers.groups[group][0]
-      connections[location].append(
+      connections[row].append(
         Connection(
           host: groups.servers[server].host, term: engine.ledTerm(of: server) ?? 0,
           state: leader == nil ? .closed : .open))
+      connections[row + 1].append(connections[row].last!)
     }
   }
 
@@ -114,6 +120,8 @@ extension World {
 
   /// The connection on which a request goes to its key's leader.
   mutating func connection(of operation: Operation) -> Drivers.ConnectionID {
-    .init(location: Int(operation.location), group: shardGroup(of: operation.key))
+    .init(
+      location: Int(operation.location), group: shardGroup(of: operation.key),
+      isConsumers: operation.kind == .read && driver.closesOnTimeout)
   }
 }

@@ -21,6 +21,7 @@ struct DriverRules {
   /// Whether it keeps one connection to each node through a partition, which then waits for TCP's backoff.
   let waitsForBackoff: Bool
   /// Whether a request that times out closes the connection for all others, as in Kafka's clients.
+  /// Reads then have connections of their own, as consumers do.
   let closesOnTimeout: Bool
 
   @inline(__always)
