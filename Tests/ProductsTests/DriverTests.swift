@@ -104,8 +104,9 @@ import Testing
   /// The leader survives, but waits for its followers, so only the producer's requests time out.
   @Test func kafkasConsumers_keepTheirConnection_whenTheProducerLosesIt() throws {
     let got = try Self.outcomes(
-      "--kind kafka --nodes a=1,b=2 --shards n1+n2+n3", ["workload.read_share=50%"], last: 8,
-      ("freeze n2,freeze n3", 37))
+      "--kind kafka --nodes a=1,b=2 --shards n1+n2+n3 --voters a=1,b=2",
+      ["workload.read_share=50%"], last: 8,
+      ("outage b", 40))
     let harmed = Harm.Kind.failedOrWaited.count
     #expect(got.of(.read).share(harmed) == 0 && got.of(.write).share(harmed) > 0.7)
   }
@@ -117,6 +118,14 @@ import Testing
     )
     .fork(applying: ProductFailure.actions("kill n1,kill n2,kill n3"), for: .seconds(seconds))
     #expect((end.metrics.total.failed > 0) == fails)
+  }
+
+  /// In two real runs, the clients that were cut off for 45s had no error, and waited for up to 49s.
+  @Test func pyMongosLimit_isOnFindingAServer() throws {
+    let got = try Self.outcomes(
+      "--kind mongodb --nodes a=2,b=1 --write majority", [], last: 55,
+      ("partition data-center b", 45), ("heal", 10))
+    #expect(got.failed == 0 && got.late > 100)
   }
 
   // MARK: Servers
@@ -174,8 +183,8 @@ import Testing
   {
     let simulation = try ProductFailure.simulation(
       "--kind \(product) --nodes 3", overrides: ["network.local=50ms"])
-    // The client's own round trip takes 100ms.
-    #expect(try #require(simulation.metrics.total.readLatency.milliseconds(0.5)) < 150)
+    // A third of the reads go straight to the leader, and that round trip takes 100ms.
+    #expect(try #require(simulation.metrics.total.readLatency.milliseconds(0.25)) < 150)
   }
 
   /// A node exits at 80% of `--max-offset`, which is 500ms.

@@ -171,7 +171,8 @@ import Testing
         "down-after-milliseconds 5000": .did("set replication.lease 5.5s"),
         "open kafka": .opened("kafka"), "promote n2": .did("promote n2"),
         "split brain": .dialog("partition"),
-        "min-replicas-to-write 1": .did("set replication.min_replicas 1"),
+        "min-replicas-to-write 1": .did(
+          "set replication.min_replicas 1", "set replication.in_sync_timeout 10s"),
         "read from replicas": .did("set replication.reads any"), "replication lag": .panel(2),
         "go back 10 seconds": .rewound(seconds: 10), "compare with etcd": .nothing,
         "appendfsync always": .nothing, "make replication synchronous": .nothing,

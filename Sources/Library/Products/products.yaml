@@ -492,11 +492,12 @@ mongodb:
     replication.rewind: true, a former primary rolls back to the last common entry
     storage.timeout: 30s, assumed, since wtimeout is off by default
     client.discovery: monitor, PyMongo follows every member, as all official drivers do
-    client.down_after: 25s, heartbeatFrequencyMS is 10s, and connectTimeoutMS 20s
+    client.down_after: 25s, half of heartbeatFrequencyMS of 10s, and then connectTimeoutMS of 20s
     client.pool: true, a connection runs one command at a time
     client.timeout: 30s, serverSelectionTimeoutMS
     client.attempt_timeout: 30s, serverSelectionTimeoutMS
-    client.retries: 10, the driver waits for a new primary and retries
+    client.retries: 1, the driver selects a server again, and retries once
+    host.queue: 100000, requests wait for one of the pool's connections, and are not rejected
   terms:
     write.majority: w:majority
     write.1: w:1

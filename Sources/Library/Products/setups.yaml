@@ -4,7 +4,7 @@ cassandra:
   names: [cassandra]
   setup:
     cluster:
-      nodes: {east: 3, west: 2}
+      nodes: {east: 4, west: 3}
     storage:
       engine: leaderless
       n: {east: 3, west: 2}
@@ -37,6 +37,7 @@ cassandra:
       routing: direct
       discovery: monitor
       down_after: 35s
+      max_unanswered: 256
       timeout: 2s
       attempt_timeout: 2s
       retries: 1
@@ -49,7 +50,7 @@ scylladb:
   names: [scylladb, scylla]
   setup:
     cluster:
-      nodes: {east: 3, west: 2}
+      nodes: {east: 4, west: 3}
     storage:
       engine: leaderless
       n: {east: 3, west: 2}
@@ -82,6 +83,7 @@ scylladb:
       routing: direct
       discovery: monitor
       down_after: 35s
+      max_unanswered: 256
       timeout: 2s
       attempt_timeout: 2s
       retries: 1
@@ -207,6 +209,7 @@ mongodb:
       lease: 10750ms
       step_down: 10s
       fetch_timeout: 17s
+      report_timeout: 32500ms
       rewind: true
       mode: majority
       reads: primary
@@ -217,6 +220,7 @@ mongodb:
       between: 7ms
       between_jitter: exponential 350us
     host:
+      queue: 100000
       coordinators: 50000
     client:
       routing: direct
@@ -225,7 +229,7 @@ mongodb:
       pool: true
       timeout: 30s
       attempt_timeout: 30s
-      retries: 10
+      retries: 1
     workload:
       rate: 600
       read_share: 80%
@@ -269,6 +273,8 @@ kafka:
       timeout: 120s
       attempt_timeout: 30s
       retries: 10
+      retry_backoff: 115ms
+      retry_jitter: 0%
     workload:
       rate: 600
       read_share: 80%
@@ -421,6 +427,8 @@ etcd:
       attempt_timeout: 7s
       retries: 10
       discovery: any
+      down_after: 40s
+      ack_timeout: 10s
     workload:
       rate: 600
       read_share: 80%
@@ -455,7 +463,7 @@ consul:
       timeout: 7s
       attempt_timeout: 7s
       retries: 10
-      discovery: monitor
+      discovery: any
       down_after: 5s
     workload:
       rate: 600
@@ -497,7 +505,7 @@ cockroachdb:
       timeout: 15s
       attempt_timeout: 15s
       retries: 10
-      discovery: monitor
+      discovery: any
       down_after: 6s
       pool: true
     workload:
@@ -533,6 +541,7 @@ couchdb:
       routing: direct
       timeout: 60s
       pool: true
+      down_after: 12500ms
     workload:
       rate: 600
       read_share: 80%

@@ -119,8 +119,12 @@ extension Clients {
     world.report(.failed(reason, site, retry: handle), of: operation)
     // Push the event directly instead of using `operationDeadlines`, where inserting a deadline out
     // of order is slow.
-    set(.operationTimedOut, at: end, for: handle, &world)
-    set(.backoffEnded, at: world.now.nanoseconds + wait, for: handle, &world)
+    let start = world.now.nanoseconds + wait
+    let restarts = world.routesDirectly && world.driver.restartsTimeout
+    set(
+      .operationTimedOut, at: restarts ? start + client.timeout.nanoseconds : end, for: handle,
+      &world)
+    set(.backoffEnded, at: start, for: handle, &world)
     return true
   }
 
