@@ -128,6 +128,13 @@ import Testing
     #expect(got.failed == 0 && got.late > 100)
   }
 
+  /// Real clients first waited 5s for each of the two Sentinels that were cut off, and then succeeded.
+  @Test func sentinels_areAskedInTheirOrder() throws {
+    let cost = try Self.cost(
+      "--kind redis --nodes a=2,b=2,c=1 --failover-timeout 5s", "outage a")
+    #expect((10...15.5).contains(try #require(cost.recoveryTime).seconds))
+  }
+
   // MARK: Servers
 
   /// With both real standbys unreachable for 40s, no write failed, and all committed later.

@@ -145,9 +145,14 @@ extension Clients {
       } else if world.settings.storage.engine == .primaryReplica {
         hosts = world.storageNodes.filter { world.isMember($0) }
       }
-      retries.stream.shuffle(&hosts)
-      let failed = drivers[id].host
-      hosts = hosts.filter { $0 != failed } + hosts.filter { $0 == failed }
+      let (informant, failed) = (drivers[id].informant, drivers[id].host)
+      if world.settings.replication.decider == .sentinels {
+        // redis-py goes through its list, and moves the Sentinel that answers to the top.
+        hosts = hosts.filter { $0 == informant } + hosts.filter { $0 != informant }
+      } else {
+        retries.stream.shuffle(&hosts)
+        hosts = hosts.filter { $0 != failed } + hosts.filter { $0 == failed }
+      }
     }
     askNext(.init(connection: id, operation: operation, unasked: hosts[...]), &world)
   }
@@ -192,7 +197,8 @@ extension Clients {
     let search = drivers.searches.remove(reply.search)
     let id = search.connection
     if drivers[id].state != .open {
-      drivers[id] = .init(host: NodeID(reply.leader), term: drivers[id].term)
+      drivers[id] = .init(
+        host: NodeID(reply.leader), term: drivers[id].term, informant: NodeID(reply.from))
     }
     guard let operation = search.operation, world.operations.contains(operation) else { return }
     send(operation, to: drivers[id].host, &world)

@@ -20,6 +20,8 @@ struct Drivers {
     var state = State.open
     /// The operations that wait until a heartbeat finds a leader.
     var waiting: [UInt64] = []
+    /// The host that named `host` as the leader.
+    var informant: NodeID?
 
     mutating func close() { if state == .open { state = .closed } }
   }

@@ -576,7 +576,7 @@ extension Settings {
     case fixed
     /// After a failure, tries the members in their order until one is the leader.
     case reconnect
-    /// After a failure, asks nodes in random order until one names a leader, and believes it.
+    /// After a failure, asks nodes or Sentinels until one names a leader, and believes it.
     case ask
     /// Follows every node by heartbeats. Requests wait while no node says that it leads. On a ring,
     /// they go to a replica of their key.
