@@ -135,6 +135,13 @@ import Testing
     #expect((10...15.5).contains(try #require(cost.recoveryTime).seconds))
   }
 
+  @Test func mongoDBPrimaryWithoutPower_isAsSilentAsAFrozenOne() throws {
+    let times = try ["outage a", "freeze n1"].map {
+      try #require(Self.cost("--kind mongodb --nodes a=1,b=2 --write majority", $0).recoveryTime)
+    }
+    #expect(abs(times[0].seconds - times[1].seconds) < 2, "\(times)")
+  }
+
   // MARK: Servers
 
   /// With both real standbys unreachable for 40s, no write failed, and all committed later.

@@ -90,11 +90,16 @@ extension PrimaryReplicaEngine {
     let settings = world.settings.replication
     let primary = servers.groups[servers[server].group][Int(source)]
     guard voterState?.lastContact.indices.contains(primary) == true,
-      [.up, .frozen].contains(world.hosts[servers[primary].host.index].state),
+      !hasClosedConnections(servers[primary].host, world),
       silence(of: primary, at: world.now) >= settings.lease
     else { return false }
     let waited = world.clock(of: servers[server].host) - nodes[server].lastContact
     return (0..<settings.fetchTimeout.nanoseconds).contains(waited)
+  }
+
+  /// Whether the host has told its peers that its process is gone. One without power can't.
+  private func hasClosedConnections(_ host: NodeID, _ world: World) -> Bool {
+    ![.up, .frozen].contains(world.hosts[host.index].state) && !world.hosts[host.index].isPoweredOff
   }
 
   /// The silent former primary from which a replica of the group is still trying to fetch the log.
