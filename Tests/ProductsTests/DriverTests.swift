@@ -135,6 +135,12 @@ import Testing
     #expect((10...15.5).contains(try #require(cost.recoveryTime).seconds))
   }
 
+  /// In nine of nine real runs, majority writes waited until 33 or 34s.
+  @Test func mongoDBsMajorityWrites_waitUntilTheStuckReportTimesOut() throws {
+    let cost = try Self.cost("--kind mongodb --nodes 3 --write majority", "freeze n1")
+    #expect((31...35).contains(try #require(cost.recoveryTime).seconds))
+  }
+
   @Test func mongoDBPrimaryWithoutPower_isAsSilentAsAFrozenOne() throws {
     let times = try ["outage a", "freeze n1"].map {
       try #require(Self.cost("--kind mongodb --nodes a=1,b=2 --write majority", $0).recoveryTime)

@@ -85,7 +85,8 @@ import Testing
   @Test(arguments: [("10s", 17.0), ("4s", 14)])
   func mongoDB_waitsForASilentPrimary_butNotForACrashedOne(_ timer: String, _ wait: Double) throws {
     let start = try ProductFailure.simulation(
-      "--kind mongodb --nodes 3 --failover-timeout \(timer)", overrides: ["workload.read_share=0%"])
+      "--kind mongodb --nodes 3 --failover-timeout \(timer)",
+      overrides: ["workload.read_share=0%", "replication.report_timeout=0s"])
     let silent = try #require(ProductFailure.cost(start, of: "freeze n1").recoveryTime)
     let crashed = try #require(ProductFailure.cost(start, of: "kill n1").recoveryTime)
     #expect(abs(silent.seconds - wait) < 0.5 && crashed.seconds < wait - 5)

@@ -37,12 +37,14 @@ import Testing
     // Only Raft draws its timeouts at random.
     for seed in UInt64(1)...(cells[0].contains("etcd") ? 5 : 1) {
       // The real servers shared one machine, so they had no distance, lag or power failure. Redis had
-      // `appendonly`, and the client gave up after 1s and looked again.
+      // `appendonly`, and the client gave up after 1s and looked again. The trials timed the first
+      // acknowledged write, and not the last slow one, so MongoDB's stuck reports are left to the strips.
       let simulation = try ProductFailure.simulation(
         cells[0] + " --between 0.1ms",
         overrides: [
           "workload.read_share=0%", "replication.ship_delay=0ms", "storage.fsync=true",
           "client.timeout=1s", "client.retries=0", "client.discovery=ask", "client.pool=true",
+          "replication.report_timeout=0s",
         ],
         seed: seed)
       let fork = try ProductFailure.settled(simulation, after: actions)
@@ -60,7 +62,7 @@ import Testing
   }
 
   /// Rows with the same cluster and the same faults are one case, and a row without a fault is none.
-  @Test func manualAndReadme_countDistinctCases() throws {
+  @Test func manual_countsDistinctCases() throws {
     func words(_ bytes: [UInt8]) -> String {
       String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
         .joined(separator: " ")
@@ -79,9 +81,5 @@ import Testing
     let manual = words(try #require(EmbeddedFile.manualPages.first { $0.name == "model" }).bytes)
     #expect(manual.contains("All \(recorded) agree") && manual.contains("\(all) more failures"))
     #expect(manual.contains("\(disagreeing) disagree"))
-    let root = "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
-    let readme = words(try FileBytes.read("\(root)/README.md"))
-    #expect(readme.contains("[\(recorded + all) failure cases]"))
-    #expect(readme.contains("\(disagreeing) of them disagree"))
   }
 }

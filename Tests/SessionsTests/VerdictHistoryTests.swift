@@ -296,10 +296,13 @@ private struct Clause {
     #expect(effect.contains(/^100% fail from [12]\ds on \(fewer at other times\)/), "\(effect)")
   }
 
+  /// Without stuck reports, MongoDB's failover is over before its requests time out.
+  private static let quickFailover = ["workload.rate=60", "replication.report_timeout=0s"]
+
   /// The isolated primary still serves reads, and writes are only a fifth of the requests.
   @Test func outageOfWrites_isNotHiddenByABlipOfReads() throws {
     let effect = try Self.checkRow(
-      of: "partition peers n1", in: Self.cluster("mongodb", nodes: "a=4"))
+      of: "partition peers n1", in: Self.cluster("mongodb", nodes: "a=4", load: Self.quickFailover))
     #expect(
       effect.contains(/^(9\d|100)% of writes (wait for|wait if sent in the first) 1\ds$/),
       "\(effect)")
@@ -308,7 +311,7 @@ private struct Clause {
   /// Writes that a node has passed on to the isolated primary time out after the study has ended.
   @Test func waitsThatOutlastTheStudy_areNoted() throws {
     let configuration = try Self.cluster(
-      "mongodb", nodes: "a=4", load: ["workload.rate=60", "client.routing=round-robin"])
+      "mongodb", nodes: "a=4", load: Self.quickFailover + ["client.routing=round-robin"])
     var origin = try Simulation(configuration)
     origin.run(until: .second(5))
     let action = try ActionGrammar.parse("partition peers n1")

@@ -450,6 +450,7 @@ mongodb:
     - https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/oplog_fetcher.cpp (fetch timeouts)
     - https://github.com/mongodb/docs (footnote-two-primaries-edge-cases.rst)
     - https://github.com/mongodb/specifications (server discovery and monitoring)
+    - https://github.com/mongodb/mongo (the timeout in repl/sync_source_feedback.cpp)
   known:
     - events:
         crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy,
@@ -474,8 +475,18 @@ mongodb:
     - events: partition leader data-center no-majority
       cluster: nodes=4 write=majority
       measured: MongoDB 8.3
-    - events: crash, outage, partition, crash|outage follower > crash|outage
+    - events: crash, outage, partition follower, crash|outage follower > crash|outage
       cluster: any
+      documented: https://github.com/mongodb/docs/blob/master/content/manual/manual/source/core/replica-set-elections.txt
+    # A secondary reports the members that it takes for alive: prepareReplSetUpdatePositionCommand.
+    - events: partition leader data-center
+      cluster: nodes=5+
+      differs: a real primary that kept a secondary accepted writes for 19s, not 10s
+    - events: partition leader
+      cluster: nodes=2
+      documented: https://github.com/mongodb/docs/blob/master/content/manual/manual/source/core/replica-set-elections.txt
+    - events: partition leader
+      cluster: nodes=3
       documented: https://github.com/mongodb/docs/blob/master/content/manual/manual/source/core/replica-set-elections.txt
     - events: crash|outage|pause|partition leader, crash|outage|pause|partition follower
       cluster: voters=1+ write=1
@@ -489,6 +500,7 @@ mongodb:
     replication.lease: 10750ms, electionTimeoutMillis is 10s, plus up to 15% at random
     replication.step_down: 10s, electionTimeoutMillis
     replication.fetch_timeout: 17s, half of electionTimeoutMillis, one retry of 2s, and 5s more for each
+    replication.report_timeout: 32500ms, replSetUpdatePosition is sent every 5s, and times out after 30s
     replication.rewind: true, a former primary rolls back to the last common entry
     storage.timeout: 30s, assumed, since wtimeout is off by default
     client.discovery: monitor, PyMongo follows every member, as all official drivers do

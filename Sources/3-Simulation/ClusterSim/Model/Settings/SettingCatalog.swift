@@ -660,6 +660,11 @@ extension SettingCatalog {
       "with failover voters: how long a replica waits for a silent primary before it follows "
         + "the new one, as in MongoDB",
       .zero...timer.upperBound),
+    span(
+      "replication.report_timeout", \.replication.reportTimeout,
+      "with replication.fetch_timeout: until this long after a primary fell silent, a replica "
+        + "acknowledges its successor's writes only every 2s, as in MongoDB",
+      .zero...timer.upperBound),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
       "a replica uses one of its workers to apply each replicated write, and receives the log "

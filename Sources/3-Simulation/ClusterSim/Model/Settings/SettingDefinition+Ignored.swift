@@ -79,7 +79,7 @@ extension SettingDefinition {
       [
         "replication.voters", "replication.step_down", "replication.full_coverage",
         "replication.min_in_sync", "replication.max_in_sync", "replication.in_sync_timeout",
-        "replication.unclean_election", "replication.fetch_timeout",
+        "replication.unclean_election", "replication.fetch_timeout", "replication.report_timeout",
       ], .not("replication.decider", "replicas")
     ),
     (["replication.min_replicas"], .setting("replication.mode", ["async", "semi-sync"])),

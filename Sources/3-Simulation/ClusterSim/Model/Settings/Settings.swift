@@ -517,6 +517,9 @@ extension Settings {
     /// With failover voters, how long a replica waits for a silent primary before it fetches the log
     /// from that primary's successor. A crash closes the connection, and so ends the wait.
     public var fetchTimeout = SimDuration.zero
+    /// How long after that primary fell silent the replica's report to it times out. Until then, the
+    /// successor learns of the replica's progress only from heartbeats.
+    public var reportTimeout = SimDuration.zero
     /// Whether replaying a write on a replica occupies one of the host's workers.
     public var replayOnWorkers = false
     /// Whether a read that may go to any replica prefers those in the same location.

@@ -240,7 +240,9 @@ extension PrimaryReplicaEngine {
         rewinds(receiver, world) ? payload.keys.count { store.get($0.key) != $0.entry } : nil
       sendSnapshot(payload, size: size, from: server, to: message.to, &servers, &world)
       return
-    case .shipped: acknowledgements += 1
+    case .shipped:
+      if withholdsReport(of: server, servers[server].host, &world) { return }
+      acknowledgements += 1
     case .behind, .refused, .vote, .voteReply, .promote: break
     }
     send(
@@ -295,7 +297,7 @@ extension PrimaryReplicaEngine {
     if let source = nodes[server].source, source != from,
       waitsForSilentPrimary(server, source, servers, world)
     {
-      return
+      return noteStuckReport(of: server, to: source, servers, world)
     }
     if awaitsSentinels(server, despite: payload.content, &world) { return }
     // A replica that has restarted needs a new link to its master, so a message that was still under

@@ -21,6 +21,9 @@ package struct VoterState {
   var retryAt: [GroupID: Instant] = [:]
   /// For each deposed primary that the others reach again, since when they have, and when last.
   var sightings: [Int: ClosedRange<Instant>] = [:]
+  /// For each replica whose report to a silent primary is stuck: that primary, when the report times
+  /// out, and when the replica's next heartbeat is due.
+  var stuckReports: [Int: (primary: NodeID, until: Instant, next: Instant)] = [:]
 }
 
 // The methods below apply when dedicated voter hosts, such as Redis Sentinels, make decisions by
@@ -95,6 +98,35 @@ extension PrimaryReplicaEngine {
     else { return false }
     let waited = world.clock(of: servers[server].host) - nodes[server].lastContact
     return (0..<settings.fetchTimeout.nanoseconds).contains(waited)
+  }
+
+  /// The interval of the heartbeats that also carry a member's progress. It is MongoDB's default.
+  private static let progressHeartbeat = SimDuration.seconds(2)
+
+  mutating func noteStuckReport(
+    of server: Int, to source: UInt8, _ servers: GroupServers, _ world: World
+  ) {
+    let waited = world.clock(of: servers[server].host) - nodes[server].lastContact
+    let left = world.settings.replication.reportTimeout.nanoseconds - waited
+    guard left > 0 else { return }
+    let primary = servers.host(at: source, of: servers[server].group)
+    voterState!.stuckReports[server] = (
+      primary, Instant(nanoseconds: world.now.nanoseconds + left), world.now
+    )
+  }
+
+  /// Whether a replica's acknowledgment is left to a later one, which covers the same entries.
+  mutating func withholdsReport(of server: Int, _ host: NodeID, _ world: inout World) -> Bool {
+    guard let stuck = voterState?.stuckReports[server] else { return false }
+    let isSilent =
+      world.hosts[stuck.primary.index].state != .up || !world.reachable(host, stuck.primary)
+    guard world.now < stuck.until, isSilent, !hasClosedConnections(stuck.primary, world) else {
+      voterState!.stuckReports[server] = nil
+      return false
+    }
+    guard world.now >= stuck.next else { return true }
+    voterState!.stuckReports[server]!.next = world.now + Self.progressHeartbeat
+    return false
   }
 
   /// Whether the host has told its peers that its process is gone. One without power can't.
