@@ -117,7 +117,7 @@ import Testing
       "--kind kafka --nodes 3", overrides: ["workload.rate=5"]
     )
     .fork(applying: ProductFailure.actions("kill n1,kill n2,kill n3"), for: .seconds(seconds))
-    #expect((end.metrics.total.failed > 0) == fails)
+    #expect((end.metrics.outcomes.total.failed > 0) == fails)
   }
 
   /// In two real runs, the clients that were cut off for 45s had no error, and waited for up to 49s.
@@ -178,6 +178,21 @@ import Testing
     ).fork(applying: ProductFailure.actions("delay n2 150ms,delay n3 150ms"), for: .seconds(10))
     #expect(after.metrics.total.retries > 50 && after.lostWrites.count == 0)
     #expect(after.checker.concluded().verdict(name: after.keyName).linearizable == .yes)
+  }
+
+  /// The far clients hear of their writes after the near ones have heard of newer writes.
+  @Test func wipe_losesEveryAcknowledgedWrite_inWhateverOrderItWasAcknowledged() throws {
+    var simulation = try ProductFailure.simulation(
+      "--kind redis --nodes a=1,b=2",
+      overrides: [
+        "storage.fsync=true", "workload.keys=1", "workload.rate=200", "workload.read_share=0%",
+      ])
+    for action in try ProductFailure.actions("wipe n1,restart n1") {
+      try simulation.inject(action)
+    }
+    let acknowledged = simulation.metrics.outcomes.total.succeeded
+    simulation.run(until: simulation.now + .seconds(5))
+    #expect((acknowledged...acknowledged + 5).contains(simulation.lostWrites.count))
   }
 
   /// Without `appendonly`, a real master and its replica went from 2,000 keys to 0.

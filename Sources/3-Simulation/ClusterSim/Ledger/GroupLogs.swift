@@ -9,6 +9,8 @@ struct LoggedWrite {
   var at: Int64
   /// Whether the write came into the log with its shard, and so stands for the earlier ones too.
   var cameWithShard = false
+  /// Whether a newer write of its key was acknowledged first, so that `AcknowledgedWrites` lacks it.
+  var isOutOfOrder = false
 }
 
 extension LoggedWrite {

@@ -8,11 +8,17 @@
 struct WriteAudit {
   typealias Loss = (write: LostWrite, key: UInt32)
 
+  /// Each checkpoint has a copy of that many.
+  private static let outOfOrderLimit = 2048
+
   /// In the order in which they were acknowledged.
   private var writes: ArraySlice<LoggedWrite> = []
   var loggedRetries = LoggedRetries()
   /// The latest write that is no longer followed. A log that has it has all the earlier ones too.
   private var newestReleased: LoggedWrite?
+  /// The released writes that `AcknowledgedWrites` lacks, and the latest that was dropped from them.
+  private var outOfOrder: ArraySlice<LoggedWrite> = []
+  private var forgottenOutOfOrder: LoggedWrite?
   /// Nil if the writes have to be compared with the logs again.
   var continuation: GroupLogs.Continuation?
   /// Why some writes are in no log. They are not lost for as long as a message carries them.
@@ -39,6 +45,10 @@ struct WriteAudit {
   }
 
   private mutating func release(_ write: LoggedWrite) {
+    if write.isOutOfOrder {
+      if outOfOrder.count == Self.outOfOrderLimit { forgottenOutOfOrder = outOfOrder.removeFirst() }
+      outOfOrder.append(write)
+    }
     if let newest = newestReleased,
       (write.timeline, write.position) < (newest.timeline, newest.position)
     {
@@ -47,7 +57,10 @@ struct WriteAudit {
     newestReleased = write
   }
 
-  mutating func forget(where hasLeft: (LoggedWrite) -> Bool) { writes.removeAll(where: hasLeft) }
+  mutating func forget(where hasLeft: (LoggedWrite) -> Bool) {
+    writes.removeAll(where: hasLeft)
+    outOfOrder.removeAll(where: hasLeft)
+  }
 
   /// Forgets the oldest quarter, because a failover loses the newest writes. Returns how many those
   /// were, and the stranded ones among them, which count for good.
@@ -159,7 +172,9 @@ struct WriteAudit {
   /// Finds the released writes that the continuing log lacks, or returns nil if it has them all. That
   /// takes a wiped disk, or a replica that lags by more writes than the audit holds. `isExact` is false
   /// if some of them are no longer on record.
-  mutating func takeReleasedLosses(_ logs: GroupLogs, _ acknowledged: AcknowledgedWrites)
+  mutating func takeReleasedLosses(
+    _ logs: GroupLogs, _ acknowledged: AcknowledgedWrites, _ retries: RetriedWrites
+  )
     -> (lost: [Loss], isExact: Bool)?
   {
     let log = logs.continuingLog
@@ -190,6 +205,11 @@ struct WriteAudit {
       }
       if acknowledged.hasForgotten(newerThan: held, key: key) { isExact = false }
     }
+    for write in outOfOrder where log.place(of: write, retries) == nil {
+      lost.append(loss(of: write, isWiped ? .wiped : .failover, logs))
+    }
+    outOfOrder.removeAll { log.place(of: $0, retries) == nil }
+    if forgottenOutOfOrder.map(log.contains) == false { isExact = false }
     // What remains of the released writes ends where the log that lacked the others does.
     var last = newest
     (last.timeline, last.position) = (log.lastTimeline, log.last)

@@ -410,7 +410,9 @@ package struct WriteLedger {
     where !lost.isPermanent(attempt.victim!.entry.value) {
       lateAttempts.restore(attempt, key: key)
     }
-    guard let earlier = audits[group].takeReleasedLosses(logs, acknowledged) else { return }
+    guard let earlier = audits[group].takeReleasedLosses(logs, acknowledged, retries) else {
+      return
+    }
     let before = lost.count
     destroyed(earlier.lost)
     if !earlier.isExact { overflowed(.writeHistory, at: logs.now) }

@@ -21,7 +21,8 @@ extension PrimaryReplicaEngine {
     guard group.index < addresses.count else { return }
     let logged = LoggedWrite(
       timeline: place.timelineID, position: place.position, key: operation.key,
-      coordinator: operation.server, value: operation.value, at: world.now.nanoseconds)
+      coordinator: operation.server, value: operation.value, at: world.now.nanoseconds,
+      isOutOfOrder: write.version < world.ledger.acknowledged.frontier(operation.key))
     let hasMovedWithShard =
       generation < current && world.ledger.has(logged, nodes[leading(group, servers)].disk.log)
     if !hasMovedWithShard { report(logged, in: group, servers, &world) }
