@@ -36,14 +36,12 @@ struct StripCase {
 
   var agreeing: [String] { names.filter { simulated.strips[$0]!.agrees(with: realStrips($0)) } }
 
-  /// How many strips of a real run agree with the other runs, on average.
-  var agreeingAmongReal: Double {
-    let counts = names.map(realStrips).map { strips in
-      strips.indices.count { index in
-        strips[index].agrees(with: Array(strips[..<index] + strips[(index + 1)...]))
-      }
+  /// Whether each real run's strip agrees with those of the other runs.
+  private func isReproducible(_ name: String) -> Bool {
+    let strips = realStrips(name)
+    return strips.indices.allSatisfy {
+      strips[$0].agrees(with: Array(strips[..<$0] + strips[($0 + 1)...]))
     }
-    return Double(counts.reduce(0, +)) / Double(real.count)
   }
 
   /// Within 25% or two seconds' worth of the real runs' range.
@@ -52,8 +50,8 @@ struct StripCase {
     return (least - max(2, least / 4)...most + max(2, most / 4)).contains(simulated.lostSeconds)
   }
 
-  /// Whether the simulation is as close to the real runs as they are to each other.
-  var agrees: Bool { losesAsMany && agreeing.count >= Int(agreeingAmongReal) }
+  /// Whether the simulation has the loss, and every strip on which the real runs agree.
+  var agrees: Bool { losesAsMany && names.filter(isReproducible).allSatisfy(agreeing.contains) }
 
   static let all = Result {
     try ["postgresql", "redis", "redis-cluster", "mongodb", "etcd"].flatMap { product in

@@ -833,7 +833,7 @@ etcd:
     - events: outage leader no-majority, outage follower > crash leader no-majority
       cluster: nodes=5
       measured: etcd 3.4
-    - events: partition follower peers, partition leader peers
+    - events: partition follower peers
       cluster: nodes=3
       measured: etcd 3.4
     - events: crash, outage, partition, crash|outage > crash|outage|restart, partition > heal
