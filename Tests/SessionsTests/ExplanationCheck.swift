@@ -71,8 +71,8 @@ struct ExplanationCheck {
         + added.map { TimedAction(at: log.last!.at, action: $0) }
       let history = try ExportedHistory(
         simulation.configuration, actions, until: .zero + .seconds(period.upperBound + 1))
-      let unserved = history.percent("failed or waited", of: "requests", in: period)
-      let stale = history.percent("stale", of: "reads", in: period)
+      let unserved = history.percent("fail or wait", of: "requests", in: period)
+      let stale = history.percent("stale in time", of: "reads", in: period)
       let shown = [
         run.outcomes.share(Harm.Kind.failedOrWaited.count), run.outcomes.staleShare ?? 0,
       ]
@@ -97,7 +97,7 @@ struct ExplanationCheck {
 
   /// The causes add up to the outcomes, and the bars are of the headline's requests.
   func expectOnePeriod() {
-    let outcomes = simulation.metrics.outcomes.outcomes(in: diagnosis.window)
+    let outcomes = simulation.metrics.outcomes.outcomes(in: diagnosis.window).afterOneSecond
     for (kind, requests) in [(Harm.Kind.failedOrWaited, nil), (.stale, RequestKind.read)] {
       let reasons = explanation.reasons.filter { $0.finding.kind.isStale == (kind == .stale) }
       #expect(reasons.map(\.finding.count).reduce(0, +) == outcomes[keyPath: kind.count], note)

@@ -14,14 +14,24 @@ struct ExportedHistory {
     /// What became of the request's last attempt.
     var path: OperationPath?
 
-    /// Whether a word on the screen describes this request. It must have begun over a second ago.
+    /// What the client had after one second. The request must have begun that long ago.
+    var outcome: RequestOutcome {
+      // The tolerance is for the rounding of a timeout of exactly one second.
+      guard let latency, latency < 1 + (hasFailed ? 1e-10 : -1e-10) else { return .noAnswer }
+      return hasFailed ? .failed : isStale ? .stale : .fresh
+    }
+
+    /// Whether a word of the dashboard or of a report describes this request. It must have begun over a
+    /// second ago.
     func suffers(_ word: some StringProtocol) -> Bool {
       switch word {
-      case "failed", "fail": hasFailed
-      case "waited": !hasFailed && !isStale && suffers("wait")
+      case "failed": outcome == .failed
+      case "no answer": outcome == .noAnswer
+      case "stale in time": outcome == .stale
+      case "over 100ms": [.fresh, .stale].contains(outcome) && latency! > 0.1
+      case "fail": hasFailed
       // A what-if run can end before a waiting request times out.
       case "wait": latency ?? 1 >= 1
-      case "failed or waited": hasFailed || suffers("waited")
       case "fail or wait": suffers("fail") || suffers("wait")
       case "stale", "are stale": isStale
       default: !hasFailed && latency ?? 0 > 0.1
@@ -96,11 +106,13 @@ struct ExportedHistory {
     return 100 * Double(all.count { $0.suffers(word) }) / Double(max(1, all.count))
   }
 
-  /// A percentile in seconds, by the nearest rank. It is infinite if that request is still waiting.
+  /// A percentile in seconds, by the nearest rank. It is infinite if that request still waits, or has waited
+  /// in vain.
   func latency(_ quantile: Double, in period: Range<Double>, pendingSince limit: Double) -> Double?
   {
-    let sorted = requests("requests", in: period).filter { !$0.hasFailed }
-      .compactMap { $0.latency ?? ($0.began <= limit ? .infinity : nil) }.sorted()
+    let sorted = requests("requests", in: period).filter { $0.outcome != .failed }
+      .compactMap { ($0.hasFailed ? nil : $0.latency) ?? ($0.began <= limit ? .infinity : nil) }
+      .sorted()
     return sorted.isEmpty ? nil : sorted[Int((quantile * Double(sorted.count)).rounded(.up)) - 1]
   }
 }

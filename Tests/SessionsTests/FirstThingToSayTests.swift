@@ -27,7 +27,7 @@ import Testing
       Self.slowDisks, "workload: {rate: 40, read_share: 10%}",
       "host: {workers: 4, sync_service: exponential 50ms}")
     screen.expect(
-      "+20", says: ["failed    0%", "stale     0%"], not: ["are failing", "waited", "waiting"])
+      "+20", says: ["failed    0%", "stale     0%"], not: ["are failing", "no answer", "waiting"])
     let shipping = try #require(screen.simulation.replicationMetrics)
     #expect(shipping.entriesShipped <= screen.simulation.metrics.total.begun)
   }

@@ -30,7 +30,7 @@ import Testing
     for (name, quantile) in [("p99", 0.99), ("p50", 0.5)] {
       guard let shown = text.matches(of: /(p99|p50) (\S+)/).first(where: { $0.1 == name })?.2 else {
         // The writes at risk take p99's place, and the waiting requests that of p50.
-        #expect(text.contains(name == "p99" ? /at risk/ : /╱ wait/), "\(text)")
+        #expect(text.contains(name == "p99" ? /at risk/ : /╱ no answer/), "\(text)")
         continue
       }
       let period = Double(window.lowerBound) / 8..<Double(window.upperBound) / 8
@@ -48,11 +48,12 @@ import Testing
       let without = try history(run.actionLog.filter { $0.at != .second(start) })
       for pair in row.4.matches(
         of:
-          /(?:(reads|writes) )?(failed or waited|failed|waited|stale|over 100ms) ([\d.]+)% → ([\d.]+)%/
+          /(?:(reads|writes) (?:with )?)?(failed|no answer|stale|over 100ms) ([\d.]+)% → ([\d.]+)%/
       ) {
         let noun = pair.2 == "stale" ? "reads" : pair.1 ?? "requests"
         for (shown, history) in [(pair.3, without), (pair.4, with)] {
-          let percent = history.percent(pair.2, of: noun, in: period)
+          let percent = history.percent(
+            pair.2 == "stale" ? "stale in time" : pair.2, of: noun, in: period)
           #expect(abs(Double(shown)! - percent) <= 0.51, "\(pair.0): \(percent)\n\(text)")
         }
         pairs += 1

@@ -42,7 +42,7 @@ import Testing
     let text = headline.replacing("No requests are failing", with: "").replacing(
       "failure", with: "")
     let words: [(MessageRow.Harm, [String])] = [
-      (.failed, ["fail"]), (.waiting, ["wait"]), (.stale, ["stale"]),
+      (.failed, ["fail"]), (.waiting, ["wait", "no answer"]), (.stale, ["stale"]),
     ]
     return words.filter { $1.contains { text.contains($0) } }.map(\.0)
   }

@@ -24,10 +24,9 @@ import Testing
         else { continue }
         let word =
           switch trace.outcome {
-          case .pending: trace.isStalled ? "waiting" : "in flight"
-          case .ok where trace.isStale: "stale"
-          case .ok: trace.latency! >= .seconds(1) ? "late" : trace.isRead ? "fresh" : "ok"
-          default: "failed"
+          case .pending: trace.isStalled ? "no answer" : "in flight"
+          case .ok: trace.latency! >= .seconds(1) ? "no answer" : trace.isStale ? "stale" : "fresh"
+          default: trace.latency! > .seconds(1) ? "no answer" : "failed"
           }
         guard word != "in flight" else { continue }
         requests.append((trace.isRead ? "reads" : "writes", Int(trace.location), word))
@@ -36,17 +35,11 @@ import Testing
 
     /// The share of `noun` that a label on the screen stands for.
     func percent(_ label: Substring, of noun: Substring, in location: Int? = nil) -> String {
-      let words: [String] =
-        switch label {
-        case "failing", "fail": ["failed"]
-        case "fail or wait", "fail/wait": ["failed", "waiting", "late"]
-        case "waited", "wait", "waiting": ["waiting", "late"]
-        default: [String(label)]
-        }
+      let word = label.hasPrefix("fail") ? "failed" : String(label)
       let all = requests.filter {
         (noun == "requests" || $0.noun == noun) && (location ?? $0.location) == $0.location
       }
-      return NumberFormat.percent(Double(all.count { words.contains($0.word) }) / Double(all.count))
+      return NumberFormat.percent(Double(all.count { $0.word == word }) / Double(all.count))
     }
   }
 
@@ -56,13 +49,13 @@ import Testing
     var found: [(Substring, label: Substring, noun: Substring)] = []
     for match in lines[1...2].joined(separator: "\n").matches(
       of:
-        /([\d.]+%) of (\w+)(?: and ([\d.]+%) of (\w+))? (?:are |have )?(fail or wait|fail|wait|stale)/
+        /([\d.]+%)(?: of (\w+))?(?: and ([\d.]+%) of (\w+))? (?:are |get )?(fail|no answer|stale)/
     ) {
-      found.append((match.1, match.5, match.2))
+      found.append((match.1, match.5, match.2 ?? "requests"))
       if let share = match.3 { found.append((share, match.5, match.4!)) }
     }
     for line in lines[2...7] {
-      guard let label = line.prefixMatch(of: #/ \S (failed|stale|waiting|waited) /#)?.1 else {
+      guard let label = line.prefixMatch(of: #/ \S (failed|stale|no answer) /#)?.1 else {
         continue
       }
       for match in line.prefix(32).matches(of: /([\d.]+%)(?: of)?(?: (reads|writes|requests))?/) {
@@ -70,11 +63,9 @@ import Testing
       }
     }
     for line in lines where line.hasPrefix(" now ") {
-      let verb = line.firstMatch(of: /fail or wait|fail|wait/)?.0 ?? ""
-      for match in line.matches(of: /(?:(reads|writes) )?([\d.]+%)( stale)?(?: of (\w+))?/) {
-        found.append(
-          match.3 == nil
-            ? (match.2, verb, match.1 ?? match.4 ?? "requests") : (match.2, "stale", "reads"))
+      for match in line.matches(of: /(?:(reads|writes) )?([\d.]+%)(?: of (\w+))?/) {
+        let verb = line[match.range.upperBound...].firstMatch(of: /fail|no answer|stale/)!.0
+        found.append((match.2, verb, verb == "stale" ? "reads" : match.1 ?? match.3 ?? "requests"))
       }
     }
     return found
@@ -100,17 +91,15 @@ import Testing
       let shares = Self.shares(in: text)
       #expect(shares.count >= 2, "\(text)")
       for (share, label, noun) in shares {
-        let label = label == "failed" && text.contains("% after a wait") ? "fail or wait" : label
         #expect(share == history.percent(label, of: noun), "\(label) \(noun)\n\(text)")
       }
       let heading =
-        /(east|west) clients (\d+)%(?: of (\w+))? (fail or wait|fail\/wait|fail|wait|stale)/
+        /(east|west) clients (\d+)%(?: of (\w+))? (?:get )?(fail|no answer|stale)/
       for match in text.matches(of: heading) {
         let noun = match.4 == "stale" ? "reads" : match.3 ?? "requests"
         let share = history.percent(match.4, of: noun, in: match.1 == "east" ? 0 : 1)
         #expect(abs(Double(match.2)! - Double(share.dropLast())!) < 1, "\(share)\n\(text)")
       }
-      // No fault ends here, so the run is one incident, and the figure counts all of its lost writes.
       let figures = text[try #require(text.firstRange(of: "■ failed")).lowerBound...]
       let lost = try #require(figures.firstMatch(of: /([\d,]+)(\+?)(?: writes?)? lost( so far)?/))
       #expect(lost.1 == NumberFormat.count(live.simulation.loss.writes), "\(text)")

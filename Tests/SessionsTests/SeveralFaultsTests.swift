@@ -28,7 +28,8 @@ import Testing
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
     let chart = screen.text(after: "+2 K +14").split(separator: "\n").prefix(9)
     #expect(
-      chart.joined().contains("╱ wait") && chart.dropFirst(2).joined().count { $0 == "╱" } > 20)
+      chart.joined().contains("╱ no answer") && chart.dropFirst(2).joined().count { $0 == "╱" } > 20
+    )
   }
 
   @Test func deadNode_cannotLoseMessages() throws {

@@ -15,12 +15,12 @@ import Testing
     // The dead broker leads the partition with about half of the traffic, for five stalled seconds.
     #expect((300...450).contains(stalled))
     // Every write waits for it too, as a member of the in-sync set.
-    #expect(text.contains(/100% of writes and \d+% of reads have waited over 1s/), "\(text)")
+    #expect(text.contains(/100% of writes and \d+% of reads get no answer within 1s/), "\(text)")
     screen.expect(
-      "", says: ["n1 is down.", "╱ waiting 100% writes", "Leader unavailable", ">1s", "╱╱╱"],
+      "", says: ["n1 is down.", "╱ no answer 100% writes", "Leader unavailable", ">1s", "╱╱╱"],
       not: Self.reassurances)
-    screen.expect("w", says: ["\(stalled) requests are waiting", "Leader unavailable"])
-    screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting"])
+    screen.expect("w", says: ["After the wait: \(stalled) still wait.", "Leader unavailable"])
+    screen.expect("Esc +24", says: ["no answer 0% → "], not: ["are waiting"])
   }
 
   /// Four in ten of the reads that begin after the kill hang, so no moment may show a smaller share.
@@ -30,7 +30,7 @@ import Testing
     for _ in 0..<12 {
       let text = screen.text(after: "+0.3")
       let share = try #require(
-        text.firstMatch(of: /(\d+)% of (?:reads|requests) have waited/), "\(text)")
+        text.firstMatch(of: /(\d+)%(?: of reads)? get no answer/), "\(text)")
       #expect((30...58).contains(Int(share.1)!), "\(text)")
     }
   }

@@ -42,7 +42,7 @@ import Testing
     let requests = diagnosis.reportedHarms[0].requests?.plural ?? "requests"
     for (name, omitted) in omissions {
       let expected = try history(of: screen.simulation, without: omitted).percent(
-        "failed or waited", of: requests, in: diagnosis.start.seconds..<diagnosis.end.seconds)
+        "fail or wait", of: requests, in: diagnosis.start.seconds..<diagnosis.end.seconds)
       #expect(abs(try #require(table[name], "\(table)")[0] - expected) <= 1, "\(name): \(table)")
     }
   }

@@ -11,7 +11,7 @@ import Testing
     let text = screen.text(after: "+11 S +6 B +2 P Enter +8 w")
     let row = try #require(
       text.firstMatch(of: /([\d,]+) +Primary unreachable +0 +([\d,]+)/), "\(text)")
-    #expect(row.1 == row.2 && text.contains("\(row.1) requests are waiting"), "\(text)")
+    #expect(row.1 == row.2 && text.contains("\(row.1) requests got no answer"), "\(text)")
   }
 
   /// The node is lossy and then gray, which the exercise must not give away.
@@ -37,7 +37,7 @@ import Testing
   @Test func lateRequests_addUpToTheHistory_withTheStaleOnes() throws {
     var screen = try ScriptedScreen(builtIn: "jepsen-riak")
     let text = screen.text(after: "+4 L +3 Down S +6 H +2 w")
-    let counts = text.matches(of: /(\d+) (?:late \(over|also late)/).map { Int($0.1)! }
+    let counts = text.matches(of: /(\d+) (?:succeeded|were stale)/).map { Int($0.1)! }
     // The exported history has 105 operations that succeeded after more than 1s.
     #expect(counts.count == 2 && counts.reduce(0, +) == 105, "\(text)")
   }

@@ -140,11 +140,9 @@ extension KeyTopic {
     guard simulation.traces.trace(number)?.server == nil, let lost else {
       let silence =
         request.silence.isEmpty ? replicaSentence(seenFrom: client, simulation) : request.silence
-      let settings = simulation.settings.client
       let next =
-        settings.retries > 0
-        ? "Its last attempt failed, and the client will retry."
-        : "It times out after \(settings.timeout)."
+        simulation.settings.client.retries > 0
+        ? "Its last attempt failed, and the client will retry." : ""
       return ([], "\(next) \(silence)".trimmed)
     }
     return (

@@ -78,16 +78,18 @@ enum SmallScreen {
   }
 
   /// Returns the shares of requests that succeeded and of reads that were stale, colored if they
-  /// indicate a problem, and the number of any waiting requests.
+  /// indicate a problem, and that of any without an answer.
   private static func numbers(_ scene: Scene) -> [(name: String, value: Phrase)] {
     let (diagnosis, outcomes) = (scene.diagnosis, scene.diagnosis.outcomes)
     let available = NumberFormat.percent(outcomes.total == 0 ? nil : outcomes.share(\.succeeded))
-    let waiting = Phrase.strong(NumberFormat.count(diagnosis.stalledCount))
+    let share = outcomes.share(\.stalled)
+    let unanswered = Phrase.bold(
+      NumberFormat.percent(share), share >= Diagnosis.failingThreshold ? .failed : .strong)
     let stale = NumberFormat.percent(outcomes.staleShare)
     return [
       ("available", .bold(available, diagnosis.isDisrupted ? .failed : .strong)),
       ("stale", .bold(stale, diagnosis.isStale ? .stale : .strong)),
-    ] + (diagnosis.stalledCount > 0 ? [("waiting", waiting)] : [])
+    ] + (share > 0 ? [("no answer", unanswered)] : [])
   }
 
   /// Draws a row such as `n1● n2● n3✗`, with wider gaps on wider screens.

@@ -26,7 +26,7 @@ struct ScreenClaims {
     self.simulation = simulation
     self.diagnosis = diagnosis
     window = Diagnosis.window(simulation)
-    outcomes = simulation.metrics.outcomes.outcomes(in: window)
+    outcomes = simulation.metrics.outcomes.outcomes(in: window).afterOneSecond
     let clients = lines.firstIndex { $0.contains(" 1 ") && $0.contains("─") } ?? 1
     // A short panel has its headline in the title row, and its numbers right below.
     let isShort = lines[clients + 1].dropFirst(2).hasPrefix(" failed ")
@@ -76,7 +76,7 @@ struct ScreenClaims {
     guard isFailing || isStale, let harm = diagnosis.reportedHarms.max(by: { $0.share < $1.share })
     else { return nil }
     let record = simulation.metrics.outcomes
-    let causes = (record.causes(in: window) + record.lateCauses(in: window)).filter {
+    let causes = record.causesAfterOneSecond(in: window).filter {
       harm.requests == nil || $0.cause.traits.contains(.write) == (harm.requests == .write)
     }
     func count(_ finding: Diagnosis.Finding) -> Int {
@@ -86,7 +86,7 @@ struct ScreenClaims {
           && (finding.kind != .overloaded || $0.cause.host.map(simulation.tierName) == tier)
       }.reduce(0) { $0 + $1.count }
     }
-    let findings = harm.kind == .stale ? diagnosis.staleReads : diagnosis.failuresAndDelays
+    let findings = harm.kind == .stale ? diagnosis.staleReads : diagnosis.failures
     guard let largest = findings.max(by: { count($0) < count($1) }) else {
       return "no cause was counted"
     }
@@ -123,7 +123,7 @@ struct ScreenClaims {
       simulation.settings.workload.rate >= 100
     else { return nil }
     let complaints = [
-      "% of requests", "% of reads", "% of writes", "% failed", " waiting",
+      "% of requests", "% of reads", "% of writes", "% failed", " waiting", "no answer",
     ]
     guard !complaints.contains(where: headline.contains) else { return nil }
     let record = simulation.metrics.outcomes
@@ -135,12 +135,10 @@ struct ScreenClaims {
       ? nil : "\(successes) successes, and \(expected) without the faults"
   }
 
-  /// Panel 1 always has the shares of failed requests and of stale reads, and a figure for the requests
-  /// that are waiting.
+  /// Panel 1 always has the shares of failed requests and of stale reads, and that of any requests without
+  /// an answer.
   private var showsTheTable: String? {
     for (kind, word) in [(Harm.Kind.failed, "failed"), (.stale, "stale")] {
-      let kind =
-        kind == .failed && numbers.contains { $0.contains("after a wait") } ? .failedOrWaited : kind
       let isUnmeasured = outcomes.of(kind == .stale ? .read : nil).total == 0
       let figures =
         isUnmeasured
@@ -152,12 +150,10 @@ struct ScreenClaims {
         return "\(word) isn't \(figures[0])"
       }
     }
-    let stalled = simulation.metrics.total.stalled
-    let harms = outcomes.harms(.waited) + [Harm(.waited, of: nil, in: outcomes)]
-    let figures = harms.map(\.figure) + [NumberFormat.compact(stalled)]
-    let shown = numbers.lazy.compactMap { $0.firstMatch(of: /waiting +(\S+)/) }.first
-    return stalled == 0 || shown.map { figures.contains(String($0.1)) } == true
-      ? nil : "no figure of the \(stalled) waiting requests"
+    let harms = outcomes.harms(.noAnswer) + [Harm(.noAnswer, of: nil, in: outcomes)]
+    let shown = numbers.lazy.compactMap { $0.firstMatch(of: /no answer +(\S+)/) }.first
+    return outcomes.stalled == 0 || harms.contains { $0.figure == shown.map { String($0.1) } }
+      ? nil : "no figure of the \(outcomes.stalled) requests without an answer"
   }
 
   /// Reruns the scenario without the given faults, and returns its request outcomes.
@@ -235,19 +231,17 @@ struct ScreenClaims {
     guard explained == reported else {
       return "causes for \(explained) failed, stalled and stale requests, of \(reported)"
     }
-    // The headline has room for the two largest shares. Failed and waiting requests are one.
-    let areBoth = [Harm.Kind.failed, .waited].allSatisfy {
-      outcomes.harms($0)[0].share >= $0.threshold
-    }
-    let kinds: [Harm.Kind] = areBoth ? [.failedOrWaited, .stale] : [.failed, .waited, .stale]
-    let harms = kinds.flatMap(outcomes.harms)
+    // The headline has room for the two largest shares.
+    let harms = [Harm.Kind.failed, .noAnswer, .stale].flatMap(outcomes.harms)
     // The names of several faults can take the room of the second.
     let namesFaults = simulation.activeFaultTimelines.count > 1 && !headline.contains(" faults.")
     return harms.filter { !isOutdated && $0.share >= Self.threshold }
       .sorted { $0.share > $1.share }.prefix(namesFaults ? 1 : 2)
       .first { harm in
         // Beside another share, one of all requests may go without its noun.
-        let bare = ["fail", "wait"].map { "\(NumberFormat.percent(harm.share)) \($0)" }
+        let bare = ["fail", "no answer", "get no answer"].map {
+          "\(NumberFormat.percent(harm.share)) \($0)"
+        }
         return !([harm.countedSubject] + (harm.requests == nil ? bare : [])).contains(
           where: headline.contains)
       }

@@ -3,7 +3,7 @@ import ScenarioFiles
 
 extension Simulation {
   /// The bottleneck of the last two seconds.
-  public var bottleneck: Bottleneck? { Diagnosis(self).bottleneck(in: self) }
+  public var bottleneck: Bottleneck? { Diagnosis(reporting: self).bottleneck(in: self) }
 
   /// The running machine whose workers were busiest in the last few seconds.
   public var busiestMachine: MachineView? {

@@ -51,7 +51,7 @@ extension Diagnosis {
       !simulation.activeFaultTimelines.contains(where: { $0.action.degradation == .lossy })
     else { return false }
     let halves = [window.prefix(slicesPerSecond), window.suffix(slicesPerSecond)].map {
-      simulation.metrics.outcomes.outcomes(in: $0)
+      simulation.metrics.outcomes.outcomes(in: $0).afterOneSecond
     }
     return halves.allSatisfy { $0.total >= fewestRequests }
       && halves[1].share(\.unserved) > halves[0].share(\.unserved) + 0.5

@@ -16,10 +16,11 @@ extension Diagnosis {
   public var staleShare: Double { outcomes.staleShare ?? 0 }
 
   /// A percentile of the latency of the diagnosed requests, such as `43ms`. A failed request has no
-  /// latency, and of a waiting one only a lower bound is known.
+  /// latency, and of one that still waits, or waited in vain, only a lower bound is known.
   public func latency(_ quantile: Double) -> String {
     var latencies = record.latencies(in: window)
-    let (waiting, bound) = (record.outcomes(in: window).stalled, Outcomes.stallAfter)
+    let sent = record.outcomes(in: window)
+    let (waiting, bound) = (sent.stalled + sent.failedLate, Outcomes.stallAfter)
     for _ in 0..<waiting { latencies.record(2 * bound.nanoseconds) }
     let value = latencies.quantile(quantile)
     return waiting > 0 && value! >= bound.nanoseconds
@@ -33,33 +34,31 @@ extension Diagnosis {
       || outcomes.worst.share(\.unserved) >= 10 * Self.failingThreshold
   }
   public var affectsClients: Bool { isDisrupted || isStale }
-  public var isSlow: Bool { outcomes.share(\.slow) >= Harm.Kind.slow.threshold }
+  public var isSlow: Bool {
+    outcomes.share(\.slow) + outcomes.share(\.stalled) >= Harm.Kind.slow.threshold
+  }
 
-  /// The shares of failed, waiting and stale requests that are worth reporting, in that order.
+  /// The shares of failed, unanswered and stale requests that are worth reporting, in that order.
   public var harms: [Harm] {
-    (outcomes.harms(.failed) + outcomes.harms(.waited)).filter { $0.share >= $0.kind.threshold }
+    Harm.Kind.unserved.flatMap(outcomes.harms).filter { $0.share >= $0.kind.threshold }
       + (isStale ? outcomes.harms(.stale) : [])
   }
 
-  /// The shares that the headline has: `harms`, or else that of a few failures. Whether a request that
-  /// will time out counts as failed or as waiting depends only on its age, so the two are one share.
+  /// The shares that the headline has: `harms`, or else those of the few requests that weren't served.
   public var reportedHarms: [Harm] {
     let all = harms
-    guard !all.isEmpty else { return outcomes.failed > 0 ? [outcomes.harms(.failed)[0]] : [] }
-    let kinds = Set(all.map(\.kind))
-    let (failed, waited) = (outcomes.failed, outcomes.waited)
-    // A share that is too small to report alone can still be much of the sum.
-    let areAlike = !kinds.isSubset(of: [.stale]) && 4 * min(failed, waited) > max(failed, waited)
-    guard kinds.isSuperset(of: [.failed, .waited]) || areAlike else { return all }
-    return outcomes.harms(.failedOrWaited).filter { $0.count > 0 }
-      + all.filter { $0.kind == .stale }
+    return all.isEmpty
+      ? Harm.Kind.unserved.map { outcomes.harms($0)[0] }.filter { $0.count > 0 } : all
   }
 
   /// The number of requests that are stalled now, including those from before the period.
   public var stalledCount: Int { record.total.stalled }
 
+  /// Those of the stalled requests that are not among the diagnosed ones.
+  public var backlog: Int { stalledCount - record.outcomes(in: window).stalled }
+
   /// Whether requests are stalled although the diagnosed ones are served.
-  public var hasBacklog: Bool { !isDisrupted && stalledCount > outcomes.stalled }
+  public var hasBacklog: Bool { !isDisrupted && backlog > 0 }
 
   /// The kind of request that fails or waits clearly more often than the other, if requests are
   /// disrupted at all.

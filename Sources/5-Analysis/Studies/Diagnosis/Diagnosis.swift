@@ -3,7 +3,8 @@ import Formatting
 
 /// The request outcomes during a period, and the causes of the failures, stalls and stale reads
 /// among them. The simulation records those causes as it runs. Every explanation on screen or in a
-/// report is based on a diagnosis.
+/// report is based on a diagnosis. One for the screen has each request's `RequestOutcome`, and one for a
+/// report has its end.
 ///
 /// The latest time slices lack the requests that have neither finished nor stalled, so take shares
 /// only from `outcomes` and `byLocation`.
@@ -79,8 +80,6 @@ public struct Diagnosis: Sendable {
   /// The causes of failed or stalled requests and of stale reads, most frequent first.
   public private(set) var failures: [Finding]
   public let staleReads: [Finding]
-  /// Like `failures`, with the requests that succeeded late.
-  public private(set) var failuresAndDelays: [Finding]
   public private(set) var isStale: Bool
   let counts: [CauseCount]
   let faults: [FaultTimeline]
@@ -91,7 +90,9 @@ public struct Diagnosis: Sendable {
   /// - Parameter table: Each location's outcomes, if they are to be those of other requests.
   public init(_ simulation: Simulation, table: [Outcomes]? = nil) {
     self.init(simulation, slices: Self.window(simulation))
-    if let table { (byLocation, outcomes) = (table, table.reduce(Outcomes(), +)) }
+    if let table = table?.map(\.afterOneSecond) {
+      (byLocation, outcomes) = (table, table.reduce(Outcomes(), +))
+    }
     // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
     // thresholds, the previous verdict stands. Find that verdict by going back in time until the
     // share is outside that range.
@@ -99,7 +100,7 @@ public struct Diagnosis: Sendable {
     while (Self.freshThreshold..<Self.staleThreshold).contains(share), slices.lowerBound > 0 {
       let end = slices.upperBound - Self.slicesPerSecond
       slices = max(0, end - 2 * Self.slicesPerSecond)..<max(0, end)
-      share = record.outcomes(in: slices).staleShare ?? 0
+      share = record.outcomes(in: slices).afterOneSecond.staleShare ?? 0
     }
     isStale = share >= Self.staleThreshold
   }
@@ -107,11 +108,20 @@ public struct Diagnosis: Sendable {
   public init(_ simulation: Simulation, slices: Range<Int>) {
     let record = simulation.metrics.outcomes
     self.init(
+      record, slices, record.table(in: slices).map(\.afterOneSecond),
+      record.causesAfterOneSecond(in: slices), simulation.faultsAndRestarts,
+      tier: simulation.tierName)
+  }
+
+  /// Diagnoses the last two seconds for a report.
+  public init(reporting simulation: Simulation) {
+    let (record, slices) = (simulation.metrics.outcomes, Self.window(simulation))
+    self.init(
       record, slices, record.table(in: slices), record.causes(in: slices),
       simulation.faultsAndRestarts, tier: simulation.tierName)
   }
 
-  /// Diagnoses a run of which only the outcomes are known, so its tiers can't be told apart.
+  /// Diagnoses, for a report, a run of which only the outcomes are known, so its tiers can't be told apart.
   ///
   /// - Parameter faults: The faults of the run that `record` belongs to.
   public init(_ record: OutcomeRecord, slices: Range<Int>, faults: [FaultTimeline]) {
@@ -120,7 +130,7 @@ public struct Diagnosis: Sendable {
     }
   }
 
-  /// Diagnoses everything since the start of the run.
+  /// Diagnoses everything since the start of the run, for a report.
   public init(wholeRun simulation: Simulation) {
     let record = simulation.metrics.outcomes
     self.init(
@@ -136,9 +146,7 @@ public struct Diagnosis: Sendable {
     (self.record, self.window) = (record, window)
     (byLocation, outcomes) = (table, table.reduce(Outcomes(), +))
     (self.counts, self.faults) = (counts, faults)
-    let unserved = counts.filter { !$0.cause.kind.isStale }
-    failures = Self.findings(unserved, faults, tier)
-    failuresAndDelays = Self.findings(unserved + record.lateCauses(in: window), faults, tier)
+    failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, tier)
     staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, tier)
     isStale = outcomes.staleShare ?? 0 >= Self.staleThreshold
   }
@@ -153,9 +161,9 @@ public struct Diagnosis: Sendable {
 
   private func count(of finding: Finding, in location: Int?, slices: Range<Int>) -> Int {
     let causes = Set(finding.counts.map(\.cause))
-    let counts =
-      record.causes(in: slices, of: location) + record.lateCauses(in: slices, of: location)
-    return counts.filter { causes.contains($0.cause) }.total
+    return record.causesAfterOneSecond(in: slices, of: location).filter {
+      causes.contains($0.cause)
+    }.total
   }
 
   /// When the last of the diagnosed requests with one of a finding's causes was sent.
@@ -165,10 +173,10 @@ public struct Diagnosis: Sendable {
 
   /// A finding's count as a share of the diagnosed requests, or of the reads if it is of stale ones.
   public func share(of finding: Finding) -> Double? {
-    let all = record.outcomes(in: window).of(finding.kind.isStale ? .read : nil)
+    let all = record.outcomes(in: window).afterOneSecond.of(finding.kind.isStale ? .read : nil)
     guard all.total > 0 else { return nil }
     let own = Double(count(of: finding))
-    let harmed = (finding.kind.isStale ? Harm.Kind.stale : .failedOrWaited).count
+    let harmed: KeyPath<Outcomes, Int> = finding.kind.isStale ? \.stale : \.unserved
     // Beside a lesson, the table's share can be that of a longer time.
     let whole = outcomes.of(finding.kind.isStale ? .read : nil).share(harmed)
     return whole * own / Double(max(1, all[keyPath: harmed]))
@@ -177,27 +185,31 @@ public struct Diagnosis: Sendable {
   /// The `share(of:)` of every cause.
   var shares: [Finding.Key: Double] {
     Dictionary(
-      uniqueKeysWithValues: (failuresAndDelays + staleReads).map { ($0.key, share(of: $0) ?? 0) })
+      uniqueKeysWithValues: (failures + staleReads).map { ($0.key, share(of: $0) ?? 0) })
   }
 
   /// The same diagnosis with one finding for all of these kinds of cause, which gets the first kind.
   public func merging(_ kinds: [Cause.Kind]) -> Diagnosis {
-    func merged(_ findings: [Finding]) -> [Finding] {
-      let alike = findings.filter { kinds.contains($0.kind) }
-      guard !alike.isEmpty else { return findings }
-      let counts = alike.flatMap(\.counts)
-      let sum = Finding(
-        key: .init(kind: kinds[0], tier: nil), count: counts.total,
-        share: alike.reduce(0) { $0 + $1.share }, hosts: [], faults: [], counts: counts)
-      return ([sum] + findings.filter { !kinds.contains($0.kind) }).sorted { $0.count > $1.count }
-    }
+    let alike = failures.filter { kinds.contains($0.kind) }
+    guard !alike.isEmpty else { return self }
+    let counts = alike.flatMap(\.counts)
+    let sum = Finding(
+      key: .init(kind: kinds[0], tier: nil), count: counts.total,
+      share: alike.reduce(0) { $0 + $1.share }, hosts: [], faults: [], counts: counts)
     var result = self
-    result.failures = merged(failures)
-    result.failuresAndDelays = merged(failuresAndDelays)
+    result.failures = ([sum] + failures.filter { !kinds.contains($0.kind) }).sorted {
+      $0.count > $1.count
+    }
     return result
   }
 
   // MARK: Why
+
+  /// A report's `failures` as the screen has them, and so with the requests that succeeded late.
+  var failuresAfterOneSecond: [Finding] {
+    Self.findings(record.causesAfterOneSecond(in: window).filter { !$0.cause.kind.isStale }, faults)
+    { _ in "" }
+  }
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
   /// failures, it is the only one listed, unless up to two more each harm a tenth of all requests. If reads
@@ -211,14 +223,8 @@ public struct Diagnosis: Sendable {
     let main = (worseKind ?? (areWritesFailing ? .write : nil)).flatMap { kind in
       failures.indices.max { failures[$0].count(of: kind) < failures[$1].count(of: kind) }
     }
-    let ranked = leading.sorted { harmed(by: $0) > harmed(by: $1) }
-    guard let main, main >= leading.count else { return ranked }
-    return ranked + [failures[main]]
-  }
-
-  /// How many requests failed, still wait or were late for a finding's cause.
-  private func harmed(by finding: Finding) -> Int {
-    failuresAndDelays.first { $0.key == finding.key }?.count ?? 0
+    guard let main, main >= leading.count else { return leading }
+    return leading + [failures[main]]
   }
 
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }

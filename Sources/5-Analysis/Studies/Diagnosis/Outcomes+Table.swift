@@ -1,36 +1,27 @@
 import ClusterSim
 import Formatting
 
-/// The columns of the table of outcomes. Every request is in exactly one of them.
-public enum OutcomeColumn: CaseIterable, Sendable {
-  /// A read got the latest value, or a write was acknowledged, within `Outcomes.stallAfter`.
-  case fresh
-  /// A read got an overwritten value, however long that took.
-  case stale
-  /// Like `fresh`, but only after `Outcomes.stallAfter`.
-  case late
-  case failed
-  /// There has been no response for `Outcomes.stallAfter`.
-  case waiting
-}
-
 /// A share of requests that suffer in one way.
 public struct Harm: Equatable, Sendable {
   public enum Kind: Sendable {
     case failed
-    /// The request is late or still waiting.
+    /// `RequestOutcome.noAnswer`, which the screen shows.
+    case noAnswer
+    /// The request succeeded late or is still waiting. Reports count it as failed if it ends so.
     case waited
-    /// Like `waited`, at a time when most waits end in a failure.
-    case waitedToFail
     case failedOrWaited
     case stale
     /// The request succeeded after `Outcomes.slowAfter`.
     case slow
 
+    /// The two ways in which the screen shows a request as not served.
+    public static let unserved: [Kind] = [.failed, .noAnswer]
+
     public var count: KeyPath<Outcomes, Int> {
       switch self {
       case .failed: \.failed
-      case .waited, .waitedToFail: \.waited
+      case .noAnswer: \.unanswered
+      case .waited: \.waited
       case .failedOrWaited: \.failedOrWaited
       case .stale: \.stale
       case .slow: \.slow
@@ -40,8 +31,8 @@ public struct Harm: Equatable, Sendable {
     public var verb: String {
       switch self {
       case .failed: "fail"
+      case .noAnswer: "get no answer"
       case .waited: "wait"
-      case .waitedToFail: "wait, then fail"
       case .failedOrWaited: "fail or wait"
       case .stale: "are stale"
       case .slow: "take over \(Outcomes.slowAfter)"
@@ -106,27 +97,13 @@ extension Outcomes {
   /// The outcomes of one kind of request, or of all if `requests` is nil.
   public func of(_ requests: RequestKind?) -> Outcomes { requests.map { self[$0] } ?? self }
 
-  public func count(_ column: OutcomeColumn) -> Int {
-    switch column {
-    case .fresh: fresh - count(.late)
-    case .stale: stale
-    case .late: late - lateStale
-    case .failed: failed
-    case .waiting: stalled
-    }
-  }
-
-  /// A column's share of these requests, or nil if there are none.
-  public func share(in column: OutcomeColumn) -> Double? {
-    total == 0 ? nil : Double(count(column)) / Double(total)
-  }
-
-  public var waited: Int { count(.late) + count(.waiting) }
+  fileprivate var unanswered: Int { count(.noAnswer) }
+  public var waited: Int { late - lateStale + stalled }
   fileprivate var failedOrWaited: Int { failed + waited }
 
   /// The stale reads as a share of all reads, whether or not they succeeded. The metric
   /// `stale_share` counts only successful reads.
-  public var staleShare: Double? { self[.read].share(in: .stale) }
+  public var staleShare: Double? { self[.read].total == 0 ? nil : self[.read].share(\.stale) }
 
   /// The shares that describe a harm: one for all requests or, if reads and writes fare
   /// differently, one for each, the worse first.

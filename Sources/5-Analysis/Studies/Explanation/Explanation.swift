@@ -31,7 +31,7 @@ public struct Explanation {
     let isCurrent = change.map { $0 < diagnosis.end } ?? true
     self.isCurrent = isCurrent
     self.whatIfs = whatIfs.flatMap { $0.lastChange == change ? $0 : nil }
-    reasons = (diagnosis.failuresAndDelays + diagnosis.staleReads).map { finding in
+    reasons = (diagnosis.failures + diagnosis.staleReads).map { finding in
       let reader = MechanismReader(finding: finding, diagnosis: diagnosis, simulation: simulation)
       return Reason(
         finding: finding, share: diagnosis.share(of: finding) ?? 0,

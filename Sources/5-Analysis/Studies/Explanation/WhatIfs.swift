@@ -105,7 +105,7 @@ public struct WhatIfs {
 
 extension Outcomes {
   /// The requests that failed, waited or got a stale value, each counted once.
-  fileprivate var harmed: Int { failed + waited + stale - lateStale }
+  fileprivate var harmed: Int { unserved + stale }
 }
 
 extension WhatIfs.Run {
@@ -145,8 +145,7 @@ extension Simulation {
     let isLossy = faults.contains {
       $0.action.degradation == .lossy && $0.at < end && $0.endedAt ?? end > start
     }
-    let causes = (metrics.outcomes.causes(in: slices) + metrics.outcomes.lateCauses(in: slices))
-      .map(\.cause.kind)
+    let causes = metrics.outcomes.causesAfterOneSecond(in: slices).map(\.cause.kind)
     let hasElection =
       leaderships.contains { start < $0.from && $0.from < end + Outcomes.stallAfter * 2 }
       || raftGroups.contains { $0.leader == nil }

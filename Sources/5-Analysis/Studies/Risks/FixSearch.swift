@@ -252,7 +252,7 @@ extension Risk {
   /// Says why no remedy helped against this failure of `cluster`, from the recorded causes of its harm.
   fileprivate func whyNothingHelps(_ cluster: Simulation) -> String {
     let (cost, diagnosis) = (cost!, cost!.diagnosis)
-    let all = cost.recoveryTime == .zero ? diagnosis.failuresAndDelays : diagnosis.failures
+    let all = cost.recoveryTime == .zero ? diagnosis.failuresAfterOneSecond : diagnosis.failures
     let failures =
       cost.worstHarm.map { $0.end ?? $0.worst }?.harms[0].requests == .write
       ? all.sorted { $0.count(with: .write) > $1.count(with: .write) } : all

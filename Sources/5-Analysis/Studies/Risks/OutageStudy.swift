@@ -49,7 +49,7 @@ public struct OutageStudy {
   /// The main cause of the latest failures, unless it is one that strikes at random, as overload and
   /// packet loss do.
   private static func blockage(of simulation: Simulation) -> Diagnosis.Finding? {
-    Diagnosis(simulation).failures.first.flatMap {
+    Diagnosis(reporting: simulation).failures.first.flatMap {
       $0.kind.isRefusal && $0.kind != .falseSuspicion
         || [.unresponsive, .unreachable, .noServer].contains($0.kind) ? $0 : nil
     }
@@ -80,7 +80,9 @@ public struct OutageStudy {
     // The dead hosts are listed anyway, and must not get the blame for a gray one.
     let others = finding.faults.filter { !$0.action.isCrash && !dead.isEmpty }.map(\.action.text)
     let faults = others.isEmpty ? "" : " (\(others.joined(separator: ", ")))"
-    let (now, end) = (Diagnosis(cluster).outcomes, simulation.metrics.outcomes.recent(.seconds(10)))
+    let (now, end) = (
+      Diagnosis(reporting: cluster).outcomes, simulation.metrics.outcomes.recent(.seconds(10))
+    )
     let harmed = Harm.Kind.failedOrWaited.count
     let isRising = now.share(harmed) >= 0.05 && end.share(harmed) > now.share(harmed) + 0.2
     outage = Outage(

@@ -35,7 +35,7 @@ public struct RunReview {
 
   /// The share of the latest requests that failed, or nil if hardly any did.
   private static func failingShare(_ simulation: Simulation) -> Double? {
-    let diagnosis = Diagnosis(simulation)
+    let diagnosis = Diagnosis(reporting: simulation)
     return diagnosis.mainFailures.isEmpty ? nil : diagnosis.outcomes.share(\.unserved)
   }
 

@@ -6,7 +6,7 @@ import Studies
 
 /// Draws the labels above the chart of request outcomes, once all faults are healed.
 enum ChartAnnotations {
-  /// Labels each interval between two actions with its share of failed, waiting or stale requests,
+  /// Labels each interval between two actions with its share of failed, unanswered or stale requests,
   /// whichever is highest.
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard !scene.hidesCause, scene.situation.isRepaired else { return }
@@ -15,10 +15,10 @@ enum ChartAnnotations {
     let times = scene.simulation.pastActions.filter { !$0.action.isOperation }.map(\.at)
     for (start, end) in zip(times, times.dropFirst()) {
       guard let from = chart.column(of: start), let to = chart.column(of: end) else { continue }
-      let outcomes = record.outcomes(in: OutcomeRecord.slices(from: start, to: end))
+      let outcomes = record.outcomes(in: OutcomeRecord.slices(from: start, to: end)).afterOneSecond
       let harms: [(share: Double, word: String, role: Role)] = [
         (outcomes.share(\.failed), "failed", .failed), (outcomes.staleShare ?? 0, "stale", .stale),
-        (outcomes.share(\.waited), "waited", .text),
+        (outcomes.share(\.stalled), "no answer", .failed),
       ]
       guard let worst = harms.max(by: { $0.share < $1.share }), worst.share >= 0.05 else {
         continue

@@ -12,7 +12,7 @@ enum OutcomeBar {
     if all.allSatisfy({ $0[.read].total == 0 }) { return [.write] }
     // Writes can be too few for a certain difference, but panel 1 shows a large one anyway.
     let differ = all.contains {
-      $0.harms(.failed).count > 1 || $0.harms(.waited).count > 1
+      $0.harms(.failed).count > 1 || $0.harms(.noAnswer).count > 1
         || $0[.write].total >= Harm.fewestForShare
           && $0[.write].share(\.unserved) > $0[.read].share(\.unserved) + 0.15
     }
@@ -58,7 +58,7 @@ enum OutcomeBar {
     }
     for segment in segments {
       let cells = Rect(x: segment.cells.lowerBound, y: y, width: segment.cells.count, height: 1)
-      if segment.column == .waiting {
+      if segment.column == .noAnswer {
         canvas.fill(cells, StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
       } else {
         canvas.fill(cells, " ", segment.style)
@@ -81,19 +81,16 @@ enum OutcomeBar {
     fill(counts, &canvas, x, y, width: width)
   }
 
-  private static let columns = [OutcomeColumn.fresh, .stale, .failed, .waiting]
+  private static let columns = RequestOutcome.allCases
 
-  /// Late and waiting requests are one share, as in the headline.
-  private static func counts(of outcomes: Outcomes) -> [Int] {
-    columns.map { $0 == .waiting ? outcomes.waited : outcomes.count($0) }
-  }
+  private static func counts(of outcomes: Outcomes) -> [Int] { columns.map(outcomes.count) }
 
   private static func fill(_ counts: [Int], _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int)
   {
     let block: Unicode.Scalar = canvas.glyphs.isASCII ? "#" : "▆"
     for (column, cells) in zip(columns, cells(of: counts, x, width: width)) {
       let (scalar, style) =
-        column == .waiting
+        column == .noAnswer
         ? (StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
         : (block, Style(column.area.role, shade: 10))
       for cell in cells { canvas.put(cell, y, scalar, style) }
@@ -115,18 +112,16 @@ enum OutcomeBar {
   private static func segments(of outcomes: Outcomes, kind: RequestKind, _ x: Int, width: Int)
     -> [Segment]
   {
-    let waited =
-      outcomes.count(.late) == 0 ? "waiting" : outcomes.count(.waiting) == 0 ? "late" : "waited"
     let counts = counts(of: outcomes)
     return zip(columns, zip(counts, cells(of: counts, x, width: width))).map { column, part in
       Segment(
-        column: column, word: column == .waiting ? waited : column.word(for: kind),
+        column: column, word: column.word(for: kind),
         cells: part.1, share: Double(part.0) / Double(max(1, outcomes.total)))
     }
   }
 
   private struct Segment {
-    let column: OutcomeColumn
+    let column: RequestOutcome
     let word: String
     let cells: Range<Int>
     let share: Double
@@ -138,9 +133,10 @@ enum OutcomeBar {
     -> Phrase
   {
     segments.map { segment in
-      let verb = isShort ? [.failed: "fail", .waiting: "wait"][segment.column] : nil
-      let text = NumberFormat.percent(segment.share) + " " + (verb ?? segment.word)
-      return .bold(text, [.failed: .failed, .stale: .stale][segment.column] ?? .text)
+      let word = isShort && segment.column == .failed ? "fail" : segment.word
+      let role: Role =
+        segment.column == .fresh ? .text : segment.column == .stale ? .stale : .failed
+      return .bold(NumberFormat.percent(segment.share) + " " + word, role)
     }.joined(Phrase(separator))
   }
 
@@ -163,14 +159,13 @@ enum OutcomeBar {
   }
 }
 
-extension OutcomeColumn {
+extension RequestOutcome {
   func word(for kind: RequestKind?) -> String {
     switch self {
     case .fresh: kind == .read ? "fresh" : "ok"
     case .stale: "stale"
-    case .late: "late"
     case .failed: "failed"
-    case .waiting: "waiting"
+    case .noAnswer: "no answer"
     }
   }
 
@@ -179,7 +174,7 @@ extension OutcomeColumn {
     case .fresh: (.freshArea, 4)
     case .stale: (.staleArea, 10)
     case .failed: (.failedArea, 10)
-    case .late, .waiting: (.page, 0)
+    case .noAnswer: (.page, 0)
     }
   }
 }

@@ -11,12 +11,12 @@ enum Definitions {
       "the share of the latest requests that succeeded. Panel 1 shows the share that failed, "
         + "for reads and writes apart if they differ."
     ),
-    ("failed", "the request was rejected, or timed out. w shows why."),
+    ("failed", "within 1s, the request was rejected or timed out. w shows why."),
     ("req/s", "the requests that all clients send each second. ( and ) change it."),
     (
-      "waiting",
-      "the request has had no response for a second or more (it is stalled). "
-        + "It may still succeed, or fail when the client's timeout expires."
+      "no answer",
+      "the client had no response after 1s. The request keeps that outcome, however it ends. "
+        + "w counts how the waits ended."
     ),
     ("stale", "the read missed a write that had been acknowledged before the read began."),
     ("fresh", "the read got the latest value within 1s."),

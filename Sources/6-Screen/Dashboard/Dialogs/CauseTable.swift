@@ -27,7 +27,7 @@ struct CauseTable {
     diagnosis = Diagnosis(scene.simulation, slices: slices).merging(hidden)
     let present = scene.diagnosis
     self.present = present
-    let ranked = (diagnosis.failuresAndDelays + diagnosis.staleReads)
+    let ranked = (diagnosis.failures + diagnosis.staleReads)
       .map { (finding: $0, now: present.count(of: $0)) }
       .sorted { ($0.now, $0.finding.count) > ($1.now, $1.finding.count) }.map(\.finding)
     rows = Array(ranked.prefix(Self.maxRows))
@@ -55,7 +55,7 @@ struct CauseTable {
   }
 
   func line(of finding: Diagnosis.Finding) -> Phrase {
-    let role: Role = finding.kind.isStale ? .stale : finding.isMostly(.stalled) ? .text : .failed
+    let role: Role = finding.kind.isStale ? .stale : .failed
     let last = diagnosis.lastOccurrence(of: finding).map { NumberFormat.clock(wholeSeconds: $0) }
     let note =
       isPast(finding) ? last.map { "  last " + $0 } : finding.kind.isStale ? " of reads" : nil
@@ -106,7 +106,7 @@ struct CauseTable {
     guard Self.revealingKinds.contains(finding.kind) else { return nil }
     let task = "; the exercise leaves it to you to find out why"
     return diagnosis.outcomes.failed == 0 || finding.isMostly(.stalled)
-      ? ("No response", "the requests waited over \(Outcomes.stallAfter)" + task)
+      ? ("No response", "the requests got no answer within \(Outcomes.stallAfter)" + task)
       : ("Timeouts", "the requests timed out" + task)
   }
 }

@@ -14,7 +14,7 @@ struct ClientNotes {
     guard !scene.hidesCause,
       diagnosis.isStale || diagnosis.hasBacklog || !diagnosis.failures.isEmpty
     else { return [] }
-    return [skippedWrites, fanOut, timeout, staticFiles].compactMap { $0 }
+    return [skippedWrites, fanOut, staticFiles].compactMap { $0 }
   }
 
   private var fanOut: String? {
@@ -22,14 +22,6 @@ struct ClientNotes {
     guard workload.queryShare > 0 else { return nil }
     let keys = workload.queryAllGroups ? "from every shard" : counted(workload.fanOut, "key")
     return "A query reads \(keys) at once, and each such subquery counts as a request."
-  }
-
-  private var timeout: String? {
-    guard scene.diagnosis.stalledCount > 0 else { return nil }
-    let client = scene.settings.client
-    let retries =
-      client.retries > 0 ? ", and send up to " + counted(client.retries, "retry", "retries") : ""
-    return "Clients wait \(client.timeout) for a response\(retries)."
   }
 
   private var staticFiles: String? {

@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import Plots
+import Studies
 
 /// Compares two forks of one run side by side. It shows the actions taken in each fork and the
 /// outcomes for clients.
@@ -72,11 +73,24 @@ struct ForksDialog: Dialog {
       Row(name: name, figures: forks.map { .count(value($0)) }) { NumberFormat.count(Int($0)) }
     }
     let results = forks.map(\.results)
-    let isWaiting = results.contains { $0.requests.stalled > 0 }
-    return OutcomeRow.rows(comparing: results).map {
-      Row(name: $0.name, figures: results.map($0.figure), textOfDifference: $0.text)
+    // Reads and writes get a row each if they differ in either run.
+    let differ = results.contains { $0.requests.worseKind != nil }
+    let hasWaits = results.contains { $0.requests.stalled > 0 }
+    let unserved = Harm.Kind.unserved.prefix(hasWaits ? 2 : 1).flatMap { kind in
+      (differ ? [.read, .write] : [RequestKind?.none]).map { requests in
+        let (word, link) = kind == .failed ? ("failed", " ") : ("no answer", " to ")
+        let figures = results.map { $0.requests.of(requests) }.map {
+          $0.total == 0 ? Figure.unknown : .failed($0.share(kind.count))
+        }
+        return Row(name: word + (requests.map { link + $0.plural } ?? ""), figures: figures) {
+          NumberFormat.percent($0)
+        }
+      }
     }
-      + (isWaiting ? [count("of the failed, still waiting", \.results.requests.stalled)] : [])
+    return unserved
+      + [OutcomeRow.staleReads, .lostWrites, .p99].map {
+        Row(name: $0.name, figures: results.map($0.figure), textOfDifference: $0.text)
+      }
       + [count("currently " + scene.differingKeysName, \.differingKeys)]
   }
 
@@ -99,7 +113,7 @@ struct ForksDialog: Dialog {
     let past = scene.counterfactuals.past.outcomes
     canvas.inside(canvas.bounds.inset(top: 1 + changeRows, bottom: 1)) {
       let columns = chart.columns(fork.record, past: past, top: top)
-      StackedOutcomes(columns, timedOut: chart.timedOut(fork.record), height: $0.height).draw(&$0)
+      StackedOutcomes(columns, height: $0.height).draw(&$0)
     }
     guard let x = chart.column(of: fork.branchPoint.at) else { return }
     let words = "apart from here"

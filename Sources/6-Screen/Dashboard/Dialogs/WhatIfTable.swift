@@ -36,23 +36,20 @@ struct WhatIfTable {
   }
 
   private func harmColumns(_ runs: [WhatIfs.Run]) -> [[Phrase]] {
-    let kind = Harm.Kind.describing(runs.map(\.outcomes).reduce(Outcomes(), +))
-    func column(_ heading: String, _ measure: Harm.Kind, _ requests: RequestKind?, style: Style)
-      -> [Phrase]
-    {
-      [.soft(heading)]
+    func column(_ kind: Harm.Kind, of requests: RequestKind?) -> [Phrase] {
+      let whose = kind == .stale ? "" : requests.map { $0.plural + " " } ?? ""
+      return [.soft(whose + kind.briefestVerb)]
         + runs.map { run in
-          let harm = Harm(measure, of: requests, in: run.outcomes)
-          return Phrase(harm.figure, harm.share >= measure.threshold ? style : .text)
+          let harm = Harm(kind, of: requests, in: run.outcomes)
+          return Phrase(harm.figure, harm.share >= kind.threshold ? kind.style : .text)
         }
     }
-    let unserved = text.requests.map { requests in
-      let heading =
-        (requests.map { $0.plural + " " } ?? "")
-        + (kind == .failedOrWaited ? "fail/wait" : kind.verb)
-      return column(heading, .failedOrWaited, requests, style: kind.style)
+    let kinds = Harm.Kind.unserved.filter { kind in
+      runs.contains { $0.outcomes[keyPath: kind.count] > 0 }
     }
-    return unserved + [column("stale", .stale, .read, style: Harm.Kind.stale.style)]
+    return (kinds.isEmpty ? [.failed] : kinds).flatMap { kind in
+      text.requests.map { column(kind, of: $0) }
+    } + [column(.stale, of: .read)]
   }
 
   private func column(of cause: Diagnosis.Finding, _ runs: [WhatIfs.Run]) -> [Phrase] {

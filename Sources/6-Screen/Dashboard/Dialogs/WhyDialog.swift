@@ -39,7 +39,7 @@ struct WhyDialog: Dialog {
   }
 
   var title: String {
-    diagnosis.outcomes.waited > 0
+    diagnosis.outcomes.stalled > 0
       ? "Why do requests wait, fail or read stale data?"
       : "Why did requests fail or read stale data?"
   }
@@ -121,7 +121,7 @@ struct WhyDialog: Dialog {
   /// - Parameter explainsAll: Whether every cause has its meaning below it, and not only the chosen one.
   private func causeLines(width: Int, explainsAll: Bool) -> [Line] {
     guard chosen != nil else { return withoutCauses.map { ($0, nil) } }
-    let totals = Phrase.longest(Length.allCases.map(summary), within: width)
+    let totals = Phrase.longest([false, true].map(summary), within: width)
     let rows = causes.rows.enumerated().flatMap { index, finding -> [Line] in
       let isChosen = index == chosenIndex
       let meaning =
@@ -131,7 +131,10 @@ struct WhyDialog: Dialog {
       let below = meaning.map { Phrase(indent + $0, isChosen ? .text : .soft) }
       return ([causes.line(of: finding)] + below).map { ($0, index) }
     }
-    return [(totals, nil), (causes.heading, nil)] + rows + causes.others.map { ($0, nil) }
+    let ends = Self.endsOfWaits(simulation.metrics.outcomes.outcomes(in: diagnosis.window))
+    let waits = ends.isEmpty ? [] : Phrase.wrapped("After the wait: \(ends).", .text, width: width)
+    return ([totals] + waits + [causes.heading]).map { ($0, nil) } + rows
+      + causes.others.map { ($0, nil) }
   }
 
   private var withoutCauses: [Phrase] {
@@ -147,15 +150,27 @@ struct WhyDialog: Dialog {
     return [fine] + (lostWrite == nil ? [] : [.key("Enter") + " shows how a write was lost."])
   }
 
-  /// The harm of the requests that are too old for the table. Panel 1 counts those that still wait.
+  /// What became of the requests without an answer, such as `632 succeeded and 578 still wait`.
+  private static func endsOfWaits(_ outcomes: Outcomes) -> String {
+    let ends = [
+      (outcomes.late - outcomes.lateStale, "succeeded"), (outcomes.lateStale, "were stale"),
+      (outcomes.failedLate, "failed"),
+      (outcomes.stalled, "still " + plural(outcomes.stalled, "waits", "wait")),
+    ].filter { $0.0 > 0 }
+    return ends.map { "\(NumberFormat.count($0)) \($1)" }.joined(separator: ", ")
+  }
+
+  /// The harm of the requests that are too old for the table.
   private var earlier: [Phrase] {
-    let (all, listed) = (simulation.metrics.outcomes.total, diagnosis.outcomes)
-    let counts = [
-      (all.failed - listed.failed, "failed"), (all.stale - listed.stale, "stale"),
-      (all.stalled - listed.stalled, "waiting"),
-    ].filter { $0.0 > 0 }.map { "\(NumberFormat.count($0)) \($1)" }
+    let record = simulation.metrics.outcomes
+    let old = record.total - record.outcomes(in: diagnosis.window)
+    let counts = [RequestOutcome.failed, .stale, .noAnswer].filter { old.count($0) > 0 }.map {
+      "\(NumberFormat.count(old.count($0))) \($0 == .noAnswer ? "with " : "")\($0.word(for: nil))"
+    }
     guard !counts.isEmpty else { return [] }
+    let ends = Self.endsOfWaits(old)
     return [.soft("Sent before \(NumberFormat.clock(diagnosis.start)): \(counts.listed).")]
+      + (ends.isEmpty ? [] : [.soft("After their wait: \(ends).")])
   }
 
   func draw(_ canvas: inout Canvas) {
@@ -172,36 +187,24 @@ struct WhyDialog: Dialog {
     }
   }
 
-  private enum Length: CaseIterable { case full, short, shortest }
-
   /// The totals of the period, such as `30 requests failed.  65 stale reads.`
-  private func summary(_ length: Length) -> Phrase {
-    let isShort = length != .full
+  private func summary(isShort: Bool) -> Phrase {
     let outcomes = diagnosis.outcomes
-    func count(_ count: Int, _ noun: String, _ plural: String? = nil) -> String {
-      isShort ? NumberFormat.count(count) : counted(count, noun, plural)
+    func count(_ count: Int, _ noun: String) -> String {
+      isShort ? NumberFormat.count(count) : counted(count, noun)
     }
     var parts: [Phrase] = []
     if outcomes.failed > 0 {
       parts.append(.bold(count(outcomes.failed, "request") + " failed.", .failed))
     }
     if outcomes.stalled > 0 {
-      let waiting = count(outcomes.stalled, "request is", "requests are") + " waiting"
-      parts.append(.strong(waiting + (isShort ? "." : " (over \(Outcomes.stallAfter)).")))
+      let unanswered =
+        count(outcomes.stalled, "request") + " got no answer within \(Outcomes.stallAfter)."
+      parts.append(.bold(unanswered, .failed))
     }
-    if outcomes.failed == 0 {
-      parts.append(.strong(parts.isEmpty ? "No requests failed." : "None failed."))
-    }
-    let late = outcomes.count(.late)
-    if late > 0 {
-      let limit = length == .shortest ? "" : " (over \(Outcomes.stallAfter))"
-      parts.append(.strong("\(NumberFormat.count(late)) late\(limit)."))
-    }
+    if parts.isEmpty { parts.append(.strong("No requests failed.")) }
     if outcomes.stale > 0 {
-      let stale = count(outcomes.stale, "stale read") + (isShort ? " stale" : "")
-      let alsoLate =
-        outcomes.lateStale > 0 ? " (\(NumberFormat.count(outcomes.lateStale)) also late)" : ""
-      parts.append(.bold(stale + alsoLate + ".", .stale))
+      parts.append(.bold(count(outcomes.stale, "stale read") + (isShort ? " stale." : "."), .stale))
     }
     return parts.joined(isShort ? " " : "  ")
   }

@@ -8,6 +8,8 @@ import Studies
 struct CostWording {
   private let cost: ActionCost
   private let simulation: Simulation
+  private var actual: Outcomes { cost.actual.afterOneSecond }
+  private var baseline: Outcomes { cost.baseline.afterOneSecond }
 
   init(_ cost: ActionCost, _ simulation: Simulation) {
     self.cost = cost
@@ -22,15 +24,14 @@ struct CostWording {
   /// The gravest harm comes first.
   var parts: [Phrase] {
     guard cost.isCompared else { return [.soft(ActionRows.tooLarge(simulation.settings))] }
-    // A request that fails or still waits has no latency, so the run with more would look faster.
+    // A request that fails or gets no answer has no latency, so the run with more would look faster.
     let areComparable =
-      abs(cost.actual.share(\.unserved) - cost.baseline.share(\.unserved))
+      abs(actual.share(\.unserved) - baseline.share(\.unserved))
       < Diagnosis.failingThreshold
-    var harms = unservedKinds.flatMap { pairs(of: $0) }
+    var harms = Harm.Kind.unserved.flatMap { pairs(of: $0) }
     // Chance can't bring about a total outage.
-    let unserved = Harm.Kind.failedOrWaited.count
-    let isTotal = cost.actual.share(unserved) > 0.99
-    if !harms.isEmpty, !isTotal, cost.baseline.share(unserved) >= Diagnosis.failingThreshold,
+    let isTotal = actual.share(\.unserved) > 0.99
+    if !harms.isEmpty, !isTotal, baseline.share(\.unserved) >= Diagnosis.failingThreshold,
       simulation.isNoisy(in: cost.period)
     {
       harms[0] += .soft(" (noisy)")
@@ -45,28 +46,21 @@ struct CostWording {
     return parts
   }
 
-  /// Whether a request fails or waits can depend on its age or on a later action, so runs that have both
-  /// are compared by the sum. For a setting such as a timeout, that exchange is the point.
-  private var unservedKinds: [Harm.Kind] {
-    let both = cost.baseline + cost.actual
-    return cost.actions[0].isSetting ? [.failed, .waited] : [.describing(both)]
-  }
-
   private static let words: [Harm.Kind: String] = [
-    .failed: "failed", .waited: "waited", .failedOrWaited: "failed or waited", .stale: "stale",
+    .failed: "failed", .noAnswer: "no answer", .stale: "stale",
     .slow: "over \(Outcomes.slowAfter)",
   ]
 
   /// One pair for all requests, or one each for reads and writes if they fare differently.
   private func pairs(of kind: Harm.Kind) -> [Phrase] {
-    cost.actual.harms(kind).compactMap { with in
-      let without = Harm(kind, of: with.requests, in: cost.baseline)
+    actual.harms(kind).compactMap { with in
+      let without = Harm(kind, of: with.requests, in: baseline)
       guard
-        cost.actual.of(with.requests).differs(
-          from: cost.baseline.of(with.requests), in: kind.count),
+        actual.of(with.requests).differs(from: baseline.of(with.requests), in: kind.count),
         with.figure != without.figure
       else { return nil }
-      let whose = kind == .stale ? "" : with.requests.map { $0.plural + " " } ?? ""
+      let link = kind == .noAnswer ? " with " : " "
+      let whose = kind == .stale ? "" : with.requests.map { $0.plural + link } ?? ""
       return Phrase("\(whose)\(Self.words[kind]!) \(without.figure) → ")
         + Phrase(with.figure, with.share >= kind.threshold ? kind.style : .strong)
         + .soft(kind == .stale && areStaleReadsCached ? " (cache)" : "")
@@ -75,7 +69,8 @@ struct CostWording {
 
   /// Beside the label CP, stale reads must say that they are not the database's.
   private var areStaleReadsCached: Bool {
-    let causes = simulation.metrics.outcomes.causes(in: cost.period).filter(\.cause.kind.isStale)
+    let causes = simulation.metrics.outcomes.causesAfterOneSecond(in: cost.period).filter(
+      \.cause.kind.isStale)
     return !causes.isEmpty && causes.allSatisfy { $0.cause.kind == .cache }
   }
 

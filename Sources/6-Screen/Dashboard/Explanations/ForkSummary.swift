@@ -15,7 +15,7 @@ public struct BranchPoint: Equatable, Sendable {
   fileprivate func results(in fork: Simulation) -> ClientResults {
     let (record, slices) = (fork.metrics.outcomes, OutcomeRecord.slices(from: at, to: fork.now))
     return ClientResults(
-      requests: record.outcomes(in: slices), latency: record.latencies(in: slices),
+      requests: record.outcomes(in: slices).afterOneSecond, latency: record.latencies(in: slices),
       lostWrites: max(0, fork.lostWrites.count - lostWrites))
   }
 }

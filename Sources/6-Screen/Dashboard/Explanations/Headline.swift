@@ -21,7 +21,7 @@ struct Headline {
     let results = results
     let largest = harms.max { $0.share < $1.share }.map { [$0] } ?? []
     let brief = largest.map { sentence([$0], isShort: true) }
-    // Beside a lesson, there may be no room to tell reads from writes: `29% fail or wait.`
+    // Beside a lesson, there may be no room to tell reads from writes: `29% fail.`
     let bare = largest.filter { $0.kind != .stale }.map {
       sentence([Harm($0.kind, of: nil, in: diagnosis.outcomes)], isShort: true, isBare: true)
     }
@@ -77,8 +77,7 @@ struct Headline {
   }
 
   private var harms: [Harm] {
-    scene.isMeasuring || diagnosis.harms.isEmpty
-      ? [] : diagnosis.reportedHarms.map { scene.withEnd($0, in: diagnosis.outcomes) }
+    scene.isMeasuring ? [] : diagnosis.harms
   }
 
   /// What clients get, in wordings from long to short.
@@ -93,11 +92,11 @@ struct Headline {
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty { return sentences(harms.filter(largest.contains)) }
     if waiting > 0 {
-      let noun = outcomes.stalled == 0 ? "earlier request" : "request"
+      let noun = diagnosis.backlog == waiting ? "earlier request" : "request"
       return [.strong("\(counted(waiting, noun + " is", noun + "s are")) waiting.")]
     }
     if outcomes.total == 0 { return ["No requests have finished yet."] }
-    if outcomes.failed > 0 { return sentences(diagnosis.reportedHarms) }
+    if outcomes.unserved > 0 { return sentences(diagnosis.reportedHarms) }
     if !scene.hidesCause, case .healing(let keys) = scene.situation.status, keys > 0 {
       let about = simulation.comparesAllKeys ? "" : "about "
       return [.bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)]
@@ -137,9 +136,13 @@ struct Headline {
   private func sentence(_ harms: [Harm], isShort: Bool, isBare: Bool = false) -> Phrase {
     func clause(_ harm: Harm) -> Phrase {
       let share = NumberFormat.percent(harm.share)
-      let whole = isBare ? share : scene.countsSubqueries ? share + " of subqueries" : nil
+      let whole =
+        isBare
+        ? share
+        : scene.countsSubqueries
+          ? share + " of subqueries" : harm.kind == .noAnswer ? harm.figure : nil
       let subject = (harm.requests == nil ? whole : nil) ?? harm.countedSubject
-      let predicate = isShort ? nil : Self.predicates[harm.kind]
+      let predicate = isBare ? harm.kind.briefestVerb : isShort ? nil : Self.predicates[harm.kind]
       return Phrase("\(subject) \(predicate ?? harm.kind.briefVerb)", harm.kind.style)
     }
     let last = harms.last!
@@ -151,7 +154,8 @@ struct Headline {
   }
 
   private static let predicates: [Harm.Kind: String] = [
-    .failed: "are failing", .waited: "have waited over \(Outcomes.stallAfter)", .stale: "are stale",
+    .failed: "are failing", .noAnswer: "get no answer within \(Outcomes.stallAfter)",
+    .stale: "are stale",
   ]
 }
 

@@ -22,20 +22,11 @@ enum OutcomeRow: CaseIterable {
   /// The share of requests that failed or are still waiting after a second. If reads and writes
   /// differ, it is the share of the worse kind, and says so.
   case failed
-  case failedReads, failedWrites
   case staleReads, lostWrites, p99
-
-  /// The rows that compare these results. Reads and writes get a row each if they differ in any.
-  static func rows(comparing results: [ClientResults]) -> [OutcomeRow] {
-    let differ = results.contains { $0.requests.worseKind != nil }
-    return (differ ? [.failedReads, .failedWrites] : [.failed]) + [.staleReads, .lostWrites, .p99]
-  }
 
   var name: String {
     switch self {
     case .failed: "failed"
-    case .failedReads: "failed reads"
-    case .failedWrites: "failed writes"
     case .staleReads: "stale reads"
     case .lostWrites: "lost writes"
     case .p99: "p99"
@@ -46,8 +37,6 @@ enum OutcomeRow: CaseIterable {
     let requests = results.requests
     switch self {
     case .failed: return .unserved(requests)
-    case .failedReads: return .unserved(requests[.read])
-    case .failedWrites: return .unserved(requests[.write])
     case .staleReads: return .stale(requests.staleShare)
     case .lostWrites:
       return .count(results.lostWrites, role: results.lostWrites > 0 ? .failed : nil)

@@ -74,20 +74,22 @@ struct RunText {
   /// - Parameter isBrief: Whether to leave out the kind of request that fares better.
   func figures(of run: WhatIfs.Run, isBrief: Bool = false) -> Phrase {
     let outcomes = run.outcomes
-    let kind = Harm.Kind.describing(outcomes)
-    let unserved = requests.map { Harm(.failedOrWaited, of: $0, in: outcomes) }.filter {
-      $0.count > 0
-    }.prefix(isBrief ? 1 : 2)
-    let shares = unserved.map { harm in
-      guard let requests = harm.requests else { return harm.figure }
-      return unserved.count > 1 ? "\(requests.plural) \(harm.figure)" : harm.countedSubject
+    let unserved = Harm.Kind.unserved.map { kind in
+      requests.map { Harm(kind, of: $0, in: outcomes) }.filter { $0.count > 0 }.prefix(
+        isBrief ? 1 : 2)
+    }.filter { !$0.isEmpty }
+    let large = unserved.filter { $0.contains { $0.share >= $0.kind.threshold } }
+    var parts = (large.isEmpty ? unserved : large).map { harms in
+      let shares = harms.map { harm in
+        guard let requests = harm.requests else { return harm.figure }
+        return harms.count > 1 ? "\(requests.plural) \(harm.figure)" : harm.countedSubject
+      }
+      let kind = harms[0].kind
+      let verb = isBrief || harms[0].requests == nil ? kind.briefestVerb : kind.verb
+      return Phrase(shares.joined(separator: ", ") + " " + verb, kind.style)
     }
     let stale = Harm(.stale, of: .read, in: outcomes)
     let comparesStale = whatIfs.harms.contains { $0.kind == .stale }
-    var parts: [Phrase] = []
-    if !shares.isEmpty {
-      parts.append(Phrase(shares.joined(separator: ", ") + " " + kind.verb, kind.style))
-    }
     let least = parts.isEmpty ? Diagnosis.failingThreshold : Diagnosis.freshThreshold
     if stale.share >= least || comparesStale && stale.count > 0 {
       parts.append(Phrase(stale.figure + " stale", Harm.Kind.stale.style))
@@ -95,21 +97,19 @@ struct RunText {
     return parts.isEmpty ? .soft("100% ok") : parts.joined(", ")
   }
 
-  /// The harms to one kind of request, such as `26% fail, 24% stale`, with their numbers and without.
-  func figures(of run: WhatIfs.Run, _ requests: RequestKind) -> (full: Phrase, brief: Phrase) {
+  /// The harms to one kind of request, such as `26% fail, 24% stale`.
+  func figures(of run: WhatIfs.Run, _ requests: RequestKind) -> Phrase {
     let outcomes = run.outcomes
     var harms = outcomes.harms(to: requests)
     if harms.isEmpty {
-      let all = [Harm.Kind.describing(outcomes[requests]), .stale].map {
+      let all = (Harm.Kind.unserved + [.stale]).map {
         Harm($0, of: requests, in: outcomes)
       }
       harms = all.filter { $0.count > 0 }.max { $0.count < $1.count }.map { [$0] } ?? []
     }
-    let full =
-      harms.isEmpty
+    return harms.isEmpty
       ? .soft(outcomes[requests].total > 0 ? "100% ok" : "none sent")
       : harms.map { Phrase("\($0.figure) \($0.kind.briefestVerb)", $0.kind.style) }.joined(", ")
-    return (full, harms.count > 1 ? harms.withoutNumbers : full)
   }
 
   /// CP or AP for the runs that `a` switches between, if their settings are either, and what that means.

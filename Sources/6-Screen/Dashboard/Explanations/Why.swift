@@ -82,11 +82,9 @@ struct Why {
   /// The requests that began before the diagnosed ones, and still wait.
   private var backlog: [String] {
     guard diagnosis.hasBacklog else { return [] }
-    let client = scene.settings.client
-    let count = diagnosis.stalledCount - diagnosis.outcomes.stalled
-    let waiting = counted(count, "earlier request still waits", "earlier requests still wait")
-    let end = (client.retries > 0 ? "a retry or " : "") + "the \(client.timeout) timeout"
-    return ["\(waiting), for \(end).", waiting + "."]
+    return [
+      counted(diagnosis.backlog, "earlier request still waits.", "earlier requests still wait.")
+    ]
   }
 
   /// Explains how the present incident lost acknowledged work. Panel 1 has the count.

@@ -18,7 +18,7 @@ struct FailureChart {
       cost.record, past: past, actionTimes: [cost.start], top: max(1, rate) * 1.04)
     let y = canvas.height - 1
     canvas.inside(canvas.bounds.inset(bottom: 1)) {
-      StackedOutcomes(columns, timedOut: chart.timedOut(cost.record), height: $0.height).draw(&$0)
+      StackedOutcomes(columns, height: $0.height).draw(&$0)
     }
     guard let x = chart.column(of: cost.start) else { return }
     for row in 0..<y { canvas.put(x, row, "│", .strong) }

@@ -36,7 +36,7 @@ struct Wires {
     // The latest measurement says nothing about a fault that has begun or ended since.
     let outcomes = scene.isMeasuring ? Outcomes() : scene.diagnosis.byLocation[location]
     return groups.map { kinds in
-      let harms = kinds.flatMap(outcomes.harms(to:)).map { scene.withEnd($0, in: outcomes) }
+      let harms = kinds.flatMap(outcomes.harms(to:))
       let isMeasured = kinds.contains { outcomes[$0].total > 0 }
       let role = harms.max { $0.count < $1.count }.map(role) ?? (isMeasured ? .fresh : .soft)
       return Wire(
@@ -46,7 +46,7 @@ struct Wires {
   }
 
   private static func role(of harm: Harm) -> Role {
-    harm.kind == .waited ? .text : harm.kind == .stale ? .stale : .failed
+    harm.kind == .stale ? .stale : .failed
   }
 
   private static func words(for kinds: [RequestKind], _ harms: [Harm], _ outcomes: Outcomes)
@@ -59,19 +59,22 @@ struct Wires {
       let brief = harm.kind.briefestVerb
       let texts =
         harm.share == 1 && harm.kind != .stale
-        ? ["\(subject) \(verb)", "\(subject) \(brief)"]
-          + (harm.requests == nil ? ["all " + brief] : [])
+        ? ["\(subject) \(verb)", harm.requests == nil ? "all \(verb)" : "\(subject): \(brief)"]
         : ["\(harm.countedSubject) \(verb)", "\(subject) \(harm.figure) \(brief)"]
       return (texts + ["\(harm.figure) \(brief)"]).map { Phrase($0, harm.kind.style) }
     }
     guard harms.count > 1 else { return wordings(first, first.requests!.plural) }
-    let isAlike = harms.allSatisfy(\.kind.isOutage) && outcomes.worseKind == nil
-    guard !isAlike else {
-      let kind = harms.allSatisfy { $0.kind == first.kind } ? first.kind : .describing(outcomes)
-      return wordings(Harm(kind, of: nil, in: outcomes), subject)
-    }
-    let each = harms.map { wordings($0, $0.requests!.plural) }
-    return [each.map { $0[0] }.joined(", "), each.map { $0[1] }.joined(", "), harms.withoutNumbers]
+    // Where reads and writes suffer alike, one share stands for both.
+    let merged = harms.map { harm in
+      let isAlike = harms.count { $0.kind == harm.kind } > 1 && outcomes.harms(harm.kind).count == 1
+      return isAlike ? Harm(harm.kind, of: nil, in: outcomes) : harm
+    }.uniqued(by: { "\($0.kind) \($0.subject)" })
+    guard merged.count > 1 else { return wordings(merged[0], subject) }
+    let each = merged.map { wordings($0, $0.requests?.plural ?? "all") }
+    return [each.map { $0[0] }.joined(", "), each.map { $0[1] }.joined(", ")]
+      + (merged.map(\.kind).uniqued.count == merged.count
+        ? [each.map { $0.last! }.joined(", ")] : [])
+      + [harms.withoutNumbers]
   }
 
   // MARK: Where they run

@@ -20,9 +20,12 @@ struct ClientFigures {
   static func swatch(_ area: Role) -> Phrase { Phrase("■", Style(area, shade: 15)) }
 
   func draw(_ canvas: inout Canvas) {
+    let label = noAnswerLabel
+    // The figures stand in one column, which the longer label moves.
+    let column = label == nil ? 14 : 16
     let shares = [
-      row(Self.swatch(.failedArea) + .soft(" failed"), .failed),
-      row(Self.swatch(.staleArea) + .soft(" stale"), .stale),
+      row(Self.swatch(.failedArea) + .soft(" failed"), .failed, column),
+      row(Self.swatch(.staleArea) + .soft(" stale"), .stale, column),
     ]
     let totals = Phrase.longest(
       [(false, "   "), (false, "  "), (true, "   ")].map { self.totals(isBrief: $0).joined($1) },
@@ -30,11 +33,12 @@ struct ClientFigures {
     // A lesson's picture of the cluster has the medians, over a longer time.
     let hasMedian = scene.lesson?.instrument != .cluster || quoted("p50") != nil
     let median = hasMedian ? [latency("p50", 0.5)] : []
-    guard let label = waitingLabel else {
+    guard let label else {
       canvas.lines(0, 0, shares + [totals] + median)
       return
     }
-    let rest = canvas.height > 3 ? [row(label, .waited), totals] + median : [sharedRow(label)]
+    let rest =
+      canvas.height > 3 ? [row(label, .noAnswer, column), totals] + median : [sharedRow(label)]
     canvas.lines(0, 0, shares + rest)
   }
 
@@ -50,59 +54,44 @@ struct ClientFigures {
       + .soft((isBrief ? "" : " " + plural(count, "write")) + " at risk")
   }
 
-  /// Nil unless requests wait, or the chart has some that did.
-  private var waitingLabel: Phrase? {
+  /// Nil unless the chart has requests without an answer.
+  private var noAnswerLabel: Phrase? {
     let record = scene.simulation.metrics.outcomes
     let shown = max(0, record.current - OutcomeChart.spanSlices)..<record.current + 1
-    guard diagnosis.stalledCount > 0 || record.outcomes(in: shown).late > 0 else { return nil }
+    guard diagnosis.outcomes.stalled + record.outcomes(in: shown).count(.noAnswer) > 0 else {
+      return nil
+    }
     let hatch = StackedOutcomes.hatch
-    return Phrase("\(hatch.scalar)", hatch.style)
-      + .soft(diagnosis.stalledCount > 0 ? " waiting" : " waited")
+    return Phrase("\(hatch.scalar)", hatch.style) + .soft(" no answer")
   }
 
-  /// The row of a harm, with its first figure in a fixed place.
-  private func row(_ label: Phrase, _ kind: Harm.Kind) -> Phrase {
+  /// The row of a harm, whose first figure ends at a column.
+  private func row(_ label: Phrase, _ kind: Harm.Kind, _ column: Int) -> Phrase {
     let wordings = wordings(kind).map { figure, words in
-      label + String(repeating: " ", count: max(1, 14 - label.columns - figure.columns)) + figure
+      label + String(repeating: " ", count: max(1, column - label.columns - figure.columns))
+        + figure
         + words
     }
     return .longest(wordings, within: Self.width)
   }
 
-  /// The waiting requests and the totals in one row. Then p99 gives way first.
+  /// The share of all requests without an answer, and the totals, in one row. The headline has the
+  /// writes at risk too, so they give way to lost ones.
   private func sharedRow(_ label: Phrase) -> Phrase {
-    let all = wordings(.waited)
-    let isOfAll = diagnosis.outcomes.harms(.waited).count == 1 && !isOnlyBacklog
-    let bare = label + " " + all[0].figure
-    let lost = atRisk(isBrief: true).map { [$0] } ?? lost(isBrief: true)
-    let rows =
-      (isOfAll ? [[bare] + totals(isBrief: true)] : [])
-      + all.map { [label + " " + $0.figure + $0.words] + lost } + (isOfAll ? [[bare] + lost] : [])
-      + (scene.countAtRisk > 0 ? [lost] : [])
-    let alone = all.map { label + " " + $0.figure + $0.words }
-    return .longest(rows.map { $0.joined("  ") } + alone, within: Self.width)
+    let share = label + " " + figure(Harm(.noAnswer, of: nil, in: diagnosis.outcomes))
+    let risk = scene.simulation.lostWrites.count == 0 ? atRisk(isBrief: true) : nil
+    let least = [share] + (risk.map { [$0] } ?? lost(isBrief: true))
+    return .longest(
+      [([share] + totals(isBrief: true)).joined("  "), least.joined("  "), least.joined(" ")],
+      within: Self.width)
   }
-
-  /// Whether the requests that wait are all older than those that the shares are of.
-  private var isOnlyBacklog: Bool { diagnosis.stalledCount > 0 && diagnosis.outcomes.waited == 0 }
 
   /// A harm's share and what it is of, from long to short. Reads and writes have one each if they fare
   /// differently.
   private func wordings(_ kind: Harm.Kind) -> [(figure: Phrase, words: Phrase)] {
-    if kind == .waited, isOnlyBacklog {
-      let count = Phrase.strong(NumberFormat.compact(diagnosis.stalledCount))
-      return [" " + plural(diagnosis.stalledCount, "request"), " req"].map { (count, .soft($0)) }
-    }
     if let change = scene.unmeasuredChange {
       let all = figure(Harm(kind, of: kind == .stale ? .read : nil, in: diagnosis.outcomes))
       return [" before " + NumberFormat.clock(wholeSeconds: change), ""].map { (all, .soft($0)) }
-    }
-    if kind == .failed, diagnosis.reportedHarms.contains(where: { $0.kind == .waited }),
-      scene.waitsEndInFailure
-    {
-      return [
-        (figure(Harm(.failedOrWaited, of: nil, in: diagnosis.outcomes)), .soft(" after a wait"))
-      ]
     }
     let harms = diagnosis.outcomes.harms(kind).filter {
       $0.count > 0 || $0.requests == nil || kind == .stale
@@ -113,7 +102,7 @@ struct ClientFigures {
       let both = [", ", " "].map { .soft(" " + noun + $0) + figure(other) + .soft(" " + others) }
       words.insert(contentsOf: both, at: 0)
     } else if kind == .stale, harms[0].count > 0, diagnosis.staleReads.map(\.kind) == [.cache] {
-      words.insert(.soft(" of reads (cache)"), at: 0)
+      words.insert(contentsOf: [" of reads (cache)", " reads (cache)"].map(Phrase.soft), at: 0)
     }
     return words.map { (first, $0) }
   }

@@ -88,7 +88,7 @@ enum ClientsPanel: Panel {
         let columns = chart.columns(
           record, past: past(scene), actionTimes: pastActions.map(\.at),
           top: OutcomeChart.top(scene.simulation))
-        StackedOutcomes(columns, timedOut: chart.timedOut(record), height: $0.height).draw(&$0)
+        StackedOutcomes(columns, height: $0.height).draw(&$0)
       }
     }
     for x in 0..<canvas.width {
@@ -98,7 +98,7 @@ enum ClientsPanel: Panel {
     if hasAxis { return drawMarks(scene, chart, &canvas) }
     let marks = drawEvents(scene, &canvas, isOverChart: true, chart.column(of:))
     // Until something happens, nothing else says what the green is.
-    let shown = record.recent(.seconds(seconds))
+    let shown = record.recent(.seconds(seconds)).afterOneSecond
     guard marks == nil, past(scene) != nil, shown.total > 0, shown.share(\.fresh) > 0.9 else {
       return
     }

@@ -3,8 +3,8 @@ import ClusterSim
 import Plots
 
 /// A latency heat map over the same time range as the clients' chart. Each row covers twice the
-/// latency of the row below, and stronger cells mean more requests. The top row shows failed
-/// requests in red.
+/// latency of the row below, and stronger cells mean more requests. The two top rows show the
+/// requests that failed, and those without an answer.
 enum LatencyPanel: Panel {
   static let id = PanelID.latency
 
@@ -28,7 +28,8 @@ enum LatencyPanel: Panel {
     }
   }
 
-  private static let labelWidth = 9
+  private static let unserved: [RequestOutcome] = [.failed, .noAnswer]
+  private static let labelWidth = 10
 
   private static func drawMap(
     _ chart: OutcomeChart, _ record: OutcomeRecord, past: OutcomeRecord?, _ canvas: inout Canvas
@@ -36,12 +37,15 @@ enum LatencyPanel: Panel {
     // Map latency buckets to screen rows. With fewer rows than buckets, several buckets share a
     // row; with more, a bucket gets several rows.
     let bands = OutcomeRecord.bands
-    let rows = max(1, canvas.height - 1)
+    let rows = max(1, canvas.height - unserved.count)
     let bandsPerRow = (bands + rows - 1) / rows
     let groups = (bands + bandsPerRow - 1) / bandsPerRow
-    func row(_ group: Int) -> Int { 1 + (groups - 1 - group) * rows / groups }
-    let failed = record.outcomes(in: chart.slices(of: 0).lowerBound..<record.current).failed
-    canvas.textRight(labelWidth - 1, 0, "failed", Style(failed > 0 ? .failed : .soft))
+    func row(_ group: Int) -> Int { unserved.count + (groups - 1 - group) * rows / groups }
+    let shown = record.outcomes(in: chart.slices(of: 0).lowerBound..<record.current)
+    for (y, outcome) in unserved.enumerated() {
+      let style = Style(shown.count(outcome) > 0 ? .failed : .soft)
+      canvas.textRight(labelWidth - 1, y, outcome.word(for: nil), style)
+    }
     for group in 0..<groups {
       let last = min(bands - 1, group * bandsPerRow + bandsPerRow - 1)
       canvas.textRight(labelWidth - 1, (row(group) + row(group - 1) - 1) / 2, label(last), .soft)
@@ -52,12 +56,13 @@ enum LatencyPanel: Panel {
         let shift = OutcomeChart.spanSlices
         (record, slices) = (past, slices.lowerBound + shift..<slices.upperBound + shift)
       }
-      let counts = record.latencyBands(in: slices)
-      let failed = record.outcomes(in: slices).failed
-      let all = Double(max(1, counts.reduce(failed, +)))
-      if failed > 0 {
-        let shade = UInt8(5 + 10 * min(1, 2 * Double(failed) / all))
-        canvas.put(labelWidth + x, 0, "█", Style(.failedArea, shade: shade))
+      var counts = record.latencyBands(in: slices)
+      let outcomes = record.outcomes(in: slices)
+      counts[bands - 1] = max(0, counts[bands - 1] - outcomes.late)
+      let all = Double(max(1, outcomes.total))
+      for (y, outcome) in unserved.enumerated() where outcomes.count(outcome) > 0 {
+        let shade = UInt8(5 + 10 * min(1, 2 * Double(outcomes.count(outcome)) / all))
+        canvas.put(labelWidth + x, y, "█", Style(.failedArea, shade: shade))
       }
       for group in 0..<groups {
         let count = counts[group * bandsPerRow..<min(bands, group * bandsPerRow + bandsPerRow)]

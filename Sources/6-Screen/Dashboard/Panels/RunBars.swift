@@ -10,8 +10,8 @@ import Studies
 /// If `a` only moves reads, one bar would hide what it gains, so each kind of request gets its own:
 ///
 ///                              reads                  writes
-///     CP  linearizable reads   █████╱╱╱╱╱ 50% wait    █████╱╱╱╱╱ 50% wait   ◀ now
-///         serializable reads   ██████▚▚▚▚ 38% stale   █████╱╱╱╱╱ 50% wait   a switch
+///     CP  linearizable reads   █████····· 50% fail    █████····· 50% fail   ◀ now
+///         serializable reads   ██████▚▚▚▚ 38% stale   █████····· 50% fail   a switch
 enum RunBars {
   private static let minBar = 8
   static let inForce = Phrase.strong("◀ now")
@@ -72,15 +72,15 @@ enum RunBars {
   private static func drawByKind(
     _ runs: [WhatIfs.Run], _ text: RunText, _ canvas: inout Canvas, _ area: Rect
   ) -> Int {
-    let all = RequestKind.allCases.map { kind in runs.map { text.figures(of: $0, kind) } }
-    func widths(_ figures: [[Phrase]]) -> [Int] { figures.map { column($0, least: 10) } }
-    var figures = all.map { $0.map(\.full) }
-    if widths(figures).reduce(0, +) + 2 * (minBar + 1) > area.width {
-      figures = all.map { $0.map(\.brief) }
+    var columns = RequestKind.allCases.map { kind in (kind, runs.map { text.figures(of: $0, kind) })
     }
-    let bar = max(0, min((area.width - widths(figures).reduce(0, +)) / 2 - 1, 30))
+    func widths() -> [Int] { columns.map { column($0.1, least: 10) } }
+    func room() -> Int { (area.width - widths().reduce(0, +)) / columns.count - 1 }
+    // The runs differ only in their reads, so the writes give way to the bar.
+    if room() < minBar / 2 { columns.removeLast() }
+    let bar = max(0, min(room(), 30))
     var x = area.x
-    for (kind, (figures, width)) in zip(RequestKind.allCases, zip(figures, widths(figures))) {
+    for ((kind, figures), width) in zip(columns, widths()) {
       canvas.text(x, area.y - 1, kind.plural, .soft)
       for (y, run) in zip(area.y..., runs) {
         OutcomeBar.fill(run.outcomes[kind], &canvas, x, y, width: bar)

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 
 /// A stacked chart of client outcomes per second over the last 30s: fresh in green at the bottom,
-/// stale in yellow, failed in red, and stalled or late in hatched gray at the top.
+/// stale in yellow, failed in red, and those without an answer hatched at the top.
 public struct OutcomeChart {
   /// The chart's time range in seconds, whatever the chart's width. The chart shows a shorter range
   /// if the run has less history than this.
@@ -38,7 +38,7 @@ public struct OutcomeChart {
   public func cacheKey(_ record: OutcomeRecord) -> [Int] {
     let all = record.total
     let latest = record.outcomes(in: Int(Double(end) * perColumn)..<record.current + 1)
-    let sums = all - latest
+    let sums = (all - latest).afterOneSecond
     return [end, settled, sums.fresh, sums.stale, sums.failed, sums.stalled]
   }
 
@@ -69,7 +69,7 @@ public struct OutcomeChart {
     return from..<max(from + 1, Int((first + perColumn).rounded(.down)))
   }
 
-  /// Returns the heights of the fresh, stale, failed and stalled parts of each chart column, as fractions of
+  /// Returns the heights of the `RequestOutcome`s in each chart column, as fractions of
   /// the chart's height.
   ///
   /// Neighboring columns are smoothed, but never across one of `actionTimes`. Otherwise failures
@@ -94,11 +94,7 @@ public struct OutcomeChart {
     let first = end - width - heights.reach
     let counts = columnSums(record, past, from: first) { record, slices in
       let one = record.outcomes(in: slices)
-      // A request that has waited stays hatched, or else its late answer would repaint the past.
-      let prompt = SIMD3(
-        one.fresh - (one.late - one.lateStale), one.stale - one.lateStale,
-        one.failed - one.failedLate)
-      return SIMD4<Double>(SIMD4(prompt, one.stalled + one.late + one.failedLate))
+      return SIMD4(RequestOutcome.allCases.map { Double(one.count($0)) })
     }
     let begun = columnSums(record, past, from: first) { [Double($0.begun(in: $1)), 0, 0, 0] }
     // The chart has no data before the start of the run, unless earlier outcomes were passed in
@@ -124,15 +120,6 @@ public struct OutcomeChart {
       }
     }
     return result
-  }
-
-  /// The columns in which most requests that have waited have failed since.
-  public func timedOut(_ record: OutcomeRecord) -> Set<Int> {
-    Set(
-      (0..<width).filter { column in
-        let outcomes = record.outcomes(in: slices(of: column))
-        return outcomes.failedLate > outcomes.stalled + outcomes.late
-      })
   }
 
   /// Adds up `count` for each chart column, starting with column `first`. If a recorded time

@@ -16,13 +16,12 @@ public struct StackedOutcomes {
   private let columns: [SIMD3<Double>]
   /// For each chart column, the height of the stalled requests, which lie on top of the others.
   private let stalled: [Double]
-  /// The columns whose stalled requests have failed since, and are therefore hatched in red.
-  private let timedOut: Set<Int>
   private let height: Double
 
-  /// A stalled request has no answer yet, so it has none of the colors that say what an answer is
-  /// worth. Its hatching also works without color.
-  public static let hatch: (scalar: Unicode.Scalar, style: Style) = ("╱", Style(.soft, on: .track))
+  /// A request without an answer is hatched in the color of a warning. That also works without color.
+  public static let hatch: (scalar: Unicode.Scalar, style: Style) = (
+    "╱", Style(.failed, on: .track)
+  )
 
   /// - Parameter columns: The heights of finished requests, as fractions of the chart's height.
   public init(_ columns: [SIMD3<Double>], height: Int) {
@@ -31,8 +30,7 @@ public struct StackedOutcomes {
 
   /// - Parameter columns: The heights of the fresh, stale, failed and stalled requests, as fractions
   ///   of the chart's height.
-  public init(_ columns: [SIMD4<Double>], timedOut: Set<Int> = [], height: Int) {
-    self.timedOut = timedOut
+  public init(_ columns: [SIMD4<Double>], height: Int) {
     self.height = Double(height)
     self.columns = columns.map { SIMD3($0[0], $0[1], $0[2]) * Double(height) }
     stalled = columns.map { $0[3] * Double(height) }
@@ -50,7 +48,7 @@ public struct StackedOutcomes {
           tops.clamped(lowerBound: cell, upperBound: above)
           - bottoms.clamped(lowerBound: cell, upperBound: above)
         if waiting >= Self.minHatch || waiting > Self.minFill && parts.max() <= Self.minFill {
-          canvas.put(x, row, Self.hatch.scalar, hatchStyle(x))
+          canvas.put(x, row, Self.hatch.scalar, Self.hatch.style)
         } else if waiting > Self.minFill {
           drawBelowWaiting(x, row, parts, &canvas)
         } else {
@@ -65,17 +63,12 @@ public struct StackedOutcomes {
     _ x: Int, _ y: Int, _ parts: SIMD3<Double>, _ canvas: inout Canvas
   ) {
     let kind = parts.indices.max { parts[$0] < parts[$1] }!
-    let above = hatchStyle(x)
+    let above = Self.hatch.style
     canvas.put(
       x, y, canvas.glyphs.column(max(1, min(7, Int((parts.sum() * 8).rounded())))),
       Style(
         Self.kinds[kind], on: above.background, shade: Self.shade,
         backgroundShade: above.backgroundShade))
-  }
-
-  private func hatchStyle(_ x: Int) -> Style {
-    guard timedOut.contains(x) else { return Self.hatch.style }
-    return Style(.page, on: .failedArea, backgroundShade: Self.shade)
   }
 
   /// Draws one character cell of the chart. A cell has room for two colors, so it shows at most two

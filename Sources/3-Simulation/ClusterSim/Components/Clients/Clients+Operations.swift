@@ -240,11 +240,7 @@ extension Clients {
     world.metrics.succeeded(
       operation, fromCache: operation.kind == .read && message.isCacheHit, at: world.now.nanoseconds
     )
-    if world.now.nanoseconds - operation.invoked >= Outcomes.stallAfter.nanoseconds,
-      !operation.holds
-    {
-      world.report(.late, of: operation)
-    }
+    if operation.succeedsLate(at: world.now.nanoseconds) { world.report(.late, of: operation) }
     if operation.query != 0 {
       endSubquery(operation, ok: true, hops: Int(message.messageCount) + 1, &world)
     }

@@ -56,6 +56,12 @@ public struct ClientMetrics: Equatable, Sendable {
   /// Those of the failed (`fail` or `info`) and of the `stalled` operations that are writes.
   public internal(set) var failedWrites = 0
   public internal(set) var stalledWrites = 0
+  /// The operations that had stalled before they ended, as in `Outcomes`.
+  var late = 0
+  var lateWrites = 0
+  var lateStale = 0
+  var failedLate = 0
+  var failedLateWrites = 0
   public internal(set) var reads = 0
   public internal(set) var writes = 0
   public internal(set) var readLatency = LatencyHistogram()
@@ -100,13 +106,14 @@ public struct ClientMetrics: Equatable, Sendable {
   public var availability: Double? {
     operations == 0 ? nil : Double(ok) / Double(operations)
   }
-  /// These operations, counted by what their clients got. Slow and late ones are not told
-  /// apart.
+  /// These operations, counted by what their clients got. Slow ones are not told apart.
   public var outcomes: Outcomes {
     var outcomes = Outcomes()
     (outcomes.fresh, outcomes.stale, outcomes.reads) = (ok - stale, stale, readLatency.count)
     (outcomes.failed, outcomes.failedWrites) = (fail + info, failedWrites)
     (outcomes.stalled, outcomes.stalledWrites) = (stalled, stalledWrites)
+    (outcomes.late, outcomes.lateWrites, outcomes.lateStale) = (late, lateWrites, lateStale)
+    (outcomes.failedLate, outcomes.failedLateWrites) = (failedLate, failedLateWrites)
     (outcomes.staleBeyondGrace, outcomes.retries) = (staleBeyondGrace, retries)
     return outcomes
   }
@@ -181,7 +188,8 @@ extension ClientMetrics {
   private static let counts: [WritableKeyPath<ClientMetrics, Int> & Sendable] = [
     \.begun, \.servable, \.ok, \.fail, \.info, \.stalled, \.reads, \.writes, \.staleFromCache,
     \.staleFromQueue, \.staleFromQuorum, \.staleBeyondGrace, \.conflicts, \.retries,
-    \.retriesRefused, \.cacheHits, \.cacheMisses, \.failedWrites, \.stalledWrites,
+    \.retriesRefused, \.cacheHits, \.cacheMisses, \.failedWrites, \.stalledWrites, \.late,
+    \.lateWrites, \.lateStale, \.failedLate, \.failedLateWrites,
   ]
 
   private mutating func combine(_ other: ClientMetrics, _ change: (inout Int, Int) -> Void) {

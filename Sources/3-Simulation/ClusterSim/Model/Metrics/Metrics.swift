@@ -194,12 +194,15 @@ public struct Metrics: Sendable {
   mutating func succeeded(_ operation: Operation, fromCache: Bool, at now: Int64) {
     let latency = now - operation.invoked
     if fromCache { servedByCaches += 1 }
+    let isLate = operation.succeedsLate(at: now)
     if operation.isStalled { countStall(-1, of: operation) }
     disruptions?.succeeded(operation, at: now)
     partitionWrites.count(operation) { $0.acknowledged += 1 }
     if operation.invoked < steadyStart { startedEarlier.record(operation.kind, ok: true) }
     count(operation) { metrics in
       metrics.ok += 1
+      if isLate { metrics.late += 1 }
+      if isLate, operation.kind == .write { metrics.lateWrites += 1 }
       switch operation.kind {
       case .read: metrics.readLatency.record(latency)
       case .write: metrics.writeLatency.record(latency)
@@ -207,7 +210,8 @@ public struct Metrics: Sendable {
     }
     let location = Int(operation.location)
     windows[location].succeeded(operation.kind, latency)
-    outcomes.succeeded(location, isRead: operation.kind == .read, latency: latency, at: now)
+    outcomes.succeeded(
+      location, isRead: operation.kind == .read, latency: latency, isLate: isLate, at: now)
   }
 
   /// Records a successful database request's latency, and how long it waited for more replicas
@@ -230,19 +234,22 @@ public struct Metrics: Sendable {
   mutating func failed(
     _ operation: Operation, _ reason: FailureReason, unknown: Bool, at now: Int64
   ) {
-    let isRead = operation.kind == .read
+    let (isRead, isLate) = (operation.kind == .read, operation.failsLate(at: now))
     if operation.invoked < steadyStart { startedEarlier.record(operation.kind, ok: false) }
     if operation.isStalled { countStall(-1, of: operation) }
     count(operation) { metrics in
       if unknown { metrics.info += 1 } else { metrics.fail += 1 }
       metrics.failures[Int(reason.rawValue)] += 1
       if !isRead { metrics.failedWrites += 1 }
+      if isLate { metrics.failedLate += 1 }
+      if isLate, !isRead { metrics.failedLateWrites += 1 }
     }
     partitionWrites.count(operation) { $0.failed += 1 }
     if !isRead { windows[Int(operation.location)].failedWrites += 1 }
     windows[Int(operation.location)].ended += 1
     disruptions?.attemptFailed(operation)
-    outcomes.failed(Int(operation.location), isRead: isRead, invoked: operation.invoked, at: now)
+    outcomes.failed(
+      Int(operation.location), isRead: isRead, invoked: operation.invoked, isLate: isLate, at: now)
   }
 
   /// Counts an operation as stalled if `change` is 1, and no longer if it is -1.
@@ -256,6 +263,7 @@ public struct Metrics: Sendable {
     outcomes.countStall(change, Int(operation.location), isRead: isRead, invoked: operation.invoked)
     guard let cause = operation.stallCause else { return }
     outcomes.count(cause, change, location: operation.location, invoked: operation.invoked)
+    explainedFirstSecond(of: operation, by: cause, change)
   }
 
   /// Attributes a failure, a stall or a stale read to `cause`. For a failure or a stale read, call
@@ -265,8 +273,10 @@ public struct Metrics: Sendable {
     outcomes.count(cause, 1, location: operation.location, invoked: operation.invoked)
   }
 
-  mutating func explainedLateness(of operation: Operation, by cause: Cause) {
-    outcomes.countLate(cause, location: operation.location, invoked: operation.invoked)
+  /// Attributes the operation's `RequestOutcome` to `cause` if `change` is 1, and withdraws that if it is -1.
+  mutating func explainedFirstSecond(of operation: Operation, by cause: Cause, _ change: Int = 1) {
+    outcomes.countAfterOneSecond(
+      cause, change, location: operation.location, invoked: operation.invoked)
   }
 
   mutating func retried(_ operation: Operation, at now: Int64) {
@@ -285,10 +295,12 @@ public struct Metrics: Sendable {
     _ operation: Operation, source: StaleSource, by time: Int64, versions: Int, at now: Instant
   ) {
     let isBeyondGrace = time > Outcomes.grace.nanoseconds
+    let isLate = operation.succeedsLate(at: now.nanoseconds)
     outcomes.markStale(
       Int(operation.location), invoked: operation.invoked, isBeyondGrace: isBeyondGrace,
-      at: now.nanoseconds)
+      isLate: isLate)
     count(operation) { metrics in
+      if isLate { metrics.lateStale += 1 }
       if isBeyondGrace { metrics.staleBeyondGrace += 1 }
       switch source {
       case .cache: metrics.staleFromCache += 1

@@ -98,6 +98,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var failure: FailureReason?
   /// Why the operation failed, is stalled or was stale.
   public internal(set) var cause: Cause.Kind?
+  /// Whether that cause has the trait `partitioned`. Without a cause, it means nothing.
+  public internal(set) var isAcrossPartition = false
   public internal(set) var isRead = false
   /// Whether the operation reads a static file instead of its key's value.
   var isStatic = false

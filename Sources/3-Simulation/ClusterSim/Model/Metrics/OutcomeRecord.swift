@@ -22,6 +22,7 @@ public struct OutcomeRecord: Equatable, Sendable {
     var lateWrites: UInt16 = 0
     var lateStale: UInt16 = 0
     var failedLate: UInt16 = 0
+    var failedLateWrites: UInt16 = 0
     var staleBeyondGrace: UInt16 = 0
     var retries: UInt16 = 0
 
@@ -38,6 +39,7 @@ public struct OutcomeRecord: Equatable, Sendable {
       sum.lateWrites += Int(lateWrites)
       sum.lateStale += Int(lateStale)
       sum.failedLate += Int(failedLate)
+      sum.failedLateWrites += Int(failedLateWrites)
       sum.staleBeyondGrace += Int(staleBeyondGrace)
       sum.retries += Int(retries)
     }
@@ -75,7 +77,7 @@ public struct OutcomeRecord: Equatable, Sendable {
   /// Each location's outcomes since the start of the run.
   public private(set) var totals: [Outcomes]
   private var causes = CauseRecord()
-  private var lateCauses = CauseRecord()
+  private var causesAfterOneSecond = CauseRecord()
 
   init(locations: Int) {
     self.locations = locations
@@ -142,9 +144,10 @@ public struct OutcomeRecord: Equatable, Sendable {
     causes.causes(in: slices.clamped(to: kept), of: location)
   }
 
-  /// Like `causes(in:of:)`, for the requests that succeeded late and were not stale.
-  public func lateCauses(in slices: Range<Int>, of location: Int? = nil) -> [CauseCount] {
-    lateCauses.causes(in: slices.clamped(to: kept), of: location)
+  /// Like `causes(in:of:)`, for `Outcomes.afterOneSecond`. A request without an answer keeps the cause of its
+  /// wait, however it ends.
+  public func causesAfterOneSecond(in slices: Range<Int>, of location: Int? = nil) -> [CauseCount] {
+    causesAfterOneSecond.causes(in: slices.clamped(to: kept), of: location)
   }
 
   /// The causes since the start of the run, most frequent first.
@@ -214,9 +217,10 @@ public struct OutcomeRecord: Equatable, Sendable {
   }
 
   @inline(__always)
-  mutating func succeeded(_ location: Int, isRead: Bool, latency: Int64, at now: Int64) {
+  mutating func succeeded(
+    _ location: Int, isRead: Bool, latency: Int64, isLate: Bool = false, at now: Int64
+  ) {
     let isSlow = latency > Outcomes.slowAfter.nanoseconds
-    let isLate = latency >= Outcomes.stallAfter.nanoseconds
     totals[location].fresh += 1
     if isRead { totals[location].reads += 1 }
     if isSlow { totals[location].slow += 1 }
@@ -236,8 +240,7 @@ public struct OutcomeRecord: Equatable, Sendable {
   }
 
   /// Reclassifies a read that has just succeeded as stale.
-  mutating func markStale(_ location: Int, invoked: Int64, isBeyondGrace: Bool, at now: Int64) {
-    let isLate = now - invoked >= Outcomes.stallAfter.nanoseconds
+  mutating func markStale(_ location: Int, invoked: Int64, isBeyondGrace: Bool, isLate: Bool) {
     if isLate { totals[location].lateStale += 1 }
     totals[location].fresh -= 1
     totals[location].stale += 1
@@ -250,16 +253,17 @@ public struct OutcomeRecord: Equatable, Sendable {
     }
   }
 
-  mutating func failed(_ location: Int, isRead: Bool, invoked: Int64, at now: Int64) {
+  mutating func failed(_ location: Int, isRead: Bool, invoked: Int64, isLate: Bool, at now: Int64) {
     totals[location].failed += 1
     if !isRead { totals[location].failedWrites += 1 }
-    let isLate = now - invoked > Outcomes.stallAfter.nanoseconds
     if isLate { totals[location].failedLate += 1 }
+    if isLate, !isRead { totals[location].failedLateWrites += 1 }
     advance(to: now)
     finish(location, invoked: invoked) { counts in
       Self.count(&counts.failed)
       if !isRead { Self.count(&counts.failedWrites) }
       if isLate { Self.count(&counts.failedLate) }
+      if isLate, !isRead { Self.count(&counts.failedLateWrites) }
     }
   }
 
@@ -280,8 +284,10 @@ public struct OutcomeRecord: Equatable, Sendable {
     causes.count(cause, change, location: location, slice: Self.slice(of: invoked), kept: kept)
   }
 
-  mutating func countLate(_ cause: Cause, location: UInt8, invoked: Int64) {
-    lateCauses.count(cause, 1, location: location, slice: Self.slice(of: invoked), kept: kept)
+  mutating func countAfterOneSecond(_ cause: Cause, _ change: Int, location: UInt8, invoked: Int64)
+  {
+    causesAfterOneSecond.count(
+      cause, change, location: location, slice: Self.slice(of: invoked), kept: kept)
   }
 
   mutating func retried(_ location: Int, at now: Int64) {

@@ -1,4 +1,16 @@
-/// Counts operations by their outcome for the client: fresh, stale, failed or stalled.
+/// What a request's client has after one second. It never changes, however the request ends.
+///
+/// The screen counts requests by this. Reports and metrics count them by their end.
+public enum RequestOutcome: CaseIterable, Sendable {
+  /// A read got the latest value, or a write was acknowledged.
+  case fresh
+  case stale
+  /// The request was rejected, or met a timeout of at most a second.
+  case failed
+  case noAnswer
+}
+
+/// Counts operations by their present state: fresh, stale, failed or stalled.
 public struct Outcomes: Equatable, Sendable {
   /// The number of reads that returned the latest value, plus the number of acknowledged writes.
   public internal(set) var fresh = 0
@@ -24,8 +36,9 @@ public struct Outcomes: Equatable, Sendable {
   /// Those of the `late` operations that are writes, and those that are stale reads.
   public internal(set) var lateWrites = 0
   public internal(set) var lateStale = 0
-  /// Those of the `failed` operations that had stalled first.
+  /// Those of the `failed` operations that had stalled first, and the writes among them.
   public internal(set) var failedLate = 0
+  public internal(set) var failedLateWrites = 0
   /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
@@ -73,14 +86,36 @@ public struct Outcomes: Equatable, Sendable {
     result.lateWrites = combine(lateWrites, other.lateWrites)
     result.lateStale = combine(lateStale, other.lateStale)
     result.failedLate = combine(failedLate, other.failedLate)
+    result.failedLateWrites = combine(failedLateWrites, other.failedLateWrites)
     result.retries = combine(retries, other.retries)
     return result
   }
 }
 
 extension Outcomes {
-  /// The outcomes of the reads alone, or of the writes alone. Slow operations, late failures and retries
-  /// are not counted by kind, so those counts are 0.
+  public func count(_ outcome: RequestOutcome) -> Int {
+    switch outcome {
+    case .fresh: fresh - (late - lateStale)
+    case .stale: stale - lateStale
+    case .failed: failed - failedLate
+    case .noAnswer: stalled + late + failedLate
+    }
+  }
+
+  /// The same operations as they were after one second, when those without an answer were all stalled.
+  /// Every share of the result is therefore one of a `RequestOutcome`.
+  public var afterOneSecond: Outcomes {
+    var then = Outcomes()
+    (then.fresh, then.stale) = (count(.fresh), count(.stale))
+    (then.failed, then.failedWrites) = (count(.failed), self[.write].count(.failed))
+    (then.stalled, then.stalledWrites) = (count(.noAnswer), self[.write].count(.noAnswer))
+    (then.reads, then.slow) = (reads - (late - lateWrites), max(0, slow - late))
+    (then.staleBeyondGrace, then.retries) = (min(staleBeyondGrace, then.stale), retries)
+    return then
+  }
+
+  /// The outcomes of the reads alone, or of the writes alone. Slow operations and retries are not counted
+  /// by kind, so those counts are 0.
   public subscript(kind: RequestKind) -> Outcomes {
     var part = Outcomes()
     switch kind {
@@ -89,11 +124,13 @@ extension Outcomes {
       part.staleBeyondGrace = staleBeyondGrace
       (part.failed, part.stalled) = (failed - failedWrites, stalled - stalledWrites)
       (part.late, part.lateStale) = (late - lateWrites, lateStale)
+      part.failedLate = failedLate - failedLateWrites
     case .write:
       part.fresh = succeeded - reads
       (part.failed, part.failedWrites) = (failedWrites, failedWrites)
       (part.stalled, part.stalledWrites) = (stalledWrites, stalledWrites)
       (part.late, part.lateWrites) = (lateWrites, lateWrites)
+      (part.failedLate, part.failedLateWrites) = (failedLateWrites, failedLateWrites)
     }
     return part
   }

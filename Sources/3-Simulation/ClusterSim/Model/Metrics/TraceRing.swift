@@ -341,8 +341,10 @@ public struct TraceRing: Sendable {
     }
   }
 
-  mutating func explained(_ number: UInt64, by cause: Cause.Kind) {
-    changeHeld(number) { $0.cause = cause }
+  mutating func explained(_ number: UInt64, by cause: Cause) {
+    changeHeld(number) {
+      ($0.cause, $0.isAcrossPartition) = (cause.kind, cause.traits.contains(.partitioned))
+    }
   }
 
   mutating func coordinated(_ number: UInt64, by node: NodeID, needed: Int, at now: Int64) {

@@ -47,8 +47,9 @@ extension Simulation.State {
       var cause: Cause
       switch symptom {
       case .late:
-        // A late, stale read counts as stale, and has just been explained as that.
-        if operation.trace != explained { explainLateness(of: operation) }
+        let wait = explainWait(of: operation, or: operation.earlierCause)
+        // A late, stale read has just been given the cause of its staleness, and keeps that.
+        if operation.trace != explained { world.traces.explained(operation.trace, by: wait) }
         continue
       case .stale(let read): cause = staleCause(of: operation, read)
       case .missedQueuedWrite(let since): cause = queueLagCause(since: since)
@@ -70,7 +71,13 @@ extension Simulation.State {
         }
       }
       world.metrics.explained(operation, by: cause)
-      world.traces.explained(operation.trace, by: cause.kind)
+      world.traces.explained(operation.trace, by: cause)
+      let now = world.now.nanoseconds
+      if !cause.kind.isStale, operation.failsLate(at: now) {
+        explainWait(of: operation, or: cause)
+      } else if !cause.kind.isStale || !operation.succeedsLate(at: now) {
+        world.metrics.explainedFirstSecond(of: operation, by: cause)
+      }
     }
   }
 
@@ -84,16 +91,20 @@ extension Simulation.State {
     noteFailure(of: operation, &cause)
     cause.traits.insert(.stalled)
     world.metrics.explained(operation, by: cause)
-    world.traces.explained(operation.trace, by: cause.kind)
+    world.metrics.explainedFirstSecond(of: operation, by: cause)
+    world.traces.explained(operation.trace, by: cause)
     return cause
   }
 
-  private mutating func explainLateness(of operation: Operation) {
-    var cause = operation.stallCause ?? operation.earlierCause ?? stallCause(of: operation)
+  /// Records why a request that has just ended had no answer in time. It may have ended before a sample
+  /// could explain its stall.
+  @discardableResult
+  private mutating func explainWait(of operation: Operation, or known: Cause?) -> Cause {
+    var cause = operation.stallCause ?? known ?? stallCause(of: operation)
     cause.traits.subtract([.write, .hotKey])
     cause.traits.insert(operation.kind == .write ? [.stalled, .write] : .stalled)
-    world.metrics.explainedLateness(of: operation, by: cause)
-    world.traces.explained(operation.trace, by: cause.kind)
+    world.metrics.explainedFirstSecond(of: operation, by: cause)
+    return cause
   }
 
   private mutating func stallCause(of operation: Operation) -> Cause {
