@@ -35,6 +35,16 @@ import Testing
     }
   }
 
+  @Test func lostWrites_ofAnEarlierIncident_stayInPanel1() throws {
+    var screen = try ScriptedScreen(builtIn: "redis", "workload.rate=100")
+    _ = screen.text(after: "+3 P Enter +40 U +60")
+    let earlier = screen.simulation.lostWrites.count
+    let text = screen.text(after: "+0.5 ':kill leader' Enter +3")
+    let lost = screen.simulation.lostWrites.count
+    #expect(lost > earlier && earlier > 100, "\(text)")
+    #expect(text.contains("\n \(lost) writes lost "), "\(text)")
+  }
+
   @Test func requestsForwardedToADeadReplica_keepTheirCause_afterItIsDetected() throws {
     var screen = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3")
     _ = screen.text(after: "+2 K +6")

@@ -115,12 +115,11 @@ struct ClientFigures {
 
   private var plain: Style { scene.isMeasuring ? .soft : Style(.text, .bold) }
 
-  /// The lost writes of the incident that the headline counts, or else of the run. There is no figure where
-  /// a zero would contradict the lost items or transfers that panel 6 reports.
+  /// The lost writes of the whole run. There is no figure where a zero would contradict the lost items or
+  /// transfers that panel 6 reports.
   private func lost(isBrief: Bool) -> [Phrase] {
     let simulation = scene.simulation
-    let (recent, isOpen) = (scene.writesLostInIncident, simulation.mayHaveLostMoreWrites)
-    let lost = recent > 0 ? recent : simulation.lostWrites.count
+    let (lost, isOpen) = (simulation.lostWrites.count, simulation.mayHaveLostMoreWrites)
     guard lost > 0 || simulation.items.lost == 0 && simulation.workLostInTiers.isEmpty else {
       return []
     }
