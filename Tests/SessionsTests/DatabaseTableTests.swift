@@ -135,7 +135,7 @@ import Testing
     let (lost, partition) = (screen.simulation.lostWrites.count, screen.simulation.faults[0])
     let sent = try screen.history.requests("writes", in: partition.at.seconds..<1000).count
     let text = screen.text(after: "Enter 3 Enter +0")
-    let rows = text.matches(of: /([\d,]+) lost +([\d,]+) not served/).map { match in
+    let rows = text.matches(of: /([\d,]+) lost +([\d,]+) no answer/).map { match in
       [match.1, match.2].map { Int($0.filter(\.isNumber))! }
     }
     try #require(rows.count == 2, "\(text)")

@@ -11,6 +11,8 @@ struct ExportedHistory {
     var latency: Double?
     var hasFailed = false
     var isStale = false
+    /// Whether the run's ledger counts this write as lost, which no line of the history shows.
+    var isLost = false
     /// What became of the request's last attempt.
     var path: OperationPath?
 
@@ -55,6 +57,7 @@ struct ExportedHistory {
     }
     run.run(until: end)
     overwrittenByRetries = run.lostWrites.count(.repeated)
+    let lost = Set(run.lostWrites.values.map { HistoryValue($0) })
     var writes: [String: [Write]] = [:]
     // For each process, its request, and how many writes of the key had been acknowledged when that began.
     var open: [Int64: (index: Int, due: Int)] = [:]
@@ -74,6 +77,7 @@ struct ExportedHistory {
         requests[index].isStale = Self.isStale(
           version, after: writes[line.key, default: []][..<due])
       } else {
+        requests[index].isLost = line.value.map(lost.contains) == true
         writes[line.key, default: []].append((version, requests[index].began, time))
       }
     }
@@ -97,6 +101,12 @@ struct ExportedHistory {
     requests.filter {
       period.contains($0.began) && noun != ($0.isRead ? "writes" : "reads")
     }
+  }
+
+  /// How many of these writes had failed or had no answer after a second, by a time. A lost one counts as neither.
+  func unservedWrites(_ writes: [Request], at now: Instant) -> (failed: Int, noAnswer: Int) {
+    let known = writes.filter { !$0.isLost && ($0.latency != nil || $0.began <= now.seconds - 1) }
+    return (known.count { $0.outcome == .failed }, known.count { $0.outcome == .noAnswer })
   }
 
   func percent(_ word: some StringProtocol, of noun: some StringProtocol, in period: Range<Double>)

@@ -73,8 +73,8 @@ import Testing
         let writes = history.requests(
           "writes", in: partition.at.seconds..<(partition.endedAt ?? run.now).seconds)
         #expect(totals.sent == writes.count && totals.sent > 100, note)
-        #expect(totals.failed == writes.count(where: \.hasFailed), note)
-        #expect(totals.waiting == writes.count { $0.latency == nil }, note)
+        let unserved = history.unservedWrites(writes, at: run.now)
+        #expect((totals.failed, totals.noAnswer) == unserved, note)
         let apart = acknowledgedApart(in: history)
         let destroyed = totals.lost + totals.atRisk - history.overwrittenByRetries
         #expect(apart.contains(destroyed), "\(totals) \(apart) \(note)")
@@ -108,7 +108,7 @@ import Testing
     #expect(story.dashboard.writeComparison?.other == before.real, "\(screen)")
     try story.play("a")
     #expect(story.run.stateHash == hash)
-    #expect(try !story.play("K +1").contains("during the partition"))
+    #expect(try !story.play("K +1").contains("Durability trade-off"))
   }
 
   @Test(arguments: Product.all.map(\.id).filter { !choosing.contains($0) }, [true, false])
@@ -173,7 +173,7 @@ import Testing
     let now = story.run.now
     let screen = try story.play("a +3")
     #expect(story.run.actionLog.filter(\.action.isSetting).map(\.at) == [now, now])
-    #expect(!screen.contains("during the partition"), "\(screen)")
+    #expect(!screen.contains("Durability trade-off"), "\(screen)")
   }
 
   @Test func partitionThatSparesThePrimary_isAboutReads() throws {

@@ -77,7 +77,7 @@ enum OutcomeBar {
 
   /// Draws such a bar of writes. Those that are at risk or lost take the place of stale reads.
   static func fill(_ totals: WriteTotals, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int) {
-    let counts = [totals.kept, totals.atRisk + totals.lost, totals.failed, totals.waiting]
+    let counts = [totals.kept, totals.atRisk + totals.lost, totals.failed, totals.noAnswer]
     fill(counts, &canvas, x, y, width: width)
   }
 

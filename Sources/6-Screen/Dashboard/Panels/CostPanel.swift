@@ -42,7 +42,7 @@ enum CostPanel: Panel {
     let undo: Phrase = scene.isUndoable && !scene.hidesCause ? .key("u") + .soft(" undo") : ""
     let why: Phrase = scene.pointer?.note ?? (rows.why.isEmpty ? "" : .key("w") + .soft(" why"))
     guard rows.writes == nil else {
-      return drawTitle("CAP trade-off", notes: [planned.next, why, undo], scene, &canvas)
+      return drawTitle("Durability trade-off", notes: [planned.next, why, undo], scene, &canvas)
     }
     guard let text = rows.text, rows.runs.count > 1 else {
       let legend: Phrase =

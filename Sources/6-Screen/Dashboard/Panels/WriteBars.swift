@@ -5,9 +5,9 @@ import Studies
 
 /// All writes of a partition, under each option of a product's choice about writes:
 ///
-///                        all writes during the partition
-///     asynchronous       ▚▚▚▚▚▚▚▚▚·········  712 at risk    705 not served   ◀ now
-///     synchronous_mode   ··················    0 at risk  1,417 not served   a replay
+///                        what became of the writes
+///     asynchronous       ▚▚▚▚▚▚▚▚▚╱╱╱╱╱╱╱╱╱  712 at risk    705 no answer   ◀ now
+///     synchronous_mode   ╱╱╱╱╱╱╱╱╱╱╱╱╱╱╱╱╱╱    0 at risk  1,417 no answer   a replay
 struct WriteBars {
   struct Row {
     let name: String
@@ -64,15 +64,22 @@ struct WriteBars {
     let all = rows.compactMap(\.totals)
     let hasLoss = all.contains { $0.lost > 0 }
     let hasRisk = all.contains { $0.atRisk > 0 } || !hasLoss && !isHealed
+    // Each figure has the color of its part of the bar.
+    let (yellow, red) = (Style(.stale, .bold), Style(.failed, .bold))
     let harms =
-      (hasRisk ? [Figure(word: "at risk", count: \.atRisk, style: Style(.stale, .bold))] : [])
-      + (hasLoss || !hasRisk
-        ? [Figure(word: "lost", count: \.lost, style: Style(.failed, .bold))] : [])
-    let (kept, unserved) = (
-      Figure(word: "kept", count: \.kept), Figure(word: "not served", count: \.unserved)
-    )
-    let parts = [Figure(word: "failed", count: \.failed), Figure(word: "wait", count: \.waiting)]
-    return [[kept] + harms + parts, harms + [unserved], harms]
+      (hasRisk ? [Figure(word: "at risk", count: \.atRisk, style: yellow)] : [])
+      + (hasLoss || !hasRisk ? [Figure(word: "lost", count: \.lost, style: yellow)] : [])
+    let parts = [
+      Figure(word: "failed", count: \.failed, style: red),
+      Figure(word: "no answer", count: \.noAnswer, style: red),
+    ]
+    // Where the bar needs the room, a part under a twentieth of the writes has no figure.
+    let large = parts.filter { part in all.contains { 20 * $0[keyPath: part.count] > $0.sent } }
+    return [
+      [Figure(word: "kept", count: \.kept)] + harms + parts,
+      harms + (large.isEmpty ? [parts[1]] : large),
+      harms + [Figure(word: "not served", count: \.unserved, style: red)], harms,
+    ]
   }
 
   /// Each row's figures, in columns that leave room for four digits.
@@ -96,7 +103,7 @@ struct WriteBars {
   var sentences: [String] {
     zip(rows, lines(layouts[0])).map { row, line in
       let figures = line.text.split(separator: "  ").map { $0.drop { $0 == " " } }
-      return "Writes during the partition, with \(row.name): \(figures.joined(separator: ", "))."
+      return "Writes with \(row.name): \(figures.joined(separator: ", "))."
     }
   }
 
@@ -108,12 +115,13 @@ struct WriteBars {
     func width(_ lines: [Phrase]) -> Int { lines.map(\.columns).max()! }
     let choices = layouts.map(lines)
     let figures =
-      zip(choices, [3 * Self.minBar, 0]).first { width($0) + $1 <= room }?.0 ?? choices[2]
+      zip(choices, [3 * Self.minBar, Self.minBar + 1, 0]).first { width($0) + $1 <= room }?.0
+      ?? choices[3]
     // The figures matter more than a bar that is too short to read.
     let spare = room - width(figures) - 1
     let bar = spare >= Self.minBar ? min(spare, 80) : 0
     let start = x + (bar > 0 ? bar + 1 : 0)
-    if hasHeading { canvas.text(x, y - 1, "all writes during the partition", .soft) }
+    if hasHeading { canvas.text(x, y - 1, "what became of the writes", .soft) }
     for (y, (row, figure)) in zip(y..., zip(rows, figures)) {
       canvas.text(1, y, row.name, .text)
       if let totals = row.totals { OutcomeBar.fill(totals, &canvas, x, y, width: bar) }

@@ -197,7 +197,7 @@ public struct Metrics: Sendable {
     let isLate = operation.succeedsLate(at: now)
     if operation.isStalled { countStall(-1, of: operation) }
     disruptions?.succeeded(operation, at: now)
-    partitionWrites.count(operation) { $0.acknowledged += 1 }
+    partitionWrites.acknowledged(operation, isLate: isLate)
     if operation.invoked < steadyStart { startedEarlier.record(operation.kind, ok: true) }
     count(operation) { metrics in
       metrics.ok += 1
@@ -244,7 +244,7 @@ public struct Metrics: Sendable {
       if isLate { metrics.failedLate += 1 }
       if isLate, !isRead { metrics.failedLateWrites += 1 }
     }
-    partitionWrites.count(operation) { $0.failed += 1 }
+    partitionWrites.count(operation) { if isLate { $0.noAnswer += 1 } else { $0.failed += 1 } }
     if !isRead { windows[Int(operation.location)].failedWrites += 1 }
     windows[Int(operation.location)].ended += 1
     disruptions?.attemptFailed(operation)
@@ -261,6 +261,7 @@ public struct Metrics: Sendable {
       if !isRead { metrics.stalledWrites += change }
     }
     outcomes.countStall(change, Int(operation.location), isRead: isRead, invoked: operation.invoked)
+    partitionWrites.count(operation) { $0.noAnswer += change }
     guard let cause = operation.stallCause else { return }
     outcomes.count(cause, change, location: operation.location, invoked: operation.invoked)
     explainedFirstSecond(of: operation, by: cause, change)

@@ -1,17 +1,20 @@
-/// What has become of the writes that clients sent during a partition.
+/// What has become of the writes that clients sent during a partition. A write keeps its `RequestOutcome`,
+/// unless it is at risk or lost.
 public struct WriteTotals: Equatable, Sendable {
   public internal(set) var sent = 0
-  public internal(set) var acknowledged = 0
+  /// The writes that were acknowledged within a second.
+  var acknowledged = 0
   public internal(set) var failed = 0
-  /// The writes that were at risk from the partition's start, or that a deposed primary took after its end.
-  public internal(set) var caught = 0
+  public internal(set) var noAnswer = 0
+  /// The writes that were at risk from the partition's start, that a deposed primary took after its end, or
+  /// that were acknowledged late.
+  var caught = 0
   /// These two are all that the run has gained since the partition began, so they include those `caught`.
   public internal(set) var lost = 0
   public internal(set) var atRisk = 0
 
   public var kept: Int { max(0, acknowledged - max(0, lost + atRisk - caught)) }
-  public var waiting: Int { sent - acknowledged - failed }
-  public var unserved: Int { sent - acknowledged }
+  public var unserved: Int { failed + noAnswer }
 }
 
 /// Follows the writes of the latest partitions to their end, which can be long after the heal.
@@ -24,6 +27,11 @@ struct PartitionWrites: Sendable {
     let earlierLosses: Int
     var lossesAtEnd: Int?
     var totals: WriteTotals
+    /// The values of the writes that were acknowledged late.
+    var lateValues: [UInt64] = []
+
+    @inline(__always)
+    func includes(_ write: Operation) -> Bool { start < write.invoked && write.invoked <= end }
   }
 
   private static let capacity = 8
@@ -48,18 +56,34 @@ struct PartitionWrites: Sendable {
   @inline(__always)
   mutating func count(_ operation: Operation, _ change: (inout WriteTotals) -> Void) {
     guard operation.kind == .write else { return }
-    for index in periods.indices
-    where periods[index].start < operation.invoked && operation.invoked <= periods[index].end {
+    for index in periods.indices where periods[index].includes(operation) {
       change(&periods[index].totals)
     }
   }
 
-  /// - Parameter lost: The writes that the whole run has lost.
-  func totals(of fault: Int, lost: Int) -> WriteTotals? {
+  @inline(__always)
+  mutating func acknowledged(_ operation: Operation, isLate: Bool) {
+    guard isLate else { return count(operation) { $0.acknowledged += 1 } }
+    guard operation.kind == .write else { return }
+    for index in periods.indices where periods[index].includes(operation) {
+      periods[index].totals.noAnswer += 1
+      periods[index].lateValues.append(operation.value)
+    }
+  }
+
+  /// - Parameters:
+  ///   - lost: The writes that the whole run has lost.
+  ///   - isLostOrAtRisk: Tells that of the write with a value.
+  func totals(of fault: Int, lost: Int, atRisk: Int, isLostOrAtRisk: (UInt64) -> Bool)
+    -> WriteTotals?
+  {
     guard let period = periods.last(where: { $0.fault == fault }) else { return nil }
     var totals = period.totals
-    totals.lost = max(0, lost - period.earlierLosses)
-    totals.caught += max(0, lost - (period.lossesAtEnd ?? lost))
+    (totals.lost, totals.atRisk) = (max(0, lost - period.earlierLosses), atRisk)
+    guard totals.lost + totals.atRisk > 0 else { return totals }
+    let late = period.lateValues.count(where: isLostOrAtRisk)
+    totals.noAnswer -= late
+    totals.caught += max(late, lost - (period.lossesAtEnd ?? lost))
     return totals
   }
 }

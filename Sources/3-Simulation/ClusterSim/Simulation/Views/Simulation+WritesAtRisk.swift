@@ -20,8 +20,7 @@ extension Simulation {
 
   /// One of the writes at risk that were sent in the last two seconds, to this key if there is one.
   public func writeAtRisk(preferring key: String) -> OperationTrace? {
-    let values = Set(
-      groups.servers.groups.groupIDs.flatMap(state.writesAtRisk(inGroup:)).map(\.value))
+    let values = valuesAtRisk
     var found: [OperationTrace] = []
     traces.visit(since: (now - .seconds(2)).nanoseconds) {
       if !$0.isRead, $0.outcome == .ok, values.contains($0.value) { found.append($0) }
@@ -32,9 +31,16 @@ extension Simulation {
 
   /// Nil if the partition is not among the latest.
   public func writes(sentDuring partition: FaultTimeline) -> WriteTotals? {
-    var totals = metrics.partitionWrites.totals(of: partition.number, lost: lostWrites.count)
-    totals?.atRisk = writesAtRisk.total
-    return totals
+    let (lost, atRisk) = (lostWrites, valuesAtRisk)
+    return metrics.partitionWrites.totals(
+      of: partition.number, lost: lost.count, atRisk: atRisk.count
+    ) {
+      atRisk.contains($0) || lost.isStranded($0) || lost.isPermanent($0)
+    }
+  }
+
+  private var valuesAtRisk: Set<UInt64> {
+    Set(groups.servers.groups.groupIDs.flatMap(state.writesAtRisk(inGroup:)).map(\.value))
   }
 
   /// Whether a deposed primary that still serves has acknowledged writes since another took over.
