@@ -2,12 +2,12 @@ import CellUI
 import ClusterSim
 import Products
 import ScenarioFiles
-import Sessions
 import Studies
 import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Sessions
 
 /// What a database's first partition does to its writes: the count at risk, both rows of totals, and the replay.
 @Suite struct PartitionWritesTests {
@@ -143,6 +143,20 @@ import Testing
     try story.play("U +5")
     #expect(story.run.writesAtRisk.isEmpty && story.run.lostWrites.count == 0)
     #expect(try #require(story.dashboard.writeComparison).real.kept > 200)
+  }
+
+  /// The replay gets no time to work, as at the highest speed.
+  @Test func laggingReplay_leavesThePresentRunsRowUpToDate() throws {
+    var live = try LiveDashboard(
+      NamedCluster.find("postgresql", folder: nil).applying(overrides: ["workload.rate=100"]))
+    live.play("+3 P Enter +5")
+    live.settle()
+    #expect(!live.text.contains("measuring"), "\(live.text)")
+    live.session.timeline.advance(to: .second(600))
+    live.session.draw()
+    let row = try #require(live.text.split(separator: "\n").first { $0.contains("◀ now") })
+    #expect(row.contains(" \(live.simulation.lostWrites.count) lost"), "\(live.text)")
+    #expect(live.text.contains(/synchronous_mode +measuring/), "\(live.text)")
   }
 
   @Test func replay_repeatsLaterActions_andItsRecordHasThem() throws {

@@ -79,8 +79,8 @@ public final class Scene {
   private let measuredWrites: WriteComparison?
   /// The totals of a partition that tests a choice about writes.
   private(set) lazy var writeComparison: WriteComparison? =
-    counterfactuals.comparedPartition(in: simulation).flatMap {
-      measuredWrites ?? simulation.writes(sentDuring: $0).map { WriteComparison(real: $0) }
+    counterfactuals.comparedPartition(in: simulation).flatMap(simulation.writes(sentDuring:)).map {
+      measuredWrites?.updated(real: $0, at: now) ?? WriteComparison(real: $0, at: now)
     }
   private(set) lazy var actionNames: ActionNames = (cache?.memo ?? Memo()).value(for: [keyInputs]) {
     ActionNames(of: simulation)

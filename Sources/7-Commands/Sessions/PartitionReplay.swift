@@ -94,7 +94,7 @@ struct PartitionReplay {
       Self.counterpart(of: partition, in: run).flatMap(run.writes(sentDuring:))
     }
     comparison = totals[0].map {
-      WriteComparison(real: $0, other: totals[1], price: priceStudy?.price)
+      WriteComparison(real: $0, other: totals[1], price: priceStudy?.price, at: real.now)
     }
   }
 
