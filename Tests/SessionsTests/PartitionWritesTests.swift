@@ -99,6 +99,8 @@ import Testing
     let (strict, available) = isStrict ? (before.real, other) : (other, before.real)
     #expect(available.lost > 50 && before.real.lost == story.run.lostWrites.count, "\(screen)")
     #expect(id.hasPrefix("redis") ? (1..<available.lost).contains(strict.lost) : strict.lost == 0)
+    #expect(
+      screen.contains("No acknowledged write was lost.") == (before.real.lost == 0), "\(screen)")
     #expect(screen.contains("Price  With \(story.choice.options[0].name)"), "\(screen)")
 
     let hash = story.run.stateHash
@@ -133,6 +135,14 @@ import Testing
     #expect(try screen.contains(Regex(node)), "\(screen)")
     screen = try story.play("+34")
     try story.expectTrueTotals(isLost: true, "\(screen)")
+  }
+
+  @Test func headline_saysSplitBrain_whileTwoMastersTakeWritesAfterTheHeal() throws {
+    var story = try Story("redis", isStrict: false)
+    let screen = try story.play("+3 P Enter +40 U +4")
+    let late = try story.history().requests("writes", in: 45..<47)
+    #expect(late.contains(where: \.isLost) && screen.contains("Split brain."), "\(screen)")
+    #expect(try !story.play("+20").contains("Split brain."))
   }
 
   @Test func writesAtRisk_outlastTheStepDown_andAnEarlyHealSavesThem() throws {

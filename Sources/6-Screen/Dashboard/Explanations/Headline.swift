@@ -97,6 +97,7 @@ struct Headline {
     }
     if outcomes.total == 0 { return ["No requests have finished yet."] }
     if outcomes.unserved > 0 { return sentences(diagnosis.reportedHarms) }
+    if hasKeptAllWrites { return delay ?? ["No acknowledged write was lost."] }
     if !scene.hidesCause, case .healing(let keys) = scene.situation.status, keys > 0 {
       let about = simulation.comparesAllKeys ? "" : "about "
       return [.bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)]
@@ -107,6 +108,12 @@ struct Headline {
     let scope = scene.disruptedTier.map { "Outside the \($0), no" } ?? "No"
     let noun = scene.countsSubqueries ? "subqueries" : "requests"
     return delay ?? [Phrase("\(scope) \(noun) are failing.")]
+  }
+
+  /// Whether a partition that tested a choice about writes is over, and the run has lost none.
+  private var hasKeptAllWrites: Bool {
+    scene.writeComparison != nil && scene.disruptions.isEmpty && !scene.hidesCause
+      && simulation.lostWrites.count == 0 && !simulation.mayHaveLostMoreWrites
   }
 
   /// What is slow or behind although every request succeeds. Nil if nothing is.

@@ -40,15 +40,16 @@ struct HeadlineState {
     let partitioned = simulation.hasSplitBrain ? "Split brain" : "Partitioned"
     let others = faults.filter { !$0.action.isPartition }
     guard !others.isEmpty else { return [partitioned] }
-    let brief = FaultText.brief(faults)
-    if others.count == 1, faults.count > 1 {
+    let brief = simulation.hasSplitBrain ? partitioned : FaultText.brief(faults)
+    if others.count == 1, faults.count > 1 || simulation.hasSplitBrain {
       return ["\(partitioned), and \(FaultText.state(of: others, simulation))", brief]
     }
-    guard FaultText.canName(faults, simulation) else { return [brief] }
+    guard FaultText.canName(faults, simulation), !simulation.hasSplitBrain else { return [brief] }
     return [FaultText.state(of: faults, simulation, capitalized: true), brief]
   }
 
   private var withoutFaults: [String] {
+    if simulation.hasSplitBrain { return ["Split brain"] }
     if case let diverged = scene.divergedNodes.map(scene.name), !diverged.isEmpty {
       let verb = plural(diverged.count, "has", "have")
       return ["\(FaultText.list(diverged, of: "node")) \(verb) diverged"]

@@ -151,7 +151,8 @@ struct LeaderPicture {
       && !boxes.isCut(host.location, simulation.host(largest).location)
   }
 
-  /// The writes at risk that a node took, or else the lost ones that it keeps. From long to short.
+  /// The writes at risk that a node took, or else the lost ones that it keeps, or else those by which it has
+  /// diverged. From long to short.
   private func writesOnly(on host: NodeID) -> [Phrase] {
     if let risk = scene.writesAtRisk.first(where: { $0.holder == host }) {
       let only = counted(risk.count, "write is", "writes are") + " only here"
@@ -164,7 +165,11 @@ struct LeaderPicture {
       counted(lost, "lost write is", "lost writes are") + " here", counted(lost, "lost write"),
       NumberFormat.count(lost) + " lost",
     ]
-    return lost == 0 ? [] : texts.map { .bold($0, .failed) }
+    guard lost == 0 else { return texts.map { .bold($0, .failed) } }
+    guard scene.divergedNodes.contains(host), let primary = (latest?.host).map(scene.name) else {
+      return []
+    }
+    return [.soft("has writes that \(primary) lacks"), .soft("has extra writes")]
   }
 
   private func role(of host: HostView, _ member: GroupMember?, _ glyphs: Glyphs) -> Phrase {
