@@ -254,6 +254,21 @@ struct FailoverTests {
     #expect(simulation.replicaGroups[0][0].timeline == 2)
   }
 
+  /// The same writes are lost with and without `fsync`, so the disk is not to blame.
+  @Test func unsyncedWrites_thatTheSuccessorNeverHad_areLostToTheFailover() throws {
+    let counts = try ["true", "false"].map { fsync in
+      var simulation = try cluster(
+        1, [("storage.fsync", fsync), ("replication.ship_delay", "100ms")])
+      simulation.run(seconds: 1.7)
+      try simulation.inject(.kill(host: "n1"))
+      simulation.run(seconds: 5)
+      #expect(simulation.lostWrites.causes == [.failover], "fsync \(fsync)")
+      #expect(simulation.lostWrites.brokenInvariants.isEmpty)
+      return simulation.lostWrites.count
+    }
+    #expect(counts[0] > 10 && counts[0] == counts[1])
+  }
+
   /// Nobody is promoted, and the replicas give up the writes that only they still have.
   @Test func unsyncedPrimary_thatReturns_losesNothingToAFailover() throws {
     var simulation = try cluster(

@@ -9,7 +9,7 @@ struct CountedWrites {
     let acknowledged: Instant
     let coordinator: NodeID
     let groupIndex: Int16?
-    let cause: LostWrite.Cause
+    var cause: LostWrite.Cause
   }
 
   private static var pageSize: UInt64 { 4096 }

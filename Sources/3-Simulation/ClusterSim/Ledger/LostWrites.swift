@@ -7,7 +7,7 @@ public struct LostWrite: Sendable, Equatable {
     case clocks
     /// The write survived only on one disk, which was then wiped.
     case wiped
-    /// The write's only replica was on a node that was killed before syncing it to disk.
+    /// A node was killed before syncing the write to disk, and a synced disk would have kept it in use.
     case unsynced
     /// The write survived only as a hint, which expired or exceeded the hint limit.
     case hints
@@ -46,7 +46,7 @@ public struct LostWrite: Sendable, Equatable {
       }
     }
   }
-  public let cause: Cause
+  public fileprivate(set) var cause: Cause
   /// The write operation's sequence number. Histories show this number as the written value.
   public let value: UInt64
   public let key: String
@@ -153,6 +153,16 @@ public struct LostWrites: Sendable {
     tally(entry.cause, entry.groupIndex.map { GroupID(index: Int($0)) }, by: -1)
     latest.removeAll { $0.value == value }
     return entry
+  }
+
+  /// Gives another cause to a write that no replica has.
+  mutating func blame(_ cause: LostWrite.Cause, for value: UInt64) {
+    guard var entry = counted[value] else { return }
+    tally(entry.cause, nil, by: -1)
+    tally(cause, nil, by: 1)
+    entry.cause = cause
+    counted.insert(entry, for: value)
+    if let index = latest.firstIndex(where: { $0.value == value }) { latest[index].cause = cause }
   }
 
   /// Replaces the stranded writes of a group.

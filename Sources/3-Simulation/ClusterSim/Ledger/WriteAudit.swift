@@ -26,6 +26,11 @@ struct WriteAudit {
   /// Why a log last lost entries. It is the fate of a write whose acknowledgment was still under way.
   private(set) var lastLoss = LostWrite.Cause.failover
 
+  /// The writes that crashes have discarded since the group last had a running primary.
+  var unsynced: [LostWrite] = []
+  /// When each server last discarded unsynced entries.
+  var crashes: [Int: Instant] = [:]
+
   var isFull: Bool { writes.count == BoundedRecord.unreplicatedWrites.limit }
 
   mutating func follow(_ write: LoggedWrite) { writes.append(write) }
@@ -87,6 +92,15 @@ struct WriteAudit {
   func leftBehind(_ logs: GroupLogs) -> [Loss] {
     guard let log = continuation.map({ logs.servers[$0.server].disk.log }) else { return [] }
     return writes.filter { !log.contains($0) }.map { loss(of: $0, .failover, logs) }
+  }
+
+  /// Once the group has a running primary, returns the unsynced writes that it never had. A synced disk on
+  /// the former primary would not have saved them.
+  mutating func takeUnreplicated(_ logs: GroupLogs) -> [LostWrite] {
+    guard logs.continuation.isRunningPrimary, let first = unsynced.first else { return [] }
+    defer { unsynced = [] }
+    let hasCrashed = crashes[logs.continuation.server].map { $0 >= first.acknowledged } ?? false
+    return hasCrashed ? [] : unsynced
   }
 
   // MARK: Comparing with the logs

@@ -393,6 +393,11 @@ package struct WriteLedger {
     audits[group].forget { hasLeft($0.key) && log.place(of: $0, retries) != nil }
   }
 
+  /// A server has discarded the entries that it had not synced. Call this before `entriesLost`.
+  mutating func crashed(_ server: Int, in group: GroupID, at now: Instant) {
+    audits[group].crashes[server] = now
+  }
+
   /// A log has lost entries. The writes with the values `shipped` are on their way to a replica.
   mutating func entriesLost(_ cause: LostWrite.Cause, _ logs: GroupLogs, shipped: Set<UInt64>) {
     let gone = audits[logs.group].takeDestroyed(
@@ -404,6 +409,10 @@ package struct WriteLedger {
   /// A group may continue from another log than before.
   mutating func groupContinued(_ logs: GroupLogs) {
     let group = logs.group
+    for write in audits[group].takeUnreplicated(logs) where lost.cause(of: write.value) == .unsynced
+    {
+      lost.blame(.failover, for: write.value)
+    }
     let stranded = audits[group].compare(with: logs, retries).filter { !lost.isPermanent($0.value) }
     lost.setStranded(stranded, ofGroup: group)
     for (attempt, key) in audits[group].lateAttempts(in: logs, acknowledged)
@@ -422,6 +431,9 @@ package struct WriteLedger {
   private mutating func enterUnlogged(_ writes: [WriteAudit.Loss], _ group: GroupID) {
     guard !writes.isEmpty else { return }
     destroyed(writes)
+    if audits.groupIDs.contains(group) {
+      audits[group].unsynced += writes.map(\.write).filter { $0.cause == .unsynced }
+    }
     notices.append(.inNoLog(group: group, writes: writes.count))
   }
 

@@ -151,6 +151,7 @@ package struct PrimaryReplicaEngine: LeaderEngine {
     // a new rollback point. Otherwise log trimming could remove entries that are needed to roll
     // back after the next crash.
     servers[server].interval = -1
+    world.ledger.crashed(server, in: servers[server].group, at: world.now)
     reportLostEntries(of: servers[server].group, .unsynced, servers, &world)
   }
 
