@@ -75,7 +75,7 @@ public struct LostWrites: Sendable {
   /// All the lost writes that are not stranded.
   private var counted = CountedWrites()
   private var strandedValues: Set<UInt64> = []
-  private var counts = [Int](repeating: 0, count: LostWrite.Cause.allCases.count)
+  private(set) var counts = [Int](repeating: 0, count: LostWrite.Cause.allCases.count)
 
   /// Loss counts per replica group, if the engine has groups.
   private var countsByGroup: [Int] = []

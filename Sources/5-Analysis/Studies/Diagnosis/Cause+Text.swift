@@ -298,8 +298,10 @@ extension Simulation {
 }
 
 extension Simulation {
-  /// What became of the writes that are gone. Without any fault, concurrent ones only overwrite each other.
+  /// What became of the writes that are gone. Without a fault, concurrent ones only overwrite each other.
   public var lossWord: String {
-    lostWrites.causes == [.conflict] && faults.isEmpty ? "overwritten" : "lost"
+    let start = pastActions.last { $0.loss.writes == 0 }?.at ?? .zero
+    let isFaultless = faults.allSatisfy { $0.endedAt ?? now < start }
+    return lostWrites.causes == [.conflict] && isFaultless ? "overwritten" : "lost"
   }
 }

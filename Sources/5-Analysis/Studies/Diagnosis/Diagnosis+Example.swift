@@ -15,8 +15,8 @@ extension Diagnosis {
 
   /// An example of the largest harm that clients notice, or nil if they notice none.
   ///
-  /// - Parameter includesLosses: Whether the run's lost writes are part of the present story.
-  public func example(in simulation: Simulation, includesLosses: Bool) -> Example? {
+  /// - Parameter loss: The cause of the lost writes that are part of the present story, if any are.
+  public func example(in simulation: Simulation, loss: LostWrite.Cause?) -> Example? {
     let traces = simulation.traces.notableTraces(limit: 5000)
     let failure = mainFailures.first ?? failures.first
     switch harms.max(by: { $0.share < $1.share })?.kind {
@@ -24,7 +24,7 @@ extension Diagnosis {
     case .failed?: return unserved(of: traces, failure, isWaiting: false)
     case _ where stalledCount > 0: return unserved(of: traces, failure, isWaiting: true)
     case _ where outcomes.failed > 0: return unserved(of: traces, failure, isWaiting: false)
-    default: return includesLosses ? Self.lostWrite(in: simulation) : nil
+    default: return Self.lostWrite(to: loss, in: simulation)
     }
   }
 
@@ -90,11 +90,11 @@ extension Diagnosis {
     return Example(subject: .request(trace), faults: met.isEmpty ? Array(active) : met)
   }
 
-  /// The latest write that was lost to the most frequent cause.
-  public static func lostWrite(in simulation: Simulation) -> Example? {
-    let lost = simulation.lostWrites
-    guard let write = lost.newest.last(where: { $0.cause == lost.causes.first }) ?? lost.newest.last
-    else { return nil }
+  /// The latest write that was lost to a cause.
+  public static func lostWrite(to cause: LostWrite.Cause?, in simulation: Simulation) -> Example? {
+    guard let write = simulation.lostWrites.newest.last(where: { $0.cause == cause }) else {
+      return nil
+    }
     let faults = simulation.faults.filter {
       $0.at <= write.at && $0.endedAt ?? simulation.now >= write.acknowledged
     }

@@ -39,13 +39,19 @@ extension Scene {
   /// The keys with several versions, which a database with version vectors keeps instead of losing one.
   var conflictsAfterHeal: Int { isAfterHeal ? simulation.keysWithSiblings() : 0 }
 
+  /// What lost the most writes in the present incident.
+  var mainLossCause: LostWrite.Cause? { incidentLoss.mainCause }
+
   private var isAfterHeal: Bool {
     situation.isRepaired && simulation.lastEndedFault?.action.isPartition == true
   }
 
   private var incidentLoss: Loss {
     let before = incidentStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
-    return simulation.loss.since(before?.loss ?? Loss())
+    // What is lost after a new setting is not the doing of a fault that had ended by then.
+    let repair = situation.isRepaired ? Situation.lastRepair(simulation) : nil
+    let change = repair.flatMap { end in simulation.pastActions.first { $0.at > end } }
+    return (change?.loss ?? simulation.loss).since(before?.loss ?? Loss())
   }
 
   /// An incident is a series of overlapping faults that is still under way, or from which the cluster

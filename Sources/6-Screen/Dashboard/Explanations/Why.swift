@@ -87,21 +87,19 @@ struct Why {
     ]
   }
 
-  /// Explains how the present incident lost acknowledged work. Panel 1 has the count.
+  /// Explains how the present incident lost most of its acknowledged work. Panel 1 has the count.
   private var lostWrites: [String] {
     guard scene.hasLostWork else { return [] }
     if let transfers = Self.lostTransfers(simulation) { return transfers }
     guard simulation.lostItemText.isEmpty else { return simulation.lostItemText }
-    let newest = simulation.lostWrites.newest
-    guard let write = newest.last(where: { $0.cause != .conflict }) ?? newest.last else {
-      return []
-    }
-    guard write.cause == .failover, let group = write.group,
-      let successor = simulation.latestLeadership(ofGroup: group),
+    guard let cause = scene.mainLossCause else { return [] }
+    guard cause == .failover,
+      let write = simulation.lostWrites.newest.last(where: { $0.cause == cause }),
+      let group = write.group, let successor = simulation.latestLeadership(ofGroup: group),
       let former = simulation.leaderships.last(where: {
         $0.group == successor.group && $0.from <= write.acknowledged
       }), former.host != successor.host
-    else { return [write.cause.summary(scene.settings)] }
+    else { return [cause.summary(scene.settings)] }
     let loss =
       "\(scene.name(successor.host)) took over without the last writes of \(scene.name(former.host))"
     let areMissed = reasons.contains { $0.finding.kind == .lostWrite }

@@ -65,7 +65,8 @@ extension AppReducer {
     let isAboutFault =
       simulation.isQuiet && simulation.pastActions.last?.action.isOperation == false
     if isAboutFault, !scene.hasLostWork, let story = faultStory { return openMessages(story) }
-    guard let example = scene.diagnosis.example(in: simulation, includesLosses: scene.hasLostWork)
+    let loss = scene.hasLostWork ? scene.mainLossCause : nil
+    guard let example = scene.diagnosis.example(in: simulation, loss: loss)
     else { return openMessages(likelyQuery) }
     // On a quiet cluster, the whole story of a key is short enough, and the user can continue it.
     let query =

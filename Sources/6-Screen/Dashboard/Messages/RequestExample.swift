@@ -9,6 +9,7 @@ public struct RequestExample: Equatable, Sendable {
   /// What an example is wanted for. It stays for as long as this does.
   public struct Occasion: Equatable, Sendable {
     let subject: Why.Subject?
+    private let loss: LostWrite.Cause?
     private let actions: Int
 
     /// Nil while the effect of an action is still being measured.
@@ -16,6 +17,7 @@ public struct RequestExample: Equatable, Sendable {
       let hasRoom = !Layout(screen, scene.state, scene.simulation, scene.lesson).example.isEmpty
       guard !hasRoom || !scene.isMeasuring else { return nil }
       subject = hasRoom && scene.simulation.canFork ? Why(scene).subject : nil
+      loss = subject == .lostWrites ? scene.mainLossCause : nil
       actions = scene.simulation.pastActions.count
     }
 
@@ -28,7 +30,7 @@ public struct RequestExample: Equatable, Sendable {
         return simulation.writeAtRisk(preferring: key).map {
           MessageQuery($0, in: simulation).showing(simulation.activeFaultTimelines)
         }
-      case .lostWrites: return Diagnosis.lostWrite(in: simulation)?.query(in: simulation)
+      case .lostWrites: return Diagnosis.lostWrite(to: loss, in: simulation)?.query(in: simulation)
       case .cause(let cause):
         return scene.explanation.reasons.first { $0.finding.key == cause }.flatMap {
           scene.diagnosis.example(of: $0.finding, preferring: key, in: simulation)

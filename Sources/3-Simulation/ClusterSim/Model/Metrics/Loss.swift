@@ -11,6 +11,8 @@ public struct Loss: Equatable, Sendable {
   public var conflicts = 0
   /// Acknowledged items of appends that are lost.
   public var items = 0
+  /// The database's lost writes, indexed by their cause. Empty if they were not counted.
+  var writesByCause: [Int] = []
 
   public init(
     failed: Int = 0, stale: Int = 0, writes: Int = 0, conflicts: Int = 0, items: Int = 0
@@ -24,9 +26,14 @@ public struct Loss: Equatable, Sendable {
 
   /// The harm since an earlier moment of the run.
   public func since(_ earlier: Loss) -> Loss {
-    Loss(
+    var loss = Loss(
       failed: failed - earlier.failed, stale: stale - earlier.stale,
       writes: writes - earlier.writes, conflicts: conflicts - earlier.conflicts,
       items: items - earlier.items)
+    loss.writesByCause = writesByCause
+    for (index, count) in zip(writesByCause.indices, earlier.writesByCause) {
+      loss.writesByCause[index] -= count
+    }
+    return loss
   }
 }

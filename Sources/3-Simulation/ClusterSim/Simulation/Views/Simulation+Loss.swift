@@ -7,12 +7,21 @@ extension Simulation {
   public var lostWork: [LostWork] { state.lostWork }
 }
 
+extension Loss {
+  /// What lost the most of the database's writes, or nil if none is lost.
+  public var mainCause: LostWrite.Cause? {
+    zip(LostWrite.Cause.allCases, writesByCause).filter { $1 > 0 }.max { $0.1 < $1.1 }?.0
+  }
+}
+
 extension Simulation.State {
   var loss: Loss {
     let outcomes = world.metrics.outcomes.total
-    return Loss(
+    var loss = Loss(
       failed: outcomes.failed, stale: outcomes.stale, writes: lostWork.reduce(0) { $0 + $1.count },
       conflicts: world.ledger.lost.count(.conflict), items: world.items.lost)
+    loss.writesByCause = world.ledger.lost.counts
+    return loss
   }
 
   var lostWork: [LostWork] {
