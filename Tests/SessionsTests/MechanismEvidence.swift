@@ -81,6 +81,16 @@ struct MechanismEvidence {
           || isUntakenMiss && hosts.contains { host($0).kind == .storage }
       }
       return (hosts.allSatisfy { host($0).state != .up } && wentThere, "still went to")
+    case .lostForwarder(let hosts):
+      // A working replica beside the silent one never responded, although the coordinator could reach it.
+      let isTrue = most { write in
+        !write.isRead && misses(hosts, write)
+          && write.targets.contains { target in
+            target.reply == .none && !misses([target.node], write)
+              && hosts.contains { host($0).location == host(target.node).location }
+          }
+      }
+      return (isTrue, "forward")
     case .markedDown(let hosts):
       // A coordinator doesn't even ask a replica that it takes for dead.
       let isTrue = most { request in

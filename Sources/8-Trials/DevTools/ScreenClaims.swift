@@ -71,14 +71,13 @@ struct ScreenClaims {
 
   // MARK: Causes
 
-  /// Why begins with the cause that most requests of the largest harm have recorded.
+  /// Why begins with the cause that most stale reads have recorded if they are the largest harm, and
+  /// otherwise with that of most unserved requests.
   private var namesTheLargestCause: String? {
     guard isFailing || isStale, let harm = diagnosis.reportedHarms.max(by: { $0.share < $1.share })
     else { return nil }
     let record = simulation.metrics.outcomes
-    let causes = record.causesAfterOneSecond(in: window).filter {
-      harm.requests == nil || $0.cause.traits.contains(.write) == (harm.requests == .write)
-    }
+    let causes = record.causesAfterOneSecond(in: window)
     func count(_ finding: Diagnosis.Finding) -> Int {
       let tier = finding.hosts.first.map(simulation.tierName)
       return causes.filter {

@@ -43,14 +43,18 @@ public struct Explanation {
   private static let largeShare = 0.05
 
   /// The largest cause of each harm in the headline, and every other with a large share. Reads and writes
-  /// are two harms if they fare differently. That of the largest harm comes first, and the rest by share.
+  /// are two harms if they fare differently. They are in the order of their shares, but that of stale reads
+  /// leads only if those are the largest harm.
   public var mainReasons: [Reason] {
     let largest = diagnosis.reportedHarms.sorted { $0.share > $1.share }.compactMap { harm in
       reasons.filter { $0.finding.kind.isStale == (harm.kind == .stale) }
         .max { $0.finding.count(of: harm.requests) < $1.finding.count(of: harm.requests) }
     }
-    let others = largest.dropFirst() + reasons.filter { $0.share >= Self.largeShare }
-    return (Array(largest.prefix(1)) + others.sorted { $0.share > $1.share })
+    let all = (largest + reasons.filter { $0.share >= Self.largeShare }).sorted {
+      $0.share > $1.share
+    }
+    let first = all.first { $0.finding.kind.isStale == largest.first?.finding.kind.isStale }
+    return ((first.map { [$0] } ?? []) + all)
       .uniqued(by: \.mechanism)
   }
 

@@ -33,6 +33,8 @@ public enum Mechanism: Hashable, Sendable {
   case silent([NodeID], sendsHeartbeats: Bool)
   /// The hosts are not running, but still get requests.
   case stopped([NodeID])
+  /// The hosts were to forward writes to the other replicas of their data center.
+  case lostForwarder([NodeID])
   case markedDown([NodeID])
   case noServer(HostKind?, locations: [Int])
   case retransmissions

@@ -16,6 +16,7 @@ struct MechanismReader {
     if finding.isMostly(.breaker) { return .openBreaker }
     if finding.isMostly(.leadership) { return .distantMajority }
     if finding.isMostly(.coverage) { return .lostCoverage }
+    if finding.isMostly(.forwarder) { return withHosts(Mechanism.lostForwarder) }
     if finding.isMostly(.moving) { return withHosts(Mechanism.movingKeys) }
     return finding.isMostly(.replaying) ? withHosts(Mechanism.replaysLog) : nil
   }

@@ -66,6 +66,9 @@ struct MechanismText {
     case .stopped(let hosts):
       let sent = "requests still went to \(names(hosts))"
       return [sent + ", which can't respond", sent]
+    case .lostForwarder(let hosts):
+      let duty = "\(names(hosts)) had to forward writes"
+      return [duty + " to the rest of \(hosts.count == 1 ? "its" : "their") data center", duty]
     case .markedDown(let hosts):
       return ["the failure detector had marked \(names(hosts)) as down", "a node was marked down"]
     case .noServer(let kind, let locations):

@@ -104,6 +104,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     public static let coverage = Traits(rawValue: 512)
     /// The write that the read missed was still waiting in a write-back cache.
     public static let unflushed = Traits(rawValue: 1024)
+    /// Enough replicas were working, but the cause's host was to forward the write to some of them.
+    public static let forwarder = Traits(rawValue: 2048)
   }
 
   public private(set) var kind: Kind

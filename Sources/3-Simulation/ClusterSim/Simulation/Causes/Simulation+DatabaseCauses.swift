@@ -115,7 +115,14 @@ extension Simulation.State {
     {
       return stall
     }
-    return inquiry.pick(missing) ?? (reason == nil ? nil : inquiry.pick(incoming))
+    guard let absent = inquiry.pick(missing) else {
+      return reason == nil ? nil : inquiry.pick(incoming)
+    }
+    let site = world.hosts[absent.host!.index].location
+    let isForwarder =
+      world.settings.storage.relaysWrites && inquiry.kind == .write && site != location
+      && replicas.count { world.hosts[$0.index].location == site } > spare
+    return absent.adding(.forwarder, if: isForwarder)
   }
 
   // MARK: Replica groups
@@ -248,7 +255,9 @@ extension Simulation.State {
     }
     let followers = servers.filter { $0 != leader }
     let replication = replicationCause(inquiry, from: leader, to: followers)
-    if let replication, [.noQuorum, .syncReplica, .tooFewInSync].contains(replication.kind) {
+    if let replication,
+      [.noQuorum, .noLeader, .syncReplica, .tooFewInSync].contains(replication.kind)
+    {
       return replication
     }
     let leadership = groups.servers.leaderships.last {
@@ -318,7 +327,18 @@ extension Simulation.State {
       if replication.fencing, replication.decider != .members, !isServing,
         absent.count * 2 >= voters.count
       {
-        return noQuorum(absent, spare: (voters.count - 1) / 2, inquiry)
+        let cause = noQuorum(absent, spare: (voters.count - 1) / 2, inquiry)
+        // If a replica has the votes, the group lacks only the failover that is due.
+        let hasSuccessor =
+          replication.failsOverByItself
+          && groups.servers.leaderships.last { $0.group == group }?.host == leader
+          && followers.contains { follower in
+            world.hosts[follower.index].isRunning
+              && 2 * self.troubles(from: follower, to: voters, inquiry).count(where: \.isBlocking)
+                < voters.count
+          }
+        return hasSuccessor
+          ? Cause(.noLeader, host: leader, fault: cause.fault).adding(cause.traits) : cause
       }
     } else if isRaft || replication.fencing && !(isServing && replication.mode == .async),
       missing.count * 2 > followers.count
@@ -344,7 +364,12 @@ extension Simulation.State {
       if spare < 0, !needs.excluded.isEmpty || missing.isEmpty {
         return Cause(.tooFewInSync, host: needs.excluded.first)
       }
-    case .sync where !isRefused || missing.contains(where: { usable.contains($0.host!) }): spare = 0
+    case .sync where !isRefused: spare = 0
+    // Patroni lets a write wait for a standby, where others reject it.
+    case .sync
+    where world.settings.primaryReplicaOptions.waitsForInSync
+      && missing.contains(where: { usable.contains($0.host!) }):
+      spare = 0
     case .sync, .async:
       guard isRefused, !replication.hidesUnreplicatedWrites else { return nil }
       return inquiry.pick(missing)?.with(.tooFewInSync) ?? Cause(.tooFewInSync)
