@@ -48,22 +48,18 @@ public struct WhatIfs {
   /// Whether the partition harms clients, and they would fare otherwise with the opposite trade-off.
   public var hasTradeoff: Bool { !hasOtherCause && oppositeTradeoff?.differs(from: real) ?? false }
 
-  /// Whether the harm has another cause than a partition, since a run without that doesn't halve it. If only
-  /// the run without any fault does, each of them would do the harm.
+  /// Whether the harm has another cause than a partition: a run without that doesn't halve it, and nor does
+  /// one without all partitions, if they are the only faults.
   public var hasOtherCause: Bool {
-    var (isTried, hasOtherCure, needsAll) = (false, false, false)
-    for run in runs {
-      let isCure = run.halves(harms, of: real)
-      switch run.variant {
-      case .without(let subject) where subject.actions[0].isPartition:
-        if isCure { return false }
-        isTried = true
-      case .without(let subject): hasOtherCure = hasOtherCure || isCure && subject.isActiveFault
-      case .noFault: needsAll = isCure
-      default: break
-      }
+    let omissions = runs.compactMap { run -> (subject: Subject, isCure: Bool)? in
+      guard case .without(let subject) = run.variant else { return nil }
+      return (subject, run.halves(harms, of: real))
     }
-    return hasOtherCure || isTried && !needsAll
+    let partitions = omissions.filter { $0.subject.actions[0].isPartition }
+    let faults = omissions.filter { $0.subject.isActiveFault && !$0.subject.actions[0].isPartition }
+    guard !partitions.isEmpty else { return faults.contains(where: \.isCure) }
+    let needsAll = runs.contains { $0.variant == .noFault && $0.halves(harms, of: real) }
+    return !partitions.contains(where: \.isCure) && !(faults.isEmpty && needsAll)
   }
 
   /// Has only the real run.
