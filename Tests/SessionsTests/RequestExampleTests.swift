@@ -57,13 +57,25 @@ import Testing
         #expect(!request.hasFailed && request.path?.coordinator.map(small.contains) == true, note)
         continue
       }
-      let word = request.hasFailed ? "failed" : request.isStale ? "stale" : "wait"
-      #expect(example.title.contains(word) && request.suffers(word), note)
+      let words: [RequestOutcome: String] = [
+        .failed: "failed", .stale: "stale", .noAnswer: "no answer",
+      ]
+      #expect(words[request.outcome].map(example.title.contains) == true, note)
+      #expect(!screen.contains(/starts in|expires in|times out after/), note)
       let first = try #require(
         dashboard.explanation.reasons.first { $0.finding.kind == trace.cause }, note)
       #expect(screen.contains("Why    " + first.finding.title(run)), note)
     }
     #expect(checked >= 2)
+  }
+
+  /// The majority's replicas lag by milliseconds, so it has some stale reads too.
+  @Test func staleRead_isOneThatMissedTheOtherSide() throws {
+    var dashboard = try HeadlessDashboard("consul", [], size: Size(width: 120, height: 40))
+    let screen = try Self.play("+3 P Enter +18 a +4", &dashboard)
+    let number = try #require(dashboard.example, "\(screen)").query.operations[0]
+    #expect(screen.contains("reads miss the writes of the other side"), "\(screen)")
+    #expect(dashboard.simulation.traces.trace(number)?.location == 0, "\(screen)")
   }
 
   @Test func example_holdsStillUntilTheUserActs_andOpensWhole() throws {

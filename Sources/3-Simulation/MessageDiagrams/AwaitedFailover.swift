@@ -4,7 +4,7 @@ import ClusterSim
 struct AwaitedFailover {
   /// A few words for a row of a diagram, such as "the lease expires in 15s".
   let label: String
-  /// The label as a sentence that stands by itself.
+  /// A sentence that stands by itself. It has no countdown, because an example stays on the screen.
   let brief: String
   let explanation: String
 
@@ -67,7 +67,7 @@ struct AwaitedFailover {
       let isLease = settings.decider == .leaseStore
       self = Self(
         isLease ? "the lease expires in \(left)" : "the voters wait \(left) more",
-        brief: isLease ? "\(name)'s lease expires in \(left)." : "The failover starts in \(left).",
+        brief: "No replica has taken over yet.",
         because: "The voters have not heard from \(name) for \(silence.rounded). They can't tell "
           + "dead from slow, so they replace it only after \(settings.lease.rounded).")
     } else {

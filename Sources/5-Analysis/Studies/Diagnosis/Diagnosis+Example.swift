@@ -1,5 +1,12 @@
 import ClusterSim
 
+extension Diagnosis.Finding {
+  /// Whether a request has this cause, and ran into a partition if most of its requests did.
+  fileprivate func matches(_ trace: OperationTrace) -> Bool {
+    trace.cause == kind && (trace.isAcrossPartition || !isMostly(.partitioned))
+  }
+}
+
 extension Diagnosis {
   /// One case of the harm that a diagnosis reports, and the faults behind it.
   public struct Example {
@@ -33,7 +40,7 @@ extension Diagnosis {
     -> Example?
   {
     let traces = simulation.traces.notableTraces(limit: 5000).filter {
-      $0.cause == finding.kind && ($0.isStalled || $0.ended >= start.nanoseconds)
+      finding.matches($0) && ($0.isStalled || $0.ended >= start.nanoseconds)
     }
     func isPreferred(_ trace: OperationTrace) -> Bool { simulation.keyName(trace.key) == key }
     return finding.kind.isStale
@@ -50,7 +57,8 @@ extension Diagnosis {
       of: traces.filter { $0.failure != nil || $0.isStalled }, finding,
       preferring: [
         { $0.isStalled || $0.ended >= start.nanoseconds }, { $0.isStalled == isWaiting },
-        { $0.cause == finding?.kind }, { $0.isRead != isWrites }, isPreferred, { isDiagnosed($0) },
+        { finding?.matches($0) == true }, { $0.server != nil }, { $0.isRead != isWrites },
+        isPreferred, { isDiagnosed($0) },
         // The fewer hops and attempts, the shorter the picture.
         { $0.attempt == 0 }, { !$0.isThroughCache },
       ])
@@ -63,7 +71,8 @@ extension Diagnosis {
     best(
       of: traces.filter(\.isStale), finding,
       preferring: [
-        { $0.cause == finding?.kind }, { isDiagnosed($0) },
+        { finding?.matches($0) == true }, { isDiagnosed($0) },
+        { $0.latency! < Outcomes.stallAfter },
         { $0.isCacheHit == ($0.cause == .cache) }, isPreferred,
         // The missed write should be close to the read, but not overlap it.
         { $0.staleBy < 2_000_000_000 }, { $0.staleBy > Outcomes.grace.nanoseconds },

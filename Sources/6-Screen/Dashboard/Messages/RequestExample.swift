@@ -43,8 +43,11 @@ public struct RequestExample: Equatable, Sendable {
   let content: MessageContent
   var query: MessageQuery { content.diagram.query }
 
-  public init(_ diagram: MessageDiagram, for occasion: Occasion) {
+  /// Nil if the request has sent no message, and so would show nothing.
+  public init?(_ diagram: MessageDiagram, for occasion: Occasion) {
     (subject, content) = (occasion.subject, MessageContent(diagram))
+    let rows = content.lines.flatMap(\.rows)
+    guard rows.contains(where: { $0.sender != nil && !$0.operations.isEmpty }) else { return nil }
   }
 
   /// The row that says how the request ended.
@@ -54,12 +57,15 @@ public struct RequestExample: Equatable, Sendable {
     guard subject != .writesAtRisk else { return "One write at risk" }
     let client = outcome?.operations.first.flatMap { content.diagram.clients[$0] }
     let kind = client.map { $0.isRead ? "read" : "write" } ?? "request"
+    let first = content.diagram.rows.first {
+      $0.operations.contains { $0 == outcome?.operations.first }
+    }
+    let isPrompt = first.map { outcome!.at - ($0.sentAt ?? $0.at) <= Outcomes.stallAfter } ?? true
     return switch outcome?.harm {
     case .lostWrite: "One lost write"
-    case .stale: "One stale read"
-    case .failed: "One failed \(kind)"
-    case .waiting: "One waiting \(kind)"
-    case nil: "One \(kind) that waited"
+    case .stale where isPrompt: "One stale read"
+    case .failed where isPrompt: "One failed \(kind)"
+    default: "One \(kind) with no answer within \(Outcomes.stallAfter)"
     }
   }
 
