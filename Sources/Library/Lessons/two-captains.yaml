@@ -26,7 +26,7 @@ lesson:
         choices:
           none: lost_writes(step) = 0
           the few in flight: lost_writes(step) > 0 and lost_writes(step) < 50
-          seconds' worth: lost_writes(step) >= 50
+          all until the heal: lost_writes(step) >= 50
       goal:
         a second primary was promoted: promotions(step) >= 1
         the network is healed: reachable(n1, n3)
