@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test(arguments: [
-    (Instrument.ring, "2 Hash ring"), (.gossip, "┊ ● alive"), (.quorum, "W=2"),
+    (Instrument.ring, "2 Hash ring"), (.gossip, "suspects nobody"), (.quorum, "W=2"),
     (.cache, "5 Cache hit ratio"),
   ])
   func lesson_showsItsInstrument(_ instrument: Instrument, _ expected: String) throws {

@@ -13,7 +13,7 @@ import Testing
 
   @Test(arguments: [
     ("who-has-the-key", "Enter 1 +1 Enter K Down K 1 +2 Enter Enter 1 +3", 3),
-    ("pass-it-on", "Enter 1 +3 Enter Enter K +7 Enter Enter 1 +5 Enter Enter 1 +7", 4),
+    ("pass-it-on", "Enter 1 +3 Enter Enter K +10 Enter Enter 1 +5 Enter Enter 1 +7", 4),
     ("three-slots", "Enter 1 +1 2 +1 Enter r +1 w +1 G Enter +1 G Enter +1 r +1", 2),
     ("quorum-is-not-enough", "w +1 r +1 Enter +1 Right r +1 Enter +1", 1),
     ("my-comment-is-gone", "w +1 r +1 Enter Enter + +9", 2),

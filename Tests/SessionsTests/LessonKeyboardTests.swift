@@ -73,10 +73,10 @@ import Testing
     var live = try play("pass-it-on", "^R")
     #expect(live.state.message?.text.contains("first step") == true)
     let start = live.simulation.stateHash
-    live.play("1 Enter U +3 Enter 3 Enter K +7 ^R")
+    live.play("1 Enter U +3 Enter 3 Enter K +10 ^R")
     #expect(try runner(live).stepIndex == 0 && runner(live).stage == .asking)
     #expect(live.simulation.stateHash == start && live.state.messageView == nil)
-    live.play("2 Enter U +3 Enter 2 Enter K +7")
+    live.play("2 Enter U +3 Enter 2 Enter K +10")
     #expect(try runner(live).results.map(\.score?.grade) == [.right, .right])
     #expect(try runner(live).firstScores.mapValues(\.grade) == [0: .wrong, 1: .wrong])
   }

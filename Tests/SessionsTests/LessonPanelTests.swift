@@ -18,6 +18,12 @@ import Testing
     }
   }
 
+  @Test(arguments: [80, 120]) func passItOn_drawsTheTree_ofTheNodeThatWasKilled(width: Int) throws {
+    var screen = try ScriptedScreen(lesson: "pass-it-on", width: width)
+    screen.expect(
+      "n +0 Enter 2 Enter K +10", says: ["How n3's last heartbeat spread", "All 16 knew after"])
+  }
+
   @Test func aLessonOnASetting_endsOnItsDial() throws {
     var live = try LiveDashboard(width: 80, height: 24)
     live.command("lesson pacelc")

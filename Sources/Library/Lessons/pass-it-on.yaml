@@ -38,24 +38,25 @@ lesson:
       diagram: gossip
       act: [{heal: 1}]
     - say: >
-        Three nodes gossip once a second. A node is suspected when its counter hasn't risen for 5s.
-        Kill n3.
-      setup: {nodes: 3, membership: {suspect_after: 5s, dead_after: 3s, confirmers: 0}}
+        Now 16 nodes. Once a second, each gossips to three others at random. A node is suspected when its counter
+        hasn't risen for 5s. Kill n3.
+      setup: {nodes: 16, membership: {suspect_after: 5s, dead_after: 3s, confirmers: 0}}
       predict:
         ask: When is it first suspected?
+        # The step ends 3s later, when all have followed.
         choices:
-          at the first missed heartbeat: time(step) < 3s
-          after 4 to 6 seconds: time(step) >= 3s and time(step) < 7s
-          after 10s, once both agree: time(step) >= 7s
+          at the first missed heartbeat: time(step) < 6s
+          after 4 to 6 seconds: time(step) >= 6s and time(step) < 10s
+          after 10s, once all agree: time(step) >= 10s
       goal:
         n3 is dead: nodes.up(n3) = 0
         it is suspected: faults.detected > 0
-      expect: time(step) >= 3s and time(step) < 7s
+      for: 3s
+      expect: time(step) >= 6s and time(step) < 10s
       hint: n3 is selected. K kills it.
       conclude: >
-        The timeout runs from the last heartbeat that arrived, not from the crash, and is checked once a
-        second. Here, each node times the silence by itself.
-      diagram: gossip
+        n3 told only three nodes its last heartbeat. Each passed it on, so the hops grow only with the logarithm
+        of the cluster's size. Nobody announced the crash: each node times the silence from that heartbeat.
       act: [{kill: n3}]
     - say: >
         Now without heartbeats: each second, a node pings one other, and suspects it if no ack comes.

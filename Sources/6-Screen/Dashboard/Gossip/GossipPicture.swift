@@ -12,6 +12,14 @@ enum GossipPicture {
       && HeartbeatChoice(scene.state, scene.simulation, lesson: scene.lesson) != nil
   }
 
+  /// Whether the narrow panel beside a lesson has the tree instead of the nodes' rows. It does if a node
+  /// can't tell all others itself, so that they have to pass its heartbeat on.
+  static func isOnlyTree(_ scene: Scene, in size: Size) -> Bool {
+    scene.lesson?.instrument == .gossip && size.height >= scene.nodes.count + 4
+      && scene.nodes.count > scene.settings.membership.fanout + 1
+      && HeartbeatChoice(scene.state, scene.simulation, lesson: scene.lesson) != nil
+  }
+
   /// Draws the silences on the left, and the tree on the right.
   static func drawWithTree(_ scene: Scene, _ canvas: inout Canvas) {
     let order = NodesPanel.order(scene)

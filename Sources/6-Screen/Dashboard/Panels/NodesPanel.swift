@@ -78,6 +78,15 @@ enum NodesPanel: Panel {
         hasTree ? GossipPicture.drawWithTree(scene, &$0) : GossipPicture.draw(scene, &$0)
       }
     }
+    if GossipPicture.isOnlyTree(scene, in: canvas.bounds.size) {
+      drawTitle(id.title(in: scene.simulation), note: note(scene, canvas.width), scene, &canvas)
+      let (sentences, rows) = (DetectorText(scene).sentences, scene.nodes.count)
+      return ZoomFrame.draw(scene, sentences: sentences, pictureRows: rows, &canvas) { picture in
+        picture.inside(picture.bounds.inset(left: 1, top: 1, right: 1)) {
+          HeartbeatTree(scene)?.draw(&$0)
+        }
+      }
+    }
     switch form(scene, canvas.bounds.size) {
     case .grid:
       drawTitle("Gossip", note: NodeGridView.note(scene), scene, &canvas)

@@ -53,6 +53,7 @@ struct HeartbeatJob: BackgroundJob {
       .gossip(choice.origin), from: choice.stoppedAt.map { $0 - interval * 2 } ?? now,
       until: (choice.stoppedAt ?? now) + interval * (HeartbeatSpread.maxIntervals + 2))
     return choice.stoppedAt == nil
-      ? MessageReplay(skippingTo: query, of: timeline) : MessageReplay(query, of: timeline)
+      ? MessageReplay(skippingTo: query, of: timeline)
+      : MessageReplay(query, of: timeline, needsWarmUp: true)
   }
 }

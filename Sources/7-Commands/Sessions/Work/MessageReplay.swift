@@ -18,13 +18,13 @@ struct MessageReplay {
   /// A diagram says so once it is `notableLag` behind the clock, and skips ahead at `maxLag`.
   static let (notableLag, maxLag) = (SimDuration.seconds(2), SimDuration.seconds(120))
 
-  init(_ query: MessageQuery, of timeline: Timeline) {
+  /// - Parameter needsWarmUp: Whether the query is useless without its part in a lesson's warm-up.
+  init(_ query: MessageQuery, of timeline: Timeline, needsWarmUp: Bool = false) {
     let checkpoint = timeline.checkpoint(before: query.from)
     var start = checkpoint.simulation
     // A lesson's timeline begins after the warm-up, whose requests may belong to a key's story.
-    if case .key = query.subject, query.from == .zero, start.now > .zero, start.isQuiet,
-      start.actionLog.isEmpty
-    {
+    let isStory = if case .key = query.subject { query.from == .zero } else { false }
+    if isStory || needsWarmUp, query.from < start.now, start.isQuiet, start.actionLog.isEmpty {
       start = (try? Simulation(start.configuration)) ?? start
     }
     recorder = MessageRecorder(start, query)
