@@ -24,6 +24,13 @@ import Testing
       "n +0 Enter 2 Enter K +10", says: ["How n3's last heartbeat spread", "All 16 knew after"])
   }
 
+  @Test(arguments: ["a-tenth-of-the-goods", "old-prices", "empty-shelf"], [(80, 24), (120, 40)])
+  func cacheLesson_drawsABarForEachKey(id: String, size: (Int, Int)) throws {
+    var live = try LiveDashboard(width: size.0, height: size.1)
+    live.command("lesson " + id)
+    #expect(live.text.contains("not cached") && !live.text.contains("long run"), "\(live.text)")
+  }
+
   @Test func aLessonOnASetting_endsOnItsDial() throws {
     var live = try LiveDashboard(width: 80, height: 24)
     live.command("lesson pacelc")

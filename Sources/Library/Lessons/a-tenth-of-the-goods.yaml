@@ -27,8 +27,8 @@ lesson:
       expect: hit_ratio(recent) > 50% and hit_ratio(recent) < 62%
       hint: "- makes the cache smaller."
       conclude: >
-        The misses (the chart's lower band) have grown, but a tenth of the memory still answers {hit_ratio(recent)} of
-        reads. That is under two thirds: each miss evicts the least recently used key (LRU), sometimes a hot one.
+        A tenth of the memory still answers {hit_ratio(recent)} of reads, because the tallest bars stay cached. That
+        is under two thirds: each miss evicts the least recently used key (LRU), sometimes one of the top 100.
       act: [{set: cache.capacity 100}]
     - say: >
         The top 200 products get just over three quarters of the reads. Double the cache.

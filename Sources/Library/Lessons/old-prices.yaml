@@ -24,7 +24,8 @@ lesson:
       hint: + raises the TTL.
       conclude: >
         Now {stale_share(recent)} of reads are stale, while the dashboard shows a hit ratio of
-        {hit_ratio(recent)}. A hit means that a value was there, not that it was fresh.
+        {hit_ratio(recent)}. Each key is stale from its next bid on. A hit means that a value was there, not that
+        it was fresh.
       act: [{set: cache.ttl 60s}]
     - say: >
         Now every write removes its key from the cache (invalidation). Of 600 req/s, 30 are writes. Raise the

@@ -83,6 +83,13 @@ enum CachePanel: Panel {
       return drawTitle(title, note: .longest(ratios.figures, within: room), scene, &canvas)
     }
     var rows = canvas.inside(body.inset(left: -1)) { ratios.draw(&$0) }
+    if KeyBars.isWanted(scene), body.height - rows >= 6 {
+      // The chart gives way to the keys, unless there is room for both.
+      let free = body.inset(left: -1, top: rows + 1)
+      let keys = free.inset(bottom: free.height >= 13 ? free.height * 2 / 5 + 1 : 0)
+      canvas.inside(keys) { KeyBars(scene, width: $0.width).draw(&$0) }
+      rows += keys.height + 2
+    }
     guard body.height - rows >= 2 else {
       return drawTitle(title, note: .longest(ratios.notes, within: room), scene, &canvas)
     }

@@ -4,7 +4,7 @@ import Formatting
 import Plots
 
 /// The large cache panel: the way of the reads from the clients to the database, which keys are cached,
-/// and why reads miss. A tall zoom adds the chart of hits and misses, which a panel has instead of the keys.
+/// and why reads miss. A tall zoom adds the chart of hits and misses, which the dashboard has instead of the keys.
 struct CacheZoom {
   private let scene: Scene
   private let chart: CacheChart
@@ -51,7 +51,8 @@ struct CacheZoom {
       canvas.phraseRight(canvas.width, area.maxY - 1, shown)
       area = area.inset(bottom: 1)
     }
-    let chartRows = !scene.state.isZoomed ? area.height : area.height >= 17 ? area.height / 2 : 0
+    let chartRows =
+      !KeyBars.isWanted(scene) ? area.height : area.height >= 17 ? area.height / 2 : 0
     let (keys, history) = area.splitBottom(chartRows)
     if !keys.isEmpty {
       canvas.inside(keys.inset(bottom: chartRows > 0 ? 1 : 0)) {

@@ -17,6 +17,11 @@ struct KeyBars {
     (nil, "not cached", Style(.soft, shade: 7)),
   ]
 
+  /// Whether the cache panel is zoomed, or a lesson teaches with it and has keys to compare.
+  static func isWanted(_ scene: Scene) -> Bool {
+    scene.state.isZoomed || scene.isInSpotlight(.cache) && scene.simulation.workloadKeys > 1
+  }
+
   init(_ scene: Scene, width: Int) {
     let (simulation, memo) = (scene.simulation, scene.pictures.keys)
     let location = scene.selectedHost?.location ?? 0
