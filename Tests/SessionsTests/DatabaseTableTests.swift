@@ -140,6 +140,10 @@ import Testing
     }
     try #require(rows.count == 2, "\(text)")
     #expect(rows[0][0] == lost && lost > 50 && rows[1][0] == 0, "\(text)")
+    // The panels above the two rows are those of the replay.
+    #expect(!text.contains(/[1-9][\d,]*\+? writes lost/), "\(text)")
+    #expect(
+      text.contains("Replayed with synchronous_mode") && !text.contains("only here"), "\(text)")
     #expect(rows[1][1] > rows[0][1] + lost / 2 && rows[1][1] <= sent + sent / 10, "\(text)")
     screen.expect(
       "Enter 1 Enter P Enter +30 Enter +0", says: [DatabaseRow.title, "linearizable reads"],

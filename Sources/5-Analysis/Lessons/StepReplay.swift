@@ -14,7 +14,9 @@ public struct StepReplay {
   private(set) var reachesGoals = false
   /// What became of the learner's appends. A remedy has its verdict instead.
   public private(set) var items: ItemsLeft?
-  /// The writes of the latest partition, at the moment at which the learner's run ended.
+  /// The replay at the moment at which the learner's run ended. Nil for a remedy.
+  public private(set) var counterpart: Simulation?
+  /// The writes of the latest partition, at that moment.
   public private(set) var writes: WriteTotals?
 
   /// How long after the step's end the effects of its actions are awaited.
@@ -46,6 +48,7 @@ public struct StepReplay {
     }
     if goals.isEmpty {
       replay.run(until: end.now)
+      counterpart = replay.simulation
       writes = replay.simulation.faults.last(where: \.action.isPartition)
         .flatMap(replay.simulation.writes(sentDuring:))
     }

@@ -286,6 +286,11 @@ extension LessonRunner {
   /// Whether the step has a named database's own screen, because it asks for no other picture.
   var showsDatabase: Bool { database != nil && instrument == nil && !showsSystem }
 
+  /// The replay that a database's screen draws instead of the learner's run, because the conclusion is about it.
+  var picturedReplay: StepReplay? {
+    showsDatabase && step?.asksAboutReplay == true ? replays.first : nil
+  }
+
   /// Whether the learner grows a system or watches their design run, and the step names no picture.
   var showsSystem: Bool {
     lesson.isGrowth || step?.design != nil && step?.instrument == nil && stage != .asking

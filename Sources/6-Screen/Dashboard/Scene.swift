@@ -77,6 +77,10 @@ public final class Scene {
   public private(set) lazy var explanation = Explanation(simulation, diagnosis, whatIfs: whatIfs)
   private let whatIfs: WhatIfs?
   private let measuredWrites: WriteComparison?
+  /// The scene of a lesson's `picturedReplay`.
+  private(set) lazy var replayed: Scene? = {
+    lesson?.picturedReplay?.counterpart.map { Scene($0, state, status: status, lesson: lesson) }
+  }()
   /// The totals of a partition that tests a choice about writes.
   private(set) lazy var writeComparison: WriteComparison? =
     counterfactuals.comparedPartition(in: simulation).flatMap(simulation.writes(sentDuring:)).map {

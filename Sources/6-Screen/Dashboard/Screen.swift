@@ -76,7 +76,9 @@ public enum Screen {
         default: PanelCatalog.panel(tile.panel)
         }
       canvas.clickable(tile.frame, .panel(tile.panel))
-      scene.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { panel.draw(scene, &$0) }
+      // The cost panel compares the learner's run with its replay.
+      let shown = tile.panel == .cost ? scene : scene.replayed ?? scene
+      shown.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { panel.draw(shown, &$0) }
     }
     guard !layout.example.isEmpty else { return }
     canvas.inside(layout.example) { room in

@@ -61,5 +61,6 @@ lesson:
       hint: P, then Enter.
       conclude: >
         {lost_writes} writes are lost. Alone, n1 is no majority, so it acknowledges nothing. Any two majorities
-        share a node, so the new leader has every acknowledged write.
+        share a node, so the new leader has every acknowledged write. Some requests wait in the west,
+        because etcd's client also uses n1.
       act: [{partition: data-center east}]

@@ -63,6 +63,8 @@ struct CostRows {
         extent == .small ? [.keys] : [], Array((causes + remarks).dropFirst()),
         Array(actions.dropFirst()), [.keys],
       ]
+    // The causes are those of the learner's run, which the other panels don't show.
+    if scene.lesson?.picturedReplay != nil { claims = [] }
     if let writes {
       // After the heal, the price stands where Why did. A lesson has its own words.
       let hasWhy = reasons.count > 0 && !scene.isInLesson

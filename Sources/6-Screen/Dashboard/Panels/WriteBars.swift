@@ -33,7 +33,10 @@ struct WriteBars {
     guard !scene.isInLesson else {
       // Any other run than the step's own replay could give an answer away.
       guard let replay = scene.lesson?.replays.first, replay.writes != nil else { return nil }
-      rows = [own, Row(name: replay.name, totals: replay.writes, mark: .soft("replayed"))]
+      rows = [
+        Row(name: own.name, totals: own.totals, mark: .soft("your run")),
+        Row(name: replay.name, totals: replay.writes, mark: .soft("replayed")),
+      ]
       return
     }
     let other = choice.opposite(of: scene.settings)!

@@ -15,7 +15,9 @@ enum RingPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard !scene.showsLeaderPicture else {
       let picture = LeaderPicture(scene, canvas.glyphs)
-      let title = "Replication" + picture.subtitle
+      let title =
+        scene.lesson?.picturedReplay.map { "Replayed with " + $0.name }
+        ?? "Replication" + picture.subtitle
       let caption = picture.caption(width: canvas.width - title.columns - 10)
       drawTitle(title, note: caption, scene, &canvas)
       return picture.draw(&canvas)
