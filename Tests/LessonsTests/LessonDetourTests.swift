@@ -78,7 +78,10 @@ import Testing
   }
 
   @Test func subject_staysTheSame_fromStepToStep() throws {
-    for (id, title) in [("the-letter-can-wait", "The queue"), ("paid-twice", "The payments")] {
+    for (id, title) in [
+      ("the-letter-can-wait", "The queue"), ("paid-twice", "The payments"),
+      ("the-knee", "The server"),
+    ] {
       let steps = try #require(try Catalog.builtIn(id)?.lesson).steps
       #expect(steps.map { LessonSubject.of($0)?.title } == [title, title])
     }

@@ -153,7 +153,13 @@ extension Lesson.Step {
     if isPlayedByOffers, let drop = changes.drops.first(where: { !asked.contains($0) }) {
       return .did(drop)
     }
-    let paths = asked.compactMap { if case .set(let path, _) = $0 { path } else { nil } }
+    let paths = asked.compactMap { action -> String? in
+      if case .set(let path, _) = action {
+        path
+      } else {
+        action.verb == .ramp ? "workload.rate" : nil
+      }
+    }
     for change in changes.settings {
       guard case .set(let path, _) = change else { continue }
       if path != control?.path, !paths.contains(path) { return .did(change) }

@@ -10,7 +10,10 @@ public struct LessonSubject: Sendable {
     /// Whether the value is shown per second rather than as a running total.
     public let isRate: Bool
 
-    public var metric: Metric { .measured(name: name, of: .part(nil, .run)) }
+    /// A median of the whole run would hardly follow the load.
+    public var metric: Metric {
+      .measured(name: name, of: .part(nil, name == "p50" ? .recent : .run))
+    }
   }
   public let title: String
   /// The values to show, at most three.
@@ -36,6 +39,7 @@ public struct LessonSubject: Sendable {
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
+    if named.contains("nodes.queue") { return server }
     func tier(_ name: String) -> Substring { name.prefix { $0 != "." } }
     let tiers = named.filter { $0.contains(".") }.map(tier)
     return all.first { named.contains($0.mainName) }
@@ -43,6 +47,14 @@ public struct LessonSubject: Sendable {
   }
 
   private var mainName: String { values[main].name }
+
+  /// The subject of a step that is about the queue of a database node.
+  private static let server = LessonSubject(
+    "The server",
+    [
+      ("req/s", "succeeded", true), ("queued", "nodes.queue", false),
+      ("median latency, last 3s", "p50", false),
+    ], main: 2)
 
   static let all = [
     LessonSubject(

@@ -24,6 +24,8 @@ struct Layout: Equatable {
     /// Whether the lesson is about servers other than the storage nodes. If so, the screen shows
     /// those servers instead of the storage panels.
     var hasSubject = false
+    /// Whether the chart of a lesson's subject takes the place of the clients and their cluster.
+    var hasSubjectChart = false
     /// Whether the cluster is small enough to draw the reachability matrix, which has a cell for
     /// each pair of nodes.
     var hasMatrix = true
@@ -66,6 +68,7 @@ struct Layout: Equatable {
         hasCachePanel: CachePanel.hasContent(simulation),
         hasHitRatios: CachePanel.showsHitRatios(simulation), hasWebTier: simulation.hasWebTier,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
+        hasSubjectChart: lesson?.trace.subject != nil,
         hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
         showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
         isDesigning: DesignPicture.hidesCluster(lesson),
@@ -261,6 +264,7 @@ struct Layout: Equatable {
     }
     let taught = content.instrument ?? (content.hasWebTier ? .path : .nodes)
     if !content.hasClients, !isWide || content.instrument != nil { return [(taught, area)] }
+    if content.hasSubjectChart, taught == .cluster { return [(.clients, area)] }
     let least = taught == .cluster && area.height >= 21 ? 6 : 4
     let (clients, rest) = area.splitTop(area.height >= 32 ? 9 : area.height >= 26 ? 6 : least)
     if !isWide { return [(.clients, clients), (taught, rest)] }

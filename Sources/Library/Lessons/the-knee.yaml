@@ -8,7 +8,7 @@ observe: {verdict: false}
 network: {local: 0ms, local_jitter: constant 0ms}
 host: {workers: 1, queue: 20000, coordinators: 20000, read_service: exponential 1ms}
 client: {timeout: 10s}
-workload: {rate: 186, read_share: 100%, keys: 200}
+workload: {rate: 196, read_share: 100%, keys: 200}
 lesson:
   title: Why not run at 90%?
   topic: "Latency, throughput"
@@ -16,18 +16,39 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A server needs 1ms per request on average, and is 19% busy. With random arrivals and service times,
-        latency grows like 1/(1-utilization). Raise the load to 930 req/s: 93% busy.
-      control: {req/s: workload.rate 186 930}
+        A server with one worker needs 1ms per request on average, so it can serve 1,000 req/s. Requests arrive at
+        random. Raise the load steadily, from 196 to 980 req/s: from 20% to 98% utilization.
+      offer: {raise the load: ramp 980 20s}
       predict:
-        ask: It still keeps up. What is the median latency?
-        number: {metric: p50(step), tolerance: 5ms, max: 60ms}
+        ask: Five times the load. And the median latency?
+        choices:
+          the same, as it keeps up: p50(recent) < 2ms
+          about five times: p50(recent) >= 2ms and p50(recent) < 8ms
+          ten times or more: p50(recent) >= 8ms
       goal:
-        the load is 930 req/s: settings.workload.rate >= 930
-      for: 20s
-      expect: p50(step) > 4ms
-      hint: + raises the load.
+        "the load is 980 req/s; {nodes.queue} queued": settings.workload.rate >= 980
+      for: 4s
+      expect: p50(recent) >= 10ms
+      hint: 1 raises the load.
       conclude: >
-        The median is {p50(step)}, nearly all of it queueing. The load rose fivefold, but the idle time shrank
-        from 81% to 7%, so the formula expects about 12 times the earlier latency. Leave headroom.
-      act: [{set: workload.rate 930}]
+        The curve is flat, and then bends upward: the knee. The median is {p50(recent)}, nearly all of it queueing.
+        Latency grows like 1/(1-utilization), and the idle time has shrunk from 80% to 2%.
+      act: [{ramp: 980 20s}]
+    - say: >
+        Keep the load, and give the server a second worker, which halves its utilization.
+      control: {workers: host.workers 1 2}
+      predict:
+        ask: What happens to the median latency?
+        choices:
+          it halves: p50(recent) >= 3ms
+          it falls to a tenth or less: p50(recent) < 3ms
+      goal:
+        two workers: settings.host.workers = 2
+        "the load is still 980 req/s; {nodes.queue} queued": settings.workload.rate >= 980
+      for: 6s
+      expect: p50(recent) < 1500us
+      hint: + adds the worker.
+      conclude: >
+        The median is {p50(recent)}. No request is served any faster, but hardly any has to queue.
+        That is what headroom buys.
+      act: [{set: host.workers 2}]

@@ -18,7 +18,7 @@ review:
       keywords: [queueing, load, saturation]
       takeaway: Near full utilization, latency is nearly all queueing.
       advice: "Leave headroom: plan for 60 to 70% utilization at peak."
-      try: B send a burst. How long does the queue last?
+      try: B send a burst. How many get no answer within 1s?
     one-in-a-hundred:
       term: Tail latency, p99
       keywords: [percentile, fan-out, hedged request]
