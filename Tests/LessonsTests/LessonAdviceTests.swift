@@ -134,6 +134,15 @@ import Testing
     #expect(try status(of: clean, in: lesson, "", "remove n1, +5").holdsNow)
   }
 
+  @Test func pageWithoutProducts_failsOnlyIfItWasAlreadyWaiting() throws {
+    let script = "kill n7, +8, set workload.fan_out 2, "
+    let counts = try ["+2", "+12"].map { wait in
+      try status(of: "queries.failed = 0 and queries = 0", in: "one-department", "", script + wait)
+        .clauses.map(\.measured)
+    }
+    #expect(counts[0][0] == counts[1][0] && counts[0][1] != counts[1][1], "\(counts)")
+  }
+
   /// A node of weight 3 among eight of weight 1 should own about 3/11 of the ring.
   @Test func largerNode_ownsMoreOfTheRing() throws {
     let share = try status(

@@ -40,7 +40,7 @@ import Testing
   }
 
   /// If the goals name a server, acting on another server of the same kind is a detour.
-  @Test(arguments: [("the-wrong-neighbour", "n8", "n7"), ("one-department", "n3", "n4")])
+  @Test(arguments: [("the-wrong-neighbour", "n8", "n7"), ("one-department", "n3", "n7")])
   func wrongServer_isADetour(_ id: String, _ wrong: String, _ expected: String) throws {
     let scenario = try #require(try Catalog.builtIn(id))
     let step = try #require(scenario.lesson).steps[0]

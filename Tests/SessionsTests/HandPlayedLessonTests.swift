@@ -22,6 +22,7 @@ import Testing
     ("yesterdays-price", "Enter w +1 r +1 Enter 4 +1 r +2", 2),
     ("the-old-address", "Enter r +2 Enter Enter", 2), ("rumours", "Enter 1 +10", 1),
     ("three-cities", "Enter 1 +1 2 +1 3 +1 Enter Enter", 2),
+    ("one-department", "Enter K +9 Enter - +10", 2),
     ("the-knee", "Enter 1 +40 Enter Enter + +8", 2),
     ("by-author", "Enter + +7 Enter Enter - +10", 2),
   ])

@@ -16,7 +16,7 @@ review:
       keywords: [functional partitioning, database per service]
       takeaway: A page that needs three databases fails when any of them does.
       advice: If one part is missing, still show the rest of the page.
-      try: K restart one of the two. How soon do pages load again?
+      try: K restart one of the two. How soon are products served again?
       select: killed
   statements:
     - pro: Each database gets only its own part of the traffic.

@@ -13,6 +13,9 @@ enum ClusterPanel: Panel {
     if let board = Whiteboard(scene.lesson) { return board.draw(&canvas) }
     if let draft = DesignPicture(scene) { return draft.draw(scene, &canvas) }
     drawTitle("Cluster", note: .longest(notes(scene), within: canvas.width - 15), scene, &canvas)
+    if let page = PagePicture(scene), canvas.height > PagePicture.rows {
+      return canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 1)) { page.draw(&$0) }
+    }
     let hosts = frontServers(scene) + scene.nodes.filter { $0.state != .left }
     let nameWidth = hosts.reduce(2) { max($0, min(8, $1.name.columns)) }
     let findings = findings(scene)
