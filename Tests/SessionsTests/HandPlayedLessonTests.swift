@@ -24,6 +24,7 @@ import Testing
     ("three-cities", "Enter 1 +1 2 +1 3 +1 Enter Enter", 2),
     ("one-department", "Enter K +9 Enter - +10", 2),
     ("the-knee", "Enter 1 +40 Enter Enter + +8", 2),
+    ("restart-at-noon", "Enter K +3 K +5 Enter Enter 1 +10", 2),
     ("by-author", "Enter + +7 Enter Enter - +10", 2),
   ])
   func lesson_needsNoCommand(id: String, keys: String, steps: Int) throws {

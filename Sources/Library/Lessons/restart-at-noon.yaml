@@ -28,31 +28,24 @@ lesson:
       hint: K kills n1. Wait three seconds, and K restarts it.
       conclude: >
         Clients kept using n1 until they noticed. Writes like this one timed out, and their clients can't know
-        whether they were applied. So drain a node before you stop it: send it nothing new, and let it finish.
+        whether they were applied.
       diagram: failure
       act: [{kill: n1}, {at: 3s, restart: n1}]
     - say: >
-        A crash leaves no time to drain. n2 has crashed, unnoticed. The client now retries on another node
-        after 400ms, and gives up after 1s. It tries n2 first. Leave ▸ on the client, and write.
-      # The client doesn't notice the crash, however long the learner takes.
-      setup:
-        cluster: {nodes: {shop: 3}}
-        storage: {hints: false}
-        client: {retries: 1, down_after: 600s}
-        workload: {rate: 0}
-      actions: [{at: 1s, kill: n2}]
-      show: messages
+        The same cluster again. This time, drain n1 before it stops: it gets nothing new, and finishes what it has.
+      setup: {}
+      offer: {drain n1: remove n1}
       predict:
-        ask: What happens to this write?
+        ask: How many writes time out now?
         choices:
-          it times out: unknown(step) > 0
-          it succeeds, but slowly: unknown(step) = 0 and writes.p99(step) >= 100ms
-          it succeeds as fast as ever: unknown(step) = 0 and writes.p99(step) < 100ms
+          none: unknown(step) = 0
+          fewer, but some: unknown(step) > 0
       goal:
-        a write that went to n2 has finished: retries(step) > 0 and writes.p99(step) >= 400ms
+        "n1 has stopped; {unknown(step)} writes timed out": nodes.up = 3 and faults.active = 0
+      for: 3s
       expect: unknown(step) = 0 and failed(step) = 0
-      hint: w writes. If the write went to a live node, write again.
+      hint: 1 drains n1.
       conclude: >
-        The client waited 400ms for n2, and its retry succeeded on another node. But it can't know whether n2
-        applied the write. So a retried write may be applied twice, unless it carries an idempotency key.
-      act: [{write: x}]
+        Clients stopped using n1 before it stopped, so none had to find out by a timeout. Here, n1 has left for
+        good. A deploy restarts it, waits until it serves, and only then drains the next node.
+      act: [{remove: n1}]

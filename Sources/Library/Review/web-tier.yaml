@@ -24,8 +24,8 @@ review:
       keywords: [rolling update, deployment, zero downtime, canary, graceful shutdown]
       takeaway: Restart one node at a time, and drain it first, so that nobody notices.
       advice: A crash can't be drained. Retries turn its errors into slower writes.
-      try: K restart n2, and write. Are any writes still slow?
-      select: killed
+      try: K kill n2 without draining it. How many writes time out?
+      select: n2
   statements:
     - pro: "Stateless: a web server dies, and nobody has to log in again."
       id: stateless-web-server
