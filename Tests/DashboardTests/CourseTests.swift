@@ -228,6 +228,17 @@ import TextSearch
     #expect(course.next(after: played[played.count - 1], on: id) == .results(path))
   }
 
+  @Test func path_thatWasFinishedBeforeItGrew_staysFinished_butNoOtherDoes() throws {
+    var lessons = Self.lessons
+    for index in lessons.indices where !["old-prices", "empty-shelf"].contains(lessons[index].id) {
+      lessons[index].stepsDone = lessons[index].steps
+    }
+    let course = Course(lessons)
+    let instruments = try #require(course.section(ofPath: "instruments")).lessons
+    #expect(instruments.count == 12 && instruments.areDone)
+    #expect(course.section(ofPath: "interview")?.lessons.areDone == false)
+  }
+
   @Test func twoKeys_startTheFirstCAPLesson() {
     var bench = ReducerBench()
     bench.context = ReducerContext(size: Size(width: 80, height: 24), lessons: Self.lessons)

@@ -14,11 +14,14 @@ review:
     nobody-noticed: Hints brought those nodes up to date. What if there are none?
     what-nobody-reads: A cache spares the quorum most reads. Which keys does it keep?
     three-slots: That was three keys. How large must a real cache be?
-    a-tenth-of-the-goods: That was the last of the four instruments.
+    a-tenth-of-the-goods: Those keys never changed. How long may a cache keep one that does?
+    old-prices: A warm cache spares the database. What if it is suddenly cold?
+    empty-shelf: That was the last of the four instruments.
+  added: [old-prices, empty-shelf]
   summary:
     - >
       The ring says where a key lives, gossip says which of those nodes seem alive, and the quorum says how
       many of them must answer.
     - >
       A cache answers without asking any of them. Its hit ratio says how often, but not whether the answer
-      was fresh.
+      was fresh, or whether the database could do without it.

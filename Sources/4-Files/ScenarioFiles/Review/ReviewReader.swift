@@ -23,6 +23,7 @@ struct ReviewReader {
       Field(
         "tour", .anyOf([.list(.text), .map(.text)]),
         "the lessons in order, as a list or as `lesson: sentence that introduces the next lesson`"),
+      Field("added", .list(.text), "the lessons of the tour without which it counts as finished"),
       Field("summary", .list(.text), "the paragraphs shown at the end of the learning path"),
       Field("statements", .list(.record(statementFields)), "claims to test by experiment"),
       Field(
@@ -108,6 +109,7 @@ struct ReviewReader {
     topic.path = try fields["path"]?.name("a path")
     topic.tour = try fields["tour"].map(tour) ?? []
     topic.lessons = try fields["lessons"]?.mapping(example: "my-lesson").map(card) ?? []
+    topic.additions = try lines(fields, "added")
     topic.summary = try lines(fields, "summary", limit: 600)
     for node in try fields["statements"]?.list(limit: 64) ?? [] {
       topic.statements.append(try statement(node, after: topic.statements))

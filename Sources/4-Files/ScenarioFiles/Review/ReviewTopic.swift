@@ -19,6 +19,8 @@ public struct ReviewTopic: Equatable, Sendable {
   /// If this topic is a tour of other topics, these are the lessons on the tour. The menu then
   /// lists them instead of `lessons`.
   public internal(set) var tour: [Stop] = []
+  /// The lessons that joined the tour after its release. Whoever has finished the others has finished it.
+  public internal(set) var additions: [String] = []
   /// The paragraphs shown at the end of the learning path, below the learner's results.
   public internal(set) var summary: [String] = []
   public internal(set) var statements: [Statement] = []

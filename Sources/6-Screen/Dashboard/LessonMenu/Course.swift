@@ -96,7 +96,11 @@ public struct Course: Sendable {
   static func lessons(of topic: ReviewTopic, among lessons: [LessonEntry]) -> [LessonEntry] {
     topic.tour.isEmpty
       ? lessons.filter { $0.topic == topic.name }
-      : topic.tour.compactMap { stop in lessons.first { $0.isNamed(stop.lesson) } }
+      : topic.tour.compactMap { stop in
+        var entry = lessons.first { $0.isNamed(stop.lesson) }
+        entry?.isAddition = topic.additions.contains(stop.lesson)
+        return entry
+      }
   }
 
   func section(ofPath id: String) -> Section? { sections.first { $0.topic.path == id } }

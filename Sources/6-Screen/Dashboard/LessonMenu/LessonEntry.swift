@@ -32,6 +32,8 @@ public struct LessonEntry: Equatable, Sendable {
   /// Whether the learner must diagnose the fault unaided.
   public var isDrill = false
   var isGrowth = false
+  /// Whether it is one of the `additions` of the path that lists this entry.
+  var isAddition = false
   /// The lesson's file, if it lies in a folder from the command line, where its ID doesn't find it.
   public var coursePath: String?
   /// Whether this entry starts an on-call exercise. The exercise is different every time, so it
@@ -172,7 +174,8 @@ extension [LessonEntry] {
   var progress: (done: Int, count: Int) {
     let lessons = filter { !$0.isOnCallShift }
     let done = lessons.count(where: \.isDone)
-    let isFinished = done > 0 && lessons.allSatisfy { $0.isDone || $0.card?.isOptional == true }
+    let isFinished =
+      done > 0 && lessons.allSatisfy { $0.isDone || $0.isAddition || $0.card?.isOptional == true }
     return (done, isFinished ? done : lessons.count)
   }
 }
