@@ -290,7 +290,8 @@ import TextSearch
   @Test(arguments: [40, 24]) func aClick_findsWhatItPointsAt(_ height: Int) throws {
     let course = Self.course
     let cache = try #require(course.sections.first { $0.topic.name == "Cache" })
-    #expect(try row("My own cluster", height: height).map(course.row) == .userCluster)
+    let more = try #require(try row("More", height: height))
+    #expect(try row("My own cluster", from: more, height: height).map(course.row) == .userCluster)
     let near = try #require(course.sections.first { $0.topic.name == "Availability" })
     let found = try #require(try row("DNS  ", from: near.first, height: height))
     #expect(course.sections[course.sectionIndex(of: found)].topic.name == "DNS")

@@ -291,15 +291,20 @@ import Testing
     #expect(live.text.contains("Suspend"), "\(live.text)")
   }
 
-  @Test func lessonMenu_foldsTheTopics_andCountsOnlyLessons() throws {
+  @Test func lessonMenu_foldsAllButThreePaths_andCountsOnlyLessons() throws {
     var live = try LiveDashboard("default", Self.light)
     live.play("t")
-    #expect(live.text.contains("Textbook figures") && !live.text.contains("Load balancer"))
+    let entries = live.text.split(separator: "\n").compactMap {
+      $0.firstMatch(of: /^ +(\w.*?)  .*│/)?.1
+    }
+    #expect(entries == ["CAP theorem", "The four instruments", "Interview next week", "More"])
     live.play("Tab Tab Tab")
+    #expect(live.text.contains("Textbook figures") && live.text.contains("My own cluster"))
+    live.play("Enter")
     let count = try #require(live.text.firstMatch(of: /On call: 0 of (\d+) lessons/)).1
     #expect(live.text.firstMatch(of: /On call +0\/(\d+)/)?.1 == count, "\(live.text)")
-    live.play("End Enter")
-    #expect(location(live).suffix(2) == ["Learn", "Topics"])
+    live.play("Esc End Enter")
+    #expect(location(live).suffix(2) == ["Learn", "More"])
   }
 
   private func start(_ name: String) throws -> DashboardSession {

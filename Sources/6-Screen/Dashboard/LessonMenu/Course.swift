@@ -43,8 +43,8 @@ public struct Course: Sendable {
   }
 
   private(set) var sections: [Section] = []
-  /// The number of sections on which the menu opens: the learning paths, the learner's misses, the
-  /// figures, the user's own cluster, and the list of topics. The sections of the topics follow them.
+  /// The number of sections on which the menu opens: the main learning paths, the user's own, the
+  /// learner's misses, and "More", whose rows lead to the sections that follow it.
   private(set) var frontCount = 0
   let lessons: [LessonEntry]
   /// All topics, including those that have only glossary terms and therefore no section in the
@@ -59,17 +59,22 @@ public struct Course: Sendable {
     }
     let subjects =
       topics.filter { $0.path == nil } + unlisted.map { ReviewTopic(name: $0, about: "") }
-    let contents = subjects.map(self.contents(of:)).filter { !$0.rows.isEmpty }
-    for path in topics where path.path != nil { add(self.contents(of: path)) }
+    let paths = topics.filter { $0.path != nil }
+    let side = Catalog.review.filter { $0.path.map(Self.mainPaths.contains) == false }
+    func filled(_ topics: [ReviewTopic]) -> [Contents] {
+      topics.map(contents(of:)).filter { !$0.rows.isEmpty }
+    }
+    let front = filled(paths.filter { !side.contains($0) })
+    let others = filled(side) + [(Self.figuresTopic, [], Catalog.figureNames.map(Row.figure))]
+    let byTopic = filled(subjects)
+    for path in front { add(path) }
     add(
-      (Self.missesTopic, [], lessons.flatMap { lesson in lesson.misses.map { .miss(lesson, $0) } }))
-    add((Self.figuresTopic, [], Catalog.figureNames.map(Row.figure)))
-    add((Self.userClusterTopic, [], [.userCluster]))
-    let index = ReviewTopic(
-      name: "\(contents.count) topics", about: "Lessons, pros and cons, and interview questions.")
-    add((index, [], contents.map { .topic($0.topic) }))
+      (Self.missesTopic, [], lessons.flatMap { lesson in lesson.misses.map { .miss(lesson, $0) } })
+    )
+    let links = others.map { Row.topic($0.topic) } + [.userCluster]
+    add((Self.moreTopic, [], links + byTopic.map { .topic($0.topic) }))
     frontCount = sections.count
-    for topic in contents { add(topic) }
+    for section in others + byTopic { add(section) }
   }
 
   private typealias Contents = (topic: ReviewTopic, lessons: [LessonEntry], rows: [Row])
@@ -117,8 +122,11 @@ public struct Course: Sendable {
     }
   }
 
-  private static let userClusterTopic = ReviewTopic(
-    name: "My own cluster", about: "What would break your cluster, and what would help?")
+  /// The built-in paths on which the menu opens.
+  private static let mainPaths: Set = ["cap", "instruments", "interview"]
+
+  private static let moreTopic = ReviewTopic(
+    name: "More", about: "Other paths, and all lessons by topic.")
 
   static let missesTopic = ReviewTopic(
     name: "Your misses", about: "A right answer takes a question off this list.")
@@ -126,10 +134,10 @@ public struct Course: Sendable {
   /// The path that also has figures, and a heading for each chapter.
   static let ddiaPath = "ddia"
 
-  private static let figuresTopic = ReviewTopic(
+  static let figuresTopic = ReviewTopic(
     name: "Textbook figures", about: "Each one runs, and you can break it.")
 
-  /// The first row of the topics' own sections.
+  /// The first row of the sections to which "More" leads.
   var firstTopicRow: Int { frontCount > 0 ? sections[frontCount - 1].end : 0 }
 
   var count: Int { sections.last?.end ?? 0 }

@@ -120,7 +120,7 @@ extension Course.Row {
     case .statement(let statement): statement.sentence
     case .question(let question): question.text
     case .term(let term): term.name
-    case .userCluster: "Describe your cluster (five questions)"
+    case .userCluster: "My own cluster, in five questions"
     case .figure(let name): Scenario.figure(name)?.story?.title ?? name
     case .topic(let topic): topic.name
     case .noEntry(let query): "No entry for '\(query)'."
@@ -129,9 +129,11 @@ extension Course.Row {
 
   /// The heading shown above menu entries of this kind within a section. It is empty if this kind
   /// has no heading.
-  fileprivate var heading: String {
+  var heading: String {
     switch self {
-    case .lesson, .results, .userCluster, .term, .figure, .topic, .noEntry: ""
+    case .lesson, .results, .term, .figure, .noEntry: ""
+    case .userCluster, .topic(Course.figuresTopic): "Experiments"
+    case .topic(let topic): topic.path == nil ? "Topics" : "Paths"
     case .miss(let entry, _): entry.title
     case .statement: "Pros, cons and limits"
     case .question: "Interview questions"

@@ -2,8 +2,9 @@ import CellUI
 import Lessons
 import ScenarioFiles
 
-/// The learning menu. It opens on the learning paths and the figures. One entry leads to the topics,
-/// each with its lessons, claims about system design and interview questions. Typing starts a search.
+/// The learning menu. It opens on the main learning paths. One entry leads to the other paths, the figures
+/// and the topics, each with its lessons, claims about system design and interview questions. Typing starts
+/// a search.
 struct LearnMenu: PageDialog {
   let overlay: Overlay
   let state: LearnState
@@ -58,7 +59,7 @@ struct LearnMenu: PageDialog {
     return pane + [
       topic("Tab S-Tab", .helpOnly),
       .typing("a…z", "search", .normal, accepts: \.beginsSearch, action: search),
-      .close(isInTopic ? "all topics" : "back"),
+      .close("back"),
     ]
   }
 
@@ -257,7 +258,7 @@ struct LearnMenu: PageDialog {
 
 extension Overlay {
   fileprivate static func topics(row: Int) -> Overlay {
-    Overlay(.lessons, row: row).named("Topics")
+    Overlay(.lessons, row: row).named("More")
   }
 }
 
@@ -270,8 +271,9 @@ extension AppState {
     let row = course.nextRow(on: learn.path, resuming: learn.lastLeft ?? own?.id)
     overlays = [Overlay(.lessons, row: row)]
     guard row >= course.firstTopicRow else { return }
-    let topic = course.sectionIndex(of: row) - course.frontCount
-    overlays[0].row = course.sections[course.frontCount - 1].first + topic
+    let more = course.sections[course.frontCount - 1]
+    let link = more.rows.firstIndex(of: .topic(course.sections[course.sectionIndex(of: row)].topic))
+    overlays[0].row = more.first + (link ?? 0)
     overlays.append(.topics(row: row))
   }
 

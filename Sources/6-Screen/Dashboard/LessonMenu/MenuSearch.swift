@@ -52,7 +52,7 @@ private struct ShownText: Sendable {
     case .figure(let name):
       titles += [name, Scenario.figure(name)?.source?.text].compactMap(\.self)
     case .results(let path): titles = ["\(path.name) \(row.title)"]
-    case .userCluster: titles.append("My own cluster")
+    case .userCluster: titles.append("Describe your cluster")
     case .statement, .question: (titles, rest) = ([], row.title)
     case .miss, .term, .topic, .noEntry: break
     }

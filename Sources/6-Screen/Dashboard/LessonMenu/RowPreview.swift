@@ -48,7 +48,7 @@ struct RowPreview {
       )
     case .figure(let name)?:
       ("Figure", chosen?.title ?? name, name, [Scenario.figure(name)?.about ?? ""], "run it")
-    case .topic(let topic)?: ("Topic", topic.name, "", [topic.about], "open it")
+    case .topic(let topic)?: (chosen?.heading ?? "", topic.name, "", [topic.about], "open it")
     case .term?, .noEntry?, nil: ("", "", "", [], "")
     }
   }
