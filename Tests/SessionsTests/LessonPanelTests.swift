@@ -31,6 +31,28 @@ import Testing
     #expect(live.text.contains("not cached") && !live.text.contains("long run"), "\(live.text)")
   }
 
+  @Test(arguments: [
+    ("2", "who-has-the-key"), ("3", "pass-it-on"), ("4", "why-quorums-overlap"),
+    ("5", "three-slots"), ("6", "prove-cap"),
+  ])
+  func zoom_offersItsLesson(digit: String, id: String) throws {
+    var live = try LiveDashboard()
+    live.play(digit + " t Enter")
+    #expect(live.session.activeLesson?.id == id && live.state.learn.path != nil)
+  }
+
+  @Test(arguments: [("the-wrong-neighbour", "2"), ("rumours", "3"), ("one-server-more", nil)])
+  func lastLessonOfAnInstrument_endsOnItsZoom(id: String, digit: String?) throws {
+    var live = try LiveDashboard(width: 80, height: 24)
+    live.command("lesson " + id)
+    for _ in try #require(live.session.activeLesson).runner.lesson.steps { live.play("n +0 Enter") }
+    #expect(live.text.firstMatch(of: /(\d) +look inside/).map { String($0.1) } == digit)
+    guard let digit else { return }
+    live.play(digit)
+    #expect(live.state.top == nil && live.state.isZoomed, "\(live.text)")
+    #expect(live.text.contains("\n─ \(digit) "), "\(live.text)")
+  }
+
   @Test func aLessonOnASetting_endsOnItsDial() throws {
     var live = try LiveDashboard(width: 80, height: 24)
     live.command("lesson pacelc")

@@ -61,8 +61,10 @@ struct Layout: Equatable {
   private(set) var example = Rect.zero
 
   init(_ size: Size, _ state: AppState, _ simulation: Simulation, _ lesson: LessonRunner?) {
+    // A finished lesson has nothing more to say, and leaves its room to a zoom.
+    let hasText = lesson.map { $0.stage != .done || !state.isZoomed } ?? false
     self.init(
-      size, focus: state.focus, isZoomed: state.isZoomed, withLesson: lesson != nil,
+      size, focus: state.focus, isZoomed: state.isZoomed, withLesson: hasText,
       Content(
         instrument: lesson?.instrument.map(PanelID.init),
         hasCachePanel: CachePanel.hasContent(simulation),
@@ -310,6 +312,19 @@ extension AppState {
 
 extension Scene {
   func isInSpotlight(_ panel: PanelID) -> Bool { state.isInSpotlight(panel, lesson) }
+
+  /// The one of the four instruments that is zoomed. In some clusters, its panel shows something else.
+  var zoomedInstrument: Instrument? {
+    guard state.isZoomed else { return nil }
+    let isLeaderless = settings.storage.engine == .leaderless
+    return switch state.focus {
+    case .ring where isLeaderless: .ring
+    case .nodes where settings.actsOnGossip: .gossip
+    case .quorum where isLeaderless: .quorum
+    case .cache where settings.cache.enabled || !CachePanel.hasContent(simulation): .cache
+    default: nil
+    }
+  }
 }
 
 extension PanelID {

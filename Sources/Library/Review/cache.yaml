@@ -12,24 +12,28 @@ review:
   lessons:
     three-slots:
       term: Stale set
+      zoom: cache
       keywords: [eviction order, late fill, cache race]
       takeaway: A fill that arrives after the invalidation caches a stale value.
       advice: Keep a TTL even if every write invalidates.
       try: w write the price again. Does the stale value go?
     a-tenth-of-the-goods:
       term: Hit ratio, LRU
+      zoom: cache
       keywords: [hit rate, eviction policy, LFU, FIFO, working set]
       takeaway: A small cache serves most reads, if most clients want the same keys.
       advice: Measure the hit ratio before you buy more memory.
       try: C flush the cache. How soon is it useful again?
     old-prices:
       term: Invalidation
+      zoom: cache
       keywords: [expiry, TTL, stale cache, cache consistency]
       takeaway: A hit means that a value was there, not that it was fresh.
       advice: Invalidate on write, and keep a TTL as a backstop.
       try: C flush the cache. How many reads are stale afterward?
     empty-shelf:
       term: Cold cache
+      zoom: cache
       keywords: [cache warming, cold start, metastable failure]
       takeaway: The database was large enough only because the cache was warm.
       advice: Warm a new cache before it gets traffic, and alert on a falling hit ratio.

@@ -16,18 +16,21 @@ review:
   lessons:
     who-has-the-key:
       term: Preference list
+      zoom: ring
       keywords: [successor, clockwise, key placement]
       takeaway: A key lives on the next N nodes clockwise, so a new token changes the owner of one range.
       advice: Put neighbors on the ring into different racks, because they share their keys.
       try: K kill a node. Which positions lose a replica?
     one-server-more:
       term: Consistent hashing
+      zoom: ring
       keywords: [hash ring, rehashing, modulo]
       takeaway: A new node takes over its arcs, and every other key stays.
       advice: Don't place data by hash modulo the number of nodes.
       try: D remove a node. How many keys move now?
     the-wrong-neighbour:
       term: Virtual nodes
+      zoom: ring
       keywords: [vnodes, token, uneven ring]
       takeaway: Many small arcs spread more evenly than a few large ones.
       advice: Give larger nodes more tokens.

@@ -13,6 +13,7 @@ review:
   lessons:
     pass-it-on:
       term: Indirect probe
+      zoom: gossip
       keywords: [heartbeat counter, SWIM, ping-req]
       takeaway: Each node times the silence itself, and a second path keeps one bad link from causing a suspicion.
       advice: Ask another node before you act on a missed heartbeat.
@@ -20,6 +21,7 @@ review:
       select: n2
     rumours:
       term: Failure detection
+      zoom: gossip
       keywords: [heartbeat, gossip, phi accrual]
       takeaway: Nobody can tell a dead node from a slow network.
       advice: "Choose the timeout by what costs more: a late alarm or a false one."

@@ -14,12 +14,14 @@ review:
   lessons:
     why-quorums-overlap:
       term: Quorum overlap
+      zoom: quorum
       keywords: [R + W > N, stale read]
       takeaway: With R+W > N, a read asks at least one replica that acknowledged the write.
       advice: Where a read must not miss an acknowledged write, use strict majorities and fsync.
       try: r read again. Which replica is in both quorums?
     nobody-noticed:
       term: Quorum
+      zoom: quorum
       keywords: [replica, redundancy, write quorum, Cassandra]
       takeaway: Of three replicas, R=W=2 lets one die. R=W=1 lets two, but can be stale.
       advice: Keep three replicas, and wait for two.

@@ -51,6 +51,7 @@ review:
       try: P partition the network. What happens when it heals?
     what-nobody-reads:
       term: Read repair
+      zoom: quorum
       keywords: [anti-entropy, Merkle tree, repair]
       takeaway: A read repairs its key. What nobody reads stays stale.
       advice: Run anti-entropy repair regularly.

@@ -46,6 +46,9 @@ struct ReviewReader {
         "the host that this key acts on: a name, or `killed` or `slow` for the latest such host"),
       Field("next", .text, "a sentence that introduces the next lesson"),
       Field("database", .text, "the database on whose dashboard the menu offers this lesson first"),
+      Field(
+        "zoom", .choice(["ring", "gossip", "quorum", "cache"]),
+        "the instrument in whose zoom the menu offers this lesson first"),
       Field("optional", .flag, "whoever has finished all other lessons has finished the path"),
     ])
 
@@ -156,6 +159,7 @@ struct ReviewReader {
       target: try (fields["select"]?.line(limit: 200)).map(LessonCard.Target.init),
       next: try fields["next"]?.line(limit: 200),
       database: try fields["database"].map(DatabaseSetup.init)?.id,
+      zoom: try fields.choice("zoom").flatMap(Instrument.init),
       isOptional: try fields["optional"]?.flag() ?? false)
   }
 

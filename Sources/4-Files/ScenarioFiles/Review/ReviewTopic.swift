@@ -88,7 +88,9 @@ public struct LessonCard: Equatable, Sendable {
   public let next: String?
   /// The ID of the database product that the lesson is about.
   public let database: String?
-  /// Whether a path is finished without it. A lesson that joins a released path must be.
+  /// The instrument that the lesson teaches.
+  public let zoom: Instrument?
+  /// Whether every path is finished without it. A new lesson that joins a released path must be.
   public let isOptional: Bool
 }
 

@@ -9,7 +9,8 @@ enum PanelKeys {
       return [.help, .pause(scene, .helpOnly)] + system + [quit.with(.low)]
     }
     guard scene.state.isZoomed else { return [.help] + general(scene) + [quit] }
-    return [.help, .pause(scene, .low)] + DialKeys.rows(scene) + own(scene) + [
+    let lesson = scene.zoomedInstrument == nil ? [] : [ScreenKey(.lessons, "lesson", .low)]
+    return [.help, .pause(scene, .low)] + DialKeys.rows(scene) + own(scene) + lesson + [
       // Enter only applies a preview, so that pressing it once too often does nothing.
       scene.state.home.story == nil ? .note("Enter", "") : .playFigure,
       ScreenKey(.healAll, "heal", .high),

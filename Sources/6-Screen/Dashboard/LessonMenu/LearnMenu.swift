@@ -263,11 +263,18 @@ extension Overlay {
 }
 
 extension AppState {
-  /// Closes other dialogs and opens the lesson menu, with the next lesson to play selected. An
-  /// unfinished lesson about the `database` comes before the others.
-  public mutating func openLessons(_ lessons: [LessonEntry], about database: String? = nil) {
+  /// Closes other dialogs and opens the lesson menu, with the next lesson to play selected. A lesson
+  /// about the `instrument`, or else an unfinished one about the `database`, comes before the others.
+  public mutating func openLessons(
+    _ lessons: [LessonEntry], about database: String? = nil, instrument: Instrument? = nil
+  ) {
     let course = Course(lessons, userTopics: learn.userTopics)
-    let own = lessons.first { database != nil && $0.card?.database == database && !$0.isDone }
+    let taught = course.paths.flatMap(\.lessons).filter {
+      instrument != nil && $0.card?.zoom == instrument
+    }
+    let own =
+      taught.first { !$0.isDone } ?? taught.first
+      ?? lessons.first { database != nil && $0.card?.database == database && !$0.isDone }
     let row = course.nextRow(on: learn.path, resuming: learn.lastLeft ?? own?.id)
     overlays = [Overlay(.lessons, row: row)]
     guard row >= course.firstTopicRow else { return }

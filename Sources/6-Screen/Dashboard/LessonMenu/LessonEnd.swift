@@ -31,6 +31,14 @@ struct LessonEnd: PageDialog {
 
   private var figure: Scenario? { entry.flatMap { Scenario.figure(ofLesson: $0.id) } }
 
+  /// The instrument whose last lesson this is, and the digit that opens its zoom.
+  private var zoom: (instrument: Instrument, key: String)? {
+    guard let instrument = entry?.card?.zoom, let digit = PanelCatalog.digit(PanelID(instrument))
+    else { return nil }
+    if case .lesson(let following, _)? = next, following.card?.zoom == instrument { return nil }
+    return (instrument, "\(digit)")
+  }
+
   private var dialedSetting: String? {
     scene.lesson.flatMap { $0.lesson.isGrowth ? nil : $0.dialedSetting(in: scene.simulation) }
   }
@@ -44,6 +52,7 @@ struct LessonEnd: PageDialog {
       .enter(next == nil ? "all lessons" : "continue") { $0.commands.append(.lesson(.next)) },
       tryNow.map { ScreenKey($0.key, "try it", action: tryOnDashboard) },
       dialedSetting.map { _ in ScreenKey("z", "turn the dial", .helpOnly, action: tryOnDashboard) },
+      zoom.map { ScreenKey($0.key, "zoom", action: tryOnDashboard) },
       figure.map { figure in
         ScreenKey("f", "see the figure", .helpOnly) { $1.commands.append(.open(figure.name)) }
       },
@@ -180,6 +189,9 @@ struct LessonEnd: PageDialog {
       let dial = try? DialSelection(changing: dialedSetting, in: scene.simulation).title
     {
       add("z", "turn the dial: ", dial)
+    }
+    if let zoom {
+      add(zoom.key, "look inside: ", "the \(zoom.instrument) zoom, here or on the dashboard")
     }
     if let title = figure?.story?.title { add("f", "see the figure: ", title) }
     switch next {

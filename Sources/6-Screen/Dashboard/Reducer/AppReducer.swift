@@ -170,7 +170,9 @@ public struct AppReducer {
     case .messages where state.stack[0].messages != nil: state.goHome()
     case .messages: openLikelyMessages()
     case .lessons:
-      state.openLessons(context.lessons, about: hasLesson ? nil : context.status.product)
+      state.openLessons(
+        context.lessons, about: hasLesson ? nil : context.status.product,
+        instrument: scene.isInLesson ? nil : scene.zoomedInstrument)
     case .open: commands.append(.listClusters)
     case .returnToCluster: commands.append(.returnToCluster)
     case .reset: commands.append(.openWith([]))
