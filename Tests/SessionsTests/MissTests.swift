@@ -36,4 +36,41 @@ import Testing
     let cleared = try entry(tryAgain(after: first, with: 3))
     #expect(cleared.misses.map(\.step) == [0] && cleared.predictions == missed.predictions)
   }
+
+  /// Plays the last lesson of the instruments' path. The records of the others have no steps.
+  private func finishPath() throws -> LiveDashboard {
+    var live = try LiveDashboard("sandbox")
+    let path = try #require(Course(LessonStore.entries(.init())).section(ofPath: "instruments"))
+    for lesson in path.lessons.dropLast() {
+      _ = live.session.progress.record(
+        PlayRecord(steps: lesson.steps, isFinished: true), of: .builtIn(id: lesson.id))
+    }
+    live.session.state.learn.path = "instruments"
+    live.session.startLesson("empty-shelf")
+    live.play("9 9 Enter + +9 Enter 2 Enter C +16 Enter n +0 Enter Enter")
+    return live
+  }
+
+  @Test func path_endsWithItsScore_itsMisses_andTheNextPath() throws {
+    var live = try finishPath()
+    for text in ["1 of 3 steps right, 1 wrong, 1 skipped", "your 2 misses", "Interview next week"] {
+      #expect(live.text.contains(text), "\(live.text)")
+    }
+    var next = live
+    next.play("Enter")
+    #expect(next.session.activeLesson?.id == "a-million-people")
+    live.play("r")
+    #expect(live.text.contains("Step 3, skipped"), "\(live.text)")
+    live.play("Enter")
+    let lesson = try #require(live.session.activeLesson)
+    #expect(lesson.id == "empty-shelf" && lesson.runner.stepIndex == 1)
+  }
+
+  @Test func estimate_thatWasSkipped_isNotRight() throws {
+    var live = try LiveDashboard("sandbox")
+    live.session.startLesson("a-million-people")
+    live.play("n Enter")
+    let entries = LessonStore.entries(live.session.progress)
+    #expect(entries.first { $0.id == "a-million-people" }?.outcomes == [0: .skipped])
+  }
 }

@@ -24,7 +24,7 @@ public struct Course: Sendable {
 
   enum Row: Equatable, Sendable {
     case lesson(LessonEntry)
-    /// A row that starts a lesson at the step whose question the learner got wrong.
+    /// A row that starts a lesson at a step that the learner got wrong or skipped.
     case miss(LessonEntry, LessonEntry.Miss)
     /// A row that opens a learning path's cheat sheet.
     case results(ReviewTopic)
@@ -69,7 +69,7 @@ public struct Course: Sendable {
     let byTopic = filled(subjects)
     for path in front { add(path) }
     add(
-      (Self.missesTopic, [], lessons.flatMap { lesson in lesson.misses.map { .miss(lesson, $0) } })
+      (Self.missesTopic, [], lessons.flatMap { lesson in lesson.retries.map { .miss(lesson, $0) } })
     )
     let links = others.map { Row.topic($0.topic) } + [.userCluster]
     add((Self.moreTopic, [], links + byTopic.map { .topic($0.topic) }))
@@ -129,7 +129,7 @@ public struct Course: Sendable {
     name: "More", about: "Other paths, and all lessons by topic.")
 
   static let missesTopic = ReviewTopic(
-    name: "Your misses", about: "A right answer takes a question off this list.")
+    name: "Your misses", about: "Get a step right, and it leaves this list.")
 
   /// The path that also has figures, and a heading for each chapter.
   static let ddiaPath = "ddia"
@@ -168,6 +168,13 @@ public struct Course: Sendable {
   public func lesson(onPath path: String) -> LessonEntry? {
     let lessons = section(ofPath: path)?.lessons
     return lessons?.first { !$0.isDone } ?? lessons?.first
+  }
+
+  /// The first path after this one that isn't finished, beginning again with the first.
+  func path(after id: String?) -> ReviewTopic? {
+    let paths = sections.filter { $0.topic.path != nil }
+    let index = paths.firstIndex { $0.topic.path == id } ?? 0
+    return (paths.dropFirst(index + 1) + paths.prefix(index)).first { !$0.lessons.areDone }?.topic
   }
 
   /// What to show the learner after a lesson is finished.

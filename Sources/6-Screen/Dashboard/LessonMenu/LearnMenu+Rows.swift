@@ -60,9 +60,12 @@ extension LearnMenu {
     let isWide = width >= 76
     switch row {
     case .lesson(let entry):
+      let skipped = entry.stepsSkipped ?? 0
+      let note =
+        skipped > 0 ? "\(skipped) skipped" : entry.minutes > 0 ? "\(entry.minutes) min" : ""
       let title = Line(
-        text: Phrase(entry.title, entry.isDone ? .text : .strong), row: index, isDone: entry.isDone,
-        note: .soft(entry.minutes > 0 ? "\(entry.minutes) min" : ""))
+        text: Phrase(entry.title, entry.isDone ? .text : .strong), row: index,
+        isDone: entry.isDone && skipped == 0, note: .soft(note))
       return [title] + (isWide ? wrapped(entry.about, .soft) : [])
     case .miss, .question, .noEntry: return wrapped(row.title, .text)
     case .results(let path):
@@ -116,7 +119,7 @@ extension Course.Row {
     switch self {
     case .lesson(let entry): entry.title
     case .miss(_, let miss): miss.question
-    case .results: "Cheat sheet, with your results"
+    case .results: "Your score, and a cheat sheet"
     case .statement(let statement): statement.sentence
     case .question(let question): question.text
     case .term(let term): term.name

@@ -245,8 +245,9 @@ struct LearnMenu: PageDialog {
     let (done, count) = section.lessons.progress
     // A long name takes the room of the count, which the heading also shows.
     if count > 0, name.columns <= 23 {
+      let isSolved = done == count && !section.lessons.contains { $0.stepsSkipped ?? 0 > 0 }
       part.phraseRight(
-        part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft))
+        part.width - 2, y, Phrase("\(done)/\(count)", isSolved ? Style(.fresh) : .soft))
     }
     if section.topic == Course.missesTopic {
       part.textRight(part.width - 2, y, "\(section.rows.count)", Style(.stale))

@@ -198,7 +198,7 @@ struct LessonEnd: PageDialog {
     case .lesson(let entry, let why)?:
       add("Enter", "next: ", entry.title)
       if !isBrief { add("", why, "") }
-    case .results(let path)?: add("Enter", "\(path.name): ", "your cheat sheet")
+    case .results(let path)?: add("Enter", "\(path.name): ", "your score and cheat sheet")
     case nil: break
     }
     return rows

@@ -16,6 +16,11 @@ public struct LessonEntry: Equatable, Sendable {
     }
   }
 
+  /// How the learner got through a step. The first answer to its question counts.
+  public enum Outcome: String, CaseIterable, Sendable {
+    case right, close, wrong, skipped
+  }
+
   public var id: String
   public var title: String
   public var topic: String
@@ -26,6 +31,9 @@ public struct LessonEntry: Equatable, Sendable {
   public var stepsDone = 0
   /// How many of the steps that are done the learner has only skipped. Nil if the record doesn't say.
   public var stepsSkipped: Int?
+
+  /// The outcomes of the steps that are done, by step index, as far as the record has them.
+  public var outcomes: [Int: Outcome] = [:]
 
   /// The lesson's summary card, which is shown in the menu and at the end of the lesson.
   public var card: LessonCard?
@@ -51,6 +59,15 @@ public struct LessonEntry: Equatable, Sendable {
   /// The conclusion of the last step, if it needs no measurement.
   var lastConclusion: String?
   public var fields: [ReviewSearch.Field] = []
+
+  /// The steps that are worth another try: the misses, and those that were skipped.
+  var retries: [Miss] {
+    outcomes.keys.sorted().compactMap { step in
+      misses.first { $0.step == step }
+        ?? (outcomes[step] == .skipped
+          ? Miss(step: step, question: "Step \(step + 1), skipped") : nil)
+    }
+  }
 
   /// Whether a learning path means this lesson by `name`. A file's extension may be left out.
   func isNamed(_ name: String) -> Bool { id == name || id == name + ".yaml" }
@@ -167,6 +184,17 @@ public struct PredictionRecord: Equatable, Sendable {
 extension [LessonEntry] {
   /// How many of the lessons are finished, as in "3 of 62 lessons".
   var progressText: String { "\(progress.done) of \(counted(progress.count, "lesson"))" }
+
+  /// Such as `20 of 31 steps right, 4 wrong, 7 skipped`. Nil before the first step.
+  var score: String? {
+    let outcomes = flatMap(\.outcomes.values)
+    guard !outcomes.isEmpty else { return nil }
+    return LessonEntry.Outcome.allCases.compactMap { kind in
+      let count = outcomes.count { $0 == kind }
+      if kind == .right { return "\(count) of \(counted(outcomes.count, "step")) right" }
+      return count > 0 ? "\(count) \(kind.rawValue)" : nil
+    }.joined(separator: ", ")
+  }
 
   /// Whether a summary of these lessons gives nothing away.
   var areDone: Bool { progress.done == progress.count }

@@ -1,4 +1,5 @@
 import CellUI
+import Formatting
 import Lessons
 import ScenarioFiles
 
@@ -10,12 +11,12 @@ extension Overlay {
       })
   }
 
-  /// The page that shows a learning path's takeaways and the predictions that the learner made in its
-  /// lessons.
+  /// The last page of a learning path: the learner's score, the takeaways and the predictions.
   public static func results(_ path: ReviewTopic) -> Overlay {
     Overlay(
-      Kind("cheat sheet: \(path.name)") { overlay, _, lessons in
-        ReadingPage(path, Course.lessons(of: path, among: lessons()), first: overlay.row)
+      Kind("cheat sheet: \(path.name)") { overlay, scene, lessons in
+        let course = overlay.contents(lessons(), scene.state.learn.userTopics).course
+        return ReadingPage(path, in: course, first: overlay.row)
       })
   }
 }
@@ -26,6 +27,10 @@ struct ReadingPage: PageDialog {
   private(set) var note: Phrase = ""
   private var paragraphs: [(text: String, style: Style, mark: Phrase)] = []
   private let lesson: LessonEntry?
+  /// The path to take after this one, once it has no lesson left to play.
+  private var nextPath: ReviewTopic?
+  /// The menu's row of the first step of the path that is worth another try.
+  private var missRow: Int?
   /// The index of the first visible line.
   private let first: Int
 
@@ -36,14 +41,27 @@ struct ReadingPage: PageDialog {
     if let lesson { add("\nRelated lesson: \(lesson.title)", .soft) }
   }
 
-  init(_ path: ReviewTopic, _ lessons: [LessonEntry], first: Int) {
-    subtitle = path.name
+  init(_ path: ReviewTopic, in course: Course, first: Int) {
+    let lessons = Course.lessons(of: path, among: course.lessons).filter { !$0.isOnCallShift }
+    (subtitle, note) = (path.name, .soft(lessons.progressText + " "))
     lesson = lessons.first { !$0.isDone }
+    nextPath = lesson == nil ? course.path(after: path.path) : nil
     self.first = first
-    let all = lessons.flatMap(\.predictions)
-    if !all.isEmpty { note = .soft("predictions: ") + .strong(all.map(\.grade).summary + " ") }
+    missRow = (0..<course.firstTopicRow).first { row in
+      guard case .miss(let entry, _)? = course.row(row) else { return false }
+      return lessons.contains { $0.id == entry.id }
+    }
     add("")
-    for entry in lessons where !entry.isOnCallShift {
+    if let score = lessons.score { add("Your score: \(score).\n", .strong) }
+    if missRow != nil {
+      let count = lessons.flatMap(\.retries).count
+      add("retry your \(counted(count, "miss", "misses"))", mark: .key("r") + "    ")
+    }
+    if let next = lesson.map({ "lesson: " + $0.title }) ?? nextPath.map({ "path: " + $0.name }) {
+      add("next \(next)", mark: .key("Enter"))
+    }
+    add("")
+    for entry in lessons {
       add("\(entry.title) (\(entry.progressText ?? "not played"))", entry.isDone ? .strong : .soft)
       for record in entry.predictions {
         add(record.question, .soft)
@@ -68,8 +86,13 @@ struct ReadingPage: PageDialog {
   var keys: [ScreenKey] {
     [
       .lesson(lesson?.id, "play the lesson", .high),
-      .enter(lesson == nil ? "back" : "play the lesson", .helpOnly) { reducer in
-        if let lesson { reducer.startLesson(lesson.id) }
+      .enter(lesson != nil ? "play the lesson" : nextPath != nil ? "next path" : "back", .helpOnly)
+      {
+        reducer in
+        if let id = lesson?.id ?? nextPath?.path { reducer.startLesson(id) }
+      },
+      ScreenKey("r", "retry the misses", refusal: missRow == nil ? "" : nil) { _, reducer in
+        reducer.state.overlays = [Overlay(.lessons, row: missRow)]
       },
       .rows("scroll"), ScreenKey(.copyScreen, "screenshot"), .close("back"),
     ]

@@ -183,6 +183,16 @@ package struct LessonProgress {
     entry.stepsDone = stepsDone(of: id, outOf: entry.steps)
     let records = (0..<entry.stepsDone).compactMap { stepRecords[id]?[$0] }
     entry.stepsSkipped = records.count == entry.stepsDone ? records.count(where: \.isSkipped) : nil
+    for step in 0..<entry.stepsDone {
+      entry.outcomes[step] =
+        switch (stepRecords[id]?[step]?.isSkipped, predictions[id]?[step]?.grade) {
+        case (true, _): .skipped
+        case (_, .wrong): .wrong
+        case (_, .close): .close
+        case (_, .right), (false, nil): .right
+        default: nil
+        }
+    }
     let answers = predictions[id]?.sorted { $0.key < $1.key } ?? []
     entry.predictions = answers.map(\.value)
     entry.misses = answers.filter { step, record in

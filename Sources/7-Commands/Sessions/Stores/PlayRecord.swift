@@ -43,7 +43,8 @@ extension PlayRecord {
     for (step, result) in runner.results.enumerated()
     where result.answers != nil || lesson.skippedSteps.contains(step) {
       stepRecords[step] = StepRecord(
-        isSkipped: result.answers == nil, answers: result.answers ?? [])
+        isSkipped: result.answers == nil || result.score?.answer == .skipped,
+        answers: result.answers ?? [])
     }
     for (step, score) in runner.firstScores where step < steps {
       guard let grade = score.grade else { continue }
