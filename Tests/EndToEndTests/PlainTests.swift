@@ -13,6 +13,15 @@ struct PlainTests {
     return outcome.output.split(separator: "\n").map(String.init)
   }
 
+  @Test func command_isReadAsAtThePrompt() {
+    let output = Program.shell(
+      """
+      printf 'traffic 1200\\nR=3 W=1\\ntraffic\\nsettings storage.r\\n' | "$CT" --plain
+      """
+    ).output
+    #expect(output.contains(/traffic is 1,?200/) && output.contains("storage.r is 3"), "\(output)")
+  }
+
   @Test func plain_saysWhatHappensAsTimePasses() {
     let output = Self.replies(["kill n3", "", "run 5s", "nodes", "back 4s", "quit", "kill n1"])
     #expect(output.contains("00:00.0 You: kill n3."))

@@ -12,8 +12,7 @@ extension AppReducer {
     context.status.product.flatMap { Product(named: $0, simulation.settings) }
   }
 
-  /// What adds a replica. The action `add replica` also moves the reads, which a lesson may count on.
-  var replicaKind: MachineKind { hasLesson && product == nil ? .replica : simulation.replicaKind }
+  var replicaKind: MachineKind { simulation.replicaKind(inLesson: hasLesson, product: product) }
 
   /// Applies a fault to the current selection. The fault's magnitude is the one chosen in the menu,
   /// or else the default.

@@ -166,4 +166,27 @@ extension Simulation {
   var replicaKind: MachineKind {
     settings.storage.engine == .primaryReplica ? .standby : .replica
   }
+
+  /// The action `add replica` also moves the reads, which a lesson may count on.
+  func replicaKind(inLesson: Bool, product: Product?) -> MachineKind {
+    inLesson && product == nil ? .replica : replicaKind
+  }
+}
+
+extension PlainText {
+  /// Reads a line as the prompt does, and returns it in the syntax of actions, which may still be wrong.
+  public static func actionTexts(
+    _ typed: String, in simulation: Simulation, product: Product?, inLesson: Bool
+  ) throws(SettingError) -> [String] {
+    let replica = simulation.replicaKind(inLesson: inLesson, product: product)
+    switch try TypedCommand(
+      typed, simulation, ActionNames(of: simulation), product: product, replica: replica)
+    {
+    case .text(let text): return [text]
+    case .changes(let changes): return changes.flatMap(\.actions)
+    case .name(let name):
+      throw SettingError(
+        "\(typed) is \(name.text(in: simulation.settings)); add a value to change it")
+    }
+  }
 }

@@ -5,6 +5,7 @@ import FileFormats
 import Formatting
 import Lessons
 import Platform
+import Products
 import ScenarioFiles
 
 // Handles actions that are typed in full or chosen from numbered lists.
@@ -13,15 +14,25 @@ extension PlainSession {
 
   /// Performs a typed action, or prints what is wrong with it.
   func act(_ line: String) throws(Failure) {
-    let verb = line.split(whereSeparator: \.isWhitespace).first.map(String.init) ?? ""
-    guard FaultCatalog.find(verb) != nil else {
-      let known = PlainCommand.allCases.map(\.rawValue) + FaultCatalog.words
-      let problem = Nearest.message("command", Sanitized.line(verb), among: known)
-      return try printLines([PlainText.sentence(problem) + " Type help."])
-    }
-    let actions: [Action]
-    do { actions = try ActionGrammar.parseList(line, names: names) } catch {
-      return try printLines([PlainText.sentence(error.message)])
+    let texts: [String]
+    do {
+      texts = try PlainText.actionTexts(
+        line.split(whereSeparator: \.isWhitespace).joined(separator: " "), in: timeline.simulation,
+        product: timeline.product.flatMap(Product.find), inLesson: activeLesson != nil)
+    } catch { return try printLines([PlainText.sentence(error.message)]) }
+    var actions: [Action] = []
+    for text in texts {
+      guard FaultCatalog.find(String(text.prefix { $0 != " " })) != nil else {
+        let known = PlainCommand.allCases.map(\.rawValue) + FaultCatalog.words
+        let verb = Sanitized.line(
+          line.split(whereSeparator: \.isWhitespace).first.map(String.init) ?? "")
+        return try printLines([
+          PlainText.sentence(Nearest.message("command", verb, among: known)) + " Type help."
+        ])
+      }
+      do { actions += try ActionGrammar.parseList(text, names: names) } catch {
+        return try printLines([PlainText.sentence(error.message)])
+      }
     }
     for action in actions { try act(action, waits: actions.count > 1) }
   }
