@@ -1,9 +1,10 @@
 import CellUI
+import ClusterSim
 import Formatting
 
 /// The lists of what to try, which fill the room that has no harm to explain.
 enum Suggestions {
-  typealias Row = (key: String, does: String, question: String)
+  typealias Row = (intent: Intent, does: String, question: String)
 
   static func faults(_ scene: Scene, _ size: Size) -> [Row] {
     let choice =
@@ -11,23 +12,24 @@ enum Suggestions {
       ? "CAP: do you keep consistency or availability?" : "Consistency or availability?"
     let addition: Row =
       scene.settings.storage.engine == .leaderless
-      ? ("A", "add a node", "Which keys move?") : ("A", "add a replica", "How does it catch up?")
+      ? (.fault(.join), "add a node", "Which keys move?")
+      : (.fault(.join), "add a replica", "How does it catch up?")
     let rows: [Row?] = [
-      scene.present < 2 ? nil : ("P", "partition the network", choice),
-      ("K", "kill \(scene.selectedName)", "Will clients notice?"),
+      scene.present < 2 ? nil : (.fault(.partition), "partition the network", choice),
+      (.fault(.kill), "kill \(scene.selectedName)", "Will clients notice?"),
       size.height < 6 ? nil : addition,
-      ("x", "list all faults", "What would hurt most?"),
-      ("t", "learn CAP", "Short lessons: predict, break, measure"),
+      (.show(.faults), "list all faults", "What would hurt most?"),
+      (.lessons, "learn CAP", "Short lessons: predict, break, measure"),
     ]
     return rows.compactMap(\.self)
   }
 
   static var growth: [Row] {
     [
-      (")", "increase the traffic", "Which tier saturates first?"),
-      ("A", "add a machine", "Does it help, and what does it cost?"),
-      ("I", "rank improvements", "What would help most?"),
-      (">", "use larger machines", "Scale up, or scale out?"),
+      (.traffic(up: true), "increase the traffic", "Which tier saturates first?"),
+      (.addMachine, "add a machine", "Does it help, and what does it cost?"),
+      (.show(.improve), "rank improvements", "What would help most?"),
+      (.resize(up: true), "use larger machines", "Scale up, or scale out?"),
     ]
   }
 
@@ -36,11 +38,11 @@ enum Suggestions {
     canvas.title(nil, "Look closer")
     draw(
       [
-        (".", "show the messages", "Whom does a request wait for?"),
-        ("O", "open another database", "Which ones lose writes in a partition?"),
-        ("9", "see the whole system", "How busy is each machine?"),
-        ("[", "rewind a second", "What if you had done something else?"),
-        (",", "list the settings", "What else can be changed?"),
+        (.messages, "show the messages", "Whom does a request wait for?"),
+        (.open, "open another database", "Which ones lose writes in a partition?"),
+        (.panel(9), "see the whole system", "How busy is each machine?"),
+        (.seek(-1), "rewind a second", "What if you had done something else?"),
+        (.show(.settings), "list the settings", "What else can be changed?"),
       ], &canvas)
   }
 
@@ -48,7 +50,8 @@ enum Suggestions {
   static func draw(_ rows: [Row], _ canvas: inout Canvas) {
     for (y, row) in zip((canvas.height >= 8 ? 2 : 1)..<max(2, canvas.height), rows) {
       let does = Phrase.strong("  " + (row.does + "  ").leftAligned(25))
-      canvas.phrase(1, y, .key(row.key) + does + .soft(row.question), end: canvas.width - 1)
+      let key = Keymap.record(doing: row.intent)!.shown.prefix { $0 != " " }
+      canvas.phrase(1, y, .key(String(key)) + does + .soft(row.question), end: canvas.width - 1)
     }
   }
 }
