@@ -9,7 +9,7 @@ public struct Assumption: Equatable, Sendable {
   public let setting: String?
   public let value: String?
   /// One sentence for the user.
-  public private(set) var note: String
+  public internal(set) var note: String
   public let doubt: Doubt?
   /// Whether the scenario only stands in for the real cluster, so that no source covers its verdicts.
   public let isGeneric: Bool
@@ -44,8 +44,6 @@ public struct Assumption: Equatable, Sendable {
     }
     if setting == Self.leader { return configuration.firstGroup.first == value }
     if setting == Self.shards { return configuration.shards.first?.joined(separator: "+") == value }
-    // An old file of etcd assumes that clients avoid a member that can't serve them, unlike its driver.
-    if setting == "client.routing", configuration.settings.client.discovery == .any { return false }
     var assumed = configuration.settings
     return (try? assumed.set(setting, to: value)) != nil && assumed == configuration.settings
   }
@@ -84,22 +82,6 @@ public struct Assumption: Equatable, Sendable {
     let rest = (flags + (doubt?.yaml ?? [])).map { "  \($0)" }
     guard let setting, let value else { return ["- \(note)"] + rest }
     return ["- setting: \(setting)", "  value: \(YAMLText.value(value))", "  \(note)"] + rest
-  }
-
-  /// The words after which the notes of 0.9.0 and earlier quote whole lines of a paste.
-  private static let quoteLeads = [
-    "Pasted, but not used: ", "pasted output says ", "pasted output also says ",
-    "in lines that are not used: ", "is used; in doubt: ", "is used, without: ", " the message ",
-  ]
-
-  /// This assumption without the pasted lines that its note quotes, which may hold a password.
-  var withoutPastedLines: Assumption {
-    let starts = Self.quoteLeads.compactMap { note.firstRange(of: $0 + "'")?.upperBound }
-    guard let start = starts.min() else { return self }
-    let rest = note[start...].lastIndex(of: "'").map { note[$0...].dropFirst() } ?? ""
-    var cleaned = self
-    cleaned.note = note[..<start].dropLast() + "(removed)" + rest
-    return cleaned
   }
 
   static func list(_ node: YAMLNode?) throws(ScenarioError) -> [Assumption] {

@@ -34,7 +34,9 @@ public struct Scenario: Equatable, Sendable {
 
   /// The assumptions whose settings still have the assumed values.
   public var currentAssumptions: [Assumption] {
-    assumptions.filter { $0.applies(to: configuration) }
+    assumptions.filter {
+      $0.applies(to: configuration) && !Migration.isOutdated($0, under: configuration.settings)
+    }
   }
 
   /// The run length for files that have no `for` field.

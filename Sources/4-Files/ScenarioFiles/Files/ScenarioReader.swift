@@ -139,7 +139,7 @@ public struct ScenarioReader {
     let onCall = try fields["on_call"].map(OnCallReader(names: start).onCall)
     let product = try fields["product"]?.line(limit: 64)
     let written = try Assumption.list(fields["assumptions"])
-    let assumptions = written.map(\.withoutPastedLines)
+    let assumptions = written.map(Migration.withoutPastedLines)
     let warning =
       "\(root.file) itself still quotes pasted lines under `assumptions`, which may hold a password"
     return Scenario(
@@ -206,7 +206,7 @@ public struct ScenarioReader {
       cluster.settings.membership.suspectAfter = cluster.defaultSuspectAfter
     }
     if let product = try root["product"]?.line(limit: 64) {
-      cluster.settings.adoptDriver(of: product) { values[$0] == nil }
+      Migration.adoptDriver(of: product, in: &cluster.settings) { values[$0] == nil }
     }
     cluster.trace = try traces.trace(values)
     if !cluster.shards.isEmpty, values["storage.shards"] == nil {

@@ -143,7 +143,7 @@ public enum RecordingText {
       let changed = SettingCatalog.all.filter {
         $0.path.hasPrefix(section + ".")
           && ($0.get(settings) != $0.get(defaults)
-            || settings.pathsThatChooseDriver.contains($0.path))
+            || Migration.pathsThatChooseDriver(in: settings).contains($0.path))
       }
       if changed.isEmpty { return nil }
       let fields = changed.map {
