@@ -8,7 +8,7 @@ import Studies
 struct FailureJob: BackgroundJob {
   /// The cluster, which first finishes any failover that is under way.
   private var origin: Fork
-  private var study: FailureStudy?
+  @Indirect private var study: FailureStudy?
 
   static func owner(in state: AppState) -> PageID? {
     state.shows(.proposal) ? nil : state[page: .faults]?.id
@@ -38,7 +38,7 @@ struct FailureJob: BackgroundJob {
 struct ProposalJob: BackgroundJob {
   private let scenario: Scenario
   private var simulation: Simulation
-  private var study: FailureStudy?
+  @Indirect private var study: FailureStudy?
 
   static func owner(in state: AppState) -> PageID? { state[page: .proposal]?.id }
   static var pausesRun: Bool { true }

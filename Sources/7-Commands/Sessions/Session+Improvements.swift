@@ -4,7 +4,7 @@ import Studies
 
 /// Measures each improvement in the "What would help most?" list.
 struct ImprovementJob: BackgroundJob {
-  private var study: ImprovementStudy
+  @Indirect private var study: ImprovementStudy
 
   static func owner(in state: AppState) -> PageID? { state[page: .improve]?.id }
 

@@ -20,9 +20,9 @@ struct ActiveLesson {
   let identity: LessonIdentity
   /// What this play had achieved when it was last added to the learner's progress.
   var recorded: PlayRecord?
-  var runner: LessonRunner
+  @Indirect var runner: LessonRunner
   /// The cluster as it was when the step began.
-  var start: Timeline
+  @Indirect var start: Timeline
   /// The runner at the conclusion of each earlier step, and the cluster with which that step began.
   private var earlierSteps: [(runner: LessonRunner, start: Timeline)] = []
   /// The simulated time at which the current step's solution began to play.
@@ -31,11 +31,11 @@ struct ActiveLesson {
   private var pendingActions: ArraySlice<TimedAction> = []
   /// The search for the single failure that would hurt the learner's system most. It starts when
   /// the lesson is finished.
-  var weakestPointStudy: RiskStudy?
+  @Indirect var weakestPointStudy: RiskStudy?
   /// The search for the designs next to the learner's that lose.
-  var neighbors: DesignNeighbors?
+  @Indirect var neighbors: DesignNeighbors?
   /// The replay that gives the last page its message diagram, and the run that it follows.
-  var closingReplay: (replay: MessageReplay, timeline: Timeline)?
+  @Indirect var closingReplay: (replay: MessageReplay, timeline: Timeline)?
   /// What has been replayed or measured for the last page.
   var ending = LessonEnding()
   /// The number of this play among the learner's plays of the lesson, from 0. It picks the lesson's

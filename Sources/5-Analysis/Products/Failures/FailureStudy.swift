@@ -9,10 +9,10 @@ public struct FailureStudy {
   /// When a failure begins in a cluster that was started for it.
   public static let faultTime = Instant.zero + .seconds(20)
 
-  public private(set) var results: FailureResults
+  @Indirect public private(set) var results: FailureResults
   /// Counts the changes of `results`.
   public private(set) var revision = 0
-  public private(set) var risks: RiskStudy
+  @Indirect public private(set) var risks: RiskStudy
   /// The cluster at the moment of the failures.
   public let origin: Simulation
   private let span: SimDuration
@@ -20,12 +20,12 @@ public struct FailureStudy {
   private let hasHistory: Bool
   /// For each failure in `results`, its index in `risks`.
   private let indices: [Int]
-  private var fixSearch: (failure: String, search: FixSearch)?
-  private var assumptions: AssumptionStudy?
+  @Indirect private var fixSearch: (failure: String, search: FixSearch)?
+  @Indirect private var assumptions: AssumptionStudy?
   private var hasTriedAssumptions = false
   /// A new run of the scenario, for the studies that can't fork a cluster with a history.
   private var newRun: Simulation?
-  private var sequences: SequenceSearch?
+  @Indirect private var sequences: SequenceSearch?
 
   /// - Parameters:
   ///   - risks: The failures to measure, on `origin`. Changes of the cluster among them get no row.

@@ -75,7 +75,7 @@ struct ChangeTrial {
   private let goal: LoadGoal
   private let baseline: Outcome?
   private var fork: Fork
-  private var stage = Stage.changing
+  @Indirect private var stage = Stage.changing
   /// The load readings since the change, one per second.
   private var readings: [LoadReading]
   private var startTime: SimDuration?
@@ -87,7 +87,7 @@ struct ChangeTrial {
   private var catchUpTime = SimDuration.zero
   private var lastStrain = Double.infinity
   private var jobs: JobTest.Result?
-  private var outcome: Outcome?
+  @Indirect private var outcome: Outcome?
 
   /// - Parameters:
   ///   - change: The change, or nil to measure the system as it is.

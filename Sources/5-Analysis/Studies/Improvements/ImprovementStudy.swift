@@ -31,14 +31,14 @@ public struct ImprovementStudy {
   /// The key that overloads a few database nodes, if one does.
   public private(set) var hotKey: String?
   /// The measurements of the unchanged system, which is tested first.
-  public private(set) var baseline: Improvement?
+  @Indirect public private(set) var baseline: Improvement?
   /// The changes measured so far. Those that can handle the required request rate come first,
   /// starting with the cheapest. The others follow, ordered by capacity.
   public private(set) var changes: [Improvement] = []
 
   private var system: Simulation
   private let budget: Int?
-  private(set) var baselineOutcome: ChangeTrial.Outcome?
+  @Indirect private(set) var baselineOutcome: ChangeTrial.Outcome?
   private let actions: [Action]?
   private var pending: [AmountSearch] = []
   private var searchCount = 0
@@ -47,7 +47,7 @@ public struct ImprovementStudy {
   private var finished: [AmountSearch] = []
   /// The pairs to try if no other pair is a fix. Each has a larger amount of its first change.
   private var largerPairs: [AmountSearch] = []
-  private var trial: ChangeTrial?
+  @Indirect private var trial: ChangeTrial?
 
   /// - Parameters:
   ///   - goals: What it means to carry a load.

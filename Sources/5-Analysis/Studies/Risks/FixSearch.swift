@@ -51,7 +51,7 @@ public struct FixSearch {
   }
 
   /// Nil until the search is over.
-  public private(set) var result: Result?
+  @Indirect public private(set) var result: Result?
   private let risk: Risk
   private let others: [Risk]
   private let origin: Simulation
@@ -59,13 +59,13 @@ public struct FixSearch {
   private let start: Instant
   private let remedies: [Remedy]
   private var pending: ArraySlice<Remedy>
-  private var trial: Trial?
+  @Indirect private var trial: Trial?
   /// The cost of the failure on a new cluster without a remedy, if that had to be measured.
-  private var control: Risk.Cost?
+  @Indirect private var control: Risk.Cost?
   /// The cluster with neither the failure nor a remedy.
   private var health: Health
   /// The first remedy that lessened the harm without ending it.
-  private var partial: Fix?
+  @Indirect private var partial: Fix?
   /// A sentence on the first remedy that kept all writes, but at the price of a lasting outage.
   private var tradeoff: String?
   /// Whether the remedies are being tried again with another seed, against a control with that seed.

@@ -10,7 +10,7 @@ public struct Risk: Equatable, Sendable {
   public internal(set) var simultaneous: [Action] = []
   /// The time that passes before an action, by its index in `actions`.
   public internal(set) var waits: [Int: SimDuration] = [:]
-  public internal(set) var cost: Cost?
+  @Indirect public internal(set) var cost: Cost?
   /// Whether the cluster rejects the action in its current state.
   public internal(set) var isRefused = false
 

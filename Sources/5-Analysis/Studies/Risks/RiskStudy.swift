@@ -63,8 +63,8 @@ public struct RiskStudy {
   private let end: Instant
   private let objectives: [Condition]
   private var pending: ArraySlice<Int>
-  private var trial: Trial?
-  private var baseline: Fork
+  @Indirect private var trial: Trial?
+  @Indirect private var baseline: Fork
   /// The outcomes of client requests in the baseline, which is the run without a failure. Nil until
   /// the baseline reaches the end of the observation period.
   public private(set) var baselineClients: Outcomes?
@@ -72,7 +72,7 @@ public struct RiskStudy {
   public private(set) var health: Health?
   private var baselineRecord: OutcomeRecord?
   private var normalShares: [Double] = []
-  private var outageStudy: OutageStudy?
+  @Indirect private var outageStudy: OutageStudy?
   /// How the cluster is down even without a failure. Each failure is then judged by what clients get,
   /// and not by its difference from the baseline.
   public var outage: Outage? { outageStudy?.outage }
