@@ -116,7 +116,8 @@ import Testing
   @Test func unsyncedWritesInShipment_areLostToTheOutage() throws {
     let simulation = try run("unsynced-writes-in-shipment")
     let lost = simulation.lostWrites
-    #expect(lost.count == 10 && lost.count(.unsynced) == 10 && simulation.unsyncedWritesLost >= 10)
+    // A write counts once, however many nodes lose a copy of it.
+    #expect(lost.count == 10 && lost.count(.unsynced) == 10 && simulation.unsyncedWritesLost == 22)
   }
 
   @Test func conflictsAmongRetries_keepTheirCauses() throws {

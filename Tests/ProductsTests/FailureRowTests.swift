@@ -132,10 +132,9 @@ import Testing
       Issue.record("\(risk.cost!.effect)")
       return
     }
-    // The queues still reject a few requests for 4s after the burst's 10s.
-    #expect(
-      until > .seconds(9) && time == .seconds(4) && risk.cost?.recoveryTime == .seconds(14),
-      "\(time)")
+    // The queues still reject a few requests for nearly 8s after the burst's 10s.
+    #expect(until > .seconds(9) && time == .seconds(7.75))
+    #expect(risk.cost?.recoveryTime == .seconds(17.75))
   }
 
   @Test(arguments: ["cassandra", "scylladb"]) func readsOfFewReplicas_areGeneric(_ product: String)

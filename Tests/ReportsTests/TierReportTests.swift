@@ -20,10 +20,16 @@ import Testing
 
   /// Each request that came into a tier is in exactly one of the other counts.
   @Test func json_addsUpInEveryTier() throws {
-    guard case .object(let tiers) = RunReport.tiers(try shop().simulation) else { return }
+    guard case .object(let tiers) = RunReport.tiers(try shop().simulation) else {
+      Issue.record("the tiers are no object")
+      return
+    }
     #expect(Set(tiers.map(\.key)) == Set(["web"] + Self.tiersOfShop.map(\.name)))
     for tier in tiers {
-      guard case .object(let fields) = tier.value else { continue }
+      guard case .object(let fields) = tier.value else {
+        Issue.record("\(tier.key) is no object")
+        continue
+      }
       func count(_ name: String) -> Int {
         if case .integer(let count)? = fields.first(where: { $0.key == name })?.value {
           count

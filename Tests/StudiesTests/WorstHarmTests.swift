@@ -70,6 +70,24 @@ import Testing
       harm?.text(isBrief: true) == "100% fail for 10s, and 100% of writes still fail at the end")
   }
 
+  /// All writes fail for 12s, and half of the reads for the first 6s of those.
+  @Test func period_isThatOfTheShareWhichIsNamedFirst() throws {
+    let second = Diagnosis.slice(at: .second(1))
+    let slices = (0..<20 * second).map { slice in
+      var outcomes = Outcomes()
+      outcomes.failedWrites = slice < 12 * second ? 20 : 0
+      outcomes.reads = slice < 6 * second ? 40 : 80
+      outcomes.failed = outcomes.failedWrites + 80 - outcomes.reads
+      outcomes.fresh = 100 - outcomes.failed
+      return outcomes
+    }
+    let harm = try #require(
+      WorstHarm(
+        slices, span: .seconds(20), usual: Outcomes(), recoveryTime: .seconds(12),
+        among: [.failedOrWaited]))
+    #expect(harm.text(isBrief: true).hasPrefix("100% of writes") && harm.until == .seconds(12))
+  }
+
   @Test func shareThatWillRise_isOnlyOfTheObservedTime() {
     #expect(Self.text("33333333333333333333", isRising: true) == "30% fail for at least 20s")
     #expect(Self.text("xxxxxxxxxxxxxxxxxxxx", isRising: true) == "100% fail from then on")
