@@ -65,7 +65,8 @@ struct LearnerRecordTests {
     let lines = output.split(separator: "\n").map { $0.drop { $0 == " " } }
     #expect(
       lines == [
-        "question: How many acknowledged writes will be lost?", "answer: choice 3, all until the heal",
+        "question: How many acknowledged writes will be lost?",
+        "answer: choice 3, all until the heal",
         "question: What happens to the west's writes?", "answer: choice 3, few lost, many refused",
         "step 1: healing alone",
       ])

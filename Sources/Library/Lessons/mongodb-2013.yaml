@@ -19,7 +19,7 @@ lesson:
         losing its majority. Partition the regions, and heal them after the election.
       predict:
         ask: Here it steps down before another is elected. How many acknowledged writes are lost?
-        choices: {none: lost_writes(step) = 0, seconds' worth: lost_writes(step) > 0}
+        choices: {none: lost_writes(step) = 0, all until it steps down: lost_writes(step) > 0}
       goal:
         the east elected a primary: promotions(step) >= 1
         then the network is healed: promotions(step) >= 1 and reachable(n1, n3)

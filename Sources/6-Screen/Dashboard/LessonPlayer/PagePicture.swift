@@ -5,7 +5,7 @@ import ScenarioFiles
 
 /// A lesson's picture of a page, which is a multi-key query, and of the databases that it reads:
 ///
-///     a page   0% load
+///     pages   0% succeed
 ///      │          ╭─ users ──────────╮
 ///      ├─1 key───▶│ n1 ●  n2 ●  n3 ● │
 ///      │          ╰──────────────────╯
@@ -29,7 +29,7 @@ struct PagePicture {
     let metric = Metric.measured(name: "queries.availability", of: .part(nil, .step))
     let share = scene.hidesFigures ? nil : scene.lesson?.value(metric, in: scene.simulation)
     let loaded = share.map {
-      Phrase.bold("\(NumberFormat.percent($0)) load", $0 < 0.9 ? .failed : .fresh)
+      Phrase.bold("\(NumberFormat.percent($0)) succeed", $0 < 0.9 ? .failed : .fresh)
     }
     let top = canvas.height > Self.rows ? 1 : 0
     canvas.phrase(0, top, .strong("pages   ") + (loaded ?? ""))
