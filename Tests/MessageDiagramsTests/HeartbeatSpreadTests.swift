@@ -25,7 +25,9 @@ import Testing
 
   @Test(arguments: UInt64(0)..<Depth.seeds(quick: 20, thorough: 80))
   func eachNode_learnsWhenAndFromWhomTheTreeSays(seed: UInt64) throws {
-    let faults: [Action?] = [nil, .kill(host: "n2"), .partition(.isolate(node: "n3")), .kill(host: "n1")]
+    let faults: [Action?] = [
+      nil, .kill(host: "n2"), .partition(.isolate(node: "n3")), .kill(host: "n1"),
+    ]
     let (fault, isLast) = (faults[Int(seed / 2 % 4)], seed / 2 % 4 == 3)
     var run = try Self.cluster(seed: seed, fault: fault)
     let origin = run.storageNodes[0]

@@ -140,7 +140,8 @@ import Testing
     for second in [4.0, 10] {
       simulation.run(until: .zero + .seconds(second))
       let text = try Self.rows(of: .quorum, simulation, cache: cache).joined()
-      let shown = try #require(text.firstMatch(of: try Regex("\(victim) is ([\\d,]+) writes? behind")))
+      let shown = try #require(
+        text.firstMatch(of: try Regex("\(victim) is ([\\d,]+) writes? behind")))
       let count = Int(shown[1].substring!.filter(\.isNumber))!
       let missed = history.requests("writes", in: 1..<second).count { write in
         !write.hasFailed && write.began + write.latency! <= second
