@@ -97,7 +97,9 @@ struct ExplanationCheck {
 
   /// The causes add up to the outcomes, and the bars are of the headline's requests.
   func expectOnePeriod() {
-    let outcomes = simulation.metrics.outcomes.outcomes(in: diagnosis.window).afterOneSecond
+    let outcomes = simulation.locationNames.indices.reduce(Outcomes()) {
+      $0 + simulation.metrics.outcomes.outcomes(in: diagnosis.window, of: $1).afterOneSecond
+    }
     for (kind, requests) in [(Harm.Kind.failedOrWaited, nil), (.stale, RequestKind.read)] {
       let reasons = explanation.reasons.filter { $0.finding.kind.isStale == (kind == .stale) }
       #expect(reasons.map(\.finding.count).reduce(0, +) == outcomes[keyPath: kind.count], note)

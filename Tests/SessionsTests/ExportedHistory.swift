@@ -23,6 +23,8 @@ struct ExportedHistory {
       return hasFailed ? .failed : isStale ? .stale : .fresh
     }
 
+    func hasOutcome(at now: Instant) -> Bool { latency != nil || began <= now.seconds - 1 }
+
     /// Whether a word of the dashboard or of a report describes this request. It must have begun over a
     /// second ago.
     func suffers(_ word: some StringProtocol) -> Bool {
@@ -105,7 +107,7 @@ struct ExportedHistory {
 
   /// How many of these writes had failed or had no answer after a second, by a time. A lost one counts as neither.
   func unservedWrites(_ writes: [Request], at now: Instant) -> (failed: Int, noAnswer: Int) {
-    let known = writes.filter { !$0.isLost && ($0.latency != nil || $0.began <= now.seconds - 1) }
+    let known = writes.filter { !$0.isLost && $0.hasOutcome(at: now) }
     return (known.count { $0.outcome == .failed }, known.count { $0.outcome == .noAnswer })
   }
 

@@ -86,7 +86,7 @@ import Testing
     ("stale", "stale: "), ("what is stale", "stale: "), ("What does p99 mean?", "p50, p99: "),
     ("failed", "failed: "), ("writes lost", "lost write"), ("writes behind", "writes behind"),
     ("ops/s", "ops/s: "), ("no quorum", "no quorum"), ("alive", "observer, alive"),
-    ("no answer", "no-answer: "), ("what is a quorum", "Quorum: "), ("what is ttl", "TTL"),
+    ("no answer", "no answer: "), ("what is a quorum", "Quorum: "), ("what is ttl", "TTL"),
   ])
   func wordOfTheScreen_isDefined(typed: String, start: String) throws {
     var live = try Self.dashboard()

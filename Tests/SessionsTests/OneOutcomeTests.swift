@@ -31,7 +31,8 @@ import Testing
         "lost": run.lostWrites.count, "failed": unserved.failed, "no answer": unserved.noAnswer,
         "not served": unserved.failed + unserved.noAnswer,
       ]
-      let row = text.split(separator: "\n").first { $0.contains("◀ now") && !$0.contains("%") } ?? ""
+      let row =
+        text.split(separator: "\n").first { $0.contains("◀ now") && !$0.contains("%") } ?? ""
       for figure in row.matches(of: /([\d,]+) (lost|failed|no answer|not served)/) {
         #expect(figure.1 == NumberFormat.count(counts[String(figure.2)]!), "\(text)")
       }
@@ -41,14 +42,20 @@ import Testing
     #expect(harmed > 50)
   }
 
-  private static func expectShares(in text: String, of run: Simulation, _ history: ExportedHistory) throws {
+  private static func expectShares(in text: String, of run: Simulation, _ history: ExportedHistory)
+    throws
+  {
     let diagnosis = Diagnosis(run)
     let period = diagnosis.start.seconds..<diagnosis.end.seconds
     let rows = text.split(separator: "\n")[2...4].map { $0.prefix(32) }
-    for (word, outcome) in [("failed", RequestOutcome.failed), ("stale", .stale), ("no answer", .noAnswer)] {
+    for (word, outcome) in [
+      ("failed", RequestOutcome.failed), ("stale", .stale), ("no answer", .noAnswer),
+    ] {
       let row = rows.first { $0.contains(word) }
       let figure = row?.firstMatch(of: /([\d.]+%)(?: of)?(?: (reads|writes))?/)
-      let requests = history.requests(figure?.2 ?? "requests", in: period)
+      let requests = history.requests(figure?.2 ?? "requests", in: period).filter {
+        $0.hasOutcome(at: run.now)
+      }
       let share = Double(requests.count { $0.outcome == outcome }) / Double(requests.count)
       #expect(figure?.1 ?? "0%" == NumberFormat.percent(share), "\(word)\n\(text)")
     }

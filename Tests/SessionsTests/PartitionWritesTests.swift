@@ -99,8 +99,10 @@ import Testing
     let (strict, available) = isStrict ? (before.real, other) : (other, before.real)
     #expect(available.lost > 50 && before.real.lost == story.run.lostWrites.count, "\(screen)")
     #expect(id.hasPrefix("redis") ? (1..<available.lost).contains(strict.lost) : strict.lost == 0)
+    let isOver = story.run.metrics.total.stalled == 0
     #expect(
-      screen.contains("No acknowledged write was lost.") == (before.real.lost == 0), "\(screen)")
+      screen.contains("No acknowledged write was lost.") == (before.real.lost == 0 && isOver),
+      "\(screen)")
     #expect(screen.contains("Price  With \(story.choice.options[0].name)"), "\(screen)")
 
     let hash = story.run.stateHash

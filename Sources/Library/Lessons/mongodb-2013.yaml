@@ -53,8 +53,8 @@ lesson:
       hint: P, then Enter.
       conclude: >
         The west has only two nodes, so n1 acknowledged nothing more, and has no acknowledged write to roll
-        back. The west's requests fail instead. In Jepsen's 2013 run, a bug still lost 2 of 5,700 majority
-        writes.
+        back. The west's requests get no answer instead. In Jepsen's 2013 run, a bug still lost 2 of 5,700
+        majority writes.
       act: [{partition: data-center east}]
       instead:
         too short for an election: [{partition: data-center east}, {at: 1s, heal: }]

@@ -21,8 +21,8 @@ lesson:
         ask: What do clients see ten seconds after this burst?
         choices:
           all is well again: availability(recent) >= 99%
-          a few still fail: availability(recent) >= 50% and availability(recent) < 99%
-          most requests still fail: availability(recent) < 50%
+          most requests succeed: availability(recent) >= 50% and availability(recent) < 99%
+          most fail or get no answer: availability(recent) < 50%
       goal:
         "the burst is over; {availability(recent)} succeed": faults(step) >= 1 and faults.active = 0
       for: 10s

@@ -75,8 +75,10 @@ struct ForksDialog: Dialog {
     let results = forks.map(\.results)
     // Reads and writes get a row each if they differ in either run.
     let differ = results.contains { $0.requests.worseKind != nil }
-    let hasWaits = results.contains { $0.requests.stalled > 0 }
-    let unserved = Harm.Kind.unserved.prefix(hasWaits ? 2 : 1).flatMap { kind in
+    let kinds = Harm.Kind.unserved.filter { kind in
+      results.contains { $0.requests[keyPath: kind.count] > 0 }
+    }
+    let unserved = (kinds.isEmpty ? [.failed] : kinds).flatMap { kind in
       (differ ? [.read, .write] : [RequestKind?.none]).map { requests in
         let (word, link) = kind == .failed ? ("failed", " ") : ("no answer", " to ")
         let figures = results.map { $0.requests.of(requests) }.map {

@@ -19,7 +19,7 @@ struct Headline {
   /// The longest wording that fits, or else the shortest.
   func phrase(width: Int = .max) -> Phrase {
     let results = results
-    let largest = harms.max { $0.share < $1.share }.map { [$0] } ?? []
+    let largest = mainHarm.map { [$0] } ?? []
     let brief = largest.map { sentence([$0], isShort: true) }
     // Beside a lesson, there may be no room to tell reads from writes: `29% fail.`
     let bare = largest.filter { $0.kind != .stale }.map {
@@ -53,7 +53,7 @@ struct Headline {
   var harmWordings: [Phrase] {
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     var wordings: [Phrase] = []
-    if let first = largest.first {
+    if let first = mainHarm {
       let bare = first.kind == .stale ? first : Harm(first.kind, of: nil, in: diagnosis.outcomes)
       wordings =
         sentences(harms.filter(largest.contains)).dropFirst()
@@ -78,6 +78,15 @@ struct Headline {
 
   private var harms: [Harm] {
     scene.isMeasuring ? [] : diagnosis.harms
+  }
+
+  /// The harm to name where only one fits. If many requests fail and many get no answer, either alone would
+  /// understate the outage.
+  private var mainHarm: Harm? {
+    let large = harms.filter { $0.share >= Self.minSecondShare }.map(\.kind)
+    let unserved =
+      Harm.Kind.unserved.allSatisfy(large.contains) ? diagnosis.outcomes.harms(.failedOrWaited) : []
+    return (unserved + harms).max { $0.share < $1.share }
   }
 
   /// What clients get, in wordings from long to short.
@@ -149,7 +158,9 @@ struct Headline {
         : scene.countsSubqueries
           ? share + " of subqueries" : harm.kind == .noAnswer ? harm.figure : nil
       let subject = (harm.requests == nil ? whole : nil) ?? harm.countedSubject
-      let predicate = isBare ? harm.kind.briefestVerb : isShort ? nil : Self.predicates[harm.kind]
+      let predicate =
+        isBare && harm.requests == nil
+        ? harm.kind.briefestVerb : isShort ? nil : Self.predicates[harm.kind]
       return Phrase("\(subject) \(predicate ?? harm.kind.briefVerb)", harm.kind.style)
     }
     let last = harms.last!

@@ -56,9 +56,11 @@ struct LocationHeadings {
     // The name gives way to the words, without which the share would seem to be the nodes'.
     let letters = max(2, width - shares.last!.columns - 1)
     let initials = Phrase.bold(name.text.prefix(letters) + "…", .location(location))
+    let bare = [name + .soft(": ") + words.last!]
+    // Only clients get no answer, so those words need no subject.
     let all =
-      shares.map { name + $0 } + [initials + shares.last!]
-      + (harms[location].count > 1 ? [name + .soft(": ") + words.last!] : [])
+      shares.map { name + $0 } + (harms[location][0].kind == .noAnswer ? bare : [])
+      + [initials + shares.last!] + (harms[location].count > 1 ? bare : [])
     return all.first { $0.columns <= width } ?? all.last
   }
 
@@ -76,7 +78,7 @@ struct LocationHeadings {
     }
     return [
       present.map { clause($0) }.joined(", "),
-      present.count > 1 ? present.withoutNumbers : clause(largest, isBrief: true),
+      present.count > 1 ? Array(present.prefix(2)).withoutNumbers : clause(largest, isBrief: true),
     ]
   }
 }

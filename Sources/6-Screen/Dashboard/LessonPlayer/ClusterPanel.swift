@@ -105,10 +105,12 @@ enum ClusterPanel: Panel {
     }
     for (row, kind) in RequestKind.allCases.enumerated() {
       let room = canvas.width - canvas.text(0, 2 + row, kind.plural, .soft) - 1
-      let failed = outcomes[kind].share(\.failed)
-      let wordings = [NumberFormat.percent(failed) + " fail", "✗" + NumberFormat.percent(failed)]
+      let worst = Harm.Kind.unserved.map { Harm($0, of: kind, in: outcomes) }.max {
+        $0.count < $1.count
+      }!
+      let wordings = ["\(worst.figure) \(worst.kind.briefestVerb)", "✗" + worst.figure]
       let failure: Phrase? =
-        failed < Diagnosis.failingThreshold
+        worst.share < Diagnosis.failingThreshold
         ? nil : .longest(wordings.map { .bold($0, .failed) }, within: room)
       let latency = median(kind.plural).map { milliseconds -> Phrase in
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))

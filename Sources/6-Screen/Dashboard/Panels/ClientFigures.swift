@@ -100,6 +100,12 @@ struct ClientFigures {
     var words = [" of " + noun, " " + noun].map(Phrase.soft)
     if let other = harms.dropFirst().first, let others = other.requests?.plural {
       let both = [", ", " "].map { .soft(" " + noun + $0) + figure(other) + .soft(" " + others) }
+      // The worse share alone would hide a large one of the other kind.
+      guard other.share < Diagnosis.failingThreshold else {
+        return both.map { (first, $0) } + [
+          (figure(Harm(kind, of: nil, in: diagnosis.outcomes)), .soft(" of requests"))
+        ]
+      }
       words.insert(contentsOf: both, at: 0)
     } else if kind == .stale, harms[0].count > 0, diagnosis.staleReads.map(\.kind) == [.cache] {
       words.insert(contentsOf: [" of reads (cache)", " reads (cache)"].map(Phrase.soft), at: 0)

@@ -125,7 +125,9 @@ extension Scene {
   func availability(in location: Int) -> KeyAvailability? {
     var key = KeyAvailability(ofKey: state.followedKey, in: location, simulation)
     let change = max(simulation.steadyPeriod.since, simulation.leaderships.last?.from ?? .zero)
-    if diagnosis.start >= change { key?.check(against: diagnosis.byLocation[location]) }
+    // A request that succeeds late has still reached its quorum.
+    let outcomes = simulation.metrics.outcomes.outcomes(in: diagnosis.window, of: location)
+    if diagnosis.start >= change { key?.check(against: outcomes) }
     return key
   }
 

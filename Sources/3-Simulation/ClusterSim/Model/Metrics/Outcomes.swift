@@ -10,6 +10,18 @@ public enum RequestOutcome: CaseIterable, Sendable {
   case noAnswer
 }
 
+extension Operation {
+  /// Whether a success at this time, in nanoseconds, comes after the operation has stalled. The time for
+  /// which its messages were held doesn't count.
+  @inline(__always)
+  func succeedsLate(at now: Int64) -> Bool {
+    holds ? stallCause != nil : now - invoked >= Outcomes.stallAfter.nanoseconds
+  }
+
+  /// Like `succeedsLate`, but a timeout of exactly one second is a failure in time.
+  func failsLate(at now: Int64) -> Bool { succeedsLate(at: now - 1) }
+}
+
 /// Counts operations by their present state: fresh, stale, failed or stalled.
 public struct Outcomes: Equatable, Sendable {
   /// The number of reads that returned the latest value, plus the number of acknowledged writes.

@@ -71,16 +71,6 @@ package struct Operation: BitwiseCopyable {
   /// Why the operation stalled. The cause is found at the first metrics sample after that.
   var stallCause: Cause?
 
-  /// Whether a success at this time, in nanoseconds, comes after the operation has stalled. The time for
-  /// which its messages were held doesn't count.
-  @inline(__always)
-  func succeedsLate(at now: Int64) -> Bool {
-    holds ? stallCause != nil : now - invoked >= Outcomes.stallAfter.nanoseconds
-  }
-
-  /// Like `succeedsLate`, but a timeout of exactly one second is a failure in time.
-  func failsLate(at now: Int64) -> Bool { succeedsLate(at: now - 1) }
-
   /// Whether a read of this version has missed a newer one, and not a write that came later in real time.
   /// If the new primary acknowledges x=1 and then the deposed one x=2, a read of 2 has missed nothing.
   /// Nor has a read of what the deposed primary stores after that.
