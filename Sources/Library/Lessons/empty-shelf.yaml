@@ -62,7 +62,7 @@ lesson:
       goal:
         over 99% succeed at 500 req/s: availability(recent) > 99% and settings.workload.rate >= 500
         the same three nodes: nodes.up = 3 and settings.host.workers = 1
-        the database refills the cache: cache.misses(step) >= 100
+        some reads go to the database: cache.misses(step) >= 100
       for: 5s
       hint: Admit no more than the database can serve, until the hit ratio is over 80%. Then admit all.
       conclude: >

@@ -56,7 +56,7 @@ lesson:
       hint: n3 is selected. K kills it.
       conclude: >
         n3 told only three nodes its last heartbeat. Each passed it on, so the hops grow only with the logarithm
-        of the cluster's size. Nobody announced the crash: each node times the silence from that heartbeat.
+        of the cluster's size. Nobody announced the crash: each node suspects n3 after 5s of silence.
       act: [{kill: n3}]
     - say: >
         Now without heartbeats: each second, a node pings one other, and suspects it if no ack comes.

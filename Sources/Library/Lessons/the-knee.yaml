@@ -32,7 +32,7 @@ lesson:
       hint: 1 raises the load.
       conclude: >
         The curve is flat, and then bends upward: the knee. The median is {p50(recent)}, nearly all of it queueing.
-        Latency grows like 1/(1-utilization), and the idle time has shrunk from 80% to 2%.
+        It swings widely now, but in the long run it grows like 1/(1-utilization).
       act: [{ramp: 980 20s}]
     - say: >
         Keep the load, and give the server a second worker, which halves its utilization.
