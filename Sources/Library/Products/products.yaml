@@ -375,7 +375,7 @@ mysql:
   kind: primary
   aliases: mariadb
   nodes: SHOW REPLICAS
-  client: Connector/J with several hosts
+  client: Connector/J
   reads:
     primary: the source; replication.reads=primary
     any: any replica, even a stale one; replication.reads=any

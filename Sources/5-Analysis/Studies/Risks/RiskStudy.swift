@@ -231,12 +231,6 @@ public struct RiskStudy {
       let settled = trial.fork.simulation
       if trial.fork.settlement.staysDown {
         trial.cost!.obstacle = Diagnosis(reporting: settled).failures.first?.obstacle(settled)
-      } else if trial.fork.recoveryTime == nil,
-        let cause = Diagnosis(reporting: settled).failures.first
-      {
-        trial.cost!.usesSilentNode =
-          [.unresponsive, .formerLeader].contains(cause.kind) && cause.share > 0.9
-          && cause.hosts.map(settled.host).allSatisfy { $0.kind == .storage && $0.state != .up }
       }
       trial.cost!.usesSilentNode = trial.fork.recoveryTime == nil && Self.usesSilentNode(settled)
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)

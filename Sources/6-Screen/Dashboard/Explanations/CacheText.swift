@@ -64,7 +64,7 @@ struct CacheText {
     }
     let spared = Double(recent.hits + recent.coalesced) / Double(recent.hits + recent.misses)
     let share = NumberFormat.percent(min(1, spared), decimals: 0)
-    return [filling ?? .strong("\(share) of reads never reach the database.")]
+    return [filling ?? .strong("Right now, \(share) of reads never reach the database.")]
       + [outage ?? unreachableKeys ?? staleness ?? spike].compactMap { $0 }
   }
 
