@@ -63,7 +63,7 @@ extension Clients {
     switch reason {
     case .notEnoughReplicas, .noCoordinator, .noWebServer: false
     case .timeout: operation.kind == .write
-    case .noAnswer: operation.kind == .write && !(operation.isBackingOff && operation.hasSearched)
+    case .noAnswer: operation.kind == .write && operation.stage != .searching
     case .overloaded, .disconnected, .notLeader:
       operation.kind == .write && !operation.rejectedAtEntry
     }
@@ -110,7 +110,7 @@ extension Clients {
     var retry = operation
     retry.mayHaveHappened = retry.mayHaveHappened || mayHaveHappened(operation, reason)
     retry.attempt += 1
-    (retry.isBackingOff, retry.hasSearched) = (true, false)
+    retry.stage = .backingOff
     retry.missedAt = nil
     retry.openAt = .max
     retry.trace = world.traces.beginAttempt(operation.trace)
@@ -151,7 +151,7 @@ extension Clients {
   private mutating func sendRetry(
     _ handle: UInt64, _ groups: inout ReplicaGroups, _ world: inout World
   ) {
-    world.operations[handle].isBackingOff = false
+    world.operations[handle].stage = .sent
     if world.settings.path.isEnabled {
       retryThroughPath(handle, &world)
       return

@@ -18,7 +18,7 @@ extension Clients {
     let host = drivers[id].host
     if drivers[id].state == .open || search == .never { return send(handle, to: host, &world) }
     world.operations[handle].server = host.rawValue
-    (world.operations[handle].isBackingOff, world.operations[handle].hasSearched) = (true, true)
+    world.operations[handle].stage = .searching
     // Without retries, `client.timeout` limits each step of a search, and not the whole.
     if search == .heartbeats || client.retries > 0 { setDeadline(of: handle, &world) }
     if search == .heartbeats {
@@ -51,7 +51,7 @@ extension Clients {
   private mutating func send(_ handle: UInt64, to node: NodeID, _ world: inout World) {
     var operation = world.operations[handle]
     (operation.server, operation.coordinator) = (node.rawValue, node.rawValue)
-    operation.isBackingOff = false
+    if operation.stage == .searching { operation.stage = .sentAfterSearch }
     world.operations[handle] = operation
     world.traces.sent(operation.trace, to: node, isCache: false)
     if operation.attempt > 0 {
@@ -77,7 +77,7 @@ extension Clients {
     of operation: Operation, after reason: FailureReason, _ world: inout World
   ) {
     let location = Int(operation.location)
-    guard world.settings.client.routing == .direct, !operation.isBackingOff else { return }
+    guard world.settings.client.routing == .direct, operation.stage.isSent else { return }
     if reason == .noAnswer, Int(operation.server) < world.clients[location].unanswered.count {
       world.clients[location].unanswered[Int(operation.server)] += 1
     }
@@ -99,7 +99,7 @@ extension Clients {
     to node: NodeID, location: Int, for kind: Operation.Kind? = nil, _ world: inout World
   ) {
     let stuck = world.operations.handles {
-      $0.location == location && !$0.isBackingOff && !$0.holds && $0.server == node.rawValue
+      $0.location == location && $0.stage.isSent && !$0.holds && $0.server == node.rawValue
         && (kind ?? $0.kind) == $0.kind
     }
     for handle in stuck { failAttempt(handle, .noAnswer, &world) }
@@ -117,12 +117,12 @@ extension Clients {
       refusal.failure == FailureReason.disconnected.rawValue + 1
     else { return false }
     // The network can duplicate a refusal.
-    guard !operation.isBackingOff, refusal.from == operation.server else { return true }
+    guard operation.stage.isSent, refusal.from == operation.server else { return true }
     world.noteRefusal(by: NodeID(refusal.from), location: location)
     dropConnection(of: operation, after: .disconnected, &world)
     let hasAlternative =
       operation.needsLeader
-      ? !operation.hasSearched
+      ? operation.stage == .sent
       : !world.clients[location].isUp[Int(refusal.from)]
         && !world.clients[location].coordinators.isEmpty
     guard hasAlternative, !operation.isPinned, world.settings.client.discovery != .fixed else {

@@ -1,6 +1,20 @@
 /// A client operation in progress.
 package struct Operation: BitwiseCopyable {
   typealias Kind = RequestKind
+
+  /// How far the client has come with the current attempt.
+  enum Stage: UInt8 {
+    /// It waits before a retry.
+    case backingOff
+    /// Its driver looks for the leader.
+    case searching
+    case sent
+    /// It has been sent to the leader that a search found. A refusal starts no second search.
+    case sentAfterSearch
+
+    var isSent: Bool { self == .sent || self == .sentAfterSearch }
+  }
+
   let kind: Kind
   let location: UInt8
   /// The number of the phase in which the operation began. A new phase of the run starts when a
@@ -60,12 +74,9 @@ package struct Operation: BitwiseCopyable {
   var route = Route()
   /// Why the previous attempt failed.
   var earlierCause: Cause?
-  /// Whether the client has yet to send the current attempt, because it backs off or has no leader.
-  var isBackingOff = false
+  var stage = Stage.sent
   /// Whether the client's driver sends the operation to the key's leader.
   var needsLeader = false
-  /// Whether the driver has looked for the leader for the current attempt.
-  var hasSearched = false
   /// Whether the operation has been counted as stalled.
   var isStalled = false
   /// Why the operation stalled. The cause is found at the first metrics sample after that.

@@ -109,7 +109,7 @@ extension Simulation.State {
 
   private mutating func stallCause(of operation: Operation) -> Cause {
     // A request that is backing off is at no server, so it waits because its last attempt failed.
-    if operation.isBackingOff, !operation.hasSearched, let cause = operation.earlierCause {
+    if operation.stage == .backingOff, let cause = operation.earlierCause {
       return cause
     }
     let cause = failureCause(of: operation, .noAnswer, at: nil)

@@ -7,7 +7,7 @@ extension Simulation.State {
     let obstacle = reason == .noAnswer ? obstacle(from: client, to: server, inquiry) : nil
     switch reason {
     case .noCoordinator, .disconnected, .notLeader: break
-    case .noAnswer where operation.isBackingOff || obstacle?.isBlocking == true: break
+    case .noAnswer where !operation.stage.isSent || obstacle?.isBlocking == true: break
     default: return nil
     }
     let group = world.shardGroup(of: operation.key)
@@ -21,7 +21,7 @@ extension Simulation.State {
       let fault = faults(since: since).first { $0.hides(server, from: current.host) }
       return Cause(.formerLeader, host: server, fault: fault?.timeline.number)
     }
-    guard obstacle?.kind != .unresponsive || operation.isBackingOff else { return nil }
+    guard obstacle?.kind != .unresponsive || !operation.stage.isSent else { return nil }
     // To a coordinator, a server that doesn't lead says that it has too few replicas.
     let refusal = reason == .notLeader ? .notEnoughReplicas : reason
     return databaseCause(inquiry, at: client, target: server, reason: refusal) ?? Cause(.noLeader)
