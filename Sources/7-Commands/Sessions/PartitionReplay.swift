@@ -78,28 +78,18 @@ struct PartitionReplay {
   }
 
   private mutating func perform(_ action: Action, of real: Simulation) {
-    var own = action
-    // A fault has another number here if an earlier one was skipped.
-    if case .heal(let number?) = action,
-      let healed = real.faults.first(where: { $0.number == number })
-    {
-      guard let fault = Self.counterpart(of: healed, in: timeline.simulation) else { return }
-      own = .heal(fault: fault.number)
-    }
+    guard let own = RepeatedAction(action, of: real).action(in: timeline.simulation) else { return }
     do { try timeline.inject(own) } catch { skipped.append(action) }
   }
 
   private mutating func compare(with real: Simulation) {
     let totals = [real, timeline.simulation].map { run in
-      Self.counterpart(of: partition, in: run).flatMap(run.writes(sentDuring:))
+      run.faults.last { $0.at == partition.at && $0.action == partition.action }
+        .flatMap(run.writes(sentDuring:))
     }
     comparison = totals[0].map {
       WriteComparison(real: $0, other: totals[1], price: priceStudy?.price, at: real.now)
     }
-  }
-
-  private static func counterpart(of fault: FaultTimeline, in run: Simulation) -> FaultTimeline? {
-    run.faults.last { $0.at == fault.at && $0.action == fault.action }
   }
 }
 

@@ -21,7 +21,8 @@ struct RecentActions {
   private let actions: [TimedAction]
   /// The planned faults among `actions` that the real run refused, such as slowing a dead node.
   private let preventedFaults: [TimedAction]
-  private let timelines: [FaultTimeline]
+  /// `actions`, as a fork takes them.
+  private let repeated: [RepeatedAction]
   /// The indexes of the actions whose faults are still active.
   private var activeFaults: Set<Int> = []
 
@@ -43,9 +44,9 @@ struct RecentActions {
       $0.at < end && !applied.contains($0) && !$0.action.stopsHost
     }
     let actions = (prevented + applied).sorted { $0.at < $1.at }
-    timelines = simulation.faultsAndRestarts
+    repeated = actions.map { RepeatedAction($0.action, of: simulation) }
     var faults: Set<Int> = []
-    for fault in timelines where fault.endedAt ?? end >= horizon {
+    for fault in simulation.faultsAndRestarts where fault.endedAt ?? end >= horizon {
       guard let index = actions.lastIndex(where: { $0.begins(fault, in: simulation) }) else {
         continue
       }
@@ -160,14 +161,9 @@ struct RecentActions {
     }
     for (index, past) in actions.enumerated().dropFirst(first) {
       if past.at < start {
-        if omitted.contains(index) { fork.scheduleHeal(of: past.action, at: start) }
-      } else if case .heal(let number?) = past.action {
-        // The fork numbers its faults differently.
-        if let fault = timelines.first(where: { $0.number == number }) {
-          fork.scheduleHeal(of: fault.action, at: past.at)
-        }
+        if omitted.contains(index) { fork.schedule(.heal(fault: past.action), at: start) }
       } else if !omitted.contains(index), !skipped.contains(past) {
-        fork.schedule(past)
+        fork.schedule(repeated[index], at: past.at)
       }
     }
   }

@@ -131,7 +131,7 @@ public struct Counterfactuals {
       action.degradation != nil && before.activeFaultTimelines.contains { $0.action == action }
     func fork(applying actions: [Action]) -> Fork {
       var fork = Fork(before)
-      for action in actions { fork.schedule(Self.step(action, at: now, before)) }
+      for action in actions { fork.schedule(RepeatedAction(action, of: before), at: now) }
       return fork
     }
     recovery.end()
@@ -143,7 +143,7 @@ public struct Counterfactuals {
           && (action.isSetting && $0.cost.actions[0].isSetting
             || !action.endsFault && earlier.last?.isSameFault(as: action) == true)
       } ?? false
-    let step = Self.step(action, at: now, before)
+    let repeated = RepeatedAction(action, of: before)
     let isFault = after.injected.nextFault > before.injected.nextFault
     for index in entries.indices.dropLast(joinsLast ? 1 : 0) {
       // The baseline of a fault must not get it by a repeat.
@@ -152,7 +152,7 @@ public struct Counterfactuals {
       {
         continue
       }
-      entries[index].baseline?.schedule(step)
+      entries[index].baseline?.schedule(repeated, at: now)
       // Simultaneous actions share their period.
       let isLater = !action.isOperation && !isRepeat && entries[index].cost.at < now
       guard isLater, entries[index].end == nil else { continue }
@@ -160,7 +160,7 @@ public struct Counterfactuals {
       if isFault || action.isSetting { entries[index].lossDelay = .zero }
     }
     if action.endsFault || action.isOperation || isRepeat {
-      oppositeCAPFork?.schedule(step)
+      oppositeCAPFork?.schedule(repeated, at: now)
       if action.endsFault { recovery.begin() }
       return
     }
@@ -185,14 +185,6 @@ public struct Counterfactuals {
         isAdjustment: action.isSetting || !isFault && !after.injected.activeFaults.isEmpty,
         earlierLoss: before.loss, actualTally: Tally(from: now), baselineTally: Tally(from: now)))
     if entries.count > Self.maxEntries { entries.removeFirst() }
-  }
-
-  private static func step(_ action: Action, at now: Instant, _ before: Simulation) -> Fork.Step {
-    var healedFault: Action?
-    if case .heal(let number?) = action {
-      healedFault = before.activeFaultTimelines.first { $0.number == number }?.action
-    }
-    return Fork.Step(planned: TimedAction(at: now, action: action), healedFault: healedFault)
   }
 
   /// Records what clients have got so far in the main run. When the action's baseline reaches the

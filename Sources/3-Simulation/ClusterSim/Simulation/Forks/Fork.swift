@@ -7,21 +7,13 @@ import Consistency
 ///     while !fork.run(until: simulation.now + .seconds(20)) { /* handle input */ }
 ///     fork.outcome
 public struct Fork {
-  /// An action that the fork applies at a scheduled time.
-  struct Step: Sendable {
-    var planned: TimedAction
-    /// For a `heal` step, the action that caused the fault being healed. The fault is identified by
-    /// its action because fault numbers differ between forks.
-    var healedFault: Action?
-  }
-
   /// The number of events in one slice of background work, which takes about a millisecond.
   public static let slice = 2000
 
   public private(set) var simulation: Simulation
   /// The cluster's state when the fork was created, before any of the fork's actions were applied.
   public private(set) var start: Simulation
-  private var steps: [Step] = []
+  private var steps: [(at: Instant, action: RepeatedAction)] = []
   private var appliedSteps = 0
   /// Whether and when the clients recovered from the failure. This value is valid only after
   /// `settle` has returned true.
@@ -51,21 +43,19 @@ public struct Fork {
   /// Applies an action now, before any that are scheduled.
   public mutating func apply(_ action: Action) throws(ActionError) {
     try simulation.inject(action)
-    steps.insert(Step(planned: TimedAction(at: simulation.now, action: action)), at: appliedSteps)
+    steps.insert((simulation.now, .unchanged(action)), at: appliedSteps)
     appliedSteps += 1
   }
 
   /// Schedules an action for its simulated time. The action is skipped if the cluster rejects it
   /// then. Actions must be scheduled in time order.
-  public mutating func schedule(_ action: TimedAction) { schedule(Step(planned: action)) }
-
-  /// Schedules the end of the fault that the action `fault` began. Nothing happens if the fork has
-  /// no such fault at that time.
-  public mutating func scheduleHeal(of fault: Action, at time: Instant) {
-    schedule(Step(planned: TimedAction(at: time, action: .heal(fault: nil)), healedFault: fault))
+  public mutating func schedule(_ action: RepeatedAction, at time: Instant) {
+    steps.append((time, action))
   }
 
-  mutating func schedule(_ step: Step) { steps.append(step) }
+  public mutating func schedule(_ timed: TimedAction) {
+    schedule(.unchanged(timed.action), at: timed.at)
+  }
 
   /// Begins a phase, so that the metrics of the requests from now on can be read by themselves, and
   /// starts `Metrics.probe`.
@@ -101,12 +91,14 @@ public struct Fork {
   public mutating func run(until end: Instant, events: Int = Fork.slice) -> Bool {
     let first = simulation.eventsProcessed
     while true {
-      let due = appliedSteps < steps.count ? steps[appliedSteps].planned.at : nil
+      let due = appliedSteps < steps.count ? steps[appliedSteps].at : nil
       let stop = min(end, due ?? end)
       let remaining = max(0, events - (simulation.eventsProcessed - first))
       guard simulation.run(until: stop, maxEvents: remaining) else { return false }
       if stop == due {
-        replay(steps[appliedSteps])
+        if let action = steps[appliedSteps].action.action(in: simulation) {
+          try? simulation.inject(action)
+        }
         appliedSteps += 1
       } else if stop == end {
         return true
@@ -116,19 +108,6 @@ public struct Fork {
 
   /// What has happened since the start of the fork.
   public var outcome: ForkOutcome { simulation.outcome(since: start) }
-
-  /// Applies a scheduled action to this fork. An action that ends a fault is skipped if the fork
-  /// doesn't have that fault.
-  private mutating func replay(_ step: Step) {
-    var action = step.planned.action
-    if let fault = step.healedFault {
-      guard let own = simulation.activeFaultTimelines.last(where: { $0.action == fault }) else {
-        return
-      }
-      action = .heal(fault: own.number)
-    }
-    try? simulation.inject(action)
-  }
 }
 
 /// What happened in a run since an earlier moment.
