@@ -150,6 +150,23 @@ import Testing
 
   // MARK: Servers
 
+  /// TCP sends again 0.2s × (2ⁿ - 1) into a partition, which is at 6.2s, 25.4s and 51s, and the replica
+  /// reconnects at 60s. After a partition of 40s, real replicas took 13 to 15s to catch up.
+  @Test(
+    arguments: ["postgresql", "redis"], [(5.0, 6.2), (15, 25.4), (40, 51), (55, 60), (70, 70)])
+  func replica_catchesUpWithTheFirstRetransmissionAfterAHeal(
+    product: String, times: (heal: Double, caughtUp: Double)
+  ) throws {
+    func staleReads(_ seconds: Double) throws -> Int {
+      try Self.outcomes(
+        "--kind \(product) --nodes a=2,b=1 --read any",
+        ["workload.keys=1000", "workload.rate=200", "workload.distribution=uniform"], last: 1,
+        ("partition data-center b", times.heal), ("heal", seconds - times.heal)
+      ).stale
+    }
+    #expect(try staleReads(times.caughtUp) > 3 && staleReads(times.caughtUp + 3.5) <= 1)
+  }
+
   /// With both real standbys unreachable for 40s, no write failed, and all committed later.
   @Test func strictSynchronousMode_blocks() throws {
     let got = try Self.outcomes(

@@ -330,6 +330,8 @@ postgresql:
       needs: replication.rejoin_diverged
     - events: outage|pause|partition leader > restart|heal
       needs: replication.rejoin_diverged
+    - events: partition > heal
+      needs: replication.connection_timeout
     - events: crash leader
       cluster: paused=0
       differs: Patroni is killed too; otherwise it would give PostgreSQL 300s to restart
@@ -348,6 +350,7 @@ postgresql:
     replication.in_sync_timeout: 5s, a dead standby is replaced in the next loop
     replication.max_lag: 1048576, maximum_lag_on_failover
     replication.rejoin_diverged: false, use_pg_rewind is off
+    replication.connection_timeout: 60s, wal_receiver_timeout
     storage.timeout: 15s, assumed, since statement_timeout is off by default
     client.timeout: 15s, assumed, since libpq waits without a limit
     client.discovery: reconnect, libpq with target_session_attrs=primary tries the hosts in their order
@@ -611,7 +614,7 @@ redis:
     available: the default; replication.min_replicas=0
   sources:
     - https://github.com/redis/redis/blob/unstable/sentinel.conf
-    - https://github.com/redis/redis/blob/unstable/redis.conf (appendonly, save)
+    - https://github.com/redis/redis/blob/unstable/redis.conf (appendonly, save, repl-timeout)
     - https://github.com/redis/redis-py (sentinel.py, cluster.py)
   known:
     - events:
@@ -646,6 +649,8 @@ redis:
     - events: crash > empty-return, crash follower > restart
       cluster: any
       documented: https://github.com/redis/docs/blob/main/content/operate/oss_and_stack/management/replication.md
+    - events: partition > heal
+      needs: replication.connection_timeout
     # https://github.com/redis/redis/issues/6062
     - events: switchover
       differs: after SENTINEL FAILOVER, the real former master accepts writes for some seconds, and then loses them
@@ -658,6 +663,7 @@ redis:
     replication.fencing: false, a partitioned master keeps accepting writes
     replication.lease: 30500ms, down-after-milliseconds is 30s, with a ping every second
     replication.redirect: 1s, Sentinel checks once a second whether the new master is ready
+    replication.connection_timeout: 60s, repl-timeout
     storage.fsync: false, appendonly is no
     storage.page_cache: false, without appendonly a restart has only the last snapshot
     storage.sync_interval: 60s, the shortest default of save
@@ -695,7 +701,7 @@ redis-cluster:
     available: the default; replication.min_replicas=0
   sources:
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
-    - https://github.com/redis/redis/blob/unstable/redis.conf (appendonly, save)
+    - https://github.com/redis/redis/blob/unstable/redis.conf (appendonly, save, repl-timeout)
     - https://github.com/redis/redis-py (sentinel.py, cluster.py)
   known:
     - events:
@@ -713,6 +719,8 @@ redis-cluster:
     - events: crash, outage, partition, crash|outage follower > crash|outage
       cluster: any
       documented: https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
+    - events: partition > heal
+      needs: replication.connection_timeout
     - events: crash leader > empty-return leader
       needs: replication.trust_empty_primary
     - events: member-change, member-change-while-down
@@ -729,6 +737,7 @@ redis-cluster:
     replication.step_down: 18750ms, a master without a majority stops after the node timeout
     replication.election_timeout: 750ms, a replica waits 0.5 to 1s before it asks for votes
     replication.trust_empty_primary: true, a master that keeps nodes.conf keeps its slots
+    replication.connection_timeout: 60s, repl-timeout
     storage.fsync: false, appendonly is no
     storage.page_cache: false, without appendonly a restart has only the last snapshot
     storage.sync_interval: 60s, the shortest default of save
@@ -773,6 +782,8 @@ postgresql-plain:
     - events: crash, outage, crash|outage follower > crash|outage
       cluster: any
       documented: https://github.com/postgres/postgres/blob/master/doc/src/sgml/high-availability.sgml
+    - events: partition > heal
+      needs: replication.connection_timeout
     - events: empty-return
       differs: a real server that lost its data needs a new base backup
   differs:
@@ -784,6 +795,7 @@ postgresql-plain:
     replication.decider: nobody, PostgreSQL alone promotes no standby
     replication.failover: manual, only the action `promote` does
     replication.fencing: false, the primary needs no majority
+    replication.connection_timeout: 60s, wal_receiver_timeout
     storage.timeout: 15s, assumed, since statement_timeout is off by default
     client.timeout: 15s, assumed, since libpq waits without a limit
     client.discovery: reconnect, libpq with target_session_attrs=primary tries the hosts in their order

@@ -143,6 +143,7 @@ postgresql:
       in_sync_timeout: 5s
       max_lag: 1048576
       rejoin_diverged: false
+      connection_timeout: 60s
       mode: async
       ship_delay: 20ms
       reads: primary
@@ -296,6 +297,7 @@ redis:
       fencing: false
       lease: 30500ms
       redirect: 1s
+      connection_timeout: 60s
       mode: async
       ship_delay: 20ms
       reads: primary
@@ -338,6 +340,7 @@ redis-cluster:
       step_down: 18750ms
       election_timeout: 750ms
       trust_empty_primary: true
+      connection_timeout: 60s
       reads: primary
       mode: async
       ship_delay: 20ms
@@ -373,6 +376,7 @@ postgresql-plain:
       decider: nobody
       failover: manual
       fencing: false
+      connection_timeout: 60s
       mode: async
       ship_delay: 20ms
       reads: primary
@@ -426,6 +430,7 @@ etcd:
       timeout: 7s
       attempt_timeout: 7s
       retries: 10
+      idempotent: false
       discovery: any
       down_after: 40s
       ack_timeout: 10s

@@ -54,7 +54,8 @@ extension World {
     let isUp = clients[Int(hosts[client].location)].isUp
     guard server >= isUp.count || isUp[server] else { return false }
     let due = retransmissions.backOff(
-      message, first: settings.network.retransmit.nanoseconds, now: now.nanoseconds)
+      from: NodeID(message.from), to: NodeID(message.to),
+      first: settings.network.retransmit.nanoseconds, now: now.nanoseconds)
     let time = streams.arrival(
       NodeID(message.from), NodeID(message.to), at: due, now: now.nanoseconds)
     guard operations.contains(message.operation) else { return false }

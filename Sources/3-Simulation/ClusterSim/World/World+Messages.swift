@@ -160,7 +160,7 @@ extension World {
   ///
   /// The delay between attempts doubles once and then stays constant, whereas TCP would keep
   /// doubling it. Keeping the delay short models a database that reconnects as soon as the peer is
-  /// reachable again.
+  /// reachable again. Drivers and replicas that keep their connections back off by `Retransmissions`.
   mutating func retransmit(_ handle: UInt64) -> Bool {
     let message = messages[handle]
     if isDatagram(message.kind) { return false }

@@ -22,6 +22,8 @@ struct HarmlessSetting: Sendable {
     .init(paths: ["replication.ship_delay"]) { cluster, _ in
       cluster.settings.replication.shipDelay <= .seconds(1)
     },
+    // It matters only after a heal, and the entries about those need it.
+    .init(paths: ["replication.connection_timeout"]),
     // A distance on Earth that is short beside the failover timer hardly changes how long that takes.
     .init(paths: ["network.between"]) { cluster, product in
       let limit = product.timeout.map { $0.defaultValue / 10 } ?? .seconds(1)

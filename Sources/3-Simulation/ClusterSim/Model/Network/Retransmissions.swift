@@ -33,14 +33,21 @@ struct Retransmissions {
 
   /// Returns when a blocked connection sends again. Each wait is twice the last, up to Linux's limit
   /// of 120s.
-  mutating func backOff(_ message: Message, first: Int64, now: Int64) -> Int64 {
-    var backoff = backoffs[Connection(message)] ?? (wait: 0, due: .min)
+  @discardableResult
+  mutating func backOff(from: NodeID, to: NodeID, first: Int64, now: Int64) -> Int64 {
+    let connection = Connection(from: from, to: to)
+    var backoff = backoffs[connection] ?? (wait: 0, due: .min)
     guard backoff.due <= now else { return backoff.due }
     let continues = backoff.due + backoff.wait >= now
     backoff.wait = continues ? min(2 * backoff.wait, 120_000_000_000) : first
     backoff.due = now + backoff.wait
-    backoffs[Connection(message)] = backoff
+    backoffs[connection] = backoff
     return backoff.due
+  }
+
+  /// Lets the next backoff of a connection begin with the shortest wait.
+  mutating func endBackoff(from: NodeID, to: NodeID) {
+    if !backoffs.isEmpty { backoffs[Connection(from: from, to: to)] = nil }
   }
 
   /// When the last wait of a connection that has backed off began and ends, in nanoseconds.

@@ -665,6 +665,11 @@ extension SettingCatalog {
       "with replication.fetch_timeout: until this long after a primary fell silent, a replica "
         + "acknowledges its successor's writes only every 2s, as in MongoDB",
       .zero...timer.upperBound),
+    span(
+      "replication.connection_timeout", \.replication.connectionTimeout,
+      "how long a replica keeps a silent connection to its primary, and so waits for TCP's "
+        + "backoff after a partition; with 0s, it reconnects at once",
+      .zero...timer.upperBound),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
       "a replica uses one of its workers to apply each replicated write, and receives the log "

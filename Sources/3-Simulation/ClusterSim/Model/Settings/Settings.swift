@@ -520,6 +520,9 @@ extension Settings {
     /// How long after that primary fell silent the replica's report to it times out. Until then, the
     /// successor learns of the replica's progress only from heartbeats.
     public var reportTimeout = SimDuration.zero
+    /// How long a replica keeps a silent connection to its primary, which meanwhile backs off as TCP
+    /// does. With zero, it reconnects as soon as a partition heals.
+    public var connectionTimeout = SimDuration.zero
     /// Whether replaying a write on a replica occupies one of the host's workers.
     public var replayOnWorkers = false
     /// Whether a read that may go to any replica prefers those in the same location.

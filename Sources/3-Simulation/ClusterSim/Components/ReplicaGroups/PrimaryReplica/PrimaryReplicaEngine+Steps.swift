@@ -227,6 +227,7 @@ extension PrimaryReplicaEngine {
     case .ship:
       entriesShipped += message.entries.count
       kind = .logShip
+      backOffIfPartitioned(server, to: message.to, &servers, &world)
       if world.scripts.isHolding, holds(message, from: server, &servers, &world) { return }
     case .snapshot:
       snapshotsSent += 1
@@ -294,6 +295,9 @@ extension PrimaryReplicaEngine {
     release(message.payload)
     let (to, from) = (payload.content.to, payload.content.from)
     guard let server = servers.receiver(of: message, at: to, from: from) else { return }
+    if payload.content.kind == .ship, waitsForBackoff(message, from: from, at: server, &world) {
+      return
+    }
     if let source = nodes[server].source, source != from,
       waitsForSilentPrimary(server, source, servers, world)
     {
