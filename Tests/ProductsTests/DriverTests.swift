@@ -167,6 +167,17 @@ import Testing
     #expect(try staleReads(times.caughtUp) > 3 && staleReads(times.caughtUp + 3.5) <= 1)
   }
 
+  /// The standby returns at 51s, which is later than a recovery from the partition itself is awaited.
+  @Test func recoveryAfterAHeal_isAwaitedFromTheHeal() throws {
+    let start = try ProductFailure.simulation(
+      "--kind postgresql-plain --nodes a=1,b=1 --write sync", overrides: ["workload.read_share=0%"])
+    var study = RiskStudy(
+      start, simultaneous: try ProductFailure.actions("partition data-center b,heal"),
+      waits: [1: .seconds(40)], for: .seconds(45))
+    while study.advance(events: .max) {}
+    #expect(abs(try #require(study.risks[0].cost?.recoveryTime).seconds - 51.5) < 1.5)
+  }
+
   /// With both real standbys unreachable for 40s, no write failed, and all committed later.
   @Test func strictSynchronousMode_blocks() throws {
     let got = try Self.outcomes(

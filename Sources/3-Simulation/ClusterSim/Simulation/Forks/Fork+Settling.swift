@@ -71,7 +71,8 @@ extension Fork {
         return end > .zero ? end : Self.endOfDisruption(own, beyond: normal, \.disrupted)
       }
       let isQuiet = elapsed >= ends.max()! + Self.quietTime
-      if ends.max()! > settings.settleLimit || simulation.state.isOverloaded
+      let lastAction = max(start.now, simulation.pastActions.last?.at ?? .zero) - start.now
+      if ends.max()! > lastAction + settings.settleLimit || simulation.state.isOverloaded
         || isQuiet && (!startsTimers || elapsed >= settings.reactionTime)
       {
         conclude(slices, ends, after: elapsed)
