@@ -141,6 +141,20 @@ import Testing
     #expect((31...35).contains(try #require(cost.recoveryTime).seconds))
   }
 
+  /// Across 600ms, every majority write takes over a second even without the failure.
+  @Test(arguments: ["mongodb --write majority", "postgresql --write strict"])
+  func failover_showsWhereHealthyRequestsAreSlow(options: String) throws {
+    let costs = try ["10ms", "600ms"].map {
+      try Self.cost(
+        "--kind \(options) --nodes a=1,b=1,c=1", "kill n1",
+        ["network.between=\($0)", "workload.read_share=0%"])
+    }
+    // The clients beside the dead primary are farther from the next one for good.
+    let times = try costs.map { try #require($0.settlement.recoveryTimes[1]).seconds }
+    #expect(abs(times[0] - times[1]) < 5 && times[1] > 8, "\(times)")
+    #expect(costs[1].harms.first?.kind == .failed || costs[1].symptom == .longerWaits)
+  }
+
   @Test func mongoDBPrimaryWithoutPower_isAsSilentAsAFrozenOne() throws {
     let times = try ["outage a", "freeze n1"].map {
       try #require(Self.cost("--kind mongodb --nodes a=1,b=2 --write majority", $0).recoveryTime)

@@ -29,7 +29,7 @@ private struct Clause {
   static let withoutShare = [
     "no errors", "no extra errors", "errors don't clearly rise", "N requests fail",
     "clients retry for T", "clients retry from then on", "consumers get nothing new",
-    "the cluster is overloaded",
+    "the cluster is overloaded", "clients wait longer for T",
   ]
 
   let worst: Fact

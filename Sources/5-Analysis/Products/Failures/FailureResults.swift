@@ -22,6 +22,8 @@ public struct FailureResults: Equatable, Sendable {
   public internal(set) var isMeasured = false
   /// The share of requests that fail without a failure.
   public internal(set) var healthyFailedShare = 0.0
+  /// The share that is served then, but only after a wait.
+  var healthyLateShare = 0.0
   /// How the cluster is down even without a failure.
   public internal(set) var outage: Outage?
   /// The failures whose outcome depends on an assumption.

@@ -84,6 +84,7 @@ public struct FailureStudy {
       results.failures[position].lesson = risks.risks[index].lesson(in: origin)
     }
     results.healthyFailedShare = 1 - (risks.baselineClients?.availability ?? 1)
+    results.healthyLateShare = risks.baselineClients?.share(\.late) ?? 0
     results.outage = risks.outage
     publish()
   }

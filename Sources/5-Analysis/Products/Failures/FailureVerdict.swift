@@ -34,9 +34,10 @@ extension FailureResults {
       return FailureVerdict(conclusion: "Not simulated:", support: doubt.note, tone: .bad)
     }
     guard healthyFailedShare >= RiskStudy.notableFailedShare else { return nil }
+    let share = NumberFormat.percent(min(1, healthyFailedShare + healthyLateShare))
+    let verb = healthyLateShare > 0 ? "fail or wait" : "fail"
     return FailureVerdict(
-      conclusion:
-        "\(NumberFormat.percent(healthyFailedShare)) of requests fail without a further fault.",
+      conclusion: "\(share) of requests \(verb) without a further fault.",
       support: "Each failure is counted on top of that.", tone: .bad)
   }
 }

@@ -11,6 +11,8 @@ extension Risk.Cost {
     case fewFail = "failed"
     /// Requests were disrupted, but their retries succeeded in time.
     case retried
+    /// Requests wait for over a second anyway, and now wait longer.
+    case longerWaits = "waited"
   }
 
   /// One line of the columns "at worst" and "in the end".
@@ -19,6 +21,7 @@ extension Risk.Cost {
   /// If there is a symptom, it is the whole verdict. It lasts if `isLasting` is true.
   public var symptom: Symptom? {
     if hidesNewWrites, recoveryTime != nil { return .nothingNew }
+    if settlement.hasLongerWaits, [nil, .slow].contains(worstHarm?.kind) { return .longerWaits }
     guard worstHarm == nil, !endsOutage else { return nil }
     if settlement.isCutShort { return .overloaded }
     guard recoveryTime == .zero else { return clients.retries > 0 ? .retried : nil }
@@ -56,9 +59,9 @@ extension Risk.Cost {
     case .nothingNew: return "consumers get nothing new"
     case .overloaded: return "the cluster is overloaded"
     case .fewFail: return counted(loss.failed, "request fails", "requests fail")
-    case .retried:
+    case .retried, .longerWaits:
       let time = recoveryTime.map { "for " + NumberFormat.duration(seconds: $0.seconds) }
-      return "clients retry \(time ?? "from then on")"
+      return "clients \(symptom == .retried ? "retry" : "wait longer") \(time ?? "from then on")"
     case nil:
       guard let worstHarm else {
         // Where some requests fail anyway, those that the failure added may be chance.

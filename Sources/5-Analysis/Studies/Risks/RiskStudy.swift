@@ -71,7 +71,7 @@ public struct RiskStudy {
   /// The state of the cluster without a failure. Nil as long as `baselineClients` is.
   public private(set) var health: Health?
   private var baselineRecord: OutcomeRecord?
-  private var normalShares: [Double] = []
+  private var norm = Fork.Norm()
   @Indirect private var outageStudy: OutageStudy?
   /// How the cluster is down even without a failure. Each failure is then judged by what clients get,
   /// and not by its difference from the baseline.
@@ -176,7 +176,7 @@ public struct RiskStudy {
       baselineClients = baseline.clientsCountingStalls
       health = Health(baseline)
       baselineRecord = baseline.simulation.metrics.outcomes
-      normalShares = baseline.disruptedShares
+      norm = baseline.norm
       baselineMissedObjectives = missedObjectives(in: baseline)
       outageStudy = OutageStudy(baseline.simulation)
       return true
@@ -208,7 +208,7 @@ public struct RiskStudy {
       }
     } else if !trial.isSettled {
       trial.isSettled = trial.fork.settle(
-        normalShares: trial.isJudgedAlone ? [] : normalShares, events: events)
+        norm: trial.isJudgedAlone ? Fork.Norm() : norm, events: events)
     } else if let lostAnyway = baselineLostWrites.first(where: {
       $0.at >= trial.fork.simulation.now
     }) {
@@ -337,7 +337,7 @@ public struct RiskStudy {
       trial.fork.simulation.metrics.outcomes.recent(.seconds(5), of: $0)
     }
     trial.cost!.isHarmedAnyway = usual.share(harm) >= Diagnosis.failingThreshold
-    trial.cost!.worstHarm = worstHarm(among: .failedOrWaited, .stale)
+    trial.cost!.worstHarm = worstHarm(among: .failedOrWaited, .failed, .stale)
     let lastAction = Diagnosis.slice(at: risks[trial.index].schedule(from: .zero).last!.at)
     guard trial.cost!.worstHarm?.kind != .stale,
       let stale = worstHarm(among: .stale, lastAction: lastAction), stale.kind == .stale

@@ -39,6 +39,7 @@ struct FailureCells {
     case .overloaded: cell("", "overloaded", Style(.failed))
     case .fewFail: cell("\(cost.loss.failed)", cost.loss.failed == 1 ? "fails" : "fail", .text)
     case .retried: cell("", "retries", .text)
+    case .longerWaits: cell("", "longer waits", .text)
     case nil:
       cell(
         "", cost.recoveryTime != .zero ? "unclear" : cost.failsAnyway ? "as before" : "ok", .soft)

@@ -13,6 +13,9 @@ struct DisruptionRecord: Sendable {
     var retried = 0
     /// The longest latency of a request that was served before it stalled, in nanoseconds.
     var longestWait: Int64 = 0
+    /// Those of the disrupted requests whose first attempt only stalled, and the longest of their waits.
+    var stalled = 0
+    var longestStall: Int64 = 0
   }
 
   private let start: Instant
@@ -36,10 +39,19 @@ struct DisruptionRecord: Sendable {
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     update(operation, at: now) { $0.succeeded += 1 }
     let wait = now - operation.invoked
-    guard wait < Outcomes.stallAfter.nanoseconds else { return attemptFailed(operation) }
+    guard wait < Outcomes.stallAfter.nanoseconds else { return stalled(operation, at: now) }
     update(operation, at: operation.invoked) {
       $0.retried += operation.attempt > 0 ? 1 : 0
       $0.longestWait = max($0.longestWait, wait)
+    }
+  }
+
+  mutating func stalled(_ operation: Operation, at now: Int64) {
+    guard operation.attempt == 0 else { return }
+    update(operation, at: operation.invoked) {
+      $0.disrupted += 1
+      $0.stalled += 1
+      $0.longestStall = max($0.longestStall, now - operation.invoked)
     }
   }
 
@@ -65,6 +77,8 @@ extension Sequence<DisruptionRecord.Slice> {
       sum.sent += slice.sent
       sum.succeeded += slice.succeeded
       sum.disrupted += slice.disrupted
+      sum.stalled += slice.stalled
+      sum.longestStall = Swift.max(sum.longestStall, slice.longestStall)
     }
   }
 }

@@ -10,6 +10,8 @@ public struct Settlement: Equatable, Sendable {
   public var staysDown = false
   /// Whether the run stopped at the limit on waiting requests, so that its end is unknown.
   public var isCutShort = false
+  /// Whether the disruption shows only in the length of the waits, because requests stall anyway.
+  public var hasLongerWaits = false
 
   public init() {}
 
@@ -28,9 +30,17 @@ extension Fork {
 
   public var recoveryTime: SimDuration? { settlement.recoveryTime }
 
-  /// For each location, the share of its requests that have failed or stalled so far.
-  public var disruptedShares: [Double] {
-    disruptions.map(\.total).map { Double($0.disrupted) / Double(max(1, $0.sent)) }
+  /// What each location's clients have met so far. It is the norm for the forks that add a failure.
+  public struct Norm {
+    fileprivate var locations: [DisruptionRecord.Slice] = []
+
+    public init() {}
+  }
+
+  public var norm: Norm {
+    var norm = Norm()
+    norm.locations = disruptions.map(\.total)
+    return norm
   }
 
   /// The request outcomes so far, with currently stalled requests counted as failures.
@@ -48,8 +58,8 @@ extension Fork {
   /// Runs for at most a second. Once the cluster has settled or is known to stay down, sets
   /// `settlement` and returns true.
   ///
-  /// - Parameter normalShares: The `disruptedShares` of a fork without this one's actions.
-  public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
+  /// - Parameter norm: That of a fork without this one's actions.
+  public mutating func settle(norm: Norm = Norm(), events: Int = Fork.slice) -> Bool {
     // The last call may have stopped between two events of one instant, before stalls were counted.
     guard run(until: simulation.now, events: events) else { return false }
     let settings = start.settings
@@ -64,23 +74,44 @@ extension Fork {
     // Check for recovery only at whole seconds, because the check is expensive.
     if start.now + elapsed == simulation.now || simulation.state.isOverloaded {
       let slices = disruptions
-      let ends = slices.indices.map { location in
-        let (own, normal) = (slices[location], normalShares.dropFirst(location).first ?? 0)
-        // Retries that succeed in time are a disruption only if there is no other.
-        let end = Self.endOfDisruption(own, beyond: normal) { $0.disrupted - $0.retried }
-        return end > .zero ? end : Self.endOfDisruption(own, beyond: normal, \.disrupted)
+      let found = slices.indices.map {
+        Self.disruption(in: slices[$0], beyond: norm.locations.dropFirst($0).first ?? .init())
       }
+      let ends = found.map(\.end)
       let isQuiet = elapsed >= ends.max()! + Self.quietTime
       let lastAction = max(start.now, simulation.pastActions.last?.at ?? .zero) - start.now
       if ends.max()! > lastAction + settings.settleLimit || simulation.state.isOverloaded
         || isQuiet && (!startsTimers || elapsed >= settings.reactionTime)
       {
         conclude(slices, ends, after: elapsed)
+        settlement.hasLongerWaits = found.contains(where: \.hasLongerWaits)
         return true
       }
     }
     _ = run(until: start.now + elapsed + .seconds(1), events: events)
     return false
+  }
+
+  private static func disruption(
+    in slices: [DisruptionRecord.Slice], beyond normal: DisruptionRecord.Slice
+  ) -> (end: SimDuration, hasLongerWaits: Bool) {
+    func end(beyond count: Int, _ disrupted: (DisruptionRecord.Slice) -> Int) -> SimDuration? {
+      let share = Double(count) / Double(max(1, normal.sent))
+      let end = endOfDisruption(slices, beyond: share, disrupted)
+      return end > .zero ? end : nil
+    }
+    // Retries that succeed in time are a disruption only if there is no other.
+    let plain =
+      end(beyond: normal.disrupted) { $0.disrupted - $0.retried }
+      ?? end(beyond: normal.disrupted, \.disrupted)
+    guard plain == nil, normal.stalled > 0 else { return (plain ?? .zero, false) }
+    // Where requests stall anyway, one counts if it takes a second more than the slowest normal one.
+    // Packet loss makes a few take that long by chance, so a tenth of the normal stalls is tolerated.
+    let patience = normal.longestStall + Outcomes.stallAfter.nanoseconds
+    let longer = end(beyond: normal.disrupted - normal.stalled * 9 / 10) {
+      $0.disrupted - ($0.longestStall > patience ? 0 : $0.stalled)
+    }
+    return (longer ?? .zero, longer != nil)
   }
 
   private mutating func conclude(
@@ -107,12 +138,11 @@ extension Fork {
     return stalled
   }
 
-  /// The disruptions recorded so far. Requests that are stalled right now are included as failed
-  /// attempts.
+  /// The disruptions recorded so far. Requests that are stalled right now are included.
   private var disruptions: [[DisruptionRecord.Slice]] {
     var record = simulation.world.metrics.disruptions!
     for operation in Self.stalledOperations(in: simulation) {
-      record.attemptFailed(operation)
+      record.stalled(operation, at: simulation.now.nanoseconds)
     }
     return record.slices
   }
