@@ -11,6 +11,8 @@ public struct GroupVotes {
 
   /// The hosts that vote, whether or not they are running. Empty if nothing is voted on.
   public let voters: [NodeID]
+  /// The voters that run, but are not counted.
+  public private(set) var idle: [NodeID] = []
   private let simulation: Simulation
 
   public init(ofGroup group: GroupID, _ simulation: Simulation) {
@@ -28,6 +30,13 @@ public struct GroupVotes {
     } else {
       voters = replication.fencing || replication.failsOverByItself ? watching.map(\.voter) : []
     }
+  }
+
+  /// The same count without the gray voters. They still vote, but acknowledge no write.
+  public var withoutGray: GroupVotes {
+    var votes = self
+    votes.idle = voters.filter { simulation.host($0).state == .up && simulation.host($0).gray }
+    return votes
   }
 
   public var needed: Int { voters.count / 2 + 1 }
@@ -52,7 +61,7 @@ public struct GroupVotes {
   }
 
   private func count(where isCounted: (NodeID) -> Bool) -> Int {
-    voters.count { simulation.host($0).state == .up && isCounted($0) }
+    voters.count { simulation.host($0).state == .up && !idle.contains($0) && isCounted($0) }
   }
 }
 

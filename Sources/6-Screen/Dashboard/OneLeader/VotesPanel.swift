@@ -42,12 +42,14 @@ enum VotesPanel {
 
   /// A row for each side, or else one for the voters that are up or that the leader reaches.
   private static func counts(_ scene: Scene, rows: Int, width: Int) -> [Phrase] {
-    let votes = scene.votes
+    let votes =
+      if case .majority = scene.rules.write { scene.votes.withoutGray } else { scene.votes }
     var counts: [(names: [Phrase], votes: Int)]
     if let sides = votes.sides, sides.count == 1 {
       let fraction = Phrase.strong("\(votes.running)") + Phrase(" of \(votes.voters.count)")
       let noun = voterNoun(scene).map { " " + plural(votes.voters.count, $0) } ?? ""
-      let wordings = [noun + " up", votes.running == 1 ? " is up" : " are up"].dropFirst(
+      let verbs = votes.idle.isEmpty ? (" is up", " are up") : (" works", " work")
+      let wordings = [noun + " up", votes.running == 1 ? verbs.0 : verbs.1].dropFirst(
         noun.isEmpty ? 1 : 0)
       return [
         .longest(
