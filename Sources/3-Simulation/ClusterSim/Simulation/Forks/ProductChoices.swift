@@ -10,12 +10,20 @@ public struct ProductChoices: Equatable, Sendable {
   }
 
   func choice(in simulation: Simulation) -> CAPChoice {
-    partitionAboutWrites(in: simulation) == nil ? usual : aboutWrites!
+    guard Self.hasReplicas(simulation) else {
+      return .lacking(reason: "Without a replica, there is no other setting to choose.")
+    }
+    return partitionAboutWrites(in: simulation) == nil ? usual : aboutWrites!
+  }
+
+  /// On a ring, other nodes can stand in even for a key's only replica.
+  private static func hasReplicas(_ simulation: Simulation) -> Bool {
+    simulation.settings.storage.n > 1 || !simulation.world.hasLeaders
   }
 
   /// The partition to which the choice about writes applies. It does so until the first action after the heal.
   func partitionAboutWrites(in simulation: Simulation) -> FaultTimeline? {
-    guard aboutWrites != nil else { return nil }
+    guard aboutWrites != nil, Self.hasReplicas(simulation) else { return nil }
     let partitions = simulation.faults.filter {
       $0.action.isPartition && ($0.takesMajority || usual == aboutWrites)
     }
