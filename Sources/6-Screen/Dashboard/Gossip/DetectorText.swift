@@ -48,7 +48,7 @@ struct DetectorText {
         threshold("max timeout", raft.electionMax, .failed),
       ]
     case .heartbeats:
-      let last = threshold(canFailOver ? "failover" : "marked failed", replication.lease, .failed)
+      let last = threshold("marked failed", replication.lease, .failed)
       return replication.fencing && replication.stepDown < replication.lease
         ? [threshold("steps down", replication.stepDown, .stale), last] : [last]
     case .gossip:
@@ -111,7 +111,7 @@ struct DetectorText {
     if let holder = leaseHolderDespitePartition {
       return [.soft("\(holder) still renews its lease, so no failover")]
     }
-    // "Failover at 10s" would read like an event.
+    // "Marked failed at 10s" would read like an event.
     let word = scene.settings.actsOnGossip ? "at" : "after"
     let marks = all.map { "\($0.name) \(word) \($0.value)" }
     let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
