@@ -30,8 +30,9 @@ extension Settings {
   /// What this database calls a part of the keys that has one leader.
   public var shardWord: String { deciderOfWords == .controllers ? "partition" : "shard" }
 
-  /// The name of one of several replica groups. In Kafka and Redis Cluster, each is one shard.
+  /// The name of one of several replica groups. In the products, whose clients route directly, each is one shard.
   public func name(ofGroup group: GroupID) -> String {
-    "\([.controllers, .masters].contains(deciderOfWords) ? shardWord : "group") \(group.number)"
+    let isShard = client.routing == .direct || [.controllers, .masters].contains(deciderOfWords)
+    return "\(isShard ? shardWord : "group") \(group.number)"
   }
 }
