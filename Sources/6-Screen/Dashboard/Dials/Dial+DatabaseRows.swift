@@ -26,14 +26,15 @@ extension Dial.Row {
       guard place != .cell, case let unserved = Figure.unserved(own), unserved.role != nil else {
         return mean
       }
-      let share = unserved.text + (own.stalled > own.failed ? " wait" : " fail")
+      let words = own.stalled > own.failed ? (" no answer", " wait") : (" fail", " fail")
+      let share = unserved.text + words.0
       return Figure(
         mean.text, value: mean.value, role: unserved.role,
-        caption: isNamed ? share : "\(kind.plural) \(share)", brief: share)
+        caption: isNamed ? share : "\(kind.plural) \(share)", brief: unserved.text + words.1)
     }
   }
 
-  /// The share of requests that failed or are still waiting.
+  /// The share of requests that failed or had no answer within a second.
   static var databaseFailures: Dial.Row {
     Dial.Row("failed", .share) { run in
       let (outcomes, clients) = (run.databaseOutcomes, run.clients)
@@ -105,7 +106,7 @@ extension Dial.Row {
 
 extension Experiment.Run {
   fileprivate var databaseOutcomes: Outcomes {
-    end.metrics.outcomes.recentInDatabase(end.now - start.now)
+    end.metrics.outcomes.recentInDatabase(end.now - start.now).afterOneSecond
   }
 
   /// Whether reads were stale after writes were destroyed, although the settings promise fresh ones.

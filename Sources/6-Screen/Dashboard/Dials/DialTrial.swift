@@ -153,7 +153,9 @@ struct DialTrial {
     if let load = now.lastingFaults.map(\.action.record).last(where: { $0.group == .load }) {
       return "if the \(load.name) lasts"
     }
-    let (seen, measured) = (now.metrics.outcomes.recent(.seconds(2)), run.clients.outcomes)
+    let (seen, measured) = (
+      now.metrics.outcomes.recent(.seconds(2)).afterOneSecond, run.clients.outcomes.afterOneSecond
+    )
     let differs = { (count: KeyPath<Outcomes, Int>) in
       abs(seen.share(count) - measured.share(count)) > 0.1
     }

@@ -13,7 +13,8 @@ public struct ClientResults: Equatable, Sendable {
 
 extension ClientResults {
   init(_ clients: ClientMetrics, lostWrites: Int) {
-    (requests, latency, self.lostWrites) = (clients.outcomes, clients.latency, lostWrites)
+    self.init(
+      requests: clients.outcomes.afterOneSecond, latency: clients.latency, lostWrites: lostWrites)
   }
 }
 
