@@ -79,7 +79,7 @@ public struct RiskStudy {
   /// Samples of the baseline run's number of lost writes. The first is taken at the end of the
   /// observation period, and the rest at one-second intervals. The later samples are for comparison
   /// with runs that take longer than that period to stabilize.
-  private var baselineLostWrites: [(at: Instant, lost: LostWrites)] = []
+  private var baselineSamples: [(at: Instant, lost: LostWrites)] = []
 
   /// - Parameters:
   ///   - kinds: The kinds of fault to try; nil for all that apply to the cluster.
@@ -209,10 +209,8 @@ public struct RiskStudy {
     } else if !trial.isSettled {
       trial.isSettled = trial.fork.settle(
         norm: trial.isJudgedAlone ? Fork.Norm() : norm, events: events)
-    } else if let lostAnyway = baselineLostWrites.first(where: {
-      $0.at >= trial.fork.simulation.now
-    }) {
-      let lost = lostWrites(in: trial, beyond: lostAnyway.lost)
+    } else if let lostAnyway = baselineLostWrites(at: trial.fork.simulation.now) {
+      let lost = lostWrites(in: trial, beyond: lostAnyway)
       trial.cost!.lostWrites = lost
       trial.cost!.loss.writes = lost.values.reduce(0, +)
       if !trial.fork.simulation.lostWrites.isExact { trial.cost!.areLostWritesExact = false }
@@ -224,7 +222,7 @@ public struct RiskStudy {
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
       trial.cost!.loss.conflicts = lost[.conflict] ?? 0
       trial.cost!.overwritesAnyway =
-        lostAnyway.lost.count(.conflict) > trial.fork.start.lostWrites.count(.conflict)
+        lostAnyway.count(.conflict) > trial.fork.start.lostWrites.count(.conflict)
       trial.cost!.detectionTime = trial.fork.outcome.detectionTime
       trial.cost!.settlement = trial.fork.settlement
       trial.cost!.hidesNewWrites = trial.fork.simulation.hidesNewWrites
@@ -246,7 +244,7 @@ public struct RiskStudy {
     } else {
       // Advance the baseline to the next whole second since its start, because the runs with a
       // failure are compared with it only at whole seconds.
-      let seconds = (baselineLostWrites.last!.at - baseline.start.now).seconds.rounded(.down) + 1
+      let seconds = (baselineSamples.last!.at - baseline.start.now).seconds.rounded(.down) + 1
       _ = advanceBaseline(to: baseline.start.now + .seconds(seconds), events)
     }
     self.trial = trial
@@ -383,9 +381,19 @@ public struct RiskStudy {
     }.map { configuration.nodes[$0.to.index] }
   }
 
+  /// Returns nil if the baseline has to run further. One that has had no fault and has lost nothing
+  /// needn't, because it counts only the writes of the observation period.
+  private func baselineLostWrites(at time: Instant) -> LostWrites? {
+    let run = baseline.simulation
+    let isAtRest =
+      run.now >= end + .seconds(2) && run.pastActions.isEmpty && run.lostWrites.count == 0
+      && !run.hasUnsettledConflicts
+    return baselineSamples.first { $0.at >= time }?.lost ?? (isAtRest ? run.lostWrites : nil)
+  }
+
   private mutating func advanceBaseline(to time: Instant, _ events: Int) -> Bool {
     guard baseline.run(until: time, events: events) else { return false }
-    baselineLostWrites.append((time, baseline.simulation.lostWrites))
+    baselineSamples.append((time, baseline.simulation.lostWrites))
     return true
   }
 
