@@ -94,9 +94,6 @@ struct StripCase {
   /// steady as on the real schedule.
   private static let rate = 50
 
-  /// etcd's strips were recorded with a bare clientv3.
-  private static let withoutKeepalive = ["client.down_after=600s", "client.ack_timeout=0s"]
-
   private mutating func simulate(repairAfter duration: Int, seconds: Int) throws {
     let cluster = try ProductFailure.cluster(options)
     // The real servers shared one machine, and each shard behaved like one key.
@@ -107,7 +104,7 @@ struct StripCase {
         "workload.keys=\(max(1, cluster.shards.count))", "storage.sharding=range",
         "workload.distribution=uniform",
         "replication.ship_delay=0ms", "observe.traces=65536",
-      ] + (cluster.product.id == "etcd" ? Self.withoutKeepalive : []))
+      ])
     let start = simulation.now
     for (action, end) in try zip(actions, [duration, seconds + 5]) {
       try simulation.inject(action)

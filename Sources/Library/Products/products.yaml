@@ -845,7 +845,7 @@ etcd:
     - events: outage leader no-majority, outage follower > crash leader no-majority
       cluster: nodes=5
       measured: etcd 3.4
-    - events: partition follower peers
+    - events: partition follower peers, pause follower
       cluster: nodes=3
       measured: etcd 3.4
     - events: crash, outage, partition, crash|outage > crash|outage|restart, partition > heal
@@ -875,7 +875,7 @@ etcd:
     - events: member-change-while-down add, partition > member-change add
       needs: raft.strict_reconfig
       differs: before 3.5.30 and 3.6.11, etcd adds no member while any is down or unreachable
-  differs: The slowest real elections take longer than here.
+  differs: The slowest real elections take longer than here, and in 3.4 some reads then wait for up to 7s.
   tunable: raft.pre_vote
   settings:
     storage.engine: raft, a majority decides
@@ -893,6 +893,7 @@ etcd:
     client.timeout: 7s, 5s plus two election timeouts
     client.attempt_timeout: 7s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leader
+    client.idempotent: false, clientv3 repeats a read, but no write that may have happened
     client.discovery: any, clientv3 uses all endpoints in turn
     client.down_after: 40s, Kubernetes' keepalive of 30s, and its timeout of 10s
     client.ack_timeout: 10s, gRPC sets TCP_USER_TIMEOUT to the keepalive's timeout

@@ -2,7 +2,7 @@
 //
 // Usage: etcd-client TIMEOUT ENDPOINT...
 //
-// The first line of output names the client's version. Each line of input is a request, `ID put KEY` or
+// The first line of output names the client's version and keepalive. Each line of input is a request, `ID put KEY` or
 // `ID get linearizable|serializable`, and runs concurrently. Its reply is `ID ok KEY` or `ID error TEXT`.
 // A get returns the lowest key.
 package main
@@ -40,11 +40,16 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	client, err := clientv3.New(clientv3.Config{Endpoints: os.Args[2:]})
+	// These are the values of Kubernetes' API server, in storagebackend/factory/etcd3.go.
+	config := clientv3.Config{
+		Endpoints: os.Args[2:], DialKeepAliveTime: 30 * time.Second, DialKeepAliveTimeout: 10 * time.Second,
+	}
+	client, err := clientv3.New(config)
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Printf("clientv3 %s with grpc-go %s\n", version.Version, grpc.Version)
+	fmt.Printf("clientv3 %s with grpc-go %s; a keepalive of %v and %v\n", version.Version, grpc.Version,
+		config.DialKeepAliveTime, config.DialKeepAliveTimeout)
 	for {
 		var id, verb, argument string
 		if _, err := fmt.Scanln(&id, &verb, &argument); err != nil {

@@ -207,17 +207,17 @@ extension Clients {
   // MARK: Heartbeats
 
   /// Runs a round of a location's health checks. A driver with heartbeats also asks each member whether
-  /// it leads, and ends the requests that wait on a node that has stayed silent.
+  /// it leads.
   @inline(never)
   mutating func checkServers(location: Int, _ groups: inout ReplicaGroups, _ world: inout World) {
     let silent = world.pingServers(location: location)
     guard world.settings.client.routing == .direct else { return }
     if world.hasLeaders { drivers.connect(location, &groups, &world) }
-    guard world.driver.search == .heartbeats else { return }
-    for node in silent where world.hosts[node.index].kind == .storage {
+    for node in silent
+    where world.driver.closesOnSilence && world.hosts[node.index].kind == .storage {
       closeConnection(to: node, location: location, &world)
     }
-    guard world.hasLeaders else { return }
+    guard world.driver.search == .heartbeats, world.hasLeaders else { return }
     for group in groups.servers.groups.groupIDs {
       let id = Drivers.ConnectionID(location: location, group: group)
       if silent.contains(drivers[id].host) { drivers[id].close() }

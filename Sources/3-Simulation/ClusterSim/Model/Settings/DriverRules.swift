@@ -23,6 +23,8 @@ struct DriverRules {
   /// Whether a request that times out closes the connection for all others, as in Kafka's clients.
   /// Reads then have connections of their own, as consumers do.
   let closesOnTimeout: Bool
+  /// Whether leaving a silent node closes the connection to it, and so ends the attempts that wait there.
+  var closesOnSilence: Bool { search == .heartbeats || waitsForBackoff }
   /// Whether a retry gets the whole of `client.timeout` again, as for PyMongo's selection of a server.
   var restartsTimeout: Bool { search == .heartbeats && seeksLeader }
 
