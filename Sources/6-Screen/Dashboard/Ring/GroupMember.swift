@@ -21,6 +21,7 @@ struct GroupMember {
   /// How many log entries the server lacks, or nil if that is unknown.
   private let entries: Int?
   private var age: SimDuration?
+  private var waitsForBackoff = false
   private(set) var lag = Lag.unknown
 
   static func all(in group: GroupID, _ scene: Scene, _ glyphs: Glyphs) -> [GroupMember] {
@@ -43,7 +44,8 @@ struct GroupMember {
           host: $0.host,
           mark: mark(Words.server($0, glyphs, scene.settings), of: $0.host),
           leads: isPrimary && $0.isServing, isPrimary: isPrimary,
-          entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
+          entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag,
+          waitsForBackoff: $0.waitsForBackoff)
       }
     // Without a leader, nothing is written, so the age of what a member lacks is only that outage's.
     // The same goes for the last writes of one of several primaries that has stopped.
@@ -84,6 +86,8 @@ struct GroupMember {
           counted(count, "write") + " behind", NumberFormat.compact(count) + " behind",
           "lag " + NumberFormat.compact(count),
         ]
+      case .time(let age) where waitsForBackoff:
+        [" behind: TCP backoff", ": TCP backoff", " behind"].map { NumberFormat.duration(age) + $0 }
       case .time(let age):
         [NumberFormat.duration(age) + " behind", "lag " + NumberFormat.duration(age)]
       }

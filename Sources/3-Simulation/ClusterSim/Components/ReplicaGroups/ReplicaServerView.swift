@@ -27,6 +27,8 @@ public struct ReplicaServerView: Sendable, Equatable {
   public var missingWrites: [Int] = []
   /// Whether the server's log has entries that the latest primary's log lacks.
   public var isDivergent = false
+  /// Whether the server reaches its primary again, but their connection waits for TCP's backoff.
+  public var waitsForBackoff = false
   /// Whether the voters count the server among the in-sync replicas, as they do the primary.
   public var isInSync = false
   /// Whether the server has no data at all.

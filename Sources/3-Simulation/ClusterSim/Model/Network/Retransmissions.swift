@@ -47,8 +47,10 @@ struct Retransmissions {
 
   /// Lets the next backoff of a connection begin with the shortest wait.
   mutating func endBackoff(from: NodeID, to: NodeID) {
-    if !backoffs.isEmpty { backoffs[Connection(from: from, to: to)] = nil }
+    backoffs[Connection(from: from, to: to)] = nil
   }
+
+  var hasBackoffs: Bool { !backoffs.isEmpty }
 
   /// When the last wait of a connection that has backed off began and ends, in nanoseconds.
   func lastBackoff(from: NodeID, to: NodeID) -> Range<Int64>? {

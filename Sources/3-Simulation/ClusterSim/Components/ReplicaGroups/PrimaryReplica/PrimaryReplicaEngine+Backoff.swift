@@ -17,20 +17,26 @@ extension PrimaryReplicaEngine {
       now: world.now.nanoseconds)
   }
 
-  /// Whether a shipment would still be in its sender's buffer. If not, the backoff is over.
-  func waitsForBackoff(
-    _ shipment: Message, from slot: UInt8, at replica: Int, _ world: inout World
+  /// Whether a replica's connection to a primary waits for its next retransmission.
+  func waitsForBackoff(_ replica: Int, from primary: Int, _ servers: GroupServers, _ world: World)
+    -> Bool
+  {
+    let (from, to) = (servers[primary].host, servers[replica].host)
+    guard let wait = world.retransmissions.lastBackoff(from: from, to: to) else { return false }
+    let silence = world.clock(of: to) - nodes[replica].lastContact
+    return world.now.nanoseconds < wait.upperBound && nodes[replica].source == nodes[primary].me
+      && silence < world.settings.replication.connectionTimeout.nanoseconds
+  }
+
+  /// Whether a shipment that arrives would still be in its sender's buffer. If not, the backoff is over.
+  func isHeldUp(
+    from slot: UInt8, to replica: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
-    let timeout = world.settings.replication.connectionTimeout
-    let (from, to) = (NodeID(shipment.from), NodeID(shipment.to))
-    guard timeout > .zero, let wait = world.retransmissions.lastBackoff(from: from, to: to) else {
-      return false
-    }
-    let isKept =
-      nodes[replica].source == slot
-      && world.clock(of: to) - nodes[replica].lastContact < timeout.nanoseconds
-    if isKept, world.now.nanoseconds < wait.upperBound { return true }
-    world.retransmissions.endBackoff(from: from, to: to)
+    guard world.settings.replication.connectionTimeout > .zero, world.retransmissions.hasBackoffs
+    else { return false }
+    let primary = servers.groups[servers[replica].group][Int(slot)]
+    if waitsForBackoff(replica, from: primary, servers, world) { return true }
+    world.retransmissions.endBackoff(from: servers[primary].host, to: servers[replica].host)
     return false
   }
 }

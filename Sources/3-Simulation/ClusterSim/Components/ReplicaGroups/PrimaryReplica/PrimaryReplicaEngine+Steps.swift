@@ -295,7 +295,7 @@ extension PrimaryReplicaEngine {
     release(message.payload)
     let (to, from) = (payload.content.to, payload.content.from)
     guard let server = servers.receiver(of: message, at: to, from: from) else { return }
-    if payload.content.kind == .ship, waitsForBackoff(message, from: from, at: server, &world) {
+    if payload.content.kind == .ship, isHeldUp(from: from, to: server, &servers, &world) {
       return
     }
     if let source = nodes[server].source, source != from,

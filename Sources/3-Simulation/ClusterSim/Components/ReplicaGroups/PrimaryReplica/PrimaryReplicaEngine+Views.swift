@@ -55,6 +55,8 @@ extension PrimaryReplicaEngine {
         hasFallenBack: runs && node.role == .primary && !node.waitsForReplicas,
         timeline: node.disk.log.lastTimeline.number, last: node.last, applied: node.applied,
         lagEntries: lag.entries, lag: lag.age, isDivergent: hasMore && !isAhead,
+        waitsForBackoff: runs && waitsForBackoff(number, from: leader, servers, world)
+          && world.reachable(server.host, servers[leader].host),
         isInSync: voterState?.inSync[group].contains(server.slot) ?? false,
         isBlank: node.disk.isBlank, counts: server.counts,
         snapshotProgress: servers.snapshotProgress(group, to: server.host))
