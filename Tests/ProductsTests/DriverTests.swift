@@ -139,6 +139,7 @@ import Testing
   @Test func mongoDBsMajorityWrites_waitUntilTheStuckReportTimesOut() throws {
     let cost = try Self.cost("--kind mongodb --nodes 3 --write majority", "freeze n1")
     #expect((31...35).contains(try #require(cost.recoveryTime).seconds))
+    #expect(cost.cells.last?.end.wholeMatch(of: /ok from 3[1-5]s/) != nil, "\(cost.cells)")
   }
 
   /// Across 600ms, every majority write takes over a second even without the failure.

@@ -49,7 +49,12 @@ extension Risk.Cost {
     if cells.isEmpty { cells = [symptom != nil && isLasting ? ("", effect) : (effect, "")] }
     if isNoisy { cells[0].worst += " (noisy)" }
     if cells.allSatisfy(\.end.isEmpty) {
-      cells[cells.count - 1].end = isHarmedAnyway ? "as before" : "ok"
+      // A smaller share can be harmed for long after the worst period.
+      let worstEnd = harms.compactMap(\.until).max()
+      let later = recoveryTime.flatMap { $0 > (worstEnd ?? $0) + .seconds(2) ? $0 : nil }
+      cells[cells.count - 1].end =
+        (isHarmedAnyway ? "as before" : "ok")
+        + (later.map { " from " + NumberFormat.duration(seconds: $0.seconds) } ?? "")
     }
     return cells
   }
