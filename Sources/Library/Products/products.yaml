@@ -224,12 +224,14 @@ riak:
     - https://github.com/OpenRiak/riak_kv (allow_mult in priv/riak_kv.schema)
     - https://github.com/basho/bitcask (sync_strategy in ebin/bitcask.app)
   known:
-    - events: crash, outage, partition, crash|outage > restart, partition > heal
+    - events: crash, partition, crash|outage > restart, partition > heal
       cluster: storage.quorum=sloppy
       documented: https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/
-    - events: crash, outage, partition
+    - events: crash, partition
       cluster: storage.quorum=strict
       documented: https://docs.riak.com/riak/kv/latest/developing/app-guide/replication-properties/
+    - events: outage, pause
+      differs: how soon the client leaves a silent node is assumed
     - events: crash|outage|pause|partition|partial-partition fallbacks-only
       differs: in real Riak, an empty fallback answers "not found" for a key that exists, and that counts toward r (notfound_ok)
     - events: empty-return, replication-factor
@@ -924,12 +926,14 @@ consul:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
     - https://github.com/hashicorp/consul/blob/main/agent/config/default.go (pre-vote)
   known:
-    - events: crash, outage, partition, crash > crash|outage
+    - events: crash, outage leader, outage no-majority, partition, crash > crash|outage
       cluster: read=default|consistent
       documented: https://developer.hashicorp.com/consul/docs/concept/consensus
-    - events: crash, outage, partition, crash > crash|outage
+    - events: crash, outage leader, outage no-majority, partition, crash > crash|outage
       cluster: read=stale
       documented: https://developer.hashicorp.com/consul/api-docs/features/consistency
+    - events: outage|pause follower
+      differs: how soon an agent leaves a silent server is assumed
     - events: crash|outage > crash, partition > heal
       differs: Autopilot removes a dead or unreachable server, which shrinks the quorum and delays its return
     - events: partial-partition
