@@ -89,13 +89,19 @@ import Testing
   @Test func lossesOfAPartition_includeThoseOfASlowConvergence() throws {
     var screen = try ScriptedScreen(product: "cassandra", nodes: "a=2,b=1")
     _ = screen.text(after: "+11 P Enter +27")
-    let before = screen.simulation.lostWrites.count
-    let text = screen.text(after: "U +60 6")
-    let partition = try #require(screen.simulation.faults.first)
-    let inRow = try #require(text.firstMatch(of: /writes lost \d+ → (\d+)/), "\(text)").1
-    // The count at the recovery also has the few overwrites that happen without any fault.
-    let lost = partition.lostWrites - before
-    #expect(lost > 50 && Int(inRow)! >= lost - 5)
+    _ = screen.text(after: "U")
+    // The run's own count at each second after the heal, and whether a conflict is still to be lost.
+    var seconds: [(lost: Int, isSettled: Bool)] = []
+    for _ in 0..<30 {
+      seconds.append((screen.simulation.lostWrites.count, !screen.simulation.hasUnsettledConflicts))
+      _ = screen.text(after: "+1")
+    }
+    let text = screen.text(after: "6")
+    let row = try #require(text.firstMatch(of: /writes lost \d+ → (\d+) in (\d+)s/), "\(text)")
+    let settled = try #require(seconds.firstIndex { $0.isSettled })
+    let end = Int(row.2)! - 27
+    #expect(settled > 5 && (settled...settled + 1).contains(end), "\(settled) \(text)")
+    #expect(Int(row.1) == seconds[end].lost && seconds[end].lost > 50, "\(text)")
   }
 
   @Test func headlineAndCost_beginWithTheSameRequests() throws {
