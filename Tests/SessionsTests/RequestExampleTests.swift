@@ -78,6 +78,16 @@ import Testing
     #expect(dashboard.simulation.traces.trace(number)?.location == 0, "\(screen)")
   }
 
+  /// n1 and n2 are in the east. Only the west's replica still waits for its connection.
+  @Test func staleReadAfterAHeal_isOneFromTheReplicaThatCatchesUp() throws {
+    var dashboard = try HeadlessDashboard(
+      "postgresql-plain", ["replication.reads=any"], size: Size(width: 120, height: 40))
+    let screen = try Self.play("+2 ':partition data-center west' Enter +28 U +5", &dashboard)
+    let number = try #require(dashboard.example, "\(screen)").query.operations[0]
+    #expect(screen.contains("still lack the writes that they missed"), "\(screen)")
+    #expect(dashboard.simulation.traces.trace(number)?.location == 1, "\(screen)")
+  }
+
   @Test func example_holdsStillUntilTheUserActs_andOpensWhole() throws {
     var dashboard = try HeadlessDashboard("default", [], size: Self.tall)
     #expect(try Self.play("+2", &dashboard).contains("Look closer"))
