@@ -154,7 +154,7 @@ struct WhyDialog: Dialog {
   private static func endsOfWaits(_ outcomes: Outcomes) -> String {
     let ends = [
       (outcomes.late - outcomes.lateStale, "succeeded"), (outcomes.lateStale, "were stale"),
-      (outcomes.failedLate, "failed"),
+      (outcomes.failedLate, "got an error"),
       (outcomes.stalled, "still " + plural(outcomes.stalled, "waits", "wait")),
     ].filter { $0.0 > 0 }
     return ends.map { "\(NumberFormat.count($0)) \($1)" }.joined(separator: ", ")
