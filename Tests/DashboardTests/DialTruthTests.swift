@@ -143,7 +143,7 @@ import Testing
       run.run(for: 12)
       return lost(slack: 3)
     } else if let match = name.wholeMatch(
-      of: /(?:a|\w+ isolated) (\d+)s (?:split in halves )?loses/)
+      of: /(?:a )?(\d+)s (?:split in halves |without peers )?loses/)
     {
       let hasPrimary = start.settings.storage.engine == .primaryReplica
       try run.inject(.partition(hasPrimary ? .peers(node: "leader") : .halves))
@@ -292,7 +292,7 @@ import Testing
       "replication.mode", Self.product("postgresql"), product: "postgresql")
     #expect(dial.grid?.columns == ["async", "sync", "strict"])
     let (lost, stalls) = (
-      try #require(rows["primary isolated 40s loses"]),
+      try #require(rows["40s without peers loses"]),
       try #require(rows["stall if a replica dies"])
     )
     #expect(lost[0].value ?? 0 > 100 && lost[1].text == "nothing")

@@ -150,7 +150,7 @@ struct PrimaryDial {
     var settings = simulation.settings
     settings.replication.mode = .async
     let length = SimDuration.round(atLeast: settings.reactionTime.seconds)
-    let name = "\(simulation.settings.leaderWord) isolated \(length)"
+    let name = "\(length) without peers"
     let row = Dial.Row("\(name) loses", .incidents(noun: "writes"), at: .belowColumn) { run in
       guard let primary = run.victim else { return .unknown }
       guard run.takeover(from: primary) != nil else { return Figure("no failover") }
