@@ -216,7 +216,7 @@ import Testing
       Issue.record("no fix for \(row.title)")
       return
     }
-    #expect(fix.effect.contains("median write"), "\(fix.effect)")
+    #expect(fix.effect.contains("mean write"), "\(fix.effect)")
   }
 
   @Test(arguments: [("v1", "v2", false), ("n1", "n3", true)])

@@ -32,18 +32,17 @@ public struct Health: Equatable, Sendable {
     exceeds(other, in: \.outcomes.failed) || exceeds(other, in: \.stalls)
   }
 
-  /// The other ways in which clients are worse off here, such as `median write 1ms → 15ms`.
+  /// The other ways in which clients are worse off here, such as `mean write 1ms → 15ms`.
   func drawbacks(comparedWith other: Health) -> [String] {
-    let slower = zip(["read", "write"], zip(other.latencies, latencies)).compactMap { kind, times in
-      // A p99 varies more from run to run than a median does.
-      zip([("median", 1.1), ("p99", 1.5)], zip(times.0, times.1)).lazy.compactMap {
-        (measure, pair) -> String? in
-        guard let before = pair.0, let after = pair.1, after > measure.1 * before else {
-          return nil
-        }
-        return "\(measure.0) \(kind) \(NumberFormat.duration(milliseconds: before)) → "
-          + NumberFormat.duration(milliseconds: after)
-      }.first
+    func rise(_ name: String, _ before: Double?, _ after: Double?, over factor: Double) -> String? {
+      guard let before, let after, after > factor * before else { return nil }
+      return "\(name) \(NumberFormat.duration(milliseconds: before)) → "
+        + NumberFormat.duration(milliseconds: after)
+    }
+    let slower = ["read", "write"].enumerated().compactMap { index, kind in
+      // A p99 varies more from run to run than a mean does.
+      rise("mean \(kind)", other.means[index], means[index], over: 1.1)
+        ?? rise("p99 \(kind)", other.latencies[index][1], latencies[index][1], over: 1.5)
     }
     let shares = [other, self].map { NumberFormat.percent($0.outcomes[.read].share(\.stale)) }
     let isStaler = exceeds(other, in: \.outcomes.stale) && shares[0] != shares[1]
