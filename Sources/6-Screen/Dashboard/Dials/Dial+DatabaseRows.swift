@@ -85,9 +85,10 @@ extension Dial.Row {
         default: nil
         }
       if let text { figure = Figure(text, rank: promise.holdsInModel ? 0 : 1) }
-      let isOverlap = figure.rank == 0 && run.settings.storage.engine == .leaderless
-      figure.caption =
-        isOverlap && !missesPastWrites && promise.holds == true ? "overlap" : figure.text
+      let overlaps = run.settings.storage.engine == .leaderless && run.end.promises.quorumsOverlap
+      let needsFault = text != nil && !promise.holdsInModel
+      let isOverlap = overlaps && !missesPastWrites && (promise.holds == true || needsFault)
+      figure.caption = isOverlap ? "overlap" : figure.text
       // Writes that were lost earlier are missed with every value, so they say nothing about this one.
       if let share = run.databaseOutcomes.staleShare, share > 0, !run.missesLostWrites {
         figure.caption = NumberFormat.percent(share) + " stale"
@@ -95,7 +96,7 @@ extension Dial.Row {
         figure.rank = 2
         if run.missesEarlierWrites {
           figure.footnote = earlierWrites
-        } else if run.settings.storage.engine == .leaderless, run.end.promises.quorumsOverlap {
+        } else if overlaps, !needsFault {
           figure.footnote = promise.hazards.first?.reason
         }
       }
