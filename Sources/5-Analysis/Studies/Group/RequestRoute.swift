@@ -24,10 +24,14 @@ public struct RequestRoute: Equatable {
     let hasStandbys = settings.storage.engine == .raft || settings.replication.failover != .cold
     if kind == .read, settings.readsAnyReplica, hasStandbys {
       let members = simulation.members(ofGroup: .first)
-      guard entries.contains(where: { $0.location == location && members.contains($0.id) }) else {
-        return nil
+      let ends = Set(entries.filter { members.contains($0.id) }.map(\.location))
+      let hasLeftOwn = !members.contains {
+        simulation.host($0).location == location && simulation.clientsUse($0, location: location)
       }
-      end = location
+      guard
+        ends.contains(location) || ends.count == 1 && hasLeftOwn && settings.client.remoteFailover
+      else { return nil }
+      end = ends.contains(location) ? location : ends.first!
       return
     }
     // A node passes on a request that its client can't send to the leader itself.
