@@ -199,8 +199,8 @@ public final class MessageRecorder {
     }
     for row in topic.rows(after: event, changes: changes, in: simulation) { append(row) }
     for sent in stopped.sorted(by: { $0.heldNumber ?? 0 < $1.heldNumber ?? 0 }) {
-      let fate: MessageRow.Fate = sent.heldNumber == nil ? .dropped : .held
-      append(sent.draft, sent.message, sent.handle, fate, (simulation.now, sent.thread), states: [])
+      append(
+        sent.draft, sent.message, sent.handle, sent.fate, (simulation.now, sent.thread), states: [])
     }
   }
 
@@ -217,21 +217,30 @@ public final class MessageRecorder {
     revision += 1
   }
 
-  /// A message that was just sent, and is held or was dropped by a lossy link.
+  /// A message that was just sent, and is held, is stuck on its connection or was dropped by a lossy link.
   private struct StoppedMessage {
     let draft: MessageDraft
     let message: Message
     let handle: UInt64
     let thread: UInt64?
     let heldNumber: Int?
+    let fate: MessageRow.Fate
+  }
+
+  /// Whether a request is sent into a partition on a driver's shared connection. It may wait there for
+  /// TCP's backoff until the client has given up, and so never be seen to arrive.
+  private func isStuck(_ message: Message) -> Bool {
+    let client = simulation.settings.client
+    return client.routing == .direct && !client.hasPool
+      && [.clientRead, .clientWrite].contains(message.kind)
+      && simulation.isBlocked(from: NodeID(message.from), to: NodeID(message.to))
   }
 
   private func heldMessage(_ handle: UInt64) -> HeldMessage? {
     simulation.world.scripts.heldMessages.first { $0.handle == handle }
   }
 
-  /// Notes when the event's messages were sent, and returns those that are held or that a lossy
-  /// link dropped.
+  /// Notes when the event's messages were sent, and returns those that are stopped.
   private func noteSent(cause: UInt64?, hasPayloads: Bool) -> [StoppedMessage] {
     guard simulation.world.sentMessages?.isEmpty == false else { return [] }
     var stopped: [StoppedMessage] = []
@@ -242,12 +251,13 @@ public final class MessageRecorder {
       let number = isUnderWay ? heldMessage(handle)?.number : nil
       let isReadable =
         hasPayloads || !message.kind.needsDeliveryTracking || message.kind.isWriteRequest
-      guard isUnderWay ? number != nil : isReadable,
+      guard isUnderWay ? number != nil || isStuck(message) : isReadable,
         let draft = topic.describe(message, thread: thread, in: simulation)
       else { continue }
       stopped.append(
         StoppedMessage(
-          draft: draft, message: message, handle: handle, thread: thread, heldNumber: number))
+          draft: draft, message: message, handle: handle, thread: thread, heldNumber: number,
+          fate: number != nil ? .held : isUnderWay ? .blocked : .dropped))
     }
     simulation.clearSentMessages()
     return stopped
