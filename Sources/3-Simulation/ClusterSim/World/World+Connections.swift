@@ -1,8 +1,13 @@
 // The connections of directly routed clients. A host refuses them if its process is gone. A power
 // failure, a freeze and a partition are silence.
 extension World {
+  /// Every request asks for this, so all that it calls is inlined: a call would copy the world.
   @inline(__always)
-  var driver: DriverRules { DriverRules(settings, hasLeaders: hasLeaders) }
+  var driver: DriverRules {
+    DriverRules(
+      settings.client.discovery, isShared: !settings.client.hasPool, hasLeaders: hasLeaders,
+      readsAnyReplica: settings.readsAnyReplica)
+  }
 
   /// Whether the receiver of a message refuses it, rather than losing it or handling it.
   /// It is `mutating` only because the compiler otherwise copies the whole world for each call.

@@ -54,6 +54,7 @@ extension World {
   }
 
   /// Whether clients avoid a silent node. Web servers and multi-key queries have health checks.
+  @inline(__always)
   private var heedsPings: Bool {
     settings.client.routing != .direct || settings.path.isEnabled
       || settings.workload.queryShare > 0 || driver.avoidsSilentNodes
@@ -115,11 +116,13 @@ extension World {
 
   /// Whether the node accepts requests. A node starts accepting them when it has joined the ring,
   /// and stops when it has handed over its keys. It also pauses during a planned restart.
+  @inline(__always)
   func serves(_ node: NodeID) -> Bool {
     hasJoined(node) && hosts[node.index].lifecycle.phase != .restarting
   }
 
   /// Whether the node has received its keys, and not handed them over yet.
+  @inline(__always)
   private func hasJoined(_ node: NodeID) -> Bool {
     let role = hosts[node.index].lifecycle.role
     return role == .member || role == .leaving

@@ -78,9 +78,11 @@ extension World {
   }
 
   /// Returns the nodes that replicate a key when the storage engine is leaderless.
+  @inline(__always)
   func ringReplicas(of key: UInt32) -> [NodeID] { replicas(of: key, in: placement) }
 
   /// The N replicas of a key under the given placement.
+  @inline(__always)
   func replicas(of key: UInt32, in placement: ClusterPlacement) -> [NodeID] {
     let position = placement.slot(of: key, token: keys.tokens[Int(key)])
     return (0..<min(settings.storage.n, placement.memberCount)).map {

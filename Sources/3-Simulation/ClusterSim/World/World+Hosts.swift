@@ -16,9 +16,13 @@ extension World {
   /// Whether clients send each request to a server of its group themselves, without a coordinator.
   var routesDirectly: Bool { hasGroups && settings.client.routing == .direct }
 
-  package var hasLeaders: Bool { [.raft, .primaryReplica].contains(settings.storage.engine) }
+  @inline(__always)
+  package var hasLeaders: Bool {
+    settings.storage.engine == .raft || settings.storage.engine == .primaryReplica
+  }
 
   /// How a node differs from an ordinary replica of a key. Only a primary's replicas can.
+  @inline(__always)
   func properties(of node: NodeID, for key: UInt32) -> MemberProperties {
     settings.storage.engine == .primaryReplica
       ? configuration.properties(of: node, inGroup: shardGroup(of: key)) : MemberProperties()

@@ -116,6 +116,7 @@ struct Drivers {
 
 extension World {
   /// Whether a directly routed client sends this kind of request to the key's leader.
+  @inline(__always)
   func needsLeader(_ kind: Operation.Kind) -> Bool {
     driver.seeksLeader && (kind == .write || !settings.readsAnyReplica)
   }

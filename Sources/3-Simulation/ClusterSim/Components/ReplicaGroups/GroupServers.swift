@@ -131,6 +131,7 @@ package struct GroupServers {
 
 extension GroupServers {
   /// The index of the group's server on a host, or nil if the host has none.
+  @inline(__always)
   package func server(of group: GroupID, on host: NodeID) -> Int? {
     // A message may still be in flight for a group that has been removed.
     guard group.index < groups.count else { return nil }
@@ -157,7 +158,10 @@ extension GroupServers {
 
   /// Returns the hosts of a replica group's active servers, in slot order.
   package func hosts(ofGroup group: GroupID) -> [NodeID] {
-    groups[group].filter { all[$0].counts }.map { all[$0].host }
+    var hosts: [NodeID] = []
+    hosts.reserveCapacity(groups[group].count)
+    for server in groups[group] where all[server].counts { hosts.append(all[server].host) }
+    return hosts
   }
 
   /// The N replicas of a key, in preference order.

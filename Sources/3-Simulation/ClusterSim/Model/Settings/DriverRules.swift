@@ -28,10 +28,10 @@ struct DriverRules {
   /// Whether a retry gets the whole of `client.timeout` again, as for PyMongo's selection of a server.
   var restartsTimeout: Bool { search == .heartbeats && seeksLeader }
 
+  /// - Parameter isShared: Whether requests share a connection, instead of taking one from a pool.
   @inline(__always)
-  init(_ settings: borrowing Settings, hasLeaders: Bool) {
-    let (discovery, isShared) = (settings.client.discovery, !settings.client.hasPool)
-    let choosesAmongEquals = !hasLeaders || settings.readsAnyReplica
+  init(_ discovery: Settings.Discovery, isShared: Bool, hasLeaders: Bool, readsAnyReplica: Bool) {
+    let choosesAmongEquals = !hasLeaders || readsAnyReplica
     switch discovery {
     case .fixed: (search, avoidsSilentNodes) = (.never, false)
     case .any: (search, avoidsSilentNodes) = (.never, true)

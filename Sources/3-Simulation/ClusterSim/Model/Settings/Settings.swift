@@ -148,6 +148,7 @@ public struct Settings: Equatable, Sendable {
   }
 
   /// Whether reads go to any member of a replica group, which answers from its own state.
+  @inline(__always)
   public var readsAnyReplica: Bool {
     storage.engine == .raft
       ? raft.reads == .any : storage.engine == .primaryReplica && replication.reads == .any
