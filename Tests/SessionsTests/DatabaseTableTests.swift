@@ -21,12 +21,6 @@ import Testing
     }
   }()
 
-  private static func measured(_ run: DatabaseComparison.Run) throws -> DatabaseComparison.Result {
-    var comparison = DatabaseComparison()
-    while comparison.advance(wanted: [run]) {}
-    return try #require(comparison.results[run])
-  }
-
   /// The history of a separate run says what each client had after a second, but not what was lost.
   @Test(arguments: Product.listed.filter(\.fitsComparison).map(\.id))
   func eachStrip_equalsTheHistoryOfItsRun(id: String) throws {
@@ -34,7 +28,7 @@ import Testing
     for run in [false, true].map({ DatabaseComparison.Run(product, isSwitched: $0) }) {
       guard let cluster = DatabaseComparison.configuration(of: run) else { continue }
       #expect(cluster.nodes.map(\.location) == ["east", "west", "west"])
-      let result = try Self.measured(run)
+      let result = try #require(DatabaseComparison.measure(run))
       let history = try ExportedHistory(cluster, [], until: .zero + .seconds(47))
       var lostInEast = 0
       for (isEast, seconds) in zip([true, false], result.sides) {

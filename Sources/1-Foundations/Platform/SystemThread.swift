@@ -1,4 +1,4 @@
-/// A thread, which starts when it is created and must be joined.
+/// A thread, which starts when it is created and must be joined or detached.
 public final class SystemThread {
   private final class Body: Sendable {
     let run: @Sendable () -> Void
@@ -21,4 +21,6 @@ public final class SystemThread {
   }
 
   public func join() { pthread_join(thread, nil) }
+
+  public func detach() { pthread_detach(thread) }
 }

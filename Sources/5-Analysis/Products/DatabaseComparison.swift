@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// Runs every database through the same partition, a millisecond at a time. Each has one node in the
-/// east, which leads, and two in the west.
-public struct DatabaseComparison {
+/// Runs a database through the partition that is the same for all. Each has one node in the east, which
+/// leads, and two in the west.
+public enum DatabaseComparison {
   /// What became of some writes. One that is lost counts as lost, however long it took.
   public struct Writes: Equatable, Sendable {
     public var kept = 0
@@ -49,22 +49,6 @@ public struct DatabaseComparison {
   /// Diverged replicas lose their writes only as they meet again, so a run goes on until the count has settled.
   private static let endings = healTime + .seconds(10)...healTime + .seconds(60)
 
-  public private(set) var results: [Run: Result] = [:]
-  private var trial: Trial?
-  public var isBetweenRuns: Bool { trial == nil }
-
-  private struct Trial {
-    let run: Run
-    var fork: Fork
-    var goal = Instant.zero
-    /// The number of the first request that has not been looked at.
-    var next: UInt64 = 1
-    /// The writes of the partition, as they stood once their clients had waited long enough.
-    var writes: [OperationTrace] = []
-  }
-
-  public init() {}
-
   /// Nil if the database can't have the layout, or has no other option.
   static func configuration(of run: Run) -> ClusterConfiguration? {
     guard let product = Product.find(run.productID),
@@ -84,50 +68,30 @@ public struct DatabaseComparison {
     return configuration
   }
 
-  /// Returns false if all the wanted runs had been measured already.
-  ///
-  /// - Parameter wanted: The runs to measure, the most urgent first. It is ignored unless `isBetweenRuns`.
-  public mutating func advance(wanted: [Run]) -> Bool {
-    guard var trial = trial.take() else {
-      for run in wanted where results[run] == nil {
-        guard let cluster = try? Self.configuration(of: run).map(Simulation.init) else { continue }
-        trial = Trial(run: run, fork: Fork(cluster, keepsPlan: true, isObserved: true))
-        return true
+  /// Takes most of a second. Returns nil if there is no such run.
+  public static func measure(_ run: Run) -> Result? {
+    guard var simulation = try? configuration(of: run).map(Simulation.init) else { return nil }
+    var writes: [OperationTrace] = []
+    var next: UInt64 = 1
+    for second in 1...Int(endings.upperBound.seconds) {
+      let now = Instant.zero + .seconds(Double(second))
+      simulation.run(until: now)
+      // Keep the writes whose outcome is known, before newer traces push them out.
+      let (traces, end) = (simulation.traces, min(healTime, now - Outcomes.stallAfter))
+      while let trace = traces.trace(next), trace.invoked < end.nanoseconds {
+        if !trace.isRead, trace.invoked >= partitionTime.nanoseconds { writes.append(trace) }
+        next += 1
       }
-      return false
+      if now >= endings.lowerBound, simulation.areLostWritesSettled { break }
     }
-    if trial.fork.run(until: trial.goal) {
-      Self.noteWrites(&trial)
-      let isOver =
-        trial.goal >= Self.endings.upperBound
-        || trial.goal >= Self.endings.lowerBound && trial.fork.simulation.areLostWritesSettled
-      if isOver {
-        results[trial.run] = Self.result(of: trial)
-        return true
-      }
-      trial.goal = trial.goal + .seconds(1)
-    }
-    self.trial = trial
-    return true
+    return result(of: writes, lost: simulation.lostWrites)
   }
 
-  /// Keeps the writes whose outcome is known, before newer traces push them out.
-  private static func noteWrites(_ trial: inout Trial) {
-    let end = min(healTime, trial.goal - Outcomes.stallAfter)
-    while let trace = trial.fork.simulation.traces.trace(trial.next),
-      trace.invoked < end.nanoseconds
-    {
-      if !trace.isRead, trace.invoked >= partitionTime.nanoseconds { trial.writes.append(trace) }
-      trial.next += 1
-    }
-  }
-
-  private static func result(of trial: Trial) -> Result {
-    let lost = trial.fork.simulation.lostWrites
+  private static func result(of writes: [OperationTrace], lost: LostWrites) -> Result {
     let values = lost.values
     let seconds = [Writes](repeating: Writes(), count: Int(partitionLength.seconds))
     var sides = [seconds, seconds]
-    for write in trial.writes {
+    for write in writes {
       let outcome: WritableKeyPath<Writes, Int> =
         if values.contains(write.value) {
           \.lost

@@ -1,40 +1,6 @@
 import ClusterSim
 import Dashboard
-import Products
 import ScenarioFiles
-import Synchronization
-
-/// Measures the table of databases while a page shows it. No session can change what it measures, so
-/// a process does that once.
-struct DatabaseJob: BackgroundJob {
-  private static let comparison = Mutex(DatabaseComparison())
-
-  static func owner(in state: AppState) -> PageID? {
-    (state[page: .open] ?? state[page: .lessonEnd])?.id
-  }
-
-  init?(_ session: Session) {
-    guard
-      session.state[page: .open] != nil
-        || session.activeLesson?.runner.lesson.comparesDatabases == true
-    else { return nil }
-  }
-
-  func advance(_ session: Session) -> JobProgress {
-    var wanted: [DatabaseComparison.Run] = []
-    if Self.comparison.withLock({ $0.isBetweenRuns }) {
-      wanted =
-        Scene(
-          session.timeline.simulation, session.state, status: session.status,
-          lesson: session.activeLesson?.runner
-        ).wantedDatabaseRuns
-    }
-    let (hasMore, results) = Self.comparison.withLock { ($0.advance(wanted: wanted), $0.results) }
-    let isNew = results.count != session.databaseResults.count
-    session.databaseResults = results
-    return hasMore || isNew ? .worked : .idle
-  }
-}
 
 /// Keeps the measurements behind the panels up to date: what each action cost, the what-if
 /// runs, the open zoom and the spread of gossip. They live in the workspace, so they survive a
