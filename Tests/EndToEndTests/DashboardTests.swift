@@ -181,8 +181,8 @@ struct DashboardTests {
     screen.start("--seed 1")
     screen.wait("8 of 8 nodes up")
     screen.type("O")
-    screen.wait("Cassandra's strips") { lines in
-      lines.contains { $0.contains(/Cassandra +QUORUM +[^ …]{15}/) }
+    screen.wait("PostgreSQL's strips") { lines in
+      lines.contains { $0.contains(/PostgreSQL +asynchronous +[^ …]{15}/) }
     }
     screen.type("elect")
     screen.key("Enter")
