@@ -88,6 +88,7 @@ import Testing
       return try Scenario.read(Array(text.utf8), file: "old").configuration.settings.client
     }
     #expect(try client("").downAfter == .seconds(40) && client("").ackTimeout == .seconds(10))
+    #expect(try !client("").idempotent && client(", idempotent: true").idempotent)
     #expect(try client(", down_after: 3s").downAfter == .seconds(3))
   }
 

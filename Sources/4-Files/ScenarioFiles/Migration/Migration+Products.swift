@@ -3,7 +3,7 @@ import ClusterSim
 // The files that an earlier `new` wrote for a product.
 extension Migration {
   private static let driverFields = [
-    "discovery", "pool", "down_after", "ack_timeout", "max_unanswered",
+    "discovery", "pool", "down_after", "ack_timeout", "max_unanswered", "idempotent",
   ]
 
   /// The settings without which a file would get the driver of its product. Format 12 has `any`
