@@ -119,6 +119,20 @@ import Testing
     }
   }
 
+  /// A gray follower votes, but handles no heartbeat, so the leader steps down and wins again and again.
+  @Test func leaderThatWasJustElected_hasNotBeenSilentForLong() throws {
+    let etcd = try #require(Product.find("etcd")).typicalCluster
+    var simulation = try Simulation(etcd.scenario().configuration)
+    simulation.run(until: .second(5))
+    try simulation.inject(.gray(host: "n2"))
+    try simulation.inject(.kill(host: "n3"))
+    while simulation.leaderships.count < 3, simulation.now < .second(60) {
+      simulation.run(until: simulation.now + .milliseconds(100))
+    }
+    #expect(simulation.leaderships.count == 3)
+    #expect(FailoverWatch(ofGroup: .first, simulation).silence ?? .zero <= .milliseconds(100))
+  }
+
   @Test(arguments: products, 0..<Depth.seeds(quick: 8, thorough: 32))
   func promisedFailover_happensWhenTheLeaderIsKilled(product: String, seed: Int) throws {
     var simulation = try Self.cluster(product, seed: seed)

@@ -39,6 +39,8 @@ public struct FailoverWatch {
     let isMissed = host.state != .up || lacksVotes
     if isRaft {
       watchElectionTimers(of: successors, isMissed: isMissed || leadership.until != nil, simulation)
+      // Its voters have heard it, even if they have handled none of its heartbeats.
+      silence = silence.map { min($0, simulation.now - leadership.from) }
       if !simulation.members(ofGroup: group).contains(where: { $0 != host.id }) {
         outlook = .blocked(.noReplica)
       } else if successors.isEmpty, !votes.suffice(for: host.id) || host.state != .up {
