@@ -22,8 +22,8 @@ extension World {
   }
 
   /// How a node differs from an ordinary replica of a key. Only a primary's replicas can.
-  @inline(__always)
-  func properties(of node: NodeID, for key: UInt32) -> MemberProperties {
+  /// It is `mutating` so that a call doesn't copy the world.
+  mutating func properties(of node: NodeID, for key: UInt32) -> MemberProperties {
     settings.storage.engine == .primaryReplica
       ? configuration.properties(of: node, inGroup: shardGroup(of: key)) : MemberProperties()
   }
