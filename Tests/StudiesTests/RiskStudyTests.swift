@@ -43,6 +43,19 @@ import Testing
     #expect(try failed(within: pause - OutcomeRecord.slice) < failed(within: end))
   }
 
+  @Test func studiesThatShareTheFailures_measureEachOnce_asOneStudyWould() throws {
+    let simulation = try Self.cluster()
+    let actions: [Action] = [.outage(location: "west"), .kill(host: "n1"), .kill(host: "n2")]
+    var whole = RiskStudy(simulation, actions: actions, for: .seconds(8))
+    var (parts, claimed) = ([whole, whole], Set<Int>())
+    for index in 0..<2 { parts[index].claim = { claimed.insert($0).inserted } }
+    while [parts[0].advance(), parts[1].advance()].contains(true) {}
+    let counts = parts.map { $0.risks.count { $0.cost != nil } }
+    #expect(counts.sorted() == [1, 2])
+    for part in parts { whole.adopt(part.risks) }
+    #expect(try whole.risks.map(\.cost) == Self.costs(actions, simulation))
+  }
+
   /// The healthy cluster has about as many conflicts as the heal overwrites, and they must not cancel.
   @Test func partition_costsWhatItsHealOverwrites() throws {
     var simulation = try Self.cluster([

@@ -7,6 +7,7 @@ import Products
 import Reports
 import ScenarioFiles
 import Studies
+import Synchronization
 
 extension Option {
   static let failureTime = Option(
@@ -155,12 +156,14 @@ struct RisksCommand {
   private func measureInParts(_ whole: inout FailureStudy, events: Int) throws(Failure) {
     let count = min(SystemThread.cores, whole.risks.remaining / 4)
     guard count > 1 else { return }
+    // An outage takes many times as long to measure as a harmless failure, so the shares aren't fixed.
+    let claimed = Mutex(Set<Int>())
     let shares = WorkerPool.Shares(count: count)
     try WorkerPool.run(
       "risks of \(scenario.name)", count: count, progress: { shares.mean },
       job: { index throws(Failure) in
         var part: RiskStudy = try study(of: prepare().0)
-        part.keep(part: index, of: count)
+        part.claim = { risk in claimed.withLock { $0.insert(risk).inserted } }
         let all = Double(part.remaining)
         while part.advance(events: events) {
           shares.set(1 - Double(part.remaining) / all, of: index)

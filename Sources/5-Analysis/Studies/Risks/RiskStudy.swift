@@ -156,10 +156,9 @@ public struct RiskStudy {
   /// How many failures have neither been measured nor refused yet.
   public var remaining: Int { pending.count + (trial == nil ? 0 : 1) }
 
-  /// Leaves every `count`th failure to measure, so that `count` such studies measure them all.
-  public mutating func keep(part: Int, of count: Int) {
-    pending = pending.enumerated().filter { $0.offset % count == part }.map(\.element)[...]
-  }
+  /// Asked before the failure at an index is measured. Studies that share the work return false for one
+  /// that another has claimed.
+  public var claim: (Int) -> Bool = { _ in true }
 
   /// Takes over what another study of the same failures has measured.
   public mutating func adopt(_ others: [Risk]) {
@@ -398,6 +397,7 @@ public struct RiskStudy {
   }
 
   private mutating func beginNextTrial() -> Bool {
+    pending = pending.drop { !claim($0) }
     guard let index = pending.popFirst() else { return false }
     // Creating the fork can fail, because the cluster rejects some faults for some hosts or in some
     // states.
