@@ -14,6 +14,7 @@ struct DatabaseJob: BackgroundJob {
 
   private static let runs = Mutex(Runs())
   private let cores = SystemThread.cores
+  private var endedRuns = 0
 
   static func owner(in state: AppState) -> PageID? {
     (state[page: .open] ?? state[page: .lessonEnd])?.id
@@ -26,7 +27,7 @@ struct DatabaseJob: BackgroundJob {
     else { return nil }
   }
 
-  func advance(_ session: Session) -> JobProgress {
+  mutating func advance(_ session: Session) -> JobProgress {
     if Self.runs.withLock({ $0.unfinished < cores }) {
       let scene = Scene(
         session.timeline.simulation, session.state, status: session.status,
@@ -34,8 +35,10 @@ struct DatabaseJob: BackgroundJob {
       scene.wantedDatabaseRuns.forEach(beginIfCoreIsFree)
     }
     let runs = Self.runs.withLock { $0 }
-    let isNew = runs.results.count != session.databaseResults.count
-    session.databaseResults = runs.results
+    // A run that has ended frees a core, even if it had no result.
+    let ended = runs.begun.count - runs.unfinished
+    let isNew = ended != endedRuns
+    (endedRuns, session.databaseResults) = (ended, runs.results)
     // This slice leaves the cores to the runs.
     if runs.unfinished > 0 { Clock.sleep(milliseconds: 2) }
     return runs.unfinished > 0 || isNew ? .worked : .idle
