@@ -181,8 +181,13 @@ struct DashboardTests {
     screen.start("--seed 1")
     screen.wait("8 of 8 nodes up")
     screen.type("O")
-    screen.wait("PostgreSQL's strips") { lines in
-      lines.contains { $0.contains(/PostgreSQL +asynchronous +[^ …]{15}/) }
+    // Each wait covers only a run or two, so that the machine's speed doesn't matter.
+    for name in [
+      "PostgreSQL", "MySQL", "Kafka", "Redis", "etcd", "Consul", "CockroachDB", "Cassandra",
+    ] {
+      screen.wait("\(name)'s strips") { lines in
+        lines.contains { $0.contains("│   \(name)  ") && $0.contains(/[▁-▇╱]{15}  [▁-▇╱]{15}/) }
+      }
     }
     screen.type("elect")
     screen.key("Enter")
