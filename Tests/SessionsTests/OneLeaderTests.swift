@@ -130,7 +130,7 @@ import Testing
       simulation.run(until: simulation.now + .milliseconds(100))
     }
     #expect(simulation.leaderships.count == 3)
-    #expect(FailoverWatch(ofGroup: .first, simulation).silence ?? .zero <= .milliseconds(100))
+    #expect(try #require(FailoverWatch(ofGroup: .first, simulation).silence) <= .milliseconds(100))
   }
 
   @Test(arguments: products, 0..<Depth.seeds(quick: 8, thorough: 32))
