@@ -3,6 +3,13 @@ import FileFormats
 /// An error in an input file, with its position and what was expected. When it is thrown, nothing
 /// has been changed.
 public struct ScenarioError: Error, Equatable, Sendable, CustomStringConvertible {
+  public enum Kind: Sendable {
+    case inFile
+    /// No file and no built-in scenario has the name.
+    case unknownName
+  }
+
+  public private(set) var kind = Kind.inFile
   /// The file's path, exactly as the user gave it.
   public let file: String
   /// The 1-based line; 0 if the error has no position, as with an unreadable file.
@@ -23,6 +30,11 @@ public struct ScenarioError: Error, Equatable, Sendable, CustomStringConvertible
   public init(file: String, at position: TextPosition?, _ message: String) {
     self.init(
       file: file, line: position?.line ?? 0, column: position?.column ?? 0, message: message)
+  }
+
+  public init(unknown name: String, message: String) {
+    self.init(file: name, message: message)
+    kind = .unknownName
   }
 
   /// One line: `FILE:LINE:COLUMN: message`, without the position if there is none.

@@ -18,7 +18,7 @@ public enum NamedCluster {
     if let scenario = try generated(name) { return scenario }
     let known = Catalog.allNames + names + Product.all.flatMap(\.aliases)
     throw ScenarioError(
-      file: name,
+      unknown: name,
       message: Nearest.message(
         "scenario", Sanitized.line(name), among: known, otherwise: advice(for: name, known)))
   }

@@ -97,7 +97,7 @@ public enum Catalog {
   ) throws(ScenarioError) -> Scenario {
     if let scenario = try lookUp(name, folder: folder) { return scenario }
     throw ScenarioError(
-      file: name, message: Nearest.message("scenario", Sanitized.line(name), among: allNames))
+      unknown: name, message: Nearest.message("scenario", Sanitized.line(name), among: allNames))
   }
 
   /// Finds a scenario by the name that the user typed. The name is tried first as a path, then as a

@@ -53,9 +53,8 @@ extension Command {
         do throws(Failure) {
           scenarios.append((id, try LessonStore.find(id).scenario))
         } catch {
-          guard error.isMissingLesson, let topic = (try? Scenario.load(path: id))?.review else {
-            throw error
-          }
+          guard let file = try? Scenario.load(path: id), file.lesson == nil, let topic = file.review
+          else { throw error }
           statements += topic.statements
         }
       }

@@ -25,9 +25,7 @@ public enum ScenarioLoader {
       }
       return scenario
     } catch {
-      // The error for an unknown scenario name doesn't refer to a file, so leave out the file
-      // position.
-      throw error.message.hasPrefix("unknown scenario") ? Failure(error.message) : Failure(error)
+      throw error.kind == .unknownName ? Failure(error.message) : Failure(error)
     }
   }
 

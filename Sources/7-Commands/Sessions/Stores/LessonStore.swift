@@ -36,8 +36,8 @@ package enum LessonStore {
   package static func userLessons() -> [(id: String, lesson: Result<Entry, Failure>)] {
     userFiles().compactMap { name, path in
       do throws(Failure) {
-        return (name, .success(try load(path, as: name)))
-      } catch { return error.isMissingLesson ? nil : (name, .failure(error)) }
+        return try entry(in: path, as: name).map { (name, .success($0)) }
+      } catch { return (name, .failure(error)) }
     }
   }
 
@@ -133,12 +133,17 @@ package enum LessonStore {
   }
 
   private static func load(_ path: String, as id: String) throws(Failure) -> Entry {
+    guard let entry = try entry(in: path, as: id) else {
+      throw Failure("\(path): has no `lesson` section; `clustertop \(path)` opens it")
+    }
+    return entry
+  }
+
+  /// Returns nil if the file is a scenario without a lesson.
+  private static func entry(in path: String, as id: String) throws(Failure) -> Entry? {
     let scenario: Scenario
     do { scenario = try Scenario.load(path: path) } catch { throw Failure(error) }
-    guard let lesson = scenario.lesson else {
-      throw Failure("\(path)\(Failure.noLesson); `clustertop \(path)` opens it")
-    }
-    return Entry(id: id, scenario: scenario, lesson: lesson, path: path)
+    return scenario.lesson.map { Entry(id: id, scenario: scenario, lesson: $0, path: path) }
   }
 
   /// Returns the review topics in the configuration folder. Unreadable files are skipped silently,
@@ -200,9 +205,4 @@ final class LessonMenu {
 
   /// Clears the cached menu rows. Call this when the learner's progress has changed.
   func invalidate() { cached = nil }
-}
-
-extension Failure {
-  fileprivate static let noLesson = ": has no `lesson` section"
-  package var isMissingLesson: Bool { message.contains(Self.noLesson) }
 }
