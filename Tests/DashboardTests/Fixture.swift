@@ -47,9 +47,8 @@ enum Fixture {
     return canvas
   }
 
-  /// A running cluster that tests share. They only read it, so it is safe to use from several
-  /// threads.
-  nonisolated(unsafe) static let running: Simulation = {
+  /// A running cluster that tests share.
+  static let running: Simulation = {
     guard let cluster = try? cluster(seconds: 20) else { fatalError("the default cluster") }
     return cluster
   }()

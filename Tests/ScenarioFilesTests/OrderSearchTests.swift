@@ -1,3 +1,4 @@
+import Studies
 import TestSupport
 import Testing
 
@@ -32,7 +33,7 @@ import Testing
   ) throws -> OrderSearch {
     let settings = overrides.flatMap { $0.split(separator: " ").map(String.init) }
     let plan = try OrderPlan(run(requests, settings, nodes: nodes))
-    let search = try OrderSearch(plan, effortLimit: limit, mergesStates: merges)
+    var search = try OrderSearch(plan, effortLimit: limit, mergesStates: merges)
     search.finish()
     return search
   }
@@ -96,7 +97,7 @@ import Testing
       }
       guard fails else { continue }
       let plan = try OrderPlan(run(requests, settings, nodes: nodes))
-      let (wide, narrow) = (try OrderSearch(plan), try OrderSearch(plan.narrowed))
+      var (wide, narrow) = (try OrderSearch(plan), try OrderSearch(plan.narrowed))
       wide.finish()
       narrow.finish()
       #expect(wide.violations > 0, "\(requests) \(settings) on \(nodes)")
@@ -234,7 +235,7 @@ import Testing
     }
     let plan = try OrderPlan(simulation)
     #expect(try OrderPrefix(plan, gossips: false).simulation.world.keys.count == 2)
-    let search = try OrderSearch(plan)
+    var search = try OrderSearch(plan)
     search.finish()
     try expectExampleFails(search)
   }

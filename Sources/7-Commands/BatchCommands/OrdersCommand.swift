@@ -17,7 +17,7 @@ struct OrdersCommand {
     }
     StopSignal.watch()
     let played = try playedRun()
-    let search: OrderSearch
+    var search: OrderSearch
     do { search = try OrderSearch(OrderPlan(played)) } catch {
       throw scenario.failure(error.message)
     }

@@ -30,7 +30,7 @@ struct OrderPrefix {
     cluster.settings.workload.rate = 0
     cluster.settings.workload.keys = 1
     var state = try Simulation(cluster).state
-    state.makeTablesUnique()
+    state.prepareForChange()
     // Ranges are the only placement in which a key's replicas depend on the other keys.
     if cluster.settings.ring.scheme == .range {
       let ranges = World(plan.configuration).placement.ranges!

@@ -2,7 +2,7 @@ import Formatting
 
 /// Tries every way to interleave the starts and the messages of a plan's requests, in forks. If there
 /// are too many, it falls back to the orders of the plan's narrow form.
-public final class OrderSearch {
+public struct OrderSearch: Sendable {
   /// Why a search has not covered every order.
   public enum Gap: Sendable {
     case limit, drawnReplicas, timing, siblings, ownRun
@@ -28,7 +28,7 @@ public final class OrderSearch {
   public static let maxEffort = 250_000
 
   public let plan: OrderPlan
-  private let makeWalk: (OrderPlan) -> OrderWalk
+  private let makeWalk: @Sendable (OrderPlan) -> OrderWalk
   /// The walk that is under way, or the one whose result is reported.
   private var walk: OrderWalk
   /// The walk of all orders, once it has stopped at the limit.
@@ -47,7 +47,7 @@ public final class OrderSearch {
 
   /// Spends about this much effort. Returns false once the search has finished.
   @discardableResult
-  public func advance(effort: Int) -> Bool {
+  public mutating func advance(effort: Int) -> Bool {
     guard !isFinished else { return false }
     walk.advance(effort: effort)
     guard walk.isFinished else { return true }
@@ -60,7 +60,7 @@ public final class OrderSearch {
     return !isFinished
   }
 
-  public func finish() { while advance(effort: .max) {} }
+  public mutating func finish() { while advance(effort: .max) {} }
 
   public var isFinished: Bool { walk.isFinished }
   /// Whether the search has finished, and has judged every order.

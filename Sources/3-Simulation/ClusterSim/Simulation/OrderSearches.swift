@@ -2,58 +2,68 @@ import Synchronization
 
 /// The latest order searches of a run. All of its forks and checkpoints share them, so that a
 /// condition, which is checked at every frame, and the screen wait for one search.
-public final class OrderSearches {
-  /// Whether a front end calls `advance` between its frames. Otherwise a condition waits for its
-  /// search.
-  public var runsInBackground = false
+public final class OrderSearches: Sendable {
   /// The one that was asked for last comes last.
-  private var searches: [OrderSearch] = []
+  private let searches = Mutex<[OrderSearch]>([])
+  private let isInBackground = Atomic(false)
 
   private static let capacity = 4
 
   /// The latest searches that a condition has waited for, in any run. A sweep or the proof of a lesson
-  /// asks for the same one with every seed. They have finished, so they no longer change.
-  nonisolated(unsafe) private static var awaited: [OrderSearch] = []
-  private static let awaitedLock = Mutex(())
+  /// asks for the same one with every seed.
+  private static let awaited = Mutex<[OrderSearch]>([])
+
+  /// Whether a front end calls `advance` between its frames. Otherwise a condition waits for its
+  /// search.
+  public var runsInBackground: Bool {
+    get { isInBackground.load(ordering: .relaxed) }
+    set { isInBackground.store(newValue, ordering: .relaxed) }
+  }
 
   /// Makes a plan's search the one that `advance` continues. It begins now unless it is known.
   @discardableResult
   public func request(_ plan: OrderPlan) throws(ActionError) -> OrderSearch {
     let search: OrderSearch
     if let known = self[plan] { search = known } else { search = try OrderSearch(plan) }
-    Self.keep(search, in: &searches)
+    searches.withLock { Self.keep(search, in: &$0) }
     return search
   }
 
   /// A plan's search, which has finished unless it runs in the background.
   fileprivate func search(of plan: OrderPlan) throws(ActionError) -> OrderSearch {
     guard !runsInBackground else { return try request(plan) }
-    try Self.awaitedLock.withLock { _ throws(ActionError) in
-      let search: OrderSearch
-      if let known = Self.awaited.first(where: { $0.plan == plan }) {
+    return try Self.awaited.withLock { awaited throws(ActionError) in
+      var search: OrderSearch
+      if let known = awaited.first(where: { $0.plan == plan }) {
         search = known
       } else {
         search = try request(plan)
       }
       search.finish()
-      Self.keep(search, in: &Self.awaited)
-      Self.keep(search, in: &searches)
+      Self.keep(search, in: &awaited)
+      searches.withLock { Self.keep(search, in: &$0) }
+      return search
     }
-    return searches[searches.count - 1]
   }
 
   private static func keep(_ search: OrderSearch, in list: inout [OrderSearch]) {
     list = list.filter { $0.plan != search.plan }.suffix(capacity - 1) + [search]
   }
 
-  public subscript(plan: OrderPlan) -> OrderSearch? { searches.first { $0.plan == plan } }
+  public subscript(plan: OrderPlan) -> OrderSearch? {
+    searches.withLock { $0.first { $0.plan == plan } }
+  }
 
   /// The search that `advance` continues, unless it has finished.
-  public var current: OrderSearch? { searches.last.flatMap { $0.isFinished ? nil : $0 } }
+  public var current: OrderSearch? {
+    searches.withLock { $0.last.flatMap { $0.isFinished ? nil : $0 } }
+  }
 
   public var isSearching: Bool { current != nil }
 
-  public func advance(effort: Int) { searches.last?.advance(effort: effort) }
+  public func advance(effort: Int) {
+    searches.withLock { if !$0.isEmpty { $0[$0.count - 1].advance(effort: effort) } }
+  }
 }
 
 extension Simulation {

@@ -3,7 +3,7 @@
 extension Simulation.State {
   mutating func inject(_ action: Action) throws(ActionError) {
     let action = try resolvingLeader(in: action)
-    makeTablesUnique()
+    prepareForChange()
     let loss = loss
     try warningOfObstacles { run throws(ActionError) in try run.perform(action, by: .you) }
     runDeferred()
@@ -16,7 +16,7 @@ extension Simulation.State {
   /// Applies an action without recording it, because measuring the cluster for the record would
   /// take most of an order search's time.
   mutating func injectUnrecorded(_ action: Action) throws(ActionError) {
-    makeTablesUnique()
+    prepareForChange()
     try perform(action, by: .you)
     runDeferred()
   }

@@ -3,7 +3,7 @@ import Consistency
 // The only event loop.
 extension Simulation.State {
   mutating func run(until: Instant, maxEvents: Int) -> Bool {
-    makeTablesUnique()
+    prepareForChange()
     var budget = maxEvents
     while budget > 0, !mustStop(), let event = world.queue.pop(ifAtOrBefore: until.nanoseconds) {
       handle(event)
@@ -28,10 +28,15 @@ extension Simulation.State {
     return isOverloaded
   }
 
-  /// Copies the tables that this simulation still shares with other forks. Call this before
-  /// mutating a copied simulation, because those tables skip the usual copy-on-write check.
-  mutating func makeTablesUnique() {
+  /// Makes a state ready for events and actions. A caller may still hold a part of it, such as the
+  /// hosts, which must stay as they were.
+  mutating func prepareForChange() {
+    makeTablesUnique()
     if !world.deferred.isEmpty { runDeferred() }
+  }
+
+  /// Copies the tables that this state shares, because they skip the usual copy-on-write check.
+  mutating func makeTablesUnique() {
     world.queue.makeUnique()
     world.hosts.makeUnique()
     world.messages.makeUnique()
@@ -43,7 +48,7 @@ extension Simulation.State {
   }
 
   mutating func step(describing: Bool) -> StepView? {
-    makeTablesUnique()
+    prepareForChange()
     defer { world.metrics.advance(to: world.now) }
     while !world.queue.isEmpty {
       let event = world.queue.popMin()

@@ -9,8 +9,8 @@ extension Simulation {
   /// Keeps the traces of this key's requests while they wait.
   package mutating func watchTraces(of key: UInt32) { world.traces.watchedKey = key }
 
-  /// Must be called before `takeEvent(until:)` whenever the simulation may have been copied.
-  package mutating func beginTakingEvents() { state.makeTablesUnique() }
+  /// Call this before a series of `takeEvent(until:)`.
+  package mutating func beginTakingEvents() { state.prepareForChange() }
 
   /// Removes the next event from the queue, if it is due by `end`, and sets the clock to its time.
   package mutating func takeEvent(until end: Instant) -> Event? {

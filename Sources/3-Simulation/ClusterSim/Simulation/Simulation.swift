@@ -1,14 +1,17 @@
+import Synchronization
+
 /// A whole simulated cluster as one value. A copy of it is a checkpoint, and a copy that keeps
 /// running is a fork. The same build, configuration and actions always give the same run, event for
 /// event.
 ///
 /// The value is one copy-on-write reference to its `State`, so it is cheap to store and to pass.
 /// Each mutating call checks the reference once, and the event loop then works on the state itself.
-public struct Simulation {
+/// Copies may run on different threads.
+public struct Simulation: Sendable {
   /// Everything that a run changes. The event handlers are its methods, grouped by topic in the
   /// `Simulation+….swift` files.
   @usableFromInline
-  struct State {
+  struct State: Sendable {
     /// The state that all components share: hosts, network, keys and requests.
     @usableFromInline var world: World
     var members = Detectors()
@@ -39,27 +42,40 @@ public struct Simulation {
     let orderSearches = OrderSearches()
   }
 
+  /// A box is written only while one `Simulation` has it, so threads can share it.
   @usableFromInline
-  final class Box {
-    /// Swift's run-time check of exclusive access is not needed here. A box is written only while
-    /// one `Simulation` has it, and the compiler checks the access to that value.
+  final class Box: @unchecked Sendable {
+    /// Swift's run-time check of exclusive access is not needed here, since the compiler checks the
+    /// access to the one `Simulation`.
     @exclusivity(unchecked) @usableFromInline var state: State
+    /// Whether another box may have the tables of `state` that skip the copy-on-write check.
+    let sharesTables = Atomic(true)
 
     init(_ state: State) { self.state = state }
   }
 
   @usableFromInline private(set) var box: Box
 
+  /// Every change goes through here, so none can reach a table that a copy on another thread reads.
   var state: State {
     _read { yield box.state }
     _modify {
-      if !isKnownUniquelyReferenced(&box) { copyBox() }
+      if !isKnownUniquelyReferenced(&box) || box.sharesTables.load(ordering: .acquiring) {
+        takeOwnState()
+      }
       yield &box.state
     }
   }
 
   @inline(never)
-  private mutating func copyBox() { box = Box(box.state) }
+  private mutating func takeOwnState() {
+    if !isKnownUniquelyReferenced(&box) {
+      box.sharesTables.store(true, ordering: .releasing)
+      box = Box(box.state)
+    }
+    box.state.makeTablesUnique()
+    box.sharesTables.store(false, ordering: .relaxed)
+  }
 
   /// Creates the configured cluster at time zero, with every key at its initial version on its
   /// replicas.

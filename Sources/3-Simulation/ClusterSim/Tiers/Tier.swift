@@ -4,7 +4,7 @@
 ///
 /// A tier uses only its own state and the shared `World`, never another component. Its hosts are
 /// ordinary hosts, so they can be killed, frozen, slowed and partitioned.
-protocol Tier: SendableMetatype {
+protocol Tier: Sendable {
   associatedtype Options: TierOptionSet where Options.Owner == Self
   /// The kinds of messages that the tier's hosts send each other. The kind is sent as one byte.
   associatedtype TierMessage: RawRepresentable where TierMessage.RawValue == UInt8

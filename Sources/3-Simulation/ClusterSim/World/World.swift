@@ -9,7 +9,7 @@
 /// that care, but `bench quorum` loses a tenth with it, and the compiler would no longer catch a
 /// read of one fork that changes another.
 @usableFromInline
-package struct World {
+package struct World: Sendable {
   let configuration: ClusterConfiguration
   /// The settings as they are now. Actions that add or remove machines keep them up to date.
   var settings: Settings

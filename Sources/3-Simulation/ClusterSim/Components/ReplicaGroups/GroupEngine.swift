@@ -5,11 +5,11 @@
 /// message or a timer. A server is identified by its index in `GroupServers`. The extensions of
 /// this protocol hold the code that all engines share: request routing, membership changes and
 /// shard moves.
-protocol GroupEngine: SendableMetatype {
+protocol GroupEngine: Sendable {
   static var record: EngineRecord { get }
 
   /// The type of message that the engine's servers exchange.
-  associatedtype Content
+  associatedtype Content: Sendable
   var payloads: SharedSlab<GroupServers.Payload<Content>> { get set }
 
   /// Creates a state machine for each server.

@@ -38,7 +38,7 @@ package struct GroupServers {
     let isRead: Bool
   }
   /// A message between servers of a group.
-  package struct Payload<Content> {
+  package struct Payload<Content: Sendable> {
     package var content: Content
     /// For a snapshot message, the replica group's keys and their stored values.
     var keys: [(key: UInt32, entry: Versioned)] = []

@@ -8,13 +8,13 @@ extension Simulation.State {
     _ issued: IssuedAction, _ change: (inout Self) throws(ActionError) -> Void
   ) throws(ActionError) {
     let before = self
-    makeTablesUnique()
+    prepareForChange()
     world.note(issued)
     do {
       try change(&self)
     } catch {
       self = before
-      makeTablesUnique()
+      prepareForChange()
       throw error
     }
     for setting in SettingCatalog.all

@@ -6,7 +6,7 @@ public struct WriteBacklog: Sendable, Equatable {
 }
 
 /// The message queue and its consumers.
-public struct MessageQueueView {
+public struct MessageQueueView: Sendable {
   public let flow: Flow
   /// How long the oldest job has been in the queue.
   public let age: SimDuration
