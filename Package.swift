@@ -141,7 +141,7 @@ let package = Package(
       path: "Sources/5-Analysis/Predictions",
       swiftSettings: coldPath),
     .target(
-      name: "Studies", dependencies: ["ClusterSim", "Formatting", "ScenarioFiles"],
+      name: "Studies", dependencies: ["ClusterSim", "Formatting", "Platform", "ScenarioFiles"],
       path: "Sources/5-Analysis/Studies",
       swiftSettings: coldPath),
     .target(
@@ -159,6 +159,10 @@ let package = Package(
       ],
       path: "Sources/5-Analysis/Products",
       swiftSettings: coldPath),
+    .target(
+      name: "Dials",
+      dependencies: ["ClusterSim", "Formatting", "Platform", "Products", "Studies"],
+      path: "Sources/5-Analysis/Dials", swiftSettings: coldPath),
     .target(
       name: "Reports",
       dependencies: [
@@ -178,7 +182,8 @@ let package = Package(
     .target(
       name: "Dashboard",
       dependencies: [
-        "CellUI", "ClusterSim", "Consistency", "Database", "FileFormats", "Formatting", "Lessons",
+        "CellUI", "ClusterSim", "Consistency", "Database", "Dials", "FileFormats", "Formatting",
+        "Lessons",
         "MessageDiagrams", "Platform", "Plots", "Predictions", "Products", "ScenarioFiles",
         "Studies", "TextSearch",
       ], path: "Sources/6-Screen/Dashboard",
@@ -193,6 +198,7 @@ let package = Package(
       name: "CommandSupport",
       dependencies: [
         "ClusterSim", "FileFormats", "Formatting", "Platform", "Products", "ScenarioFiles",
+        "Studies",
       ],
       path: "Sources/7-Commands/CommandSupport",
       swiftSettings: coldPath),
@@ -208,7 +214,7 @@ let package = Package(
     .target(
       name: "Sessions",
       dependencies: [
-        "CellUI", "ClusterSim", "CommandSupport", "Containers", "Dashboard", "FileFormats",
+        "CellUI", "ClusterSim", "CommandSupport", "Containers", "Dashboard", "Dials", "FileFormats",
         "Formatting", "Lessons", "MessageDiagrams", "Platform", "Products", "ScenarioFiles",
         "Studies",
       ], path: "Sources/7-Commands/Sessions", swiftSettings: coldPath),
@@ -295,11 +301,11 @@ let package = Package(
       name: "PredictionsTests", dependencies: ["ClusterSim", "Consistency", "Predictions"],
       swiftSettings: tests),
     .testTarget(
-      name: "StudiesTests", dependencies: ["ClusterSim", "ScenarioFiles", "Studies"],
+      name: "StudiesTests", dependencies: ["ClusterSim", "Platform", "ScenarioFiles", "Studies"],
       swiftSettings: tests),
     .testTarget(
       name: "LessonsTests",
-      dependencies: ["ClusterSim", "Lessons", "MessageDiagrams", "ScenarioFiles"],
+      dependencies: ["ClusterSim", "Lessons", "MessageDiagrams", "ScenarioFiles", "Studies"],
       swiftSettings: tests),
     .testTarget(
       name: "ProductsTests",
@@ -320,14 +326,15 @@ let package = Package(
     .testTarget(
       name: "DashboardTests",
       dependencies: [
-        "CellUI", "ClusterSim", "Dashboard", "Formatting", "Lessons", "MessageDiagrams",
+        "CellUI", "ClusterSim", "Dashboard", "Dials", "Formatting", "Lessons", "MessageDiagrams",
         "Platform", "Plots", "Products", "ScenarioFiles", "Studies", "TestSupport", "TextSearch",
       ],
       exclude: ["Golden"], swiftSettings: tests),
     .testTarget(
       name: "SessionsTests",
       dependencies: [
-        "CellUI", "ClusterSim", "CommandSupport", "Consistency", "Dashboard", "FileFormats",
+        "CellUI", "ClusterSim", "CommandSupport", "Consistency", "Dashboard", "Dials",
+        "FileFormats",
         "Formatting", "Lessons", "MessageDiagrams", "Platform", "Products", "Reports",
         "ScenarioFiles", "Sessions", "Studies", "TestSupport",
       ], exclude: ["hard-screens.txt"], swiftSettings: tests),
@@ -340,7 +347,8 @@ let package = Package(
     .testTarget(
       name: "CLITests",
       dependencies: [
-        "CLI", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
+        "CLI", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "Dials", "FileFormats",
+        "Formatting",
         "Lessons", "Products", "Reports", "ScenarioFiles", "Sessions", "Studies", "TestSupport",
       ],
       swiftSettings: tests),

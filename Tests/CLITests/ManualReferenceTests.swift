@@ -8,6 +8,7 @@ import Testing
 @testable import CLI
 @testable import CommandSupport
 @testable import Dashboard
+@testable import Dials
 @testable import Lessons
 @testable import ScenarioFiles
 @testable import Sessions

@@ -269,9 +269,8 @@ import TextSearch
     var bench = ReducerBench()
     bench.context = ReducerContext(size: Size(width: 120, height: 40), lessons: Self.lessons)
     bench.type("tcache")
-    var trials = StatementTrials()
-    let hasWork = trials.advance(&bench.state) { Self.lessons }
-    #expect(bench.state.top?.filter.text == "cache" && !hasWork)
+    #expect(bench.state.top?.filter.text == "cache")
+    #expect(LearnQuestion(bench.state) { Self.lessons } == nil)
   }
 
   // MARK: The menu

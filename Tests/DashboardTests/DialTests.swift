@@ -2,9 +2,11 @@ import CellUI
 import ClusterSim
 import Lessons
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 @testable import Plots
 
 /// How dials are opened, turned and measured. `DialTruthTests` checks their figures.
@@ -21,8 +23,7 @@ import Testing
   }
 
   private static func measure(_ dial: Dial, _ cluster: Simulation) -> [[Figure]] {
-    var study = DialStudy()
-    while study.advance(dial, in: cluster) != .idle {}
+    let study = try! DialStudy(measuring: dial, in: cluster, Work())
     return study.figures(of: dial, in: cluster)
   }
 
@@ -147,15 +148,14 @@ import Testing
     var cluster = try Self.catalog()
     var state = AppState()
     state.focus = .cache
-    let cache = DrawCache()
+    var zooms = ZoomStudies()
     func screen() -> String {
       var canvas = Canvas(width: 80, height: 24)
-      cache.forksAdvanced()
-      Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+      Screen.draw(Scene(cluster, state, zooms: zooms), &canvas)
       return canvas.grid.text
     }
     #expect(screen().contains("so far; still filling."))
-    while cache.cacheStudy.longRunHitRatio(in: cluster) == nil, cache.advanceZoom(cluster, state) {}
+    zooms = .measured(cluster, state, withDial: false)
     #expect(screen().contains("so far; 72% in the long run."))
     try cluster.inject(.set(path: "cache.capacity", value: "30000"))
     #expect(screen().contains("so far; still filling."))
@@ -208,10 +208,8 @@ import Testing
     try cluster.inject(fault)
     var state = AppState()
     state.focus = .quorum
-    let cache = DrawCache()
-    while cache.advanceZoom(cluster, state) {}
     var canvas = Canvas(width: 80, height: 24)
-    Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+    Screen.draw(Scene(cluster, state, zooms: .measured(cluster, state)), &canvas)
     let text = canvas.grid.text
     #expect(text.contains("frankfurt") && text.contains("london"), "\(text)")
     #expect(!text.contains("…") && !text.contains("- stale"), "\(text)")
@@ -250,7 +248,7 @@ import Testing
   }
 
   @Test func plainText_namesEveryFigureOfEveryValue() throws {
-    let lines = PlainText.dial("cache.coalesce", in: try Self.cluster(), lesson: nil) { true }
+    let lines = try PlainText.dial("cache.coalesce", in: try Self.cluster(), lesson: nil, Work())
     #expect(lines.count == 3 && lines[1].hasPrefix("off (now): ") && lines[2].hasPrefix("on: "))
     #expect(lines.dropFirst().allSatisfy { $0.contains("hit ratio ") && $0.contains("p99 ") })
   }
@@ -260,7 +258,7 @@ import Testing
     var study = DialStudy()
     func advance() -> Bool {
       let dial = OpenDial(bench.state, bench.simulation)?.dial
-      return study.advance(dial, in: bench.simulation) != .idle
+      return study.update(dial, in: bench.simulation) != .idle
     }
     #expect(!advance())
     bench.press("5", .backTab)
@@ -280,7 +278,7 @@ import Testing
     state.focus = .cache
     let screen = Fixture.draw(Fixture.running, state, width: 160, height: 40, lesson: runner)
     #expect(screen.grid.text.contains("hidden until you predict"))
-    #expect(PlainText.dial("cache.ttl", in: Fixture.running, lesson: runner) { true }.count == 1)
+    #expect(try PlainText.dial("cache.ttl", in: Fixture.running, lesson: runner, Work()).count == 1)
   }
 
   @Test func ladder_keepsFiveSteps_includingThePresentOne() {

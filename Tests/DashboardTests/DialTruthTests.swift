@@ -1,9 +1,11 @@
 import ClusterSim
 import Products
+import Studies
 import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 
 /// A dial's figures agree with runs that share none of its code: the run itself, and runs on another
 /// seed that have the value from their start.
@@ -174,14 +176,13 @@ import Testing
           (present + 1 + Int(stream.below(UInt32(dial.values.count - 1)))) % dial.values.count
         for index in [present, other] {
           let value = dial.values[index]
-          var trial = DialTrial(value, of: dial, on: cluster)
-          while !trial.isDone { trial.advance() }
+          let trial = try DialTrial(value, of: dial, on: cluster, Work())
           let separate = try story.cluster(seed: seed + 100, startingWith: value)
           let steady =
             dial.sufficientRate != nil
             ? [:]
             : Self.steady(index == present ? cluster : separate, isDatabase: panel.id == .quorum)
-          for (row, figure) in zip(dial.rows, trial.figures) {
+          for (row, figure) in zip(dial.rows, trial.allFigures) {
             guard let found = figure.value,
               let expected = try steady[row.name] ?? Self.experiment(row.name, separate)
             else { continue }
@@ -208,9 +209,8 @@ import Testing
       for (byKey, byFile) in zip(dials[0], dials[1]) {
         let figures = try zip([byKey, byFile], clusters).map { dial, cluster in
           let present = try #require(dial.present(in: cluster.settings))
-          var trial = DialTrial(dial.values[present], of: dial, on: cluster)
-          while !trial.isDone { trial.advance() }
-          return trial.figures
+          let trial = try DialTrial(dial.values[present], of: dial, on: cluster, Work())
+          return trial.allFigures
         }
         for (row, (one, two)) in zip(byKey.rows, zip(figures[0], figures[1])) {
           let note: Comment = "\(story): \(byKey.title), \(row.name): \(one.text), \(two.text)"
@@ -236,8 +236,7 @@ import Testing
     var state = AppState()
     state.dial = try DialSelection(changing: path, in: cluster)
     let dial = try #require(OpenDial(state, cluster, product: product)).dial
-    var study = DialStudy()
-    while study.advance(dial, in: cluster) != .idle {}
+    let study = try DialStudy(measuring: dial, in: cluster, Work())
     let all = study.figures(of: dial, in: cluster)
     let rows = dial.rows.enumerated().map { index, row in (row.name, all.map { $0[index] }) }
     return (Dictionary(uniqueKeysWithValues: rows), dial, study)
@@ -339,11 +338,10 @@ import Testing
       screen.firstMatch(of: $0).flatMap { Double($0.1) }
     }
     let dial = CacheDials.all(cluster)[1]
-    var trial = DialTrial(
-      dial.values[try #require(dial.present(in: cluster.settings))], of: dial, on: cluster)
-    while !trial.isDone { trial.advance() }
+    let trial = try DialTrial(
+      dial.values[try #require(dial.present(in: cluster.settings))], of: dial, on: cluster, Work())
     for percent in shown {
-      #expect(abs(try #require(percent) - 100 * #require(trial.figures[0].value)) < 4)
+      #expect(abs(try #require(percent) - 100 * #require(trial.allFigures[0].value)) < 4)
     }
     #expect(screen.contains(/Why reads miss: \d+% cache down/), "\(screen)")
   }
@@ -390,4 +388,8 @@ import Testing
 
 extension Simulation {
   fileprivate mutating func run(for seconds: Double) { run(until: now + .seconds(seconds)) }
+}
+
+extension DialTrial {
+  fileprivate var allFigures: [Figure] { figures.flatMap { $0 ?? [] } }
 }

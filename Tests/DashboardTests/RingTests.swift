@@ -4,6 +4,7 @@ import Testing
 
 @testable import CellUI
 @testable import Dashboard
+@testable import Dials
 @testable import Plots
 
 /// The picture of the ring agrees with the placement that serves requests.

@@ -1,8 +1,10 @@
 import CellUI
 import ClusterSim
+import Studies
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 
 /// The bars of the failure detector's picture agree with what the detector does.
 @Suite struct SilenceTests {
@@ -85,8 +87,7 @@ import Testing
   }
 
   private static func figures(_ dial: Dial, _ cluster: Simulation) -> [[Figure]] {
-    var study = DialStudy()
-    while study.advance(dial, in: cluster) != .idle {}
+    let study = try! DialStudy(measuring: dial, in: cluster, Work())
     return study.figures(of: dial, in: cluster)
   }
 
@@ -95,9 +96,9 @@ import Testing
     let cluster = try Self.cluster([], seconds: 1)
     let dial = try #require(NodesPanel.dials(cluster).last)
     #expect(dial.values.map(\.size?.nodes) == [8, 32, 128, 512])
-    var trials = dial.values.prefix(3).map { DialTrial($0, of: dial, on: cluster) }
-    for index in trials.indices { while trials[index].figures.isEmpty { trials[index].advance() } }
-    let means = trials.compactMap { $0.figures[0].value }
+    let means = try dial.values.prefix(3).compactMap {
+      try DialTrial($0, of: dial, on: cluster, Work()).figures[0]?[0].value
+    }
     #expect(means.count == 3 && means == means.sorted() && means[2] < 2 * means[1], "\(means)")
 
     var run = try #require(dial.values[1].fork(of: cluster)).simulation

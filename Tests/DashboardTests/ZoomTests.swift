@@ -4,6 +4,7 @@ import Studies
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 @testable import Plots
 
 /// Zoomed panels fill the screen, and their metrics match the cluster's.
@@ -25,12 +26,12 @@ import Testing
   @Test(arguments: [PanelID.nodes, .cache, .quorum])
   func zoom_leavesHardlyARowEmpty(_ panel: PanelID) throws {
     let cluster = try Fixture.cluster(seconds: 30, actions: [(20, Self.partition.action)])
-    let (state, cache) = (Self.zoomed(panel), DrawCache())
+    let state = Self.zoomed(panel)
     // The cells of a grid are blank until they are measured.
-    while panel == .quorum, cache.advanceZoom(cluster, state) {}
+    let zooms = panel == .quorum ? ZoomStudies.measured(cluster, state) : ZoomStudies()
     for (width, height) in [(80, 24), (120, 40), (200, 50)] {
       var canvas = Canvas(width: width, height: height)
-      Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+      Screen.draw(Scene(cluster, state, zooms: zooms), &canvas)
       let grid = canvas.grid.withoutColor
       let empty = (0..<height).count { row in grid.line(row).allSatisfy { " │".contains($0) } }
       // Blank rows separate the parts of a zoom, and the cells of a grid.
@@ -53,8 +54,7 @@ import Testing
   @Test func quorumGrid_showsTheOutcomeOfEachSetting() throws {
     var cluster = try Fixture.cluster(seconds: 30, actions: [(20, Self.partition.action)])
     let dial = QuorumPanel.dials(cluster)[0]
-    var study = DialStudy()
-    while study.advance(dial, in: cluster) != .idle {}
+    let study = try DialStudy(measuring: dial, in: cluster, Work())
     let cells = Dictionary(
       uniqueKeysWithValues: zip(dial.values.map(\.label), study.figures(of: dial, in: cluster)))
     func share(_ row: Dial.Row, _ label: String) throws -> Double {
@@ -73,11 +73,19 @@ import Testing
     #expect(cells["R=1 W=3"]?.contains { $0.text == "fresh for new writes" } == true)
   }
 
+  private static func spread(in cluster: Simulation, from earlier: Fork) -> GossipSpread {
+    var (spread, fork) = (GossipSpread(), earlier)
+    while let next = spread.nextSample(in: cluster, fork: { _ in earlier.start.now }) {
+      _ = fork.run(until: next, events: .max)
+      spread.add(prediction: fork.simulation)
+    }
+    return spread
+  }
+
   private static func quorumZoom(_ cluster: Simulation) -> String {
-    let (state, cache) = (zoomed(.quorum), DrawCache())
-    while cache.advanceZoom(cluster, state) {}
+    let state = zoomed(.quorum)
     var canvas = Canvas(width: 80, height: 24)
-    Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+    Screen.draw(Scene(cluster, state, zooms: .measured(cluster, state)), &canvas)
     return canvas.grid.text
   }
 
@@ -146,8 +154,7 @@ import Testing
     let kill = TimedAction(at: cluster.now, action: .kill(host: "n17"))
     try cluster.inject(kill.action)
     cluster.run(until: .zero + .seconds(6))
-    var record = GossipSpread()
-    while record.advance(cluster, earlier: { _ in Self.fork(before, kill) }) {}
+    let record = Self.spread(in: cluster, from: Self.fork(before, kill))
     #expect(record.counts.last?.heard == [29, 30])
     for count in record.counts where count.at > cluster.now {
       cluster.run(until: count.at)
@@ -167,8 +174,7 @@ import Testing
     let start = try Simulation(configuration)
     var cluster = start
     cluster.run(until: .zero + .seconds(2))
-    var record = GossipSpread()
-    while record.advance(cluster, earlier: { _ in Fork(start, keepsPlan: true) }) {}
+    let record = Self.spread(in: cluster, from: Fork(start, keepsPlan: true))
     let heard = record.counts.map { $0.heard[0] }
     // Only n17's death can lower the count, by one.
     #expect(heard.last == 58 && zip(heard, heard.dropFirst()).allSatisfy { $1 >= $0 - 1 })

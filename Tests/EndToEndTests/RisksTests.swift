@@ -9,6 +9,16 @@ struct RisksTests {
     #expect((1...4).contains(Double(seconds)!), "\(output)")
   }
 
+  /// Each thread would need a stack that is larger than all the memory that the process may map.
+  @Test(arguments: ["risks etcd --fail 'kill n1'", "picture etcd --format text --keys '+1 4 +1'"])
+  func study_withoutAnyThread_hasTheSameAnswer(command: String) {
+    let run = "\"$CT\" \(command) --set workload.rate=50"
+    let (usual, alone) = (
+      Program.shell(run), Program.shell("ulimit -s 8000000 -v 4000000 && " + run)
+    )
+    #expect(alone.code == 0 && alone.output == usual.output && usual.output.count > 500, "\(alone)")
+  }
+
   /// A data center that returns after its hints have run out serves old data until a repair. However
   /// long it was away, the verdict says so. With hints for the whole outage, its reads are soon fresh.
   @Test(arguments: [60, 200])

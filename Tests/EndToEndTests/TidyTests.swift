@@ -42,6 +42,21 @@ struct TidyTests {
     }
   }
 
+  /// The screen draws, and a job of the session measures.
+  @Test func screen_makesNoFork() {
+    let files = Self.files("Sources/6-Screen")
+    for file in files {
+      let words = file.lines.filter { !$0.drop(while: \.isWhitespace).hasPrefix("//") }
+        .flatMap { $0.split { !$0.isLetter && !"\".(".contains($0) } }
+      let forks = words.filter {
+        $0 == "Fork" || $0 == "Measurement" || $0.contains("Fork(") && !$0.contains(/[a-z]Fork/)
+          || $0.contains(".fork(")
+      }
+      #expect(forks.isEmpty, "\(file.path)")
+    }
+    #expect(files.count > 100)
+  }
+
   /// Only the trials, which test the simulation, may look inside it.
   @Test func shippedModules_useNoTestableImport() {
     for file in Self.files("Sources") where !file.path.contains("/8-Trials/") {

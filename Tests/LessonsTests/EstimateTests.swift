@@ -1,4 +1,5 @@
 import ClusterSim
+import Studies
 import Testing
 
 @testable import Lessons
@@ -194,12 +195,11 @@ import Testing
     var runner = LessonRunner(
       try #require(scenario.lesson), in: try Simulation(scenario.configuration))
     _ = try runner.build(["5", "raft"])
-    var neighbors = try #require(DesignNeighbors(runner))
-    while neighbors.advance() {}
-    let goals = Dictionary(uniqueKeysWithValues: neighbors.losers.map { ($0.change, $0.goal) })
+    let losers = try #require(DesignNeighbors(runner)).losers(Work())
+    let goals = Dictionary(uniqueKeysWithValues: losers.map { ($0.change, $0.goal) })
     #expect(goals["replicas: 4"] == "98% available")
     #expect(goals["engine: leaderless"] == "no payment is lost")
     #expect(
-      neighbors.losers.last?.change == "replicas: 6" && neighbors.losers.last?.hasRun == false)
+      losers.last?.change == "replicas: 6" && losers.last?.hasRun == false)
   }
 }

@@ -29,7 +29,7 @@ import Testing
       try ActionGrammar.parse(String($0), names: ActionNames(of: simulation))
     }
     var study = RiskStudy(simulation, simultaneous: actions, for: .seconds(2))
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     return (scenario, study.risks[0])
   }
 
@@ -39,9 +39,8 @@ import Testing
 
   private static func reversals(_ cluster: UserCluster, _ failure: String) throws -> [String] {
     let (scenario, risk) = try measure(cluster, failure)
-    var study = AssumptionStudy(scenario, risks: [risk], at: .second(2), for: .seconds(2))
-    while study.advance(events: .max) {}
-    return study.reversals.map(\.text)
+    let study = AssumptionStudy(scenario, risks: [risk], at: .second(2), for: .seconds(2))
+    return try study.reversals(Work()).map(\.text)
   }
 
   @Test func brokerThatIsOutOfSync_doesNotCountForWrites() throws {
@@ -121,22 +120,17 @@ import Testing
     scenario.configuration = origin.presentConfiguration()
     var study = FailureStudy(
       RiskStudy(origin, actions: [.kill(host: "n2")]), on: origin, of: scenario, hasHistory: true)
-    while study.measure(events: .max) || study.tryAssumptions(events: .max) {}
-    #expect(study.results.reversals.map(\.assuming) == ["use_pg_rewind is off"])
+    try study.measure(Work())
+    #expect(try study.reversals(Work()).map(\.assuming) == ["use_pg_rewind is off"])
   }
 
-  @Test func partsOfAStudy_measureTheReversalsOfTheWhole_inOrder() throws {
+  @Test func reversals_areTheSame_onOneThreadAndOnFour() throws {
     let scenario = try ProductFailure.scenario(
       "--kind postgresql --nodes 2 --write sync", overrides: ["workload.rate=40"])
     var study = FailureStudy(try Simulation(scenario.configuration), of: scenario)
-    while study.measure(events: .max) || study.tryAssumptions(events: .max) {}
-    let parts = (0..<3).map { index in
-      var part = study.results.assumptionStudy(at: .zero, for: RiskStudy.span)
-      part.keep(part: index, of: 3)
-      while part.advance(events: .max) {}
-      return part.measured
-    }
-    #expect(parts.count { !$0.isEmpty } > 1 && Array(parts.joined()) == study.results.reversals)
+    try study.measure(Work())
+    let (one, four) = (try study.reversals(Work(threads: 1)), try study.reversals(Work(threads: 4)))
+    #expect(one.count > 1 && one == four)
   }
 
   /// Each note holds in the file as it is written, and only a change of its own setting ends it.

@@ -260,7 +260,7 @@ import Testing
     var study = RiskStudy(
       start, simultaneous: try ProductFailure.actions("partition data-center b,heal"),
       waits: [1: .seconds(40)], for: .seconds(45))
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     #expect(abs(try #require(study.risks[0].cost?.recoveryTime).seconds - 51.5) < 1.5)
   }
 

@@ -64,7 +64,7 @@ import Testing
       scenario.configuration.seed = UInt64(seed)
       var study = try ProductFailure.study(scenario, of: "kill n1")
       let row = study.results.rows[0]
-      while study.findFix(for: row, events: .max) {}
+      study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
       guard case .found(let fix)? = study.results.fix(for: row), row.worst.cost!.losesNoWrite else {
         continue
       }
@@ -91,26 +91,13 @@ import Testing
     run.run(until: .second(5))
     let faults = try ProductFailure.actions("gray n1,gray n2,gray n3,gray n4,gray n5")
     var study = FailureStudy(RiskStudy(run, actions: faults), on: run, of: scenario)
-    while study.measure(events: .max) {}
+    try study.measure(Work())
     func endShare(_ risk: Risk) -> Double {
       risk.cost!.seconds.suffix(10).reduce(Outcomes(), +).share(Harm.Kind.failedOrWaited.count)
     }
     for row in study.results.rows {
       #expect(endShare(row.worst) > row.risks.map(endShare).max()! - 0.08, "\(row.title)")
     }
-  }
-
-  /// The dashboard pauses a study for every frame, and a command never does.
-  @Test func lastingOutage_isTheSame_whereverItsStudyPauses() throws {
-    var run = try Simulation(ProductFailure.scenario("--kind etcd --nodes 3").configuration)
-    run.run(until: .second(3))
-    let outage = try ProductFailure.actions("kill n1,kill n2")
-    let costs = [1, Int.max].map { events in
-      var study = RiskStudy(run, simultaneous: outage, for: RiskStudy.span)
-      while study.advance(events: events) {}
-      return study.risks[0].cost?.seconds
-    }
-    #expect(costs[0] != nil && costs[0] == costs[1])
   }
 
   /// No follower stands for election before its timeout, however few requests wait for over a second.

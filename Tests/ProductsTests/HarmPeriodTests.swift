@@ -43,7 +43,7 @@ import Testing
     let row = study.results.rows[0]
     #expect(row.worst.cost?.effect == "100% of writes wait from then on")
     #expect(row.worst.cost?.recoveryTime == nil)
-    while study.findFix(for: row, events: .max) {}
+    study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
     guard case .found(let fix)? = study.results.fix(for: row) else {
       Issue.record("\(String(describing: study.results.fix(for: row)))")
       return
@@ -68,7 +68,7 @@ import Testing
     run.run(until: .second(5))
     let kills = try ProductFailure.actions("kill n1,kill n2,kill n3,kill n4,kill n5,kill n6")
     var study = FailureStudy(RiskStudy(run, actions: kills), on: run, of: scenario)
-    while study.measure(events: .max) {}
+    try study.measure(Work())
     let costs = study.results.risks.map { $0.cost! }
     let shown = try #require(study.results.rows[0].worst.cost)
     #expect(study.results.rows[0].risks.count == 3)

@@ -20,8 +20,8 @@ import Testing
     simulation.run(until: .second(5))
     var study = RiskStudy(
       simulation, simultaneous: try ProductFailure.actions(failure), for: .seconds(15))
-    while study.advance(events: .max) {}
-    while study.findCures(events: .max) {}
+    try study.measure(Work())
+    try study.findCures(Work())
     return study
   }
 
@@ -68,7 +68,7 @@ import Testing
   func failure_hasTheProductsOutcome(_ text: String, _ failure: String, _ expected: String) throws {
     let study = try Self.study(Self.scenario(text), failure)
     let summary = try #require(study.risks[0].cost).summary()
-    #expect(summary.contains(expected) && study.outage == nil, "\(summary)")
+    #expect(summary.contains(expected) && study.baseline?.outage == nil, "\(summary)")
   }
 
   /// The replicas' own election obeys the properties too.
@@ -141,11 +141,12 @@ import Testing
     }
     let consul = try Self.study(Self.scenario(members.joined()), "slow s2 x2")
     #expect(
-      consul.outage?.cures == [["s0"], ["s1"]]
+      consul.baseline?.outage?.cures == [["s0"], ["s1"]]
         && consul.risks[0].cost?.effect == Self.down)
     let kafka = try Self.study(Self.scenario(Self.topic("min.insync.replicas=2")), "kill n3")
     #expect(
-      kafka.outage?.extent == "writes are down" && kafka.outage?.laggingHosts == ["n2", "n3"])
+      kafka.baseline?.outage?.extent == "writes are down"
+        && kafka.baseline?.outage?.laggingHosts == ["n2", "n3"])
     // The producer retries for 120s, which is longer than the test.
     #expect(kafka.risks[0].cost?.effect == "100% of writes wait from then on")
   }
@@ -174,9 +175,8 @@ import Testing
     _ text: String, _ failure: String, _ expected: [String]
   ) throws {
     let scenario = try Self.scenario(text)
-    var study = AssumptionStudy(
+    let study = AssumptionStudy(
       scenario, risks: try Self.study(scenario, failure).risks, at: .second(5), for: .seconds(15))
-    while study.advance(events: .max) {}
-    #expect(study.reversals.map(\.text) == expected)
+    #expect(try study.reversals(Work()).map(\.text) == expected)
   }
 }

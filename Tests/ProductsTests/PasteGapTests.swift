@@ -17,7 +17,7 @@ import Testing
     let scenario = try ProductFailure.cluster(options, pasting: text).scenario()
       .applying(overrides: ["workload.rate=40", "workload.keys=100"])
     var study = try ProductFailure.study(scenario, of: failure)
-    while study.tryAssumptions(events: .max) {}
+    study.results.reversals = try study.reversals(Work())
     return study.results
   }
 

@@ -159,8 +159,9 @@ import Testing
   private static func study(_ cluster: UserCluster, _ failure: String) throws -> FailureResults {
     let scenario = try cluster.scenario().applying(overrides: ["workload.rate=40"])
     var study = try ProductFailure.study(scenario, of: failure)
-    while study.tryAssumptions(events: .max) {}
-    while study.findFix(for: study.results.rows[0], events: .max) {}
+    study.results.reversals = try study.reversals(Work())
+    let row = study.results.rows[0]
+    study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
     return study.results
   }
 

@@ -62,7 +62,7 @@ enum ProductFailure {
       try failure.map { RiskStudy(simulation, simultaneous: try actions($0), for: RiskStudy.span) }
       ?? RiskStudy(simulation)
     var study = FailureStudy(risks, on: simulation, of: scenario)
-    while study.measure(events: .max) {}
+    try study.measure(Work())
     return study
   }
 
@@ -73,14 +73,14 @@ enum ProductFailure {
   /// What `clustertop risks --fail` measures for the comma-separated actions.
   static func cost(_ simulation: Simulation, of text: String) throws -> Risk.Cost {
     var study = RiskStudy(simulation, simultaneous: try actions(text), for: .seconds(5))
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     return try #require(study.risks[0].cost)
   }
 
   /// A fork that has settled after the comma-separated actions.
   static func settled(_ simulation: Simulation, after actions: String) throws -> Fork {
     var fork = try Fork(simulation, applying: Self.actions(actions))
-    while !fork.settle(events: .max) {}
+    try fork.settle()
     return fork
   }
 }

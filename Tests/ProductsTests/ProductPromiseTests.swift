@@ -51,13 +51,17 @@ import Testing
   @Test(arguments: Depth.sample(safeRows, quick: 8))
   func whatIsCalledSafe_survivesTheSearchForSequences(_ options: String) throws {
     let start = try ProductFailure.simulation(options)
-    var search = SequenceSearch(start)
     let maxTries = Depth.seeds(quick: 21, thorough: Int.max)
     // The sequences with a wiped disk or a power failure come last.
-    while search.advance(events: .max),
-      search.findings.allSatisfy({ $0.triesByNeed[.wipe] == nil && $0.tries < maxTries })
-    {}
-    for finding in search.findings where Self.ruledOut(by: start.promises).contains(finding.harm) {
+    var findings: [SequenceFinding] = []
+    let work = Work()
+    _ = try? SequenceSearch(start).findings(work) {
+      guard $0.allSatisfy({ $0.triesByNeed[.wipe] == nil }) else { return work.cancel() }
+      findings = $0
+      if $0.contains(where: { $0.tries >= maxTries }) { work.cancel() }
+    }
+    #expect(!findings.isEmpty)
+    for finding in findings where Self.ruledOut(by: start.promises).contains(finding.harm) {
       #expect(finding.example == nil, "\(finding.harm.title), \(finding.summary())")
       #expect(finding.tries > 20)
     }

@@ -78,12 +78,12 @@ import Testing
     var study = RiskStudy(
       try ProductFailure.simulation("--nodes a=3,b=3"), actions: [.gray(host: "n1")],
       for: .seconds(5))
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     #expect(study.risks[0].cost?.effect.contains(/^\d\d?% fail from then on$/) == true)
     study = RiskStudy(
       try ProductFailure.simulation("--kind mysql --nodes a=1,b=1"),
       actions: [.partition(.dataCenter(location: "a"))], for: .seconds(5))
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     #expect(
       study.risks[0].cost?.effect.contains(/^[45]\d% fail from then on, after a wait$/) == true)
     #expect(study.risks[0].cost?.settlement.recoveryTimes == [.zero, nil])

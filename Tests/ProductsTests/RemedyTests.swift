@@ -11,7 +11,7 @@ import Testing
   private static func answer(_ scenario: Scenario, _ failure: String) throws -> String {
     var study = try ProductFailure.study(scenario, of: failure)
     let row = study.results.rows[0]
-    while study.findFix(for: row, events: .max) {}
+    study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
     switch try #require(study.results.fix(for: row)) {
     case .found(let fix): return fix.remedy.title
     case .nothing(let reason): return reason
@@ -145,7 +145,7 @@ import Testing
     var study = try ProductFailure.study(ProductFailure.scenario(options))
     var fixCount = 0
     for row in study.results.rows {
-      while study.findFix(for: row, events: .max) {}
+      study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
       guard case .found(let fix)? = study.results.fix(for: row) else { continue }
       fixCount += 1
       var cluster = try #require(fix.remedy.applied(to: study.results.scenario.configuration))
@@ -153,7 +153,7 @@ import Testing
       var simulation = try Simulation(cluster)
       simulation.run(until: .second(5))
       var again = RiskStudy(simulation, simultaneous: fix.risk.actions, for: RiskStudy.span)
-      while again.advance(events: .max) {}
+      try again.measure(Work())
       let (before, after) = (try #require(row.worst.cost), try #require(again.risks[0].cost))
       let isBetter =
         if let pause = before.recoveryTime {
@@ -166,7 +166,7 @@ import Testing
             || after.settlement.lastingShare < 0.7 * before.settlement.lastingShare
         }
       #expect(
-        isBetter && again.outage == nil,
+        isBetter && again.baseline?.outage == nil,
         "\(row.title): \(before.summary()); \(fix.remedy.title): \(after.summary())")
     }
     #expect(fixCount >= 2)
@@ -200,7 +200,7 @@ import Testing
     for failure in ["kill n1", "kill n2", "partition data-center a"] {
       var study = try ProductFailure.study(scenario, of: failure)
       let row = study.results.rows[0]
-      while study.findFix(for: row, events: .max) {}
+      study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
       guard case .found(let fix)? = study.results.fix(for: row) else { continue }
       let count = try failures(fix.cluster)
       #expect(count <= (usual == 0 ? 0 : usual + 60), "\(options), \(failure): \(fix.remedy.title)")
@@ -222,7 +222,7 @@ import Testing
     let scenario = try ProductFailure.scenario("--kind mongodb --nodes a=1,b=1,c=1 --write 1")
     var study = try ProductFailure.study(scenario, of: "partition peers n1")
     let row = study.results.rows[0]
-    while study.findFix(for: row, events: .max) {}
+    study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
     guard case .found(let fix)? = study.results.fix(for: row) else {
       Issue.record("no fix for \(row.title)")
       return
@@ -253,9 +253,9 @@ import Testing
     var study = FailureStudy(
       RiskStudy(simulation, actions: [.kill(host: "n2")]), on: simulation, of: scenario,
       hasHistory: true)
-    while study.measure(events: .max) {}
+    try study.measure(Work())
     let row = study.results.rows[0]
-    while study.findFix(for: row, events: .max) {}
+    study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
     guard case .found(let fix)? = study.results.fix(for: row) else {
       Issue.record("no fix for \(row.title)")
       return
@@ -268,7 +268,7 @@ import Testing
     var study = try ProductFailure.study(
       Catalog.find("bounded-cache", folder: nil), of: "outage east")
     let row = study.results.rows[0]
-    while study.findFix(for: row, events: .max) {}
+    study.results.fixes[row.worst.text] = try study.fix(for: row, Work())
     guard case .found(let fix)? = study.results.fix(for: row) else {
       Issue.record("no fix was found")
       return

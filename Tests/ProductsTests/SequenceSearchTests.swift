@@ -9,9 +9,8 @@ import Testing
   private static func findings(_ options: String, _ overrides: [String] = []) throws
     -> [SequenceFinding]
   {
-    var search = SequenceSearch(try ProductFailure.simulation(options, overrides: overrides))
-    while search.advance(events: .max) {}
-    return search.findings
+    try SequenceSearch(try ProductFailure.simulation(options, overrides: overrides)).findings(
+      Work())
   }
 
   private static func harm(_ harm: SequenceFinding.Harm, of text: String, without step: Int? = nil)

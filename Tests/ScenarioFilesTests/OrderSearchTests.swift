@@ -1,4 +1,3 @@
-import Studies
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import ClusterSim
 import ScenarioFiles
+import Studies
 import TestSupport
 import Testing
 
@@ -29,7 +30,7 @@ import Testing
     for run in [false, true].map({ DatabaseComparison.Run(product, isSwitched: $0) }) {
       guard let cluster = DatabaseComparison.configuration(of: run) else { continue }
       #expect(cluster.nodes.map(\.location) == ["east", "west", "west"])
-      let result = try #require(DatabaseComparison.measure(run))
+      let result = try #require(try DatabaseComparison.measure(run, Work()))
       let history = try ExportedHistory(cluster, [], until: .zero + .seconds(47))
       var lostInEast = 0
       for (isEast, seconds) in zip([true, false], result.sides) {

@@ -4,6 +4,7 @@ import Products
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 @testable import Sessions
 
 /// What a newcomer types or presses first, with what they meant by it. The meanings are model-labelled.

@@ -3,6 +3,7 @@ import ClusterSim
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 @testable import Sessions
 
 @Suite struct HelpCommandTests {

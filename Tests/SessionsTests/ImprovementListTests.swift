@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard

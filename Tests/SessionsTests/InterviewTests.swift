@@ -1,4 +1,5 @@
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard

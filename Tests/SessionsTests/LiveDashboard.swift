@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard

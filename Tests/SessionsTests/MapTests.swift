@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 @testable import Sessions
 
 /// Each frame of the map shows what happened in its own data center.
@@ -155,8 +156,7 @@ import Testing
   private func checkPair(_ picture: Picture, of simulation: Simulation, note: Comment) throws {
     var recorded = simulation
     recorded.recordHistory(limit: .max, includeTraces: true)
-    var trial = QuorumTrial(key: Self.key, in: Fork(recorded, isObserved: true))
-    while !trial.advance() {}
+    let trial = try QuorumTrial(key: Self.key, in: Fork(recorded, isObserved: true))
     var run = trial.simulation
     let first = try #require(trial.tries.first).write.invoked
     let ends = run.drainHistory().filter {
@@ -227,7 +227,8 @@ import Testing
     live.settle()
     let end = live.text
     func screen(atMilliseconds wall: Int64?) -> String {
-      live.session.workspace.drawCache.play(at: wall.map { $0 * 1_000_000 })
+      live.session.workspace.drawCache.play(
+        live.session.workspace.zooms, at: wall.map { $0 * 1_000_000 })
       live.session.draw()
       return live.text
     }

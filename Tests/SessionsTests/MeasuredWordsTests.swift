@@ -4,6 +4,7 @@ import Formatting
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 
 /// Sentences that settings or reachability once suggested are compared with the history of the run.
 @Suite struct MeasuredWordsTests {

@@ -3,6 +3,7 @@ import ClusterSim
 import Platform
 import Products
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard
@@ -25,21 +26,20 @@ import Testing
     #expect(session.shown.text.contains("Break something"))
   }
 
-  /// The study needs thousands of slices, and the main loop polls for a key after each.
-  @Test func key_isHandledBetweenTwoSlices() throws {
+  /// The study takes seconds, and the main loop doesn't wait for it.
+  @Test func key_isHandledWhileAStudyRuns() throws {
     let keys: [Key?] = [.character("x"), nil, nil, nil, nil, .control("c")]
     let session = try Self.session([], keys: keys)
     session.state.isPaused = true
     #expect(session.run() == 0)
-    let results = try #require(session.state.shownFailures)
-    #expect(results.progress.done == 0)
+    #expect(session.state.top?.kind == .faults && session.state.shownFailures?.isMeasured != true)
   }
 
   @Test func backgroundWork_includesTheTrialOfMyOwnCluster() throws {
     let session = try Self.session([])
     session.startMyClusterTrial()
     while session.state.shownFailures?.progress.done ?? 0 == 0, session.doBackgroundWork() {}
-    #expect(session.state.shownFailures?.progress.done == 1)
+    #expect(session.state.shownFailures?.progress.done ?? 0 > 0)
     #expect(session.scheduler.pausesRun)
   }
 
@@ -53,8 +53,8 @@ import Testing
     #expect(measured() >= 2)
     live.play("Esc x")
     #expect(live.state.shownFailures == nil)
-    while live.state.shownFailures == nil, live.session.doBackgroundWork() {}
-    #expect(measured() == 0)
+    live.settle()
+    #expect(live.state.shownFailures?.isMeasured == true)
   }
 
   @Test func awaitedJob_saysSoUntilItFinishes_andEscStopsIt() throws {

@@ -95,7 +95,7 @@ private struct Clause {
     origin.run(until: .second(5))
     let actions = try failure.split(separator: ",").map { try ActionGrammar.parse(String($0)) }
     var study = RiskStudy(origin, simultaneous: actions, for: RiskStudy.span)
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     let cost = try #require(study.risks[0].cost)
     let note = "\(configuration.nodes.count) nodes, \(failure): \(cost.effect)"
     let stop = 5 + Double(cost.seconds.count)
@@ -270,7 +270,7 @@ private struct Clause {
     var origin = try Simulation(Self.cluster("redis", nodes: "a=2,b=1"))
     origin.run(until: .second(5))
     var study = RiskStudy(origin, actions: [.partition(.peers(node: "n1")), .kill(host: "n1")])
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     #expect(study.risks.map { $0.cost!.lostWritesText.hasSuffix("+") } == [true, false])
   }
 
@@ -317,7 +317,7 @@ private struct Clause {
     origin.run(until: .second(5))
     let action = try ActionGrammar.parse("partition peers n1")
     var study = RiskStudy(origin, actions: [action])
-    while study.advance(events: .max) {}
+    try study.measure(Work())
     #expect(study.risks[0].cost?.notes.last?.hasSuffix("may time out") == true)
     #expect(try origin.fork(applying: [action], for: .seconds(60)).loss.failed > 0)
   }

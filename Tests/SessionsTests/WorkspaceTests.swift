@@ -2,9 +2,11 @@ import CellUI
 import ClusterSim
 import Platform
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard
+@testable import Dials
 @testable import Sessions
 
 /// What belongs to a cluster goes and comes back with it, and nothing else does.
@@ -18,7 +20,7 @@ import Testing
       live.settle()
       live.play("1")
       let dial = QuorumPanel.dials(live.simulation)[0]
-      let figures = live.session.workspace.drawCache.dialStudy.figures(
+      let figures = live.session.workspace.zooms.dial.figures(
         of: dial, in: live.simulation)
       let present = try #require(dial.present(in: live.simulation.settings))
       return try #require(figures[present].first?.value)

@@ -19,10 +19,9 @@ import Testing
     var simulation = try Simulation(scenario.configuration)
     simulation.run(until: .second(10))
     var study = try ImprovementStudy(simulation, objectives: scenario.objectives)
-    // The dashboard reads the progress only after a call that did some work.
-    var progress = 0.0
-    while study.advance(events: 100_000) { progress = study.progress }
-    #expect(progress == 1)
+    var shown: [Double] = []
+    try study.measure(Work()) { shown.append($0.progress) }
+    #expect(shown == shown.sorted() && shown.last == 1)
     let advice = try #require(Advice(study))
     #expect(advice.rows.count <= 5 && advice.rows.dropFirst().allSatisfy(\.helps))
     #expect(

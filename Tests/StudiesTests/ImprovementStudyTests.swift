@@ -35,7 +35,7 @@ import Testing
     var study = try ImprovementStudy(
       simulation, goals: scenario.objectives.goals(for: simulation), budget: budget,
       actions: actions)
-    while study.advance(events: 100_000) {}
+    try study.measure(Work())
     #expect(study.progress == 1)
     return study
   }
@@ -126,7 +126,7 @@ import Testing
       period: .seconds(20))
     var study = try ImprovementStudy(
       try Self.running(scenario), burst: burst, actions: [.add(.consumer)])
-    while study.advance(events: 100_000) {}
+    try study.measure(Work())
     #expect(study.baseline?.meetsDemand == false)
     #expect(study.changes[0].meetsDemand == isEnough, "\(study.changes[0])")
   }
@@ -189,7 +189,7 @@ import Testing
     var simulation = try Self.running(try Self.shop(rate: 50, web: "servers: 1, workers: 8"))
     try simulation.inject(.burst(factor: 6, length: .seconds(2)))
     var study = try ImprovementStudy(simulation, actions: [])
-    while study.advance() {}
+    try study.measure(Work())
     #expect(study.demand == 300 && study.baseline?.meetsDemand == false)
   }
 }

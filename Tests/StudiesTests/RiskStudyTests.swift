@@ -18,11 +18,13 @@ import Testing
   }
 
   private static func costs(
-    _ actions: [Action], _ simulation: Simulation, for span: SimDuration = .seconds(8)
+    _ actions: [Action], _ simulation: Simulation, for span: SimDuration = .seconds(8),
+    threads: Int = 1
   ) throws -> [Risk.Cost] {
     var study = RiskStudy(simulation, actions: actions, for: span)
-    while study.advance() {}
-    #expect(study.progress == 1)
+    let work = Work(threads: threads)
+    try study.measure(work)
+    #expect(work.progress > 0.999)
     return try study.risks.map { try #require($0.cost) }
   }
 
@@ -43,17 +45,10 @@ import Testing
     #expect(try failed(within: pause - OutcomeRecord.slice) < failed(within: end))
   }
 
-  @Test func studiesThatShareTheFailures_measureEachOnce_asOneStudyWould() throws {
+  @Test func costs_areTheSame_onOneThreadAndOnFour() throws {
     let simulation = try Self.cluster()
     let actions: [Action] = [.outage(location: "west"), .kill(host: "n1"), .kill(host: "n2")]
-    var whole = RiskStudy(simulation, actions: actions, for: .seconds(8))
-    var (parts, claimed) = ([whole, whole], Set<Int>())
-    for index in 0..<2 { parts[index].claim = { claimed.insert($0).inserted } }
-    while [parts[0].advance(), parts[1].advance()].contains(true) {}
-    let counts = parts.map { $0.risks.count { $0.cost != nil } }
-    #expect(counts.sorted() == [1, 2])
-    for part in parts { whole.adopt(part.risks) }
-    #expect(try whole.risks.map(\.cost) == Self.costs(actions, simulation))
+    #expect(try Self.costs(actions, simulation) == Self.costs(actions, simulation, threads: 4))
   }
 
   /// The healthy cluster has about as many conflicts as the heal overwrites, and they must not cancel.

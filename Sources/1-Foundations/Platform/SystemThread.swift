@@ -9,7 +9,14 @@ public final class SystemThread {
   /// The number of online CPU cores.
   public static var cores: Int { max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN))) }
 
-  public init(_ run: @escaping @Sendable () -> Void) {
+  /// Returns nil if the system refuses a thread, as it does at the limit of processes.
+  public init?(_ run: @escaping @Sendable () -> Void) {
+    // The thread inherits the mask, so the signals from outside all reach the thread that waits for them.
+    var (blocked, before) = (sigset_t(), sigset_t())
+    sigfillset(&blocked)
+    for crash in [SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGABRT] { sigdelset(&blocked, crash) }
+    pthread_sigmask(SIG_BLOCK, &blocked, &before)
+    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
     let body = Unmanaged.passRetained(Body(run))
     let result = pthread_create(
       &thread, nil,
@@ -17,8 +24,14 @@ public final class SystemThread {
         CrashNotice.cover(Unmanaged<Body>.fromOpaque(argument!).takeRetainedValue().run)
         return nil
       }, body.toOpaque())
-    precondition(result == 0, "no thread: \(SystemError(code: result))")
+    guard result == 0 else {
+      body.release()
+      return nil
+    }
   }
+
+  /// Lowers the priority of the calling thread, and of the threads that it starts.
+  public static func giveWay(by niceness: Int32) { _ = nice(niceness) }
 
   public func join() { pthread_join(thread, nil) }
 

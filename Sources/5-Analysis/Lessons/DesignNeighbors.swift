@@ -1,10 +1,10 @@
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import Studies
 
-/// Finds the designs that differ from the learner's in one part, and miss a goal. Each call to
-/// `advance` does a small part of the work.
-public struct DesignNeighbors {
+/// Finds the designs that differ from the learner's in one part, and miss a goal.
+public struct DesignNeighbors: Sendable {
   /// A design that loses, and the measurement that sinks it.
   public struct Loser: Equatable, Sendable {
     /// How it differs from the learner's design, as in `nodes: 3`.
@@ -15,10 +15,10 @@ public struct DesignNeighbors {
     public let hasRun: Bool
   }
 
-  /// The values of one part that are still to be tried, nearest first. The first loser ends it.
+  /// The values of one part to try, nearest first. The first loser ends it.
   private struct Walk {
     let part: Int
-    var values: ArraySlice<String>
+    let values: ArraySlice<String>
   }
 
   /// How far a walk goes from the learner's value.
@@ -26,15 +26,10 @@ public struct DesignNeighbors {
 
   /// The learner's design, with one value for each part.
   public let values: [String]
-  /// The losers that were measured come first.
-  public private(set) var losers: [Loser] = []
   private let step: Lesson.Step
   private let design: Design
   private let base: ClusterConfiguration
   private var walks: [Walk] = []
-  private var run: (start: Simulation, now: Simulation)?
-
-  public var isFinished: Bool { walks.isEmpty }
 
   /// Returns nil unless the lesson's present step has a design.
   public init?(_ lesson: LessonRunner) {
@@ -51,17 +46,37 @@ public struct DesignNeighbors {
     }
   }
 
-  /// Returns false if there was nothing left to do.
-  public mutating func advance() -> Bool {
-    guard let walk = walks.first, let value = walk.values.first else { return false }
-    let change = "\(design.parts[walk.part].name): \(value)"
-    guard run != nil else {
-      begin(change, value, of: walk.part)
-      return true
+  /// The losers that were measured come first.
+  ///
+  /// - Parameter show: Gets those that are known so far.
+  public func losers(_ work: Work, show: ([Loser]) -> Void = { _ in }) throws -> [Loser] {
+    var losers: [Loser] = []
+    try work.forEach(walks) { walk, work -> Loser? in
+      for value in walk.values {
+        if let loser = try loser(with: value, of: walk.part, work) { return loser }
+      }
+      return nil
+    } each: { _, loser in
+      guard let loser else { return }
+      losers.insert(loser, at: loser.hasRun ? losers.count(where: \.hasRun) : losers.count)
+      show(losers)
     }
-    guard run!.now.run(until: .zero + design.length, maxEvents: Fork.slice) else { return true }
-    let (start, end) = run!
-    run = nil
+    return losers
+  }
+
+  private func loser(with value: String, of part: Int, _ work: Work) throws -> Loser? {
+    var values = values
+    values[part] = value
+    let change = "\(design.parts[part].name): \(value)"
+    let (locations, words) = (base.locations.count, MetricUnit.count.words)
+    guard design.isAffordable(values, locations: locations) else {
+      return Loser(
+        change: change, goal: "a budget of \(words(design.budget))",
+        measured: words(design.cost(values, locations: locations).rounded(.up)), hasRun: false)
+    }
+    guard let start = try? Simulation(design.cluster(values, from: base)) else { return nil }
+    var end = start
+    try work.run(&end, until: .zero + design.length)
     let missed = step.goals.lazy.compactMap { goal -> Loser? in
       let status = goal.condition.status(in: end, since: start)
       guard !status.holdsNow, let clause = status.clauses.first(where: { !$0.holds }) else {
@@ -73,30 +88,6 @@ public struct DesignNeighbors {
         ? "a narrow miss" : Int(clause.measured).map(NumberFormat.count) ?? clause.measured
       return Loser(change: change, goal: goal.text.plain, measured: measured, hasRun: true)
     }
-    finishValue(with: missed.first)
-    return true
-  }
-
-  private mutating func begin(_ change: String, _ value: String, of part: Int) {
-    var values = values
-    values[part] = value
-    let (locations, words) = (base.locations.count, MetricUnit.count.words)
-    guard design.isAffordable(values, locations: locations) else {
-      return finishValue(
-        with: Loser(
-          change: change, goal: "a budget of \(words(design.budget))",
-          measured: words(design.cost(values, locations: locations).rounded(.up)), hasRun: false))
-    }
-    guard let cluster = try? design.cluster(values, from: base),
-      let simulation = try? Simulation(cluster)
-    else { return finishValue(with: nil) }
-    run = (simulation, simulation)
-  }
-
-  private mutating func finishValue(with loser: Loser?) {
-    walks[0].values.removeFirst()
-    if loser != nil || walks[0].values.isEmpty { walks.removeFirst() }
-    guard let loser else { return }
-    losers.insert(loser, at: loser.hasRun ? losers.count(where: \.hasRun) : losers.count)
+    return missed.first
   }
 }

@@ -1,79 +1,47 @@
 import ClusterSim
 import ScenarioFiles
+import Studies
 
-/// Simulates and measures one cluster, a little at a time. An experiment tests a system design
-/// claim by comparing several such clusters.
-public struct StatementRun {
-  public struct Result: Equatable, Sendable {
-    public fileprivate(set) var value: Double?
-    public fileprivate(set) var secondary: Double?
-    /// The metric's value in each time slice, for a chart.
-    public fileprivate(set) var series: [Double?] = []
-    /// The client outcomes in each time slice.
-    public fileprivate(set) var outcomes: [Outcomes] = []
-    public fileprivate(set) var seconds = 0.0
+/// What one cluster measured. An experiment tests a system design claim by comparing several.
+public struct StatementRun: Equatable, Sendable {
+  public private(set) var value: Double?
+  public private(set) var secondary: Double?
+  /// The metric's value in each time slice, for a chart.
+  public private(set) var series: [Double?] = []
+  /// The client outcomes in each time slice.
+  public private(set) var outcomes: [Outcomes] = []
+  public private(set) var seconds = 0.0
 
-    public init() {}
-  }
+  public init() {}
 
-  private let trial: Statement.Trial
-  private var actions: ArraySlice<TimedAction>
-  private let slices: Int64
-  private var fork: Fork
-  /// Snapshots of the simulation from the start of the measurement and from the start of the
-  /// current time slice. Nil during the warm-up.
-  private var start: (measurement: Simulation, slice: Simulation)?
-  public private(set) var result = Result()
-
-  /// Throws `ActionError` if the cluster cannot be built.
+  /// Throws `ActionError` if the cluster cannot be built, or rejects an action.
   ///
-  /// - Parameter slices: the number of time slices that the measurement is divided into.
-  public init(
-    _ trial: Statement.Trial, side: Int, seed: UInt64, slices: Int = 1
-  ) throws(ActionError) {
-    var cluster = trial.sides[side].cluster
+  /// - Parameters:
+  ///   - side: The index of the cluster, among those that `trial` compares.
+  ///   - slices: The number of time slices that the measurement is divided into.
+  public init(_ trial: Statement.Trial, side: Int, seed: UInt64, slices: Int = 1, _ work: Work)
+    throws
+  {
+    var (cluster, actions) = (trial.sides[side].cluster, trial.sides[side].actions[...])
     cluster.seed = seed
-    fork = Fork(try Simulation(cluster), keepsPlan: true)
-    self.trial = trial
-    self.slices = Int64(slices)
-    actions = trial.sides[side].actions[...]
-  }
-
-  /// Continues the experiment for about `events` simulation events. Returns false once the whole
-  /// measurement is complete.
-  public mutating func advance(events: Int = Fork.slice) throws(ActionError) -> Bool {
-    let measured = Instant.zero + trial.warmUp
-    guard let (first, previous) = start else {
-      if fork.run(until: measured, events: events) { start = (fork.simulation, fork.simulation) }
-      return true
-    }
-    let slice = SimDuration(nanoseconds: trial.length.nanoseconds / slices)
-    let end = min(measured + trial.length, previous.now + slice)
-    while let action = actions.first, action.at + trial.warmUp < end {
-      guard fork.run(until: action.at + trial.warmUp, events: events) else { return true }
-      try fork.apply(action.action)
-      actions.removeFirst()
-    }
-    guard fork.run(until: end, events: events) else { return true }
-    let simulation = fork.simulation
-    result.series.append(trial.metric.value(in: simulation, since: previous))
-    result.outcomes.append(simulation.metrics.outcomes.total - previous.metrics.outcomes.total)
-    start = (first, simulation)
-    guard end >= measured + trial.length else { return true }
-    result.value = trial.metric.value(in: simulation, since: first)
-    result.secondary = trial.secondary?.metric.value(in: simulation, since: first)
-    result.seconds = trial.length.seconds
-    return false
-  }
-
-  /// Simulates one of the clusters that `trial` compares, and returns the measurement. `side` is
-  /// the index of that cluster.
-  public static func result(
-    _ trial: Statement.Trial, side: Int, seed: UInt64
-  ) throws(ActionError) -> Result {
-    var run = try StatementRun(trial, side: side, seed: seed)
-    while try run.advance(events: .max) {}
-    return run.result
+    var fork = Fork(try Simulation(cluster), keepsPlan: true)
+    try work.run(&fork, until: .zero + trial.warmUp)
+    let (first, last) = (fork.simulation, Instant.zero + trial.warmUp + trial.length)
+    repeat {
+      let previous = fork.simulation
+      let end = min(last, previous.now + trial.length / slices)
+      while let action = actions.first, action.at + trial.warmUp < end {
+        try work.run(&fork, until: action.at + trial.warmUp)
+        try fork.apply(action.action)
+        actions.removeFirst()
+      }
+      try work.run(&fork, until: end)
+      series.append(trial.metric.value(in: fork.simulation, since: previous))
+      outcomes.append(fork.simulation.metrics.outcomes.total - previous.metrics.outcomes.total)
+    } while fork.simulation.now < last
+    value = trial.metric.value(in: fork.simulation, since: first)
+    secondary = trial.secondary?.metric.value(in: fork.simulation, since: first)
+    seconds = trial.length.seconds
   }
 }
 
@@ -104,12 +72,14 @@ public struct StatementProof: Sendable {
 
   /// Runs the claim's experiment once for each seed. Returns nil if the claim has no experiment.
   /// Throws `ActionError` if a cluster cannot be built.
-  public init?(_ statement: Statement, seeds: [UInt64] = LessonProof.seeds) throws(ActionError) {
+  public init?(_ statement: Statement, seeds: [UInt64] = LessonProof.seeds, _ work: Work = Work())
+    throws
+  {
     guard let trial = statement.trial else { return nil }
     unit = trial.metric.unit
     for seed in seeds {
-      let first = try StatementRun.result(trial, side: 0, seed: seed).value
-      let last = try StatementRun.result(trial, side: trial.sides.count - 1, seed: seed).value
+      let first = try StatementRun(trial, side: 0, seed: seed, work).value
+      let last = try StatementRun(trial, side: trial.sides.count - 1, seed: seed, work).value
       values.append((first, last))
       holds = holds && trial.holds(first, last)
     }

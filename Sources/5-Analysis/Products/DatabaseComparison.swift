@@ -1,4 +1,5 @@
 import ClusterSim
+import Studies
 
 /// Runs a database through the partition that is the same for all. Each has one node in the east, which
 /// leads, and two in the west.
@@ -69,13 +70,13 @@ public enum DatabaseComparison {
   }
 
   /// Takes most of a second. Returns nil if there is no such run.
-  public static func measure(_ run: Run) -> Result? {
+  public static func measure(_ run: Run, _ work: Work) throws -> Result? {
     guard var simulation = try? configuration(of: run).map(Simulation.init) else { return nil }
     var writes: [OperationTrace] = []
     var next: UInt64 = 1
     for second in 1...Int(endings.upperBound.seconds) {
       let now = Instant.zero + .seconds(Double(second))
-      simulation.run(until: now)
+      try work.run(&simulation, until: now)
       // Keep the writes whose outcome is known, before newer traces push them out.
       let (traces, end) = (simulation.traces, min(healTime, now - Outcomes.stallAfter))
       while let trace = traces.trace(next), trace.invoked < end.nanoseconds {

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Lessons
 import MessageDiagrams
 import Plots
@@ -18,10 +19,7 @@ public final class DrawCache {
   /// The snapshot of the storage nodes that the panels draw.
   private(set) var record = NodeRecord()
   let pictures = PictureCache()
-  private(set) var dialStudy = DialStudy()
-  private(set) var quorumStudy = QuorumStudy()
   private(set) var quorumPlayback = QuorumPlayback()
-  private(set) var cacheStudy = CacheStudy()
   public var heartbeat: HeartbeatSpread? { didSet { pictures.metricsChanged() } }
   public var gossipSpread = GossipSpread()
   /// The number of keys whose replicas differ. It is updated at each metrics sample while the
@@ -33,15 +31,13 @@ public final class DrawCache {
 
   public init() {}
 
-  /// Works for about a millisecond on the quorum's picture or the cache's sentence, or else on the open
-  /// dial. Returns false if there is nothing to measure.
+  /// What the map or the open zoom needs to have measured.
   ///
   /// - Parameter screen: The terminal's size, which decides whether the dashboard is the map.
-  public func advanceZoom(
+  public func zoomQuestions(
     _ simulation: Simulation, _ state: AppState, lesson: LessonRunner? = nil,
-    product: String? = nil,
-    screen: Size? = nil
-  ) -> Bool {
+    product: String? = nil, screen: Size? = nil
+  ) -> ZoomStudies.Questions {
     var open: OpenDial?
     if state.isZoomed {
       let inputs: [any Equatable] = [
@@ -50,28 +46,24 @@ public final class DrawCache {
       ]
       open = memo.value(for: inputs) { OpenDial(state, simulation, product: product) }
     }
-    var progress = DialStudy.Progress.idle
+    var questions = ZoomStudies.Questions()
+    (questions.dial, questions.preview) = (open?.dial, open?.previewed)
+    questions.showsCache = state.isInSpotlight(.cache, lesson)
     if simulation.settings.storage.engine == .leaderless,
       case let isZoomed = state.isInSpotlight(.quorum, lesson),
       isZoomed || screen.map({ Layout($0, state, simulation, lesson).map.isEmpty }) == false
     {
-      progress = quorumStudy.advance(
-        key: state.followedKey, previewing: open?.previewed, isRequested: isZoomed, in: simulation)
+      questions.quorum = (state.followedKey, isZoomed)
     }
-    if progress == .idle, state.isInSpotlight(.cache, lesson) {
-      progress = cacheStudy.advance(in: simulation)
-    }
-    if progress == .idle { progress = dialStudy.advance(open?.dial, in: simulation) }
-    if progress == .foundFigures { pictures.metricsChanged() }
-    return progress != .idle
+    return questions
   }
 
   /// Moves the quorum's messages on. Only a live terminal calls this, so any other picture shows their end.
   ///
   /// - Parameter wall: The wall time in nanoseconds, or nil if nothing may move.
-  public func play(at wall: Int64?) {
+  public func play(_ zooms: ZoomStudies, at wall: Int64?) {
     let before = quorumPlayback.progress
-    quorumPlayback.advance(to: wall, quorumStudy.result)
+    quorumPlayback.advance(to: wall, zooms.quorum.result)
     if quorumPlayback.progress != before { pictures.discard(.map) }
   }
 

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 
 /// A part of the screen. It draws only inside its canvas, adapts to the canvas's size, and has no
 /// state of its own.

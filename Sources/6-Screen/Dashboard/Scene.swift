@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 import Lessons
 import MessageDiagrams
 import Plots
@@ -57,9 +58,7 @@ public final class Scene {
   var keyAccess: [[KeyAccess]] { cache?.access ?? [] }
   var usable: [Double] { cache?.usable ?? simulation.locationNames.map { _ in 1 } }
   let pictures: PictureCache
-  var dialStudy: DialStudy { cache?.dialStudy ?? DialStudy() }
-  var cacheStudy: CacheStudy { cache?.cacheStudy ?? CacheStudy() }
-  var quorumStudy: QuorumStudy { cache?.quorumStudy ?? QuorumStudy() }
+  let zooms: ZoomStudies
   var quorumPlayback: QuorumPlayback { cache?.quorumPlayback ?? QuorumPlayback() }
   var heartbeat: HeartbeatSpread? { cache?.heartbeat }
   /// The instrument that shows why clients are harmed.
@@ -147,7 +146,7 @@ public final class Scene {
     _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
     lesson: LessonRunner? = nil, counterfactuals: Counterfactuals = Counterfactuals(),
     whatIfs: WhatIfs? = nil, writes: WriteComparison? = nil, objectives: [Condition] = [],
-    cache: DrawCache? = nil
+    zooms: ZoomStudies = ZoomStudies(), cache: DrawCache? = nil
   ) {
     cache?.update(simulation, state, status, inLesson: lesson != nil)
     self.simulation = simulation
@@ -158,6 +157,7 @@ public final class Scene {
     self.whatIfs = whatIfs
     measuredWrites = writes
     self.objectives = objectives
+    self.zooms = zooms
     self.cache = cache
     pictures = cache?.pictures ?? PictureCache()
     if cache != nil { pictures.update(keyInputs) }

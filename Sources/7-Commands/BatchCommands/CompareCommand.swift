@@ -5,6 +5,7 @@ import Formatting
 import Platform
 import Reports
 import ScenarioFiles
+import Studies
 
 extension Option {
   static let vs = Option(
@@ -126,17 +127,15 @@ private struct CompareCommand {
     _ variants: [Variant], forecastsAnyway: Bool
   ) throws(Failure) -> (columns: [VariantTable.Column], lacking: [Int]) {
     var (columns, lacking) = ([VariantTable.Column](), [Int]())
-    let (length, shares) = (length, WorkerPool.Shares(count: variants.count))
-    try WorkerPool.run(
-      "compare", count: variants.count, progress: { shares.mean },
-      job: { job throws(Failure) -> (VariantTable.Column, Bool) in
+    try Work.run(
+      "compare", count: variants.count,
+      job: { [length] job, work -> (VariantTable.Column, Bool) in
         let variant = variants[job]
         var run = try variant.scenario.newRun(for: length)
         try run.play(isQuiet: true) {
-          shares.set($0.simulation.now.seconds / $0.end.seconds / 2, of: job)
+          try? work.report($0.simulation.now.seconds / $0.end.seconds / 2)
         }
-        try run.conclude(forecastsAnyway: forecastsAnyway) { shares.set((1 + $0) / 2, of: job) }
-        shares.set(1, of: job)
+        try run.conclude(forecastsAnyway: forecastsAnyway, work.part(0.5))
         let column = VariantTable.Column(
           run, source: variant.source, changes: variant.changes, notes: variant.notes,
           build: Build.id)

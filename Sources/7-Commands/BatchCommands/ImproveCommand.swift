@@ -59,8 +59,10 @@ private struct ImproveCommand {
     do { study = try ImprovementStudy(simulation, objectives: scenario.objectives) } catch {
       throw scenario.failure(error.message)
     }
-    try ProgressBar.repeating("changes to \(scenario.name)") {
-      study.advance(events: 100_000) ? study.progress : nil
+    study = try Work.run("changes to \(scenario.name)") { [study] work in
+      var study = study
+      try study.measure(work)
+      return study
     }
     try Descriptor.print(arguments.wantsJSON ? json(study) : text(study))
     return ExitCode.success

@@ -7,7 +7,6 @@ import Products
 import Reports
 import ScenarioFiles
 import Studies
-import Synchronization
 
 extension Option {
   static let failureTime = Option(
@@ -109,29 +108,32 @@ struct RisksCommand {
     }
     StopSignal.watch()
     let (simulation, tested, refused) = try prepare()
-    var study = try study(of: simulation, tested)
-    let events = 100_000
-    try measureInParts(&study, events: events)
-    try ProgressBar.repeating("risks of \(scenario.name)") {
-      study.measure(events: events) ? study.risks.progress : nil
+    var study = try Work.run("risks of \(scenario.name)") {
+      [blank = try study(of: simulation, tested)] work in
+      var study = blank
+      try study.measure(work)
+      return study
     }
-    study.adopt(try reversals(of: study.results, events: events))
+    study.results.reversals = try Work.run("assumptions of \(scenario.name)") { [study] in
+      try study.reversals($0)
+    }
     if arguments.has(.sequences) {
-      try ProgressBar.repeating("sequences of \(scenario.name)") {
-        study.searchSequences(events: events) ? study.sequenceProgress : nil
+      study.results.sequences = try Work.run("sequences of \(scenario.name)") { [study] in
+        try study.sequences($0)
       }
+      study.results.hasSearchedSequences = true
     }
     let risks = study.results.risks.filter { $0.cost != nil }.worstFirst { $0 }
-    let missed = missedObjectives(risks, inBaseline: study.risks.baselineMissedObjectives)
+    let missed = missedObjectives(risks, inBaseline: study.risks.baseline!.missedObjectives)
     let findings = arguments.has(.sequences) ? study.results.sequences : nil
     if arguments.wantsJSON {
       try Descriptor.print(json(risks, study, findings, refused: refused))
     } else {
       let rows = RisksText.rowsToFix(study.results)
-      try ProgressBar.repeating("fixes for \(scenario.name)") {
-        let index = rows.firstIndex { study.findFix(for: $0, events: events) }
-        return index.map { Double($0) / Double(rows.count) }
+      let fixes = try Work.run("fixes for \(scenario.name)") { [study] in
+        try $0.map(rows) { try study.fix(for: $0, $1) }
       }
+      for (row, fix) in zip(rows, fixes) { study.results.fixes[row.worst.text] = fix }
       let text = RisksText(results: study.results, isOneFailure: arguments.has(.failure))
       let refusals = refused.map(Self.text(ofRefused:))
       let lines =
@@ -145,49 +147,6 @@ struct RisksCommand {
       try Descriptor.print(lines.map { $0 + "\n" }.joined())
     }
     return missed.isEmpty ? ExitCode.success : ExitCode.checkFailed
-  }
-
-  /// Shares the failures among the cores. Each part repeats the run up to the failure and the baseline,
-  /// which pays only if it has several failures.
-  private func measureInParts(_ whole: inout FailureStudy, events: Int) throws(Failure) {
-    let count = min(SystemThread.cores, whole.risks.remaining / 4)
-    guard count > 1 else { return }
-    // An outage takes many times as long to measure as a harmless failure, so the shares aren't fixed.
-    let claimed = Mutex(Set<Int>())
-    let shares = WorkerPool.Shares(count: count)
-    try WorkerPool.run(
-      "risks of \(scenario.name)", count: count, progress: { shares.mean },
-      job: { index throws(Failure) in
-        var part: RiskStudy = try study(of: prepare().0)
-        part.claim = { risk in claimed.withLock { $0.insert(risk).inserted } }
-        let all = Double(part.remaining)
-        while part.advance(events: events) {
-          shares.set(1 - Double(part.remaining) / all, of: index)
-          try StopSignal.check()
-        }
-        return part.risks
-      }, each: { risks, _ in whole.adopt(risks) })
-  }
-
-  /// Shares the trials of the assumptions among the cores.
-  private func reversals(of results: FailureResults, events: Int) throws(Failure)
-    -> [AssumptionStudy.Reversal]
-  {
-    let count = SystemThread.cores
-    let shares = WorkerPool.Shares(count: count)
-    var reversals: [AssumptionStudy.Reversal] = []
-    try WorkerPool.run(
-      "assumptions of \(scenario.name)", count: count, progress: { shares.mean },
-      job: { index throws(Failure) in
-        var part = results.assumptionStudy(at: .zero + at, for: span)
-        part.keep(part: index, of: count)
-        while part.advance(events: events) {
-          shares.set(part.progress, of: index)
-          try StopSignal.check()
-        }
-        return part.measured
-      }, each: { measured, _ in reversals += measured })
-    return reversals
   }
 
   /// The cluster at the time of the failure, with the scenario that has only the actions until then.
@@ -263,7 +222,7 @@ struct RisksCommand {
   private func json(
     _ risks: [Risk], _ study: FailureStudy, _ findings: [SequenceFinding]?, refused: [RefusedAction]
   ) -> String {
-    let (results, healthy) = (study.results, study.risks.baselineClients?.availability)
+    let (results, healthy) = (study.results, study.risks.baseline?.clients.availability)
     let applied = results.scenario.configuration.actions
     let sequences = findings.map { [("sequences", JSONValue.array($0.map(\.json)))] } ?? []
     let fields: [(String, JSONValue)] = [

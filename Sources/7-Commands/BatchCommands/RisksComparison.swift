@@ -35,15 +35,13 @@ struct RisksComparison {
       Column(name: Sanitized.line(name), command: try RisksCommand(arguments, operand))
     }
     var comparison = RisksComparison()
-    let (shares, isOneFailure) = (WorkerPool.Shares(count: blank.count), arguments.has(.failure))
+    let isOneFailure = arguments.has(.failure)
     StopSignal.watch()
-    // With a thread for each, no core idles while the last of three clusters is measured.
-    try WorkerPool.run(
-      "risks", count: blank.count, threads: blank.count,
-      progress: { shares.mean },
-      job: { index throws(Failure) in
-        try measure(blank[index], isOneFailure: isOneFailure) { shares.set($0, of: index) }
-      }, each: { column, _ in comparison.columns.append(column) })
+    try Work.run("risks", count: blank.count) {
+      try measure(blank[$0], isOneFailure: isOneFailure, $1)
+    } each: { column, _ in
+      comparison.columns.append(column)
+    }
     if comparison.columns.allSatisfy({ $0.results == nil }) {
       throw Failure(comparison.columns[0].refusal!)
     }
@@ -56,11 +54,10 @@ struct RisksComparison {
       ? ExitCode.success : ExitCode.checkFailed
   }
 
-  private static func measure(_ blank: Column, isOneFailure: Bool, progress: (Double) -> Void)
-    throws(Failure) -> Column
+  private static func measure(_ blank: Column, isOneFailure: Bool, _ work: Work) throws
+    -> Column
   {
     var column = blank
-    defer { progress(1) }
     let (simulation, tested, refused) = try column.command.prepare()
     column.refusedActions = refused.map(RisksCommand.text(ofRefused:))
     var study: FailureStudy
@@ -69,15 +66,12 @@ struct RisksComparison {
       column.refusal = error.message
       return column
     }
-    while study.measure(events: 100_000) {
-      progress(study.risks.progress)
-      try StopSignal.check()
-    }
+    try study.measure(work)
     let risks = study.results.risks.filter { $0.cost != nil }.worstFirst { $0 }
-    (column.results, column.health) = (study.results, study.risks.health)
+    (column.results, column.health) = (study.results, study.risks.baseline?.health)
     column.trials = isOneFailure ? Dictionary(grouping: risks, by: \.text) : study.results.byRole
     column.missedObjectives = column.command.missedObjectives(
-      risks, inBaseline: study.risks.baselineMissedObjectives)
+      risks, inBaseline: study.risks.baseline!.missedObjectives)
     return column
   }
 

@@ -5,6 +5,7 @@ import Formatting
 import Platform
 import Reports
 import ScenarioFiles
+import Studies
 
 extension Option {
   static let length = Option("for", value: "TIME", "simulated time to run, such as 60s or 5m")
@@ -61,10 +62,11 @@ private struct RunCommand {
     try run.play(isQuiet: isQuiet) { run throws(Failure) in try files.writePending(&run) }
     try files.finish(&run)
     if streamed == nil {
-      var bar = ProgressBar("\(scenario.name) in the long run")
-      defer { bar.clear() }
-      try run.conclude { bar.show($0) }
-      bar.clear()
+      run = try Work.run("\(scenario.name) in the long run") { [run] work in
+        var run = run
+        try run.conclude(work)
+        return run
+      }
       try Descriptor.print(report(run))
     }
     // Warn about actions that are scheduled after the end of the run. Skip the warning if the text

@@ -45,24 +45,12 @@ extension ScenarioRun {
 
   /// Adds what a report says beyond the finished run itself: its review, and its caches' long run.
   ///
-  /// - Parameters:
-  ///   - forecastsAnyway: Whether even a cache that has long settled gets its long run.
-  ///   - progress: Gets the share of the long run that is done.
-  package mutating func conclude(
-    forecastsAnyway: Bool = false, progress: (Double) -> Void = { _ in }
-  ) throws(Failure) {
-    var review = RunReview(scenario, finished: simulation)
-    while review.advance(events: 100_000) { try StopSignal.check() }
-    self.review = review
+  /// - Parameter forecastsAnyway: Whether even a cache that has long settled gets its long run.
+  package mutating func conclude(forecastsAnyway: Bool = false, _ work: Work) throws {
+    review = try RunReview(scenario, finished: simulation, work.part(0))
     caveats = Evidence.caveats(
       in: simulation, product: scenario.product, assuming: scenario.currentAssumptions)
-    guard forecastsAnyway || simulation.isWarmUpNotable, var forecast = CacheForecast(simulation)
-    else { return }
-    while forecast.figures == nil {
-      forecast.advance()
-      progress(forecast.progress)
-      try StopSignal.check()
-    }
-    longRun = forecast.figures
+    guard forecastsAnyway || simulation.isWarmUpNotable else { return }
+    longRun = try CacheForecast(simulation)?.figures(progress: work.report)
   }
 }

@@ -4,6 +4,7 @@ import FileFormats
 import Platform
 import Reports
 import ScenarioFiles
+import Studies
 
 extension Option {
   static let vary = Option(
@@ -32,11 +33,11 @@ extension Command {
       let count = first < plan.count ? (plan.count - first + shards - 1) / shards : 0
       var summary = SweepSummary()
       StopSignal.watch()
-      try WorkerPool.run("sweep", count: count, threads: jobs) { job throws(Failure) in
+      try Work.run("sweep", count: count, threads: jobs) { job, _ in
         do throws(ScenarioError) { return try plan.line(first + job * shards) } catch {
           throw Failure(error.description)
         }
-      } each: { line, bar throws(Failure) in
+      } each: { line, bar in
         summary.add(line)
         bar.clear()
         try Descriptor.print(line.json.text + "\n")

@@ -23,7 +23,7 @@ struct PartitionReplay {
   private let start: Instant
   /// The position in the real run's log of the next action to repeat.
   private var next: Int
-  private var priceStudy: WritePrice.Study?
+  private var price = Measurement<WritePrice?>()
 
   init(_ partition: FaultTimeline, of real: Timeline) {
     self.partition = partition
@@ -54,10 +54,9 @@ struct PartitionReplay {
     return true
   }
 
-  /// Works on the price for about a millisecond. Returns false if there is nothing to do.
-  mutating func measurePrice() -> Bool {
-    defer { comparison?.price = priceStudy?.price }
-    return priceStudy?.advance() ?? false
+  mutating func updatePrice() -> StudyProgress {
+    defer { comparison?.price = price.answer ?? nil }
+    return price.update()
   }
 
   /// Makes this the real run, and the real one its replay. Call this once it has caught up.
@@ -71,7 +70,9 @@ struct PartitionReplay {
 
   private mutating func branch(from settings: Settings) {
     branchPoint = BranchPoint(timeline.simulation)
-    priceStudy = WritePrice.Study(choice, on: timeline.simulation)
+    price.ask { [choice, cluster = timeline.simulation] work, show in
+      show(try WritePrice(choice, on: cluster, work))
+    }
     let option = choice.opposite(of: settings)!
     guard !option.holds(in: timeline.simulation.settings) else { return }
     for action in option.actions { perform(action, of: timeline.simulation) }
@@ -88,7 +89,7 @@ struct PartitionReplay {
         .flatMap(run.writes(sentDuring:))
     }
     comparison = totals[0].map {
-      WriteComparison(real: $0, other: totals[1], price: priceStudy?.price, at: real.now)
+      WriteComparison(real: $0, other: totals[1], price: price.answer ?? nil, at: real.now)
     }
   }
 }

@@ -4,64 +4,6 @@ import Products
 import ScenarioFiles
 import Studies
 
-/// Measures what each failure of the open cluster would cost, while `x` is open.
-struct FailureJob: BackgroundJob {
-  /// The cluster, which first finishes any failover that is under way.
-  private var origin: Fork
-  @Indirect private var study: FailureStudy?
-
-  static func owner(in state: AppState) -> PageID? {
-    state.shows(.proposal) ? nil : state[page: .faults]?.id
-  }
-
-  init?(_ session: Session) {
-    guard session.timeline.simulation.canFork else { return nil }
-    origin = Fork(session.timeline.simulation)
-  }
-
-  mutating func advance(_ session: Session) -> JobProgress {
-    if study == nil {
-      if let end = origin.start.reactionEnd, !origin.run(until: end) { return .worked }
-      let timeline = session.timeline
-      let scenario = Scenario(
-        origin.simulation.presentConfiguration(keepsPlan: false), product: timeline.product,
-        assumptions: timeline.assumptions)
-      study = FailureStudy(
-        origin.simulation, of: scenario, triesAll: !timeline.objectives.isEmpty, hasHistory: true)
-    }
-    return session.state.advance(&study!, for: .faults) ? .worked : .idle
-  }
-}
-
-/// Runs a cluster that the form or a fix proposes up to the moment of the failures, and then measures
-/// them.
-struct ProposalJob: BackgroundJob {
-  private let scenario: Scenario
-  private var simulation: Simulation
-  @Indirect private var study: FailureStudy?
-
-  static func owner(in state: AppState) -> PageID? { state[page: .proposal]?.id }
-  static var pausesRun: Bool { true }
-
-  init?(_ session: Session) {
-    guard let scenario = session.state.failurePage?.proposed else { return nil }
-    self.scenario = scenario
-    do { simulation = try Simulation(scenario.configuration) } catch {
-      session.state.overlays.removeAll { $0.kind == .proposal }
-      session.say(.error, "\(scenario.name): \(error.message)")
-      return nil
-    }
-  }
-
-  mutating func advance(_ session: Session) -> JobProgress {
-    if study != nil { return session.state.advance(&study!, for: .proposal) ? .worked : .idle }
-    if simulation.run(until: FailureStudy.faultTime, maxEvents: Fork.slice) {
-      study = FailureStudy(simulation, of: scenario)
-    }
-    return .worked
-  }
-}
-
 // The pages of failures of clusters that are not open.
 extension Session {
   /// Opens the page of failures of `scenario`.

@@ -4,7 +4,7 @@ import Studies
 
 /// Measures each improvement in the "What would help most?" list.
 struct ImprovementJob: BackgroundJob {
-  @Indirect private var study: ImprovementStudy
+  private var measurement = Measurement<ImprovementStudy>()
 
   static func owner(in state: AppState) -> PageID? { state[page: .improve]?.id }
 
@@ -14,15 +14,18 @@ struct ImprovementJob: BackgroundJob {
     guard
       let study = session.state.studyImprovements(simulation, objectives: objectives, stage: stage)
     else { return nil }
-    self.study = study
+    measurement.ask { work, show in
+      var study = study
+      try study.measure(work, show: show)
+    }
     if session.activeLesson?.runner.stage == .acting { session.activeLesson?.runner.help = .advice }
     session.state.update(study)
   }
 
   mutating func advance(_ session: Session) -> JobProgress {
-    guard study.advance() else { return .finished }
-    session.state.update(study)
-    return .worked
+    let progress = measurement.update()
+    if progress == .found, let study = measurement.answer { session.state.update(study) }
+    return progress == .idle ? .finished : JobProgress(progress)
   }
 }
 

@@ -2,13 +2,16 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import FileFormats
+import Lessons
 import MessageDiagrams
 import ScenarioFiles
+import Studies
 
 /// Runs the simulations that test the statements of the open review page, and the preview of the
 /// lesson that is selected in the menu.
 struct StatementJob: BackgroundJob {
-  private var trials = StatementTrials()
+  private var sides = Measurement<[Int: StatementRun]>()
+  private var preview = Measurement<LessonPreview>()
 
   static func owner(in state: AppState) -> PageID? { state.overlays.first?.id }
   static var pausesRun: Bool { true }
@@ -17,8 +20,47 @@ struct StatementJob: BackgroundJob {
 
   mutating func advance(_ session: Session) -> JobProgress {
     let (menu, progress) = (session.menu, session.progress)
-    let hasWorked = trials.advance(&session.state) { menu.entries(progress) }
-    return hasWorked || session.saveSeenStatement() ? .worked : .idle
+    let question = LearnQuestion(session.state) { menu.entries(progress) }
+    switch question {
+    case .statement(let statement, let missing)?:
+      preview = Measurement()
+      return JobProgress(measure(missing, of: statement, &session.state.learn))
+    case .preview(let id)?:
+      sides = Measurement()
+      return JobProgress(measurePreview(of: id, &session.state.learn))
+    case nil:
+      (sides, preview) = (Measurement(), Measurement())
+      return session.saveSeenStatement() ? .worked : .idle
+    }
+  }
+
+  private mutating func measure(
+    _ missing: [Int], of statement: Statement, _ learn: inout LearnState
+  )
+    -> StudyProgress
+  {
+    sides.ask(statement.sentence) { [trial = statement.trial!] work, show in
+      var runs: [Int: StatementRun] = [:]
+      try work.forEach(missing) { side, work in
+        do {
+          return try StatementRun(trial, side: side, seed: 1, slices: 50, work)
+        } catch is ActionError { return StatementRun() }
+      } each: {
+        runs[$0] = $1
+        show(runs)
+      }
+    }
+    defer { learn.results[statement.sentence, default: [:]].merge(sides.answer ?? [:]) { $1 } }
+    return sides.update()
+  }
+
+  private mutating func measurePreview(of id: String, _ learn: inout LearnState) -> StudyProgress {
+    preview.ask(id) { work, show in
+      let cluster = LearnQuestion.previewedCluster(of: id)
+      show(try cluster.map { try LessonPreview(of: $0, work) } ?? LessonPreview())
+    }
+    defer { learn.lessonPreviews[id] = preview.answer }
+    return preview.update()
   }
 }
 

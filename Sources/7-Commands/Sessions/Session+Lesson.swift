@@ -32,6 +32,8 @@ struct ActiveLesson {
   @Indirect var weakestPointStudy: RiskStudy?
   /// The search for the designs next to the learner's that lose.
   @Indirect var neighbors: DesignNeighbors?
+  /// What those two have found for the last page.
+  var findings = Measurement<(weakPoints: [Risk], losers: [DesignNeighbors.Loser])>()
   /// The replay that gives the last page its message diagram, and the run that it follows.
   @Indirect var closingReplay: (replay: MessageReplay, timeline: Timeline)?
   /// What has been replayed or measured for the last page.
@@ -76,6 +78,7 @@ struct ActiveLesson {
   /// Advances to the next step, which may replace the cluster.
   mutating func next(_ timeline: inout Timeline) {
     let query = runner.messageQuery(in: timeline.simulation)
+    findings = Measurement()
     if runner.isAtDecisiveMoment {
       neighbors = DesignNeighbors(runner)
       ending.diagram = MessageViewState(conclusionOf: runner, in: timeline.simulation)
@@ -209,15 +212,20 @@ struct LessonEndJob: BackgroundJob {
       session.activeLesson?.ending.diagram = view
       return .worked
     }
-    let hasMore =
-      session.activeLesson?.weakestPointStudy?.advance() == true
-      || session.activeLesson?.neighbors?.advance() == true
-    session.state.learn.weakPoints = session.activeLesson?.weakestPointStudy?.risks ?? []
-    let losers = session.activeLesson?.neighbors?.losers ?? []
-    session.activeLesson?.ending.losers = losers
-    let wasMeasuring = session.activeLesson?.ending.isMeasuring == true
-    session.activeLesson?.ending.isMeasuring = hasMore
-    return hasMore || wasMeasuring ? .worked : .finished
+    guard let lesson = session.activeLesson else { return .finished }
+    let (study, neighbors) = (lesson.weakestPointStudy, lesson.neighbors)
+    session.activeLesson!.findings.ask { work, show in
+      var study = study
+      show((study?.risks ?? [], []))
+      try study?.measure(work) { show(($0.risks, [])) }
+      _ = try neighbors?.losers(work) { show((study?.risks ?? [], $0)) }
+    }
+    let progress = session.activeLesson!.findings.update()
+    let found = session.activeLesson!.findings
+    session.state.learn.weakPoints = found.answer?.weakPoints ?? []
+    session.activeLesson!.ending.losers = found.answer?.losers ?? []
+    session.activeLesson!.ending.isMeasuring = found.isRunning && (study != nil || neighbors != nil)
+    return progress == .idle ? .finished : JobProgress(progress)
   }
 }
 

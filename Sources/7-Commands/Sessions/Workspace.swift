@@ -1,5 +1,6 @@
 import ClusterSim
 import Dashboard
+import Dials
 import Formatting
 import Products
 import ScenarioFiles
@@ -27,6 +28,9 @@ final class Workspace {
   /// The job that the user is waiting for.
   var awaitedJob: (any Job)?
   var drawCache = DrawCache()
+  var zooms = ZoomStudies()
+  /// The run ahead of the clock that shows how the news of a failure will spread.
+  var gossipFork: Fork?
   var replay: PartitionReplay?
   /// The jobs of the panels and of the open pages. They wait while another workspace is shown.
   var scheduler = Scheduler()
@@ -116,7 +120,7 @@ final class Workspace {
   func dropStaleMeasurements() {
     let now = timeline.moment
     if !now.follows(measured) {
-      (drawCache, replay) = (DrawCache(), nil)
+      (drawCache, zooms, gossipFork, replay) = (DrawCache(), ZoomStudies(), nil, nil)
       scheduler.restart(MessageJob.self)
     }
     measured = now

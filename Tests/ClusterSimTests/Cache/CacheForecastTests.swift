@@ -17,7 +17,7 @@ import Testing
 
   private static func expectAgreesWithLongRun(_ settings: [String]) throws {
     var cluster = try cluster(settings)
-    let forecast = try #require(CacheForecast(cluster)).finished()
+    let forecast = try #require(CacheForecast(cluster)).figures()
     cluster.run(seconds: 60)
     let (before, reads) = (cluster.metrics.total, cluster.metrics.caches.databaseReads)
     cluster.run(seconds: 120)
@@ -60,7 +60,7 @@ import Testing
     ])
     let outlook = cluster.cacheOutlook(0)
     let che = try #require(policy == .lru ? outlook.lru : outlook.fifo)
-    #expect(abs(try #require(CacheForecast(cluster)).finished().hitRatio - che) < 0.02)
+    #expect(abs(try #require(CacheForecast(cluster)).figures().hitRatio - che) < 0.02)
   }
 
   /// A key that is read n times per TTL misses once in n + 1 reads. The second TTL alone would be
@@ -72,7 +72,7 @@ import Testing
       ("workload.read_share", "100%"), ("workload.rate", "600"),
     ])
     cluster.run(seconds: 1)
-    #expect(abs(try #require(CacheForecast(cluster)).finished().hitRatio - 0.75) < 0.015)
+    #expect(abs(try #require(CacheForecast(cluster)).figures().hitRatio - 0.75) < 0.015)
   }
 
   @Test(arguments: [(1000, 0.5), (30_000, 1), (30_000, 8), (1_000_000, 0.5)])
@@ -83,7 +83,7 @@ import Testing
       ("workload.read_share", "100%"), ("workload.rate", "\(readsPerTTL * Double(keys) / 3600)"),
     ])
     cluster.run(seconds: 1)
-    let figures = try #require(CacheForecast(cluster)).finished()
+    let figures = try #require(CacheForecast(cluster)).figures()
     #expect(abs(figures.hitRatio - readsPerTTL / (1 + readsPerTTL)) < 0.01)
     #expect(figures.leastStaleShare == nil)
   }
@@ -100,7 +100,7 @@ import Testing
   @Test(arguments: staleCaches)
   func staleness_isAtMostThatOfALongRun(_ settings: [String], shortfall: Double) throws {
     var cluster = try Self.cluster(["cache.invalidate=none"] + settings)
-    let least = try #require(CacheForecast(cluster)?.finished().leastStaleShare)
+    let least = try #require(CacheForecast(cluster)?.figures().leastStaleShare)
     cluster.run(seconds: 10)
     let before = cluster.metrics.outcomes.total
     cluster.run(seconds: 300)
@@ -130,15 +130,5 @@ import Testing
     try cluster.inject(.kill(host: "n1"))
     #expect(!cluster.canForecastCache)
     #expect(try !Self.cluster(["cache.ttl=24h"]).canForecastCache)
-  }
-}
-
-extension CacheForecast {
-  fileprivate func finished() -> Figures {
-    var forecast = self
-    while true {
-      if let figures = forecast.figures { return figures }
-      forecast.advance()
-    }
   }
 }

@@ -34,17 +34,15 @@ import Testing
     return cluster
   }
 
-  private static func finished(in cluster: Simulation) -> QuorumTrial {
-    var trial = QuorumTrial(key: key, in: Fork(cluster, isObserved: true))
-    while !trial.advance() {}
-    return trial
+  private static func finished(in cluster: Simulation) throws -> QuorumTrial {
+    try QuorumTrial(key: key, in: Fork(cluster, isObserved: true))
   }
 
   @Test(arguments: UInt64(0)..<Depth.seeds(quick: 28, thorough: 140))
   func everyTry_isInTheHistory(seed: UInt64) throws {
     var cluster = try Self.cluster(seed: seed)
     cluster.recordHistory(limit: 100_000)
-    let trial = Self.finished(in: cluster)
+    let trial = try Self.finished(in: cluster)
     var run = trial.simulation
     let first = try #require(trial.tries.first).write.invoked
     let ends = run.drainHistory().filter {
@@ -84,7 +82,7 @@ import Testing
         east: 2, west: 1,
         [("storage.r", quorum), ("storage.w", quorum), ("network.between", "50ms")])
       cluster.run(seconds: 1)
-      return Self.finished(in: cluster)
+      return try Self.finished(in: cluster)
     }
     let small = try #require(try trial(quorum: "1").tries.first { $0.read?.isStale == true })
     #expect(small.nodes.allSatisfy { !$0.isInBoth })

@@ -27,12 +27,14 @@ public struct FailureResults: Equatable, Sendable {
   /// How the cluster is down even without a failure.
   public internal(set) var outage: Outage?
   /// The failures whose outcome depends on an assumption.
-  public internal(set) var reversals: [AssumptionStudy.Reversal] = []
+  public var reversals: [AssumptionStudy.Reversal] = [] { didSet { summarize() } }
   /// For the text of a failure, what the search for a fix found.
-  var fixes: [String: FixSearch.Result] = [:]
+  public var fixes: [String: FixSearch.Result] = [:]
   /// What the search for sequences of faults has found so far.
-  public internal(set) var sequences = SequenceFinding.Harm.allCases.map(SequenceFinding.init)
-  public internal(set) var hasSearchedSequences = false
+  public var sequences = SequenceFinding.Harm.allCases.map(SequenceFinding.init) {
+    didSet { summarize() }
+  }
+  public var hasSearchedSequences = false { didSet { summarize() } }
 
   init(_ scenario: Scenario, isSampled: Bool) {
     (self.scenario, product, self.isSampled) = (scenario, Product(scenario), isSampled)

@@ -3,15 +3,12 @@ import ScenarioFiles
 import Studies
 
 /// Answers the question "What would hurt most?", for the dashboard's `x` and for `clustertop risks`.
-/// It measures each failure first, and then whichever slower answers are asked for. Each call does a
-/// small part of the work.
-public struct FailureStudy {
+/// It measures each failure first, and then whichever slower answers are asked for.
+public struct FailureStudy: Sendable {
   /// When a failure begins in a cluster that was started for it.
   public static let faultTime = Instant.zero + .seconds(20)
 
-  @Indirect public private(set) var results: FailureResults
-  /// Counts the changes of `results`.
-  public private(set) var revision = 0
+  @Indirect public var results: FailureResults
   @Indirect public private(set) var risks: RiskStudy
   /// The cluster at the moment of the failures.
   public let origin: Simulation
@@ -20,12 +17,6 @@ public struct FailureStudy {
   private let hasHistory: Bool
   /// For each failure in `results`, its index in `risks`.
   private let indices: [Int]
-  @Indirect private var fixSearch: (failure: String, search: FixSearch)?
-  @Indirect private var assumptions: AssumptionStudy?
-  private var hasTriedAssumptions = false
-  /// A new run of the scenario, for the studies that can't fork a cluster with a history.
-  private var newRun: Simulation?
-  @Indirect private var sequences: SequenceSearch?
 
   /// - Parameters:
   ///   - risks: The failures to measure, on `origin`. Changes of the cluster among them get no row.
@@ -36,7 +27,6 @@ public struct FailureStudy {
     span: SimDuration = RiskStudy.span, hasHistory: Bool = false
   ) {
     (self.risks, self.origin, self.span, self.hasHistory) = (risks, origin, span, hasHistory)
-    newRun = hasHistory ? nil : origin
     let all = risks.risks
     indices = all.indices.filter { all.count == 1 || all[$0].action.record.group != .cluster }
     results = FailureResults(
@@ -64,17 +54,20 @@ public struct FailureStudy {
 
   private var start: Instant { hasHistory ? Self.faultTime : origin.now }
 
-  /// Measures the single failures. Returns false once they are all known.
-  public mutating func measure(events: Int = Fork.slice) -> Bool {
-    guard !results.isMeasured else { return false }
-    let remaining = risks.remaining
-    results.isMeasured = !risks.advance(events: events) && !risks.findCures(events: events)
-    if results.isMeasured || risks.remaining != remaining { collect() }
-    return true
+  /// Measures the single failures.
+  ///
+  /// - Parameter show: Gets the study after each of them.
+  public mutating func measure(_ work: Work, show: (FailureStudy) -> Void = { _ in }) throws {
+    var study = risks
+    try study.measure(work) {
+      risks = $0
+      collect()
+      show(self)
+    }
+    try study.findCures(work)
+    (risks, results.isMeasured) = (study, true)
+    collect()
   }
-
-  /// Takes over what another study of the same failures has measured. Call `measure` afterwards.
-  public mutating func adopt(_ others: [Risk]) { risks.adopt(others) }
 
   private mutating func collect() {
     results.risks = risks.risks
@@ -83,22 +76,15 @@ public struct FailureStudy {
       results.failures[position].risk = risks.risks[index]
       results.failures[position].lesson = risks.risks[index].lesson(in: origin)
     }
-    results.healthyFailedShare = 1 - (risks.baselineClients?.availability ?? 1)
-    results.healthyLateShare = risks.baselineClients?.share(\.late) ?? 0
-    results.outage = risks.outage
-    publish()
-  }
-
-  private mutating func publish() {
+    results.healthyFailedShare = 1 - (risks.baseline?.clients.availability ?? 1)
+    results.healthyLateShare = risks.baseline?.clients.share(\.late) ?? 0
+    results.outage = risks.baseline?.outage
     results.summarize()
-    revision += 1
   }
 
-  /// Searches for the fix of a row. Returns false once `results` has the answer.
-  public mutating func findFix(for row: FailureRow, events: Int = Fork.slice) -> Bool {
-    guard row.worst.cost != nil, results.fix(for: row) == nil, let health = risks.health else {
-      return false
-    }
+  /// Searches for the fix of a row that was measured.
+  public func fix(for row: FailureRow, _ work: Work) throws -> FixSearch.Result {
+    if let known = results.fix(for: row) { return known }
     // A fix is compared with the failure's own trial, whose lost writes may be fewer than the row's.
     let risk = results.risks.first { $0.actions == row.worst.actions } ?? row.worst
     let cluster = results.scenario.configuration
@@ -106,80 +92,46 @@ public struct FailureStudy {
     let others = row.risks.dropFirst().filter {
       $0.cost.map { risk.cost!.isLasting ? $0.isLasting : $0.loss.writes > 0 } == true
     }
-    var search =
-      fixSearch.take().flatMap { $0.failure == risk.text ? $0.search : nil }
-      ?? FixSearch(
-        Remedy.comeback(in: origin, cluster, before: start)
-          + (results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster))
-          .filter(results.allows),
-        for: risk, and: others, on: origin, health: health, cluster: cluster, at: start,
-        needsControl: hasHistory
-      )
-    if search.advance(events: events) {
-      fixSearch = (risk.text, search)
-    } else {
-      results.fixes[risk.text] = search.result
-      revision += 1
-    }
-    return true
+    let remedies =
+      Remedy.comeback(in: origin, cluster, before: start)
+      + (results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster))
+      .filter(results.allows)
+    work.makeRoom(forForks: 5, of: origin)
+    return try FixSearch(
+      remedies, for: risk, and: others, on: origin, health: risks.baseline!.health,
+      cluster: cluster,
+      at: start, needsControl: hasHistory
+    ).result(work)
   }
 
-  /// Finds the outcomes that an assumption decides. Returns false once they are known.
-  public mutating func tryAssumptions(events: Int = Fork.slice) -> Bool {
-    guard !hasTriedAssumptions, !results.scenario.currentAssumptions.isEmpty else { return false }
-    if advanceNewRun(events) { return true }
-    if assumptions == nil {
-      assumptions = results.assumptionStudy(
-        at: start, for: span, history: hasHistory ? origin : nil)
-    }
+  /// Finds the outcomes that an assumption decides.
+  public func reversals(_ work: Work) throws -> [AssumptionStudy.Reversal] {
+    guard !results.scenario.currentAssumptions.isEmpty else { return [] }
+    let study = AssumptionStudy(
+      results.scenario, risks: results.failures.map(\.risk), at: start, for: span,
+      history: hasHistory ? origin : nil)
+    work.makeRoom(forForks: 5, of: origin)
     // With other leaders, a failure would have another outcome whatever is assumed.
-    let isComparable = newRun?.leaderNames == origin.leaderNames
-    if isComparable, assumptions!.advance(events: events) { return true }
-    results.reversals = assumptions.take()!.reversals
-    hasTriedAssumptions = true
-    publish()
-    return true
+    let isComparable = try newRun(work)?.leaderNames == origin.leaderNames
+    return isComparable ? try study.reversals(work) : study.untried
   }
 
-  /// Takes over what the parts of an `AssumptionStudy` have measured, instead of `tryAssumptions`.
-  public mutating func adopt(_ reversals: [AssumptionStudy.Reversal]) {
-    assumptions = results.assumptionStudy(at: start, for: span)
-    assumptions!.adopt(reversals)
-    _ = tryAssumptions()
-  }
-
-  /// Searches for harmful sequences of faults. Returns false once the search is over.
-  public mutating func searchSequences(events: Int = Fork.slice) -> Bool {
-    guard !results.hasSearchedSequences else { return false }
-    if advanceNewRun(events) { return true }
-    if sequences == nil { sequences = newRun.map { SequenceSearch($0) } }
-    results.hasSearchedSequences = sequences?.advance(events: events) != true
-    if let findings = sequences?.findings,
-      findings != results.sequences || results.hasSearchedSequences
-    {
-      results.sequences = findings
-      publish()
-    }
-    return true
-  }
-
-  /// How far the search for sequences has come, from 0 to 1.
-  public var sequenceProgress: Double { sequences?.progress ?? 0 }
-
-  /// Returns whether `newRun` is still on its way to `start`.
-  private mutating func advanceNewRun(_ events: Int) -> Bool {
-    if newRun == nil { newRun = try? Simulation(results.scenario.configuration) }
-    let start = start
-    guard hasHistory, newRun?.now ?? start < start else { return false }
-    return newRun?.run(until: start, maxEvents: events) == false
-  }
-}
-
-extension FailureResults {
-  /// A new study of the assumptions behind these results.
-  public func assumptionStudy(at start: Instant, for span: SimDuration, history: Simulation? = nil)
-    -> AssumptionStudy
+  /// Searches for harmful sequences of faults.
+  ///
+  /// - Parameter show: Gets the findings so far.
+  public func sequences(_ work: Work, show: ([SequenceFinding]) -> Void = { _ in }) throws
+    -> [SequenceFinding]
   {
-    AssumptionStudy(scenario, risks: failures.map(\.risk), at: start, for: span, history: history)
+    work.makeRoom(forForks: 2, of: origin)
+    return try newRun(work).map { try SequenceSearch($0).findings(work, show: show) }
+      ?? results.sequences
+  }
+
+  /// The scenario at the moment of the failures, for the studies that can't fork a cluster with a history.
+  private func newRun(_ work: Work) throws -> Simulation? {
+    guard hasHistory else { return origin }
+    guard var run = try? Simulation(results.scenario.configuration) else { return nil }
+    try work.run(&run, until: start)
+    return run
   }
 }

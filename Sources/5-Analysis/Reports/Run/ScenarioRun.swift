@@ -7,7 +7,7 @@ import Studies
 /// A run of a scenario without the dashboard. It checks the scenario's objectives. It also samples
 /// the share of keys that each location could serve in each phase of the run, such as before,
 /// during and after a fault.
-public struct ScenarioRun {
+public struct ScenarioRun: Sendable {
   public let scenario: Scenario
   public var simulation: Simulation
   public let end: Instant

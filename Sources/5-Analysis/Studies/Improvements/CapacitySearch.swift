@@ -47,23 +47,19 @@ struct CapacitySearch {
   private var hasSeenThroughput: Bool
   /// The number of requests needed to warm up the system's caches, or 0 if they are already warm.
   private var coldRequests: Int
-  private var test: LoadTest?
   /// The rate that the system must sustain to be better than the baseline, if there is a baseline.
   private let rateToBeat: Double?
-  /// The capacity that the short load tests found. It is kept here while a longer test confirms it.
-  private var unconfirmed: Capacity?
+  /// The result of running the system at the demand.
+  private let first: LoadTest.Result
 
   /// - Parameters:
-  ///   - first: The result of running the system at the demand.
-  ///   - expected: The rate to test first, if there is a better guess than `first` suggests.
   ///   - baseline: The capacity without the change.
   ///   - isCold: Whether the system's cached objects have expired.
   init(
-    _ system: Simulation, goal: LoadGoal, first: LoadTest.Result, expected: Double?,
-    baseline: Double?, isCold: Bool
+    _ system: Simulation, goal: LoadGoal, first: LoadTest.Result, baseline: Double?, isCold: Bool
   ) {
     rateToBeat = baseline.map { $0 * Capacity.minGain }
-    (self.system, self.goal) = (system, goal)
+    (self.system, self.goal, self.first) = (system, goal, first)
     // Far above a small demand, a test says nothing useful, and can be very slow: with version
     // vectors, a few keys then collect thousands of siblings.
     let highest = max(
@@ -74,54 +70,45 @@ struct CapacitySearch {
     // Don't use a heavily overloaded first run as an upper bound on the capacity. The overload may
     // be left over from an earlier problem.
     if first.holds { carried = first } else if !first.isClearMiss { missed = first }
-    beginTest(at: nextRate(after: first, expected: expected))
   }
 
-  /// Simulates about `events` more events. Returns the capacity once it is known.
-  mutating func advance(events: Int) -> Capacity? {
-    guard test != nil else { return beginConfirming() ? nil : capacity }
-    guard let result = test!.advance(events: events) else { return nil }
-    if let unconfirmed {
-      return result.holds
-        ? unconfirmed : Capacity(rate: result.rate * 0.98, limit: unconfirmed.limit)
-    }
-    if result.holds {
-      carried = result
-      // If the system passed this load test with room to spare, start later tests from the state in
-      // which it ended. The caches in that state are already warm.
-      if result.verdict.strain < 0.8, !result.isLagGrowing, goal.burst == nil {
-        (system, coldRequests) = (test!.fork.simulation, 0)
+  /// - Parameter expected: The rate to test first, if there is a better guess than `first` suggests.
+  mutating func find(expected: Double?, _ work: Work) throws -> Capacity {
+    var next = nextRate(after: first, expected: expected)
+    while let rate = next {
+      // The baseline's tests are twice as long. Its capacity must be accurate, because every change is
+      // compared with it.
+      let length = rateToBeat == nil ? LoadTest.length(at: rate) * 2 : nil
+      let (result, end) = try test(at: rate, for: length, work)
+      if result.holds {
+        carried = result
+        // If the system passed this load test with room to spare, start later tests from the state in
+        // which it ended. The caches in that state are already warm.
+        if result.verdict.strain < 0.8, !result.isLagGrowing, goal.burst == nil {
+          (system, coldRequests) = (end, 0)
+        }
+      } else {
+        missed = result
+        hasSeenThroughput = hasSeenThroughput || !result.window.hasCollapsed
       }
-    } else {
-      missed = result
-      hasSeenThroughput = hasSeenThroughput || !result.window.hasCollapsed
+      next = nextRate(after: result)
+      step *= step
     }
-    beginTest(at: nextRate(after: result))
-    step *= step
-    return nil
-  }
-
-  /// Starts a longer load test if the capacity beats `rateToBeat` only narrowly, because short
-  /// tests can show a small gain by chance. Returns false if no such test is needed.
-  private mutating func beginConfirming() -> Bool {
+    // Short tests can show a small gain by chance, so a longer one confirms it.
     let found = capacity
-    guard let rate = rateToBeat, found.limit != nil, (rate..<rate * 1.15).contains(found.rate)
-    else { return false }
-    unconfirmed = found
-    beginTest(at: rate, length: LoadTest.length(at: rate) * 3)
-    return true
+    guard let rate = rateToBeat, found.limit != nil, (rate..<rate * 1.15).contains(found.rate),
+      try !test(at: rate, for: LoadTest.length(at: rate) * 3, work).result.holds
+    else { return found }
+    return Capacity(rate: rate * 0.98, limit: found.limit)
   }
 
-  private mutating func beginTest(at rate: Double?, length: SimDuration? = nil) {
-    test = rate.map { rate in
-      // Run the baseline's tests for twice as long. Its capacity must be accurate, because every
-      // change is compared with it.
-      let length = length ?? (rateToBeat == nil ? LoadTest.length(at: rate) * 2 : nil)
-      let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
-      return LoadTest(
-        system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)),
-        length: length)
-    }
+  private func test(at rate: Double, for length: SimDuration?, _ work: Work) throws
+    -> (result: LoadTest.Result, end: Simulation)
+  {
+    let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
+    return try LoadTest.run(
+      system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)),
+      length: length, work)
   }
 
   private func nextRate(after last: LoadTest.Result, expected: Double? = nil) -> Double? {

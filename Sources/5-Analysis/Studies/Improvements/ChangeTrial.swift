@@ -47,35 +47,16 @@ struct ChangeTrial {
     var isLimitedByJobs: Bool { atDemand.holds && !keepsUpWithJobs }
   }
 
-  private enum Stage {
-    case testingJobs(JobTest)
-    case changing
-    case warmingUp(until: Instant)
-    case measuring(until: Instant)
-    /// A load test of one traffic burst is running. This stage replaces `measuring` if the load
-    /// comes in bursts.
-    case measuringBurst(LoadTest)
-    /// Traffic is stopped so that an overloaded system can work off its backlog.
-    case draining(since: Instant, backlog: Int)
-    case searching(CapacitySearch)
-    /// A longer load test is running at the required request rate. It double-checks the result when
-    /// the system has little headroom.
-    case confirming(LoadTest)
-    case killing(host: String, LoadTest)
-    case finished
-  }
-
   /// The longest that the trial waits for the system to settle after a change.
   static let maxWait = SimDuration.seconds(120)
   /// The time allowed for health checks and failovers to route around a dead machine.
   private static let failoverTime = SimDuration.seconds(5)
 
-  let change: Change?
+  private let change: Change?
   private let demand: Double
   private let goal: LoadGoal
   private let baseline: Outcome?
   private var fork: Fork
-  @Indirect private var stage = Stage.changing
   /// The load readings since the change, one per second.
   private var readings: [LoadReading]
   private var startTime: SimDuration?
@@ -85,9 +66,6 @@ struct ChangeTrial {
   /// How long the system kept missing an objective after the change, while it worked off its
   /// backlog.
   private var catchUpTime = SimDuration.zero
-  private var lastStrain = Double.infinity
-  private var jobs: JobTest.Result?
-  @Indirect private var outcome: Outcome?
 
   /// - Parameters:
   ///   - change: The change, or nil to measure the system as it is.
@@ -100,77 +78,61 @@ struct ChangeTrial {
       simulation, applying: change?.actions ?? [], isObserved: !goal.otherObjectives.isEmpty)
     readings = [LoadReading(simulation)]
     measuredFrom = simulation
-    jobs = baseline?.jobs
+  }
+
+  mutating func outcome(_ work: Work) throws -> Outcome {
     let affectsJobs =
       change?.actions.contains { action in
         if case .add(let kind, _, _) = action { kind == .consumer } else { action.endsFault }
       } ?? true
-    if affectsJobs, let test = JobTest(fork.simulation) { stage = .testingJobs(test) }
-  }
+    let jobs = try (affectsJobs ? JobTest.result(on: fork.simulation, work) : nil) ?? baseline?.jobs
+    try waitForChange(work)
+    let warm = now + warmUp
+    repeat { try runSecond(work) } while !isWarm(after: warm)
+    let (atDemand, end) = try measureAtDemand(work)
+    var outcome = outcome(atDemand, of: end, jobs: jobs)
 
-  /// Simulates about `events` more events. Returns the outcome once everything is measured.
-  mutating func advance(events: Int) -> Outcome? {
-    // Move the stage into a local variable, so that its fork stays uniquely referenced. Otherwise
-    // running the fork would trigger a copy-on-write.
-    var current = Stage.finished
-    swap(&current, &stage)
-    switch consume current {
-    case .testingJobs(var test):
-      jobs = test.advance(events: events)
-      stage = jobs == nil ? .testingJobs(test) : .changing
-    case .changing: stage = runSecond(events) ? afterSecondOfChange() : .changing
-    case .warmingUp(let end):
-      stage = runSecond(events) && isWarm(after: end) ? beginMeasuring() : .warmingUp(until: end)
-    case .measuring(let end):
-      stage =
-        runSecond(events) && (now >= end || isClearlyOverloaded)
-        ? endMeasuring() : .measuring(until: end)
-    case .measuringBurst(var test):
-      stage =
-        test.advance(events: events).map { record($0, of: test.fork.simulation) }
-        ?? .measuringBurst(test)
-    case .draining(let since, let backlog):
-      stage =
-        runSecond(events)
-        ? afterSecondOfDraining(since, backlog) : .draining(since: since, backlog: backlog)
-    case .searching(var search):
-      stage = search.advance(events: events).map { found($0) } ?? .searching(search)
-    case .confirming(var test):
-      stage = test.advance(events: events).map { confirmed($0) } ?? .confirming(test)
-    case .killing(let host, var test):
-      guard let result = test.advance(events: events) else {
-        stage = .killing(host: host, test)
-        break
+    let isCold = try !atDemand.holds && drain(work)
+    var search = CapacitySearch(
+      fork.simulation, goal: goal, first: atDemand, baseline: baseline?.capacity.rate,
+      isCold: isCold)
+    outcome.capacity = try search.find(expected: expectedCapacity(after: atDemand), work)
+    guard atDemand.holds else { return outcome }
+    // With little headroom, a longer test checks the result at the demand.
+    if outcome.capacity.rate < demand * 1.08 {
+      let (result, _) = try LoadTest.run(
+        fork.simulation, rate: demand * (change == nil ? 1 : 1.02), goal: goal,
+        length: LoadTest.length(at: demand) * 4, work)
+      guard result.holds else {
+        outcome.atDemand = result
+        outcome.capacity = Capacity(rate: demand * 0.98, limit: result.limit)
+        return outcome
       }
-      outcome!.dependence = (host, result.window.failedShare)
-    case .finished: return outcome
     }
-    return nil
+    outcome.dependence = try dependence(work)
+    return outcome
   }
 
   private var now: Instant { readings.last!.at }
   private var additions: [MachineKind] { change?.additions ?? [] }
   private var elapsed: SimDuration { now - readings[0].at }
 
-  /// Advances the fork toward the end of the trial's current simulated second, processing at most
-  /// `events` events. Returns true once that second is complete.
-  private mutating func runSecond(_ events: Int) -> Bool {
-    guard fork.run(until: now + .seconds(1), events: events) else { return false }
+  private mutating func runSecond(_ work: Work) throws {
+    try work.run(&fork, until: now + .seconds(1))
     readings.append(LoadReading(fork.simulation))
-    return true
   }
 
   // MARK: At the demand
 
-  private mutating func afterSecondOfChange() -> Stage {
-    if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
-    let isSteady = startTime != nil && fork.simulation.rampTarget == nil
-    // Give up early if the database is so overloaded that most requests fail. Such a database may
-    // never finish copying its data to the new nodes.
-    let isStuck =
-      elapsed >= Self.maxWait / 4 && !additions.isEmpty && second(readings.count - 2).hasCollapsed
-    return isSteady || isStuck || elapsed >= Self.maxWait
-      ? .warmingUp(until: now + warmUp) : .changing
+  private mutating func waitForChange(_ work: Work) throws {
+    while elapsed < Self.maxWait {
+      try runSecond(work)
+      if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
+      if startTime != nil, fork.simulation.rampTarget == nil { return }
+      // Give up early if the database is so overloaded that most requests fail. Such a database may
+      // never finish copying its data to the new nodes.
+      if elapsed >= Self.maxWait / 4, !additions.isEmpty, lastSecond.hasCollapsed { return }
+    }
   }
 
   /// The time needed for new caches to warm up and for users to discover a new data center.
@@ -202,12 +164,35 @@ struct ChangeTrial {
     return now >= end + Self.maxWait / 3
   }
 
-  private mutating func beginMeasuring() -> Stage {
-    measuredFrom = fork.simulation
-    guard goal.burst == nil else {
-      return .measuringBurst(LoadTest(fork.simulation, rate: demand, goal: goal))
+  private mutating func measureAtDemand(_ work: Work) throws
+    -> (result: LoadTest.Result, end: Simulation)
+  {
+    var lastStrain = Double.infinity
+    while true {
+      measuredFrom = fork.simulation
+      guard goal.burst == nil else {
+        return try LoadTest.run(fork.simulation, rate: demand, goal: goal, work)
+      }
+      let end = now + LoadTest.length(at: demand)
+      repeat { try runSecond(work) } while now < end && !isClearlyOverloaded
+      let result = LoadTest.Result(
+        fork.simulation, since: LoadReading(measuredFrom), rate: demand, goal: goal)
+      // If the system is still recovering from overload, repeat the measurement rather than report a
+      // missed goal.
+      let isRecovering =
+        goal.verdict(on: lastSecond, backlogs: lastSecond).holds
+        && result.verdict.strain < lastStrain * 0.7
+      lastStrain = result.verdict.strain
+      if !result.holds, isRecovering { continue }
+      // If an objective is missed while the backlog is still shrinking, measure again later. The
+      // objective may hold once the backlog is gone.
+      let earlier = max(LoadReading(measuredFrom).backlog, readings.suffix(8).first!.backlog)
+      let isShrinking = earlier > readings.last!.backlog + 20 && elapsed < Self.maxWait
+      guard result.holds, isShrinking, !missedObjectives(in: fork.simulation).isEmpty else {
+        return (result, fork.simulation)
+      }
+      catchUpTime = elapsed
     }
-    return .measuring(until: now + LoadTest.length(at: demand))
   }
 
   /// Whether the system misses its goal by so much that the measurement can stop halfway.
@@ -215,42 +200,20 @@ struct ChangeTrial {
     guard now - measuredFrom.now >= LoadTest.length(at: demand) / 2, change != nil else {
       return false
     }
-    return second(readings.count - 2).failedShare > 0.1
-  }
-
-  private mutating func endMeasuring() -> Stage {
-    let simulation = fork.simulation
-    let result = LoadTest.Result(
-      simulation, since: LoadReading(measuredFrom), rate: demand, goal: goal)
-    // If the system is still recovering from overload, repeat the measurement rather than report a
-    // missed goal.
-    let lastSecond = LoadWindow(from: readings[readings.count - 2], to: readings.last!)
-    let isRecovering =
-      goal.verdict(on: lastSecond, backlogs: lastSecond).holds
-      && result.verdict.strain < lastStrain * 0.7
-    lastStrain = result.verdict.strain
-    if !result.holds, isRecovering { return beginMeasuring() }
-    // If an objective is missed while the backlog is still shrinking, measure again later. The
-    // objective may hold once the backlog is gone.
-    let earlier = max(LoadReading(measuredFrom).backlog, readings.suffix(8).first!.backlog)
-    let isShrinking = earlier > readings.last!.backlog + 20 && elapsed < Self.maxWait
-    if result.holds, isShrinking, !missedObjectives(in: simulation).isEmpty {
-      catchUpTime = elapsed
-      return beginMeasuring()
-    }
-    return record(result, of: simulation)
+    return lastSecond.failedShare > 0.1
   }
 
   private func missedObjectives(in simulation: Simulation) -> [Condition] {
     goal.otherObjectives.filter { !$0.status(in: simulation, since: measuredFrom).holdsNow }
   }
 
-  /// Stores the result of the load test at the required request rate, and proceeds to measuring the
-  /// capacity.
-  private mutating func record(_ result: LoadTest.Result, of simulation: Simulation) -> Stage {
+  /// All that is known after the test at the demand, which ended with `simulation`.
+  private func outcome(_ result: LoadTest.Result, of simulation: Simulation, jobs: JobTest.Result?)
+    -> Outcome
+  {
     let leaders = fork.start.leaders
     let newLeaders = simulation.leaderships.dropFirst(fork.start.leaderships.count)
-    outcome = Outcome(
+    return Outcome(
       atDemand: result, monthlyPrice: simulation.monthlyPrice, startTime: startTime,
       isUnfinished: change != nil && startTime == nil && elapsed >= Self.maxWait,
       timeToGoal: result.holds ? max(timeToGoal, catchUpTime) : nil,
@@ -262,9 +225,6 @@ struct ChangeTrial {
       missedObjectives: missedObjectives(in: simulation), settings: simulation.settings,
       promises: simulation.promises,
       hasFailedOver: newLeaders.contains { !leaders.contains($0.host) }, jobs: jobs)
-    if result.holds { return beginSearch() }
-    fork.setRate(0)
-    return .draining(since: now, backlog: readings.last!.backlog)
   }
 
   /// The number of acknowledged writes that were destroyed since the change. Those overwritten by a
@@ -272,6 +232,8 @@ struct ChangeTrial {
   private var lostWrites: Int {
     fork.simulation.lostWrites.destroyed - fork.start.lostWrites.destroyed
   }
+
+  private var lastSecond: LoadWindow { second(readings.count - 2) }
 
   private func second(_ index: Int) -> LoadWindow {
     LoadWindow(from: readings[index], to: readings[index + 1])
@@ -297,30 +259,30 @@ struct ChangeTrial {
 
   // MARK: At other rates
 
-  private mutating func afterSecondOfDraining(_ since: Instant, _ backlog: Int) -> Stage {
-    let (remaining, waited) = (readings.last!.backlog, now - since)
-    let isBusy =
-      second(readings.count - 2).clients.operations > 0 || (remaining > 20 && remaining < backlog)
-      || readings.last!.isLoadingSnapshot || fork.simulation.isChanging
-    if isBusy, waited < Self.maxWait { return .draining(since: since, backlog: remaining) }
+  /// Stops the traffic, so that an overloaded system can work off its backlog. Returns whether its cached
+  /// objects have expired meanwhile.
+  private mutating func drain(_ work: Work) throws -> Bool {
+    fork.setRate(0)
+    let since = now
+    var isBusy = true
+    while isBusy, now - since < Self.maxWait {
+      let backlog = readings.last!.backlog
+      try runSecond(work)
+      let remaining = readings.last!.backlog
+      isBusy =
+        lastSecond.clients.operations > 0 || (remaining > 20 && remaining < backlog)
+        || readings.last!.isLoadingSnapshot || fork.simulation.isChanging
+    }
     let cache = fork.simulation.settings.cache
-    return beginSearch(isCold: cache.enabled && waited > cache.ttl / 2)
-  }
-
-  private func beginSearch(isCold: Bool = false) -> Stage {
-    .searching(
-      CapacitySearch(
-        fork.simulation, goal: goal, first: outcome!.atDemand, expected: expectedCapacity,
-        baseline: baseline?.capacity.rate, isCold: isCold))
+    return cache.enabled && now - since > cache.ttl / 2
   }
 
   /// An estimate of the capacity after the change, scaled from the baseline's capacity. It errs
   /// slightly on the low side.
-  private var expectedCapacity: Double? {
-    guard let baseline, baseline.capacity.rate > 0,
-      baseline.atDemand.holds == outcome!.atDemand.holds
+  private func expectedCapacity(after: LoadTest.Result) -> Double? {
+    guard let baseline, baseline.capacity.rate > 0, baseline.atDemand.holds == after.holds
     else { return nil }
-    let (before, after) = (baseline.atDemand, outcome!.atDemand)
+    let before = baseline.atDemand
     let gain =
       if baseline.atDemand.holds {
         before.window.peakUtilization / max(0.001, after.window.peakUtilization)
@@ -331,35 +293,17 @@ struct ChangeTrial {
     return 0.98 * baseline.capacity.rate * gain
   }
 
-  private mutating func found(_ capacity: Capacity) -> Stage {
-    outcome!.capacity = capacity
-    guard outcome!.atDemand.holds else { return .finished }
-    guard capacity.rate < demand * 1.08 else { return beginKilling() }
-    return .confirming(
-      LoadTest(
-        fork.simulation, rate: demand * (change == nil ? 1 : 1.02), goal: goal,
-        length: LoadTest.length(at: demand) * 4))
-  }
-
-  private mutating func confirmed(_ result: LoadTest.Result) -> Stage {
-    if result.holds { return beginKilling() }
-    outcome!.atDemand = result
-    outcome!.capacity = Capacity(rate: demand * 0.98, limit: result.limit)
-    return .finished
-  }
-
   /// Kills the machine with which the change began a new tier, to see how much the system now
   /// depends on it. One more machine in an existing tier only spreads the risk.
-  private func beginKilling() -> Stage {
+  private func dependence(_ work: Work) throws -> (host: String, failedShare: Double)? {
     let earlier = Set(fork.start.machines.map(\.tier))
     let tier = additions.compactMap(\.tier).first { !earlier.contains($0) }
     let added = fork.simulation.machines.last { $0.tier == tier }
     guard let added, let killed = try? Fork(fork.simulation, applying: [.kill(host: added.name)])
-    else { return .finished }
-    return .killing(
-      host: added.name,
-      LoadTest(
-        killed.simulation, rate: demand, goal: goal, leadIn: Self.failoverTime,
-        length: LoadTest.length(at: demand) / 3))
+    else { return nil }
+    let (result, _) = try LoadTest.run(
+      killed.simulation, rate: demand, goal: goal, leadIn: Self.failoverTime,
+      length: LoadTest.length(at: demand) / 3, work)
+    return (added.name, result.window.failedShare)
   }
 }

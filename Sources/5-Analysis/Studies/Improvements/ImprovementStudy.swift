@@ -3,9 +3,9 @@ import Formatting
 import ScenarioFiles
 
 /// Answers "What would help most?" by trying each possible change in a fork of the run. The forks
-/// skip the scenario's planned actions. Each call to `advance` does a small part of the work.
-public struct ImprovementStudy {
-  /// The maximum number of forks that a study keeps at once.
+/// skip the scenario's planned actions.
+public struct ImprovementStudy: Sendable {
+  /// The maximum number of forks that a trial keeps at once.
   private static let maxForks = 5
   /// The safety margin for choosing machine counts and sizes, as a multiple of the demand. Without
   /// it, a system might meet its goal only by luck.
@@ -36,18 +36,13 @@ public struct ImprovementStudy {
   /// starting with the cheapest. The others follow, ordered by capacity.
   public private(set) var changes: [Improvement] = []
 
-  private var system: Simulation
+  /// The share of the work that is done.
+  public private(set) var progress = 0.0
+
+  private let system: Simulation
   private let budget: Int?
   @Indirect private(set) var baselineOutcome: ChangeTrial.Outcome?
   private let actions: [Action]?
-  private var pending: [AmountSearch] = []
-  private var searchCount = 0
-  private var hasCombined = false
-  /// The searches for single changes that are done.
-  private var finished: [AmountSearch] = []
-  /// The pairs to try if no other pair is a fix. Each has a larger amount of its first change.
-  private var largerPairs: [AmountSearch] = []
-  @Indirect private var trial: ChangeTrial?
 
   /// - Parameters:
   ///   - goals: What it means to carry a load.
@@ -86,8 +81,6 @@ public struct ImprovementStudy {
     goal = LoadGoal(goals, locations: simulation.locationNames, burst: burst)
     bottleneck = demand == nil ? simulation.bottleneck : nil
     self.actions = actions
-    // This can't throw, because the baseline trial has no action for the cluster to reject.
-    trial = try! ChangeTrial(fork.simulation, nil, demand: self.demand, goal: goal, baseline: nil)
   }
 
   /// Creates a study whose goals are those of a scenario's objectives that describe a healthy system.
@@ -109,14 +102,6 @@ public struct ImprovementStudy {
   private var isOversized: Bool {
     needsNoChange && budget == nil && actions == nil
       && Double(baseline!.capacity) >= Self.oversize * demand
-  }
-
-  /// The share of the work that is done.
-  public var progress: Double {
-    guard baseline != nil else { return 0 }
-    let done = 1 - Double(pending.count + largerPairs.count) / Double(searchCount + 1)
-    // The last tenth is for pairs of changes, which may turn out to be needed.
-    return hasCombined ? 0.9 + 0.1 * done : 0.9 * done
   }
 
   /// Whether only the background jobs are a problem.
@@ -169,44 +154,75 @@ public struct ImprovementStudy {
     return useful + [baseline] + changes.filter { !$0.isUseful }
   }
 
-  /// Simulates about `events` more events. Returns false if there was nothing left to measure.
-  public mutating func advance(events: Int = Fork.slice) -> Bool {
-    guard trial != nil else { return beginNextTrial() }
-    guard let outcome = trial!.advance(events: events) else { return true }
-    let result = Improvement(
-      trial!.change, outcome, against: baselineOutcome ?? outcome, demand: demand, budget: budget)
-    trial = nil
-    guard baseline == nil else {
-      pending[0].record(result)
-      return true
-    }
+  /// Measures the unchanged system, then single changes, and then pairs if none of them is a fix.
+  ///
+  /// - Parameter show: Gets the study after each of them.
+  public mutating func measure(_ work: Work, show: (ImprovementStudy) -> Void = { _ in }) throws {
+    work.makeRoom(forForks: Self.maxForks, of: system)
+    var trial = try ChangeTrial(system, nil, demand: demand, goal: goal, baseline: nil)
+    let outcome = try trial.outcome(work)
+    let result = Improvement(nil, outcome, against: outcome, demand: demand, budget: budget)
     (baseline, baselineOutcome) = (result, outcome)
     bottleneck = bottleneck ?? (result.meetsDemand ? nil : result.limit?.bottleneck)
     if outcome.isLimitedByJobs { bottleneck = .tier(.queue) }
-    plan(outliers: outcome.atDemand.window.outliers)
+    let singles = plan(outliers: outcome.atDemand.window.outliers)
     if isRetryStorm { bottleneck = nil }
-    return true
+    show(self)
+
+    func run(_ searches: [AmountSearch], as share: Double, arePairs: Bool) throws {
+      try work.part(share).forEach(searches) { [self] search, work in
+        try best(of: search, work)
+      } each: { _, best in
+        // A pair is only worth a row if it is a fix, and if the same pair has none in the other order.
+        if let best, !arePairs || best.isFix && !changes.contains(where: best.hasSameActions) {
+          changes.insert(best, at: changes.firstIndex(where: best.ranks(before:)) ?? changes.count)
+        }
+        progress = min(0.99, work.progress)
+        show(self)
+      }
+    }
+    try run(singles, as: 0.9, arePairs: false)
+    let (pairs, largerPairs) = planPairs(of: singles)
+    try run(pairs, as: 0.05, arePairs: true)
+    if !changes.contains(where: { $0.isFix && $0.change!.actions.count > 1 }) {
+      try run(largerPairs, as: 0.05, arePairs: true)
+    }
+    progress = 1
+    show(self)
+  }
+
+  /// Tries amounts of one change until no other promises more.
+  private func best(of search: AmountSearch, _ work: Work) throws -> Improvement? {
+    var search = search
+    let baseline = baseline!
+    let target =
+      baseline.meetsDemand ? Double(baseline.capacity) * Self.growth : demand * Self.headroom
+    // A change may not apply to this cluster. For example, one without primaries can't add a shard.
+    while let change = search.next(target: target, baseline: baseline),
+      var trial = try? ChangeTrial(
+        system, change, demand: demand, goal: goal, baseline: baselineOutcome)
+    {
+      search.record(
+        Improvement(
+          change, try trial.outcome(work), against: baselineOutcome!, demand: demand, budget: budget
+        ))
+    }
+    return search.best(target: target)
   }
 
   /// Lists the changes to try, once the unchanged system has been measured. The free ones come
   /// first, then those that relieve the bottleneck, so that the most promising results appear early.
-  private mutating func plan(outliers: [MachineView]) {
-    defer { searchCount = pending.count }
-    if let actions {
-      pending = actions.map { .only(Change($0, in: system)) }
-      return
-    }
+  private mutating func plan(outliers: [MachineView]) -> [AmountSearch] {
+    if let actions { return actions.map { .only(Change($0, in: system)) } }
     if isJudgedByJobs {
-      pending = (budget == nil ? Change.repairs(of: system) : []).map(AmountSearch.only) + consumers
-      return
+      return (budget == nil ? Change.repairs(of: system) : []).map(AmountSearch.only) + consumers
     }
     if isOversized {
       let savings = Change.savings(in: system, baselineOutcome!.atDemand.window)
       // Growth is not worth a trial if a tier is idle, or if no test has found a limit.
       if !savings.isEmpty || baseline!.isLowerBound {
         let free = Change.repairs(of: system) + Change.workarounds(in: system)
-        pending = (free + savings).map(AmountSearch.only)
-        return
+        return (free + savings).map(AmountSearch.only)
       }
     }
     let limit = bottleneck ?? baseline?.limit?.bottleneck
@@ -217,13 +233,12 @@ public struct ImprovementStudy {
       hotKey = system.dominantKey
     }
     let machines = AmountSearch.all(for: system, bottleneck: limit, busiest: busiest)
-    pending =
-      withoutGrowing(against: limit) + machines.filter { $0.relieves(limit) }
-      + machines.filter { !$0.relieves(limit) }
     if system.lacksStaticFiles, let fork = try? Fork(system, applying: [.add(.edge)]) {
       let price = fork.simulation.monthlyPrice - system.monthlyPrice
       changes = [baseline!.withIdleCDN(Change(.add(.edge), in: system), price: price)]
     }
+    return withoutGrowing(against: limit) + machines.filter { $0.relieves(limit) }
+      + machines.filter { !$0.relieves(limit) }
   }
 
   /// The repairs and the free settings. A lesson with a budget allows neither a restart nor a
@@ -245,15 +260,18 @@ public struct ImprovementStudy {
   /// If no single change is a fix, lists second changes to try on top of the most promising ones.
   /// A change that only moves the limit to another tier is promising too, although it doesn't help
   /// by itself.
-  private mutating func planPairs() {
-    hasCombined = true
-    defer { searchCount = pending.count + largerPairs.count }
+  ///
+  /// The larger pairs are for when no other is a fix. Each has a larger amount of its first change.
+  private func planPairs(of searches: [AmountSearch]) -> (
+    pairs: [AmountSearch], larger: [AmountSearch]
+  ) {
+    var (pairs, largerPairs) = ([AmountSearch](), [AmountSearch]())
     // A new data center doubles every tier, so it hides that only two of them need to grow.
     let singles = changes.filter {
       bottleneck == .distance || $0.change?.additions != [.dataCenter]
     }
     guard let baseline, actions == nil, !needsNoChange, !singles.contains(where: \.isFix) else {
-      return
+      return ([], [])
     }
     let promising = singles.filter {
       !$0.isOverBudget && !$0.isUnfinished && !$0.catches.contains(.needsStaticFiles)
@@ -273,48 +291,17 @@ public struct ImprovementStudy {
       let seconds =
         first.limit == .queueBacklog && !consumers.isEmpty
         ? consumers : withoutGrowing(against: limit) + machines.filter { $0.mayHelp(limit) }
-      pending += seconds.compactMap { $0.following(first) }
+      pairs += seconds.compactMap { $0.following(first) }
       // The first change's search stopped growing its tier when the next one became the limit. So
       // its amount may be too small for the demand, whatever is done about the next tier.
-      let larger = finished.lazy.compactMap { [demand] in
+      let larger = searches.lazy.compactMap { [demand] in
         $0.unhindered(beyond: first, target: demand * Self.headroom, baseline: baseline)
       }
       if first.limit != baseline.limit || bottleneck != limit, let larger = larger.first {
         largerPairs += seconds.compactMap { $0.following(first, as: larger) }
       }
     }
-  }
-
-  private mutating func beginNextTrial() -> Bool {
-    if pending.isEmpty, !hasCombined {
-      planPairs()
-      return true
-    }
-    if pending.isEmpty, !largerPairs.isEmpty {
-      if !changes.contains(where: { $0.isFix && $0.change!.actions.count > 1 }) {
-        pending = largerPairs
-      }
-      largerPairs = []
-      return true
-    }
-    guard let search = pending.first, let baseline else { return false }
-    let target =
-      baseline.meetsDemand ? Double(baseline.capacity) * Self.growth : demand * Self.headroom
-    // The trial is nil if the change doesn't apply to this cluster. For example, a cluster without
-    // primaries can't add a shard.
-    trial = search.next(target: target, baseline: baseline).flatMap {
-      try? ChangeTrial(system, $0, demand: demand, goal: goal, baseline: baselineOutcome)
-    }
-    guard trial == nil else { return true }
-    pending.removeFirst()
-    if !hasCombined { finished.append(search) }
-    // A pair is only worth a row if it is a fix, and if the same pair has none in the other order.
-    if let best = search.best(target: target),
-      !hasCombined || best.isFix && !changes.contains(where: best.hasSameActions)
-    {
-      changes.insert(best, at: changes.firstIndex(where: best.ranks(before:)) ?? changes.count)
-    }
-    return true
+    return (pairs, largerPairs)
   }
 }
 

@@ -2,7 +2,7 @@ import ClusterSim
 
 /// Measures how a queue's consumers cope with background jobs. Such jobs arrive at their own rate,
 /// whatever the clients do, so the test runs without requests.
-struct JobTest {
+enum JobTest {
   struct Result: Equatable, Sendable {
     /// The jobs that arrive per second.
     let demand: Double
@@ -28,48 +28,41 @@ struct JobTest {
   private static let length = SimDuration.seconds(30)
   private static let maxWait = SimDuration.seconds(300)
 
-  private var fork: Fork
-  private let demand: Double
-  private let start: (at: Instant, waiting: Int)
-  private var now: Instant
-  /// The queue at the moment when all of its consumers had started.
-  private var steady: (at: Instant, queue: MessageQueueView)?
-  private var drainTime: SimDuration?
-
   /// Returns nil if the system has no background jobs.
-  init?(_ simulation: Simulation) {
-    guard let queue = simulation.messageQueue, let rate = queue.jobRate, rate > 0,
-      !queue.consumers.isEmpty
+  static func result(on system: Simulation, _ work: Work) throws -> Result? {
+    guard let first = system.messageQueue, let demand = first.jobRate, demand > 0,
+      !first.consumers.isEmpty
     else { return nil }
-    fork = Fork(simulation)
+    var fork = Fork(system)
     fork.setRate(0)
-    (demand, now) = (rate, simulation.now)
-    start = (simulation.now, queue.flow.waiting)
-  }
-
-  /// Simulates about `events` more events. Returns the result once it is known.
-  mutating func advance(events: Int) -> Result? {
-    guard fork.run(until: now + .seconds(1), events: events) else { return nil }
-    now = fork.simulation.now
-    let (queue, elapsed) = (fork.simulation.messageQueue!, now - start.at)
-    if drainTime == nil, queue.backlog == 0 || queue.age < .milliseconds(500) {
-      drainTime = elapsed
+    var (queue, elapsed, drainTime) = (first, SimDuration.zero, SimDuration?.none)
+    func runSecond() throws {
+      elapsed += .seconds(1)
+      try work.run(&fork, until: system.now + elapsed)
+      queue = fork.simulation.messageQueue!
+      if drainTime == nil, queue.backlog == 0 || queue.age < .milliseconds(500) {
+        drainTime = elapsed
+      }
     }
-    guard let steady else {
-      let isStarting = queue.consumers.contains { $0.phase == .starting }
-      if !isStarting || elapsed >= Self.length { steady = (now, queue) }
-      return nil
+    repeat {
+      try runSecond()
+    } while queue.consumers.contains { $0.phase == .starting }
+      && elapsed < length
+    let (steady, startTime) = (queue, elapsed)
+    while true {
+      try runSecond()
+      guard elapsed - startTime >= length else { continue }
+      // Each consumer's working time, in seconds per worker.
+      let times = zip(queue.consumers, steady.consumers).map {
+        ($0.work - $1.work).seconds / Double(max(1, $0.concurrency))
+      }.filter { $0 > 0 }
+      let busyTime = min(
+        (elapsed - startTime).seconds, times.reduce(0, +) / Double(max(1, times.count)))
+      let capacity = Double(queue.flow.served - steady.flow.served) / max(1e-3, busyTime)
+      guard drainTime != nil || capacity <= demand || elapsed >= maxWait else { continue }
+      return Result(
+        demand: demand, capacity: capacity, waiting: first.flow.waiting, drainTime: drainTime,
+        consumers: times.count)
     }
-    guard now - steady.at >= Self.length else { return nil }
-    // Each consumer's working time, in seconds per worker.
-    let work = zip(queue.consumers, steady.queue.consumers).map {
-      ($0.work - $1.work).seconds / Double(max(1, $0.concurrency))
-    }.filter { $0 > 0 }
-    let busyTime = min((now - steady.at).seconds, work.reduce(0, +) / Double(max(1, work.count)))
-    let capacity = Double(queue.flow.served - steady.queue.flow.served) / max(1e-3, busyTime)
-    guard drainTime != nil || capacity <= demand || elapsed >= Self.maxWait else { return nil }
-    return Result(
-      demand: demand, capacity: capacity, waiting: start.waiting, drainTime: drainTime,
-      consumers: work.count)
   }
 }

@@ -63,65 +63,45 @@ struct LoadTest {
   private static let burstWindow = 3
   private static let siblingInterval = SimDuration.seconds(5)
 
-  private(set) var fork: Fork
+  private var fork: Fork
   private let rate: Double
   private let goal: LoadGoal
-  private let start: Instant
-  /// The remaining times at which to evaluate the test. The test can end at any of them if its
-  /// result is already clear.
-  private var checks: ArraySlice<Instant>
-  /// When to look next whether siblings have piled up.
-  private var siblingCheck: Instant
-  /// Snapshots of the load counters. The first is taken when the measurement starts. During a
-  /// burst, another is taken every second.
-  private var readings: [LoadReading] = []
-  /// The time window within the burst in which clients got the worst service.
-  private var worst: LoadWindow?
 
-  /// If the goal has a burst, the test runs one burst and ignores `leadIn` and `length`.
+  /// Returns the result, and the system at the end of the test. If the goal has a burst, the test runs
+  /// one burst and ignores `leadIn` and `length`.
   ///
   /// - Parameter length: How long to measure. If nil, the test ends as soon as its verdict is clear.
-  init(
-    _ simulation: Simulation, rate: Double, goal: LoadGoal, leadIn: SimDuration? = nil,
-    length: SimDuration? = nil
-  ) {
-    (self.rate, self.goal) = (rate, goal)
-    fork = Fork(simulation)
-    fork.setRate(rate)
-    let start = simulation.now + (goal.burst == nil ? leadIn ?? Self.leadIn(at: rate) : .zero)
-    self.start = start
-    siblingCheck = start + Self.siblingInterval
-    guard let burst = goal.burst else {
-      let full = Self.length(at: rate)
-      checks = length.map { [start + $0] } ?? [start + full / 3, start + full]
-      return
-    }
-    for action in burst.beginning { try? fork.apply(action) }
-    for action in burst.ending {
-      fork.schedule(TimedAction(at: start + burst.length, action: action))
-    }
-    checks = ArraySlice((1...Int(burst.period.seconds)).map { start + .seconds(Double($0)) })
+  static func run(
+    _ system: Simulation, rate: Double, goal: LoadGoal, leadIn: SimDuration? = nil,
+    length: SimDuration? = nil, _ work: Work
+  ) throws -> (result: Result, end: Simulation) {
+    var test = LoadTest(fork: Fork(system), rate: rate, goal: goal)
+    test.fork.setRate(rate)
+    let result =
+      if let burst = goal.burst { try test.run(burst, work) } else {
+        try test.run(from: system.now + (leadIn ?? Self.leadIn(at: rate)), for: length, work)
+      }
+    return (result, test.fork.simulation)
   }
 
-  /// Simulates about `events` more events. Returns the result once it is known.
-  mutating func advance(events: Int) -> Result? {
-    guard let first = readings.first else {
-      if fork.run(until: start, events: events) { readings = [LoadReading(fork.simulation)] }
-      return nil
+  private mutating func run(from start: Instant, for length: SimDuration?, _ work: Work) throws
+    -> Result
+  {
+    try work.run(&fork, until: start)
+    let (first, full) = (LoadReading(fork.simulation), length ?? Self.length(at: rate))
+    var result: Result { Result(fork.simulation, since: first, rate: rate, goal: goal) }
+    var siblingCheck = start + Self.siblingInterval
+    for end in length == nil ? [start + full / 3, start + full] : [start + full] {
+      while siblingCheck < end {
+        try work.run(&fork, until: siblingCheck)
+        if hasPiledUpSiblings { return result }
+        siblingCheck = siblingCheck + Self.siblingInterval
+      }
+      try work.run(&fork, until: end)
+      let soFar = result
+      if soFar.isClearMiss || soFar.verdict.strain < 0.6 && soFar.window.failedShare == 0 { break }
     }
-    if goal.burst == nil, siblingCheck < checks.first! {
-      guard fork.run(until: siblingCheck, events: events) else { return nil }
-      siblingCheck = siblingCheck + Self.siblingInterval
-      return hasPiledUpSiblings
-        ? Result(fork.simulation, since: first, rate: rate, goal: goal) : nil
-    }
-    guard fork.run(until: checks.first!, events: events) else { return nil }
-    checks.removeFirst()
-    if let burst = goal.burst { return afterSecond(of: burst) }
-    let result = Result(fork.simulation, since: first, rate: rate, goal: goal)
-    let isClear =
-      result.isClearMiss || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
-    return checks.isEmpty || isClear ? result : nil
+    return result
   }
 
   /// Whether truncated version vectors have left a key with so many siblings that the test should
@@ -131,26 +111,45 @@ struct LoadTest {
     return siblings.truncations > 0 && siblings.maxSiblings > 100
   }
 
-  /// Checks the burst test after each simulated second. Returns nil if the test should continue.
-  /// The test ends when availability or latency clearly misses the goal, when the burst's backlog
-  /// has cleared, or when the next burst is due.
-  private mutating func afterSecond(of burst: RecurringBurst) -> Result? {
-    let last = LoadReading(fork.simulation)
-    readings.append(last)
-    guard readings.count > Self.burstWindow || checks.isEmpty else { return nil }
-    let recent = LoadWindow(from: readings.suffix(Self.burstWindow + 1).first!, to: last)
-    if worst.map({ goal.clientStrain(in: recent) > goal.clientStrain(in: $0) }) ?? true {
-      worst = recent
+  /// Ends when availability or latency clearly misses the goal, when the burst's backlog has cleared, or
+  /// when the next burst is due.
+  private mutating func run(_ burst: RecurringBurst, _ work: Work) throws -> Result {
+    let start = fork.simulation.now
+    for action in burst.beginning { try? fork.apply(action) }
+    for action in burst.ending {
+      fork.schedule(TimedAction(at: start + burst.length, action: action))
     }
-    let cycle = LoadWindow(from: readings[0], to: last)
-    let isOver = last.at > start + burst.length
-    let strain = goal.clientStrain(in: worst!)
-    // If the clients' availability or latency misses the goal (`strain > 1`), report that as the
-    // reason for failure and ignore the backlog.
-    let result = Result(
-      fork.simulation, worst!, backlogs: strain > 1 ? nil : cycle, rate: rate, goal: goal)
-    let isClear = strain > 1 ? isOver || strain > Result.clearMiss : isOver && result.holds
-    return isClear || checks.isEmpty ? result : nil
+    try work.run(&fork, until: start)
+    var readings = [LoadReading(fork.simulation)]
+    // The window in which clients got the worst service.
+    var worst: LoadWindow?
+    while true {
+      try work.run(&fork, until: start + .seconds(Double(readings.count)))
+      let (last, isDue) = (
+        LoadReading(fork.simulation), readings.count >= Int(burst.period.seconds)
+      )
+      readings.append(last)
+      guard readings.count > Self.burstWindow || isDue else { continue }
+      let recent = LoadWindow(from: readings.suffix(Self.burstWindow + 1).first!, to: last)
+      if worst.map({ goal.clientStrain(in: recent) > goal.clientStrain(in: $0) }) ?? true {
+        worst = recent
+      }
+      let cycle = LoadWindow(from: readings[0], to: last)
+      let isOver = last.at > start + burst.length
+      let strain = goal.clientStrain(in: worst!)
+      // If the clients' availability or latency misses the goal (`strain > 1`), report that as the
+      // reason for failure and ignore the backlog.
+      let result = Result(
+        fork.simulation, worst!, backlogs: strain > 1 ? nil : cycle, rate: rate, goal: goal)
+      let isClear = strain > 1 ? isOver || strain > Result.clearMiss : isOver && result.holds
+      if isClear || isDue { return result }
+    }
+  }
+}
+
+extension Action {
+  public static func rate(_ rate: Double) -> Action {
+    .set(path: "workload.rate", value: "\(rate)")
   }
 }
 

@@ -3,9 +3,8 @@ import Formatting
 import ScenarioFiles
 
 /// Finds the verdicts that hold only because of an assumption. It tries the losses of hosts
-/// and links again on each `Alternative`, and attaches the doubts that can't be tried. Each call to
-/// `advance` does a small part of the work.
-public struct AssumptionStudy {
+/// and links again on each `Alternative`, and attaches the doubts that can't be tried.
+public struct AssumptionStudy: Sendable {
   /// A failure from which the cluster recovers, or which does no harm, under an assumption but not under
   /// its alternative, or the other way around.
   public struct Reversal: Equatable, Sendable {
@@ -18,20 +17,14 @@ public struct AssumptionStudy {
     public let assuming: String
   }
 
-  /// The reversals that were measured come first.
-  public var reversals: [Reversal] { measured.uniqued { [$0.failure, $0.assuming] } + untried }
-  public private(set) var measured: [Reversal] = []
-  private var untried: [Reversal] = []
-  private let risks: [Risk]
+  /// The doubts that can't be tried.
+  public private(set) var untried: [Reversal] = []
   /// The cluster that each alternative continues, if a new one would lack the past that they are about.
   private let history: Simulation?
   private let start: Instant
   private let span: SimDuration
   /// The alternatives, each with the failures to repeat on it.
-  private var pending: ArraySlice<(alternative: Alternative, risks: [Risk])>
-  /// The first pending alternative on its way to `start`, and then the study of its failures.
-  private var simulation: Simulation?
-  private var study: RiskStudy?
+  private let trials: [(alternative: Alternative, risks: [Risk])]
 
   /// - Parameters:
   ///   - risks: the failures as measured on the scenario.
@@ -55,13 +48,13 @@ public struct AssumptionStudy {
       risks.contains { alternative.doubt.concerns(past + $0.actions) }
     }
     let aboutPast = all.filter { !$0.doubt.verbs.isEmpty && $0.doubt.concerns(past) }
-    (self.risks, self.span) = (losses, span)
+    self.span = span
     self.history = aboutPast.isEmpty ? nil : history
     // A continued cluster gets as long to settle as a new one.
     self.start = (self.history?.now ?? .zero) + (start - .zero)
-    pending =
+    trials =
       (self.history == nil ? all : aboutPast).map { ($0, $0.affected(losses, after: past)) }
-      .filter { !$0.1.isEmpty }[...]
+      .filter { !$0.1.isEmpty }
     for risk in risks {
       let isReassuring = risk.cost?.recoveryTime != nil
       untried += scenario.openDoubts(after: risk.actions)
@@ -70,66 +63,45 @@ public struct AssumptionStudy {
     }
   }
 
-  public var progress: Double {
-    (Double(pending.startIndex) + (study?.progress ?? 0)) / Double(max(1, pending.endIndex))
+  /// The reversals that were measured come first.
+  public func reversals(_ work: Work) throws -> [Reversal] {
+    try work.map(trials) { try reversals(of: $0.risks, under: $0.alternative, $1) }
+      .joined().uniqued { [$0.failure, $0.assuming] } + untried
   }
 
-  /// Leaves one of `count` consecutive parts of the trials, so that `count` such studies measure the
-  /// same reversals as the whole, in the same order.
-  public mutating func keep(part: Int, of count: Int) {
-    let trials = pending.indices.flatMap { index in pending[index].risks.map { (index, $0) } }
-    let kept = trials[trials.count * part / count..<trials.count * (part + 1) / count]
-    for index in pending.indices { pending[index].risks = kept.filter { $0.0 == index }.map(\.1) }
-    pending.removeAll(where: \.risks.isEmpty)
-  }
-
-  /// Ends the study with what all of its parts have measured.
-  public mutating func adopt(_ reversals: [Reversal]) { (measured, pending) = (reversals, []) }
-
-  /// Simulates about `events` more events. Returns false if there was nothing left to try.
-  public mutating func advance(events: Int) -> Bool {
-    guard let (alternative, tried) = pending.first else { return false }
-    if study != nil {
-      if !study!.advance(events: events) { finish(alternative) }
-    } else if simulation == nil {
-      simulation =
-        if let history { alternative.continuing(history) } else {
-          try? Simulation(alternative.configuration)
-        }
-      if simulation == nil { pending.removeFirst() }
-    } else if simulation!.run(until: start, maxEvents: events) {
-      study = RiskStudy(simulation.take()!, repeating: tried, for: span)
-    }
-    return true
-  }
-
-  private mutating func finish(_ alternative: Alternative) {
-    for other in study.take()!.risks {
-      guard let cost = other.cost, let usual = risks.first(where: { $0.text == other.text })?.cost
-      else { continue }
-      let outcome: String
-      if (cost.recoveryTime == nil) != (usual.recoveryTime == nil) {
-        outcome = cost.effect
-      } else if alternative.reverses(lostWrites: usual.loss.writes, to: cost.loss.writes) {
-        outcome = "\(counted(max(0, cost.loss.writes), "write")) lost"
-      } else if alternative.kind != .usual, !alternative.doubt.hasActions,
-        cost.isHarmful != usual.isHarmful
-      {
-        // An action of the alternative doesn't count here: killing a dead node is harmless anyway.
-        outcome = cost.summary(isShort: true)
-      } else {
-        continue
+  private func reversals(of risks: [Risk], under alternative: Alternative, _ work: Work) throws
+    -> [Reversal]
+  {
+    let cluster =
+      if let history { alternative.continuing(history) } else {
+        try? Simulation(alternative.configuration)
       }
-      measured.append(
-        Reversal(
-          failure: other.text, text: alternative.doubt.text(outcome: outcome),
-          assuming: alternative.doubt.assuming))
+    guard var cluster else { return [] }
+    try work.run(&cluster, until: start)
+    var study = RiskStudy(cluster, repeating: risks, for: span)
+    try study.measure(work)
+    return zip(risks, study.risks).compactMap { usual, other in
+      guard let cost = other.cost, let outcome = alternative.outcome(cost, unlike: usual.cost!)
+      else { return nil }
+      return Reversal(
+        failure: other.text, text: alternative.doubt.text(outcome: outcome),
+        assuming: alternative.doubt.assuming)
     }
-    pending.removeFirst()
   }
 }
 
 extension Alternative {
+  /// Words for a failure's cost under this alternative, if its verdict is not the usual one.
+  fileprivate func outcome(_ cost: Risk.Cost, unlike usual: Risk.Cost) -> String? {
+    if (cost.recoveryTime == nil) != (usual.recoveryTime == nil) { return cost.effect }
+    if reverses(lostWrites: usual.loss.writes, to: cost.loss.writes) {
+      return "\(counted(max(0, cost.loss.writes), "write")) lost"
+    }
+    // An action of the alternative doesn't count here: killing a dead node is harmless anyway.
+    return kind != .usual && !doubt.hasActions && cost.isHarmful != usual.isHarmful
+      ? cost.summary(isShort: true) : nil
+  }
+
   /// The failures that may end otherwise under this alternative, if they follow the `past` actions.
   fileprivate func affected(_ risks: [Risk], after past: [Action]) -> [Risk] {
     risks.filter { doubt.concerns(past + $0.actions) }.filter {

@@ -29,47 +29,34 @@ public struct Fix: Equatable, Sendable {
 }
 
 /// Tries remedies for one failure in turn, each on a new cluster, until one improves the failure's
-/// worst harm, and that of the failures which share its row. A remedy with which requests fail or stall even without the failure is dropped. Each
-/// call to `advance` does a small part of the work.
-public struct FixSearch {
+/// worst harm, and that of the failures which share its row. A remedy with which requests fail or stall
+/// even without the failure is dropped.
+public struct FixSearch: Sendable {
   public enum Result: Equatable, Sendable {
     case found(Fix)
     /// A sentence that says why nothing helps.
     case nothing(String)
   }
 
-  /// One run of the failure. Without a remedy, it is the control that the others must beat.
-  private struct Trial {
-    let remedy: Remedy?
-    let cluster: ClusterConfiguration
-    var simulation: Simulation
-    var study: RiskStudy?
-    /// How many of `others` the remedy has helped against.
-    var passed = 0
-    /// The least that it has helped so far.
+  /// What the trials of one remedy showed.
+  private struct Verdict {
+    /// The least that it has helped against any of the failures. Nil if it is of no use against one.
     var weakest: (relief: Risk.Cost.Relief, fix: Fix)?
+    /// A sentence on how it kept all writes, but at the price of a lasting outage.
+    var tradeoff: String?
   }
 
-  /// Nil until the search is over.
-  @Indirect public private(set) var result: Result?
   private let risk: Risk
   private let others: [Risk]
   private let origin: Simulation
   private var cluster: ClusterConfiguration
   private let start: Instant
   private let remedies: [Remedy]
-  private var pending: ArraySlice<Remedy>
-  @Indirect private var trial: Trial?
+  private let needsControl: Bool
   /// The cost of the failure on a new cluster without a remedy, if that had to be measured.
-  @Indirect private var control: Risk.Cost?
+  private var control: Risk.Cost?
   /// The cluster with neither the failure nor a remedy.
   private var health: Health
-  /// The first remedy that lessened the harm without ending it.
-  @Indirect private var partial: Fix?
-  /// A sentence on the first remedy that kept all writes, but at the price of a lasting outage.
-  private var tradeoff: String?
-  /// Whether the remedies are being tried again with another seed, against a control with that seed.
-  private var isSecondRound = false
 
   /// - Parameters:
   ///   - risk: A failure that was measured on `origin`.
@@ -86,105 +73,95 @@ public struct FixSearch {
     at start: Instant, needsControl: Bool
   ) {
     (self.risk, self.origin, self.cluster, self.start) = (risk, origin, cluster, start)
-    self.health = health
-    self.others = others
-    (self.remedies, pending) = (remedies, remedies[...])
-    if needsControl, !remedies.isEmpty, let simulation = try? Simulation(cluster) {
-      trial = Trial(remedy: nil, cluster: cluster, simulation: simulation)
-    }
+    (self.remedies, self.others) = (remedies, others)
+    (self.health, self.needsControl) = (health, needsControl)
   }
 
-  /// Simulates about `events` more events. Returns false once `result` is known.
-  public mutating func advance(events: Int) -> Bool {
-    guard result == nil else { return false }
-    guard var trial = trial.take() else { return beginNextTrial() }
-    if trial.study == nil {
-      if trial.simulation.run(until: start, maxEvents: events) {
-        let risk = failure(of: trial)
-        let actions = risk.actions.map { retarget($0, in: trial.simulation) }
-        trial.study = RiskStudy(
-          trial.simulation, simultaneous: actions, waits: risk.waits, for: risk.cost!.span)
-      }
-    } else if !trial.study!.advance(events: events) {
-      judge(trial)
-      return result == nil
-    } else if trial.remedy != nil, trial.study!.health?.servesWorse(than: health) == true {
-      return true
-    }
-    self.trial = trial
-    return true
-  }
-
-  private mutating func beginNextTrial() -> Bool {
-    // A harm that ends can be short by luck, and then no remedy seems to shorten it.
-    if pending.isEmpty, !remedies.isEmpty, partial == nil, tradeoff == nil, !isSecondRound,
-      !risk.cost!.isLasting
-    {
-      cluster.seed &+= 1
-      (isSecondRound, pending) = (true, remedies[...])
-      trial = (try? Simulation(cluster)).map {
-        Trial(remedy: nil, cluster: cluster, simulation: $0)
-      }
-      return true
-    }
-    // Giving up a guarantee is worth more than a partial fix only if it ends an outage.
-    guard let remedy = pending.popFirst(),
-      partial == nil || !remedy.givesUpGuarantee || risk.cost!.isLasting
-    else {
-      result = partial.map(Result.found) ?? .nothing(tradeoff ?? risk.whyNothingHelps(origin))
-      return false
-    }
-    if let changed = remedy.applied(to: cluster), let simulation = try? Simulation(changed) {
-      trial = Trial(remedy: remedy, cluster: changed, simulation: simulation)
-    }
-    return true
-  }
-
-  private func failure(of trial: Trial) -> Risk {
-    trial.weakest == nil ? risk : others[trial.passed]
-  }
-
-  private mutating func judge(_ trial: Trial) {
-    let isPaired = isSecondRound && trial.weakest == nil
-    let before = (isPaired ? control : nil) ?? failure(of: trial).cost!
-    // A remedy that breaks the healthy cluster would leave the failure nothing to harm.
-    guard let study = trial.study, let tried = study.risks.first, let cost = tried.cost,
-      study.outage == nil
-    else { return }
-    guard let remedy = trial.remedy else {
-      control = cost
-      health = study.health!
+  public func result(_ work: Work) throws -> Result {
+    let (cost, nothing) = (risk.cost!, Result.nothing(risk.whyNothingHelps(origin)))
+    guard !remedies.isEmpty else { return nothing }
+    var search = self
+    if needsControl { try search.measureControl(work) }
+    if let control = search.control, control.relief(from: cost) == .full {
       // A failover catches a few writes in flight by chance, and its pause is still worth a fix.
       let isChance =
-        before.loss.writes > 0 && !before.differsInLostWrites(from: cost) && !before.isLasting
-        && cost.worstHarm != nil
-      guard cost.relief(from: before) == .full, !isChance, !isSecondRound else { return }
-      result = .nothing(
-        "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
-      return
+        cost.loss.writes > 0 && !cost.differsInLostWrites(from: control) && !cost.isLasting
+        && control.worstHarm != nil
+      guard isChance else {
+        return .nothing(
+          "No fix can be measured: a new cluster with these settings doesn't suffer this harm.")
+      }
     }
-    let reference = trial.weakest == nil ? control : nil
-    let relief = min(cost.relief(from: before), cost.relief(from: reference ?? before))
-    if before.loss.writes > 0, !before.isLasting, cost.losesNoWrite, cost.isLasting, tradeoff == nil
+    if let result = try search.tryRemedies(against: cost, work) { return result }
+    guard !cost.isLasting else { return nothing }
+    // A harm that ends can be short by luck, and then no remedy seems to shorten it.
+    search.cluster.seed &+= 1
+    try search.measureControl(work)
+    return try search.tryRemedies(against: search.control ?? cost, work) ?? nothing
+  }
+
+  private mutating func measureControl(_ work: Work) throws {
+    guard let baseline = try baseline(of: cluster, servingLike: nil, work),
+      let cost = try baseline.measure(retargeted(risk, in: baseline.start), work).cost
+    else { return }
+    (control, health) = (cost, baseline.health)
+  }
+
+  /// Returns nil if no remedy makes any difference.
+  private func tryRemedies(against cost: Risk.Cost, _ work: Work) throws -> Result? {
+    var (best, tradeoff): (Fix?, String?)
+    try work.search(Array(remedies.indices)) { index, work in
+      try verdict(on: remedies[index], against: cost, work)
+    } until: { index, verdict in
+      tradeoff = tradeoff ?? verdict.tradeoff
+      if best == nil || verdict.weakest?.relief == .full { best = verdict.weakest?.fix }
+      // Giving up a guarantee is worth more than a partial fix only if it ends an outage.
+      let isNextWorse = remedies.dropFirst(index + 1).first?.givesUpGuarantee == true
+      return verdict.weakest?.relief == .full || best != nil && isNextWorse && !risk.cost!.isLasting
+    }
+    return best.map(Result.found) ?? tradeoff.map(Result.nothing)
+  }
+
+  private func verdict(on remedy: Remedy, against first: Risk.Cost, _ work: Work) throws -> Verdict
+  {
+    var verdict = Verdict()
+    guard let changed = remedy.applied(to: cluster),
+      let baseline = try baseline(of: changed, servingLike: health, work)
+    else { return verdict }
+    for (failure, before, control) in [(risk, first, control)] + others.map({ ($0, $0.cost!, nil) })
     {
-      tradeoff = "With '\(remedy.title)', no write is lost, but \(cost.effect)."
+      let tried = try baseline.measure(retargeted(failure, in: baseline.start), work)
+      guard let cost = tried.cost else { return Verdict(tradeoff: verdict.tradeoff) }
+      if before.loss.writes > 0, !before.isLasting, cost.losesNoWrite, cost.isLasting {
+        verdict.tradeoff =
+          verdict.tradeoff ?? "With '\(remedy.title)', no write is lost, but \(cost.effect)."
+      }
+      let relief = min(cost.relief(from: before), cost.relief(from: control ?? before))
+      guard relief > .none else { return Verdict(tradeoff: verdict.tradeoff) }
+      guard verdict.weakest.map({ relief < $0.relief }) ?? true else { continue }
+      let drawbacks = baseline.health.drawbacks(comparedWith: health)
+      verdict.weakest = (
+        relief,
+        Fix(remedy: remedy, cluster: changed, risk: tried, before: before, drawbacks: drawbacks)
+      )
     }
-    guard relief > .none else { return }
-    let fix = Fix(
-      remedy: remedy, cluster: trial.cluster, risk: tried, before: before,
-      drawbacks: study.health!.drawbacks(comparedWith: health))
-    var next = trial
-    if trial.weakest != nil { next.passed += 1 }
-    let weakest =
-      trial.weakest.flatMap { $0.relief <= relief ? $0 : nil } ?? (relief: relief, fix: fix)
-    if next.passed < others.count {
-      (next.weakest, next.study) = (weakest, nil)
-      self.trial = next
-    } else if weakest.relief == .full {
-      result = .found(weakest.fix)
-    } else {
-      partial = partial ?? weakest.fix
-    }
+    return verdict
+  }
+
+  /// Returns nil for a cluster that is broken without the failure, which would leave that nothing to harm.
+  private func baseline(of cluster: ClusterConfiguration, servingLike health: Health?, _ work: Work)
+    throws -> RiskBaseline?
+  {
+    guard var simulation = try? Simulation(cluster) else { return nil }
+    try work.run(&simulation, until: start)
+    let baseline = try RiskBaseline(simulation, for: risk.cost!.span, servingLike: health, work)
+    return baseline?.outage == nil ? baseline : nil
+  }
+
+  private func retargeted(_ risk: Risk, in simulation: Simulation) -> Risk {
+    let actions = risk.actions.map { retarget($0, in: simulation) }
+    return Risk(
+      target: "", action: actions[0], simultaneous: Array(actions.dropFirst()), waits: risk.waits)
   }
 
   /// Aims an action at a node of the same role, since another node may lead in a new cluster.

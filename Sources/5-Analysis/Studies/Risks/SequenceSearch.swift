@@ -4,22 +4,13 @@ import ClusterSim
 /// read stale. Finding none proves nothing.
 ///
 /// Each try is a whole run with few requests. A sequence that does harm is confirmed on several seeds,
-/// and then shrunk for as long as all those seeds still show the harm. Each call to `advance` does a
-/// small part of the work.
-public struct SequenceSearch {
-  /// The confirmation and shrinking of a sequence that did harm once.
-  private struct Reduction {
-    let finding: Int
-    /// Whether the first try lost writes for good. Shrinking must then keep the step that discards
-    /// them, such as the return of a deposed primary.
-    let isPermanent: Bool
-    var candidate: FaultSequence
-    /// The harm that `candidate` has done with each seed so far.
-    var counts: [Int]
-    /// The shortest sequence that has done harm with every seed.
-    var best: (sequence: FaultSequence, counts: [Int])?
-    /// The simplifications still to try: a step to remove or, with a gap, one to bring forward.
-    var edits: ArraySlice<(step: Int, gap: SimDuration?)>
+/// and then shrunk for as long as all those seeds still show the harm.
+public struct SequenceSearch: Sendable {
+  /// The harm that one run did.
+  private struct Try {
+    var counts: [SequenceFinding.Harm: Int] = [:]
+    /// Whether it lost writes for good.
+    var isPermanent = false
   }
 
   static let seeds = 5
@@ -30,23 +21,18 @@ public struct SequenceSearch {
   private static let (rate, keys) = (40, 30)
   public static let workload = "\(rate) req/s, half of them writes"
 
-  /// One for each kind of harm. Until the search is over, a finding without an example is open.
-  public private(set) var findings = SequenceFinding.Harm.allCases.map { SequenceFinding(harm: $0) }
-
   private var cluster: ClusterConfiguration
   private let start: Instant
   /// How many of the scenario's own actions the cluster refuses.
   private let refusedAnyway: Int
   private let failover: SimDuration
-  private var candidates: ArraySlice<FaultSequence>
-  private var reductions: [Reduction] = []
-  private var run: (fork: Fork, sequence: FaultSequence)?
+  private let candidates: [FaultSequence]
 
   /// Prepares a search whose sequences begin at the simulation's current time, after the actions
   /// that its scenario planned until then.
   public init(_ simulation: Simulation) {
     var source = SequenceCandidates(simulation)
-    (candidates, failover) = (source.all()[...], source.failover)
+    (candidates, failover) = (source.all(), source.failover)
     (start, refusedAnyway) = (simulation.now, simulation.refusedActions.count)
     cluster = simulation.configuration
     cluster.actions.removeAll { $0.at > simulation.now }
@@ -56,36 +42,25 @@ public struct SequenceSearch {
     cluster.settings.workload.keys = min(Self.keys, cluster.settings.workload.keys)
   }
 
-  /// The share of the candidates that have been tried.
-  public var progress: Double {
-    1 - Double(candidates.count) / Double(max(1, candidates.endIndex))
-  }
-
-  /// Simulates about `events` more events. Returns false when the search is over.
-  public mutating func advance(events: Int = Fork.slice) -> Bool {
-    guard let sequence = run?.sequence else { return beginRun() }
-    let end = end(of: sequence)
-    guard run!.fork.run(until: end, events: events), let fork = run.take()?.fork else {
-      return true
-    }
-    // A scenario with an action that the cluster refuses would be no example.
-    let isValid = fork.simulation.refusedActions.count <= refusedAnyway
-    let lost = fork.simulation.lostWrites
-    let isPermanent = lost.destroyed > lost.stranded.count
-    if reductions.isEmpty {
+  /// Returns a finding for each kind of harm.
+  ///
+  /// - Parameter show: Gets them after each try. Those without an example are then still open.
+  public func findings(_ work: Work, show: ([SequenceFinding]) -> Void = { _ in }) throws
+    -> [SequenceFinding]
+  {
+    var findings = SequenceFinding.Harm.allCases.map { SequenceFinding(harm: $0) }
+    try work.search(candidates) {
+      try play($0, seed: 0, $1)
+    } until: { sequence, first in
       for index in findings.indices where findings[index].example == nil {
         findings[index].triesByNeed[.init(sequence.steps.map(\.action)), default: 0] += 1
-        let count = isValid ? findings[index].harm.count(in: fork.simulation) : 0
-        guard count > 0 else { continue }
-        beginReduction(
-          of: sequence, for: index, count: count,
-          isPermanent: isPermanent && findings[index].harm == .lostWrites)
+        findings[index].example = try example(
+          of: findings[index].harm, from: sequence, first, work.part(0))
       }
-    } else {
-      let counts = isValid && (isPermanent || !reductions[0].isPermanent)
-      reduce(count: counts ? findings[reductions[0].finding].harm.count(in: fork.simulation) : 0)
+      show(findings)
+      return findings.allSatisfy { $0.example != nil }
     }
-    return true
+    return findings
   }
 
   private func end(of sequence: FaultSequence) -> Instant {
@@ -101,50 +76,58 @@ public struct SequenceSearch {
 
   /// Starts from time zero rather than from a fork, so that a try is the very run that its scenario
   /// file describes.
-  private mutating func beginRun() -> Bool {
-    let isOpen = findings.contains { $0.example == nil }
-    guard let sequence = reductions.first?.candidate ?? (isOpen ? candidates.popFirst() : nil),
-      let simulation = try? Simulation(
-        configuration(sequence, seed: reductions.first?.counts.count ?? 0))
-    else { return false }
-    run = (Fork(simulation, keepsPlan: true), sequence)
-    return true
+  private func play(_ sequence: FaultSequence, seed: Int, _ work: Work) throws -> Try {
+    guard let simulation = try? Simulation(configuration(sequence, seed: seed)) else {
+      return Try()
+    }
+    var fork = Fork(simulation, keepsPlan: true)
+    try work.run(&fork, until: end(of: sequence))
+    // A scenario with an action that the cluster refuses would be no example.
+    guard fork.simulation.refusedActions.count <= refusedAnyway else { return Try() }
+    let lost = fork.simulation.lostWrites
+    var result = Try(isPermanent: lost.destroyed > lost.stranded.count)
+    for harm in SequenceFinding.Harm.allCases {
+      result.counts[harm] = harm.count(in: fork.simulation)
+    }
+    return result
   }
 
-  private mutating func beginReduction(
-    of sequence: FaultSequence, for finding: Int, count: Int, isPermanent: Bool
-  ) {
-    let steps = sequence.steps.reversed().map(\.id)
-    let gaps: [SimDuration?] = [nil, SequenceCandidates.moment, failover]
-    let edits = gaps.flatMap { gap in steps.map { (step: $0, gap: gap) } }
-    reductions.append(
-      Reduction(
-        finding: finding, isPermanent: isPermanent, candidate: sequence, counts: [count],
-        edits: edits[...]))
-  }
-
-  /// Takes the next step of the first reduction, whose candidate has just done this much harm.
-  private mutating func reduce(count: Int) {
-    var reduction = reductions.removeFirst()
-    if count > 0 { reduction.counts.append(count) }
-    if reduction.counts.count == Self.seeds {
-      reduction.best = (reduction.candidate, reduction.counts)
-    } else if count > 0 {
-      reductions.insert(reduction, at: 0)
-      return
+  /// Confirms a sequence whose first try did this harm, and then removes its steps or brings them forward.
+  private func example(
+    of harm: SequenceFinding.Harm, from sequence: FaultSequence, _ first: Try, _ work: Work
+  ) throws -> SequenceFinding.Example? {
+    // If the first try lost writes for good, shrinking must keep the step that discards them, such as the
+    // return of a deposed primary.
+    let needsPermanence = first.isPermanent && harm == .lostWrites
+    /// Returns nil unless every seed does harm.
+    func counts(of sequence: FaultSequence, after known: [Int] = []) throws -> [Int]? {
+      var counts = known
+      try work.search(Array(known.count..<Self.seeds)) {
+        try play(sequence, seed: $0, $1)
+      } until: { _, run in
+        counts.append(run.isPermanent || !needsPermanence ? run.counts[harm] ?? 0 : 0)
+        return counts.last! <= 0
+      }
+      return counts.last! > 0 ? counts : nil
     }
-    guard let (best, counts) = reduction.best else { return }
-    while let (step, gap) = reduction.edits.popFirst() {
-      let edited = if let gap { best.shortening(step, to: gap) } else { best.removing(step) }
-      guard let edited else { continue }
-      (reduction.candidate, reduction.counts) = (edited, [])
-      reductions.insert(reduction, at: 0)
-      return
+    guard let count = first.counts[harm], count > 0,
+      let confirmed = try counts(of: sequence, after: [count])
+    else { return nil }
+    var best = (sequence: sequence, counts: confirmed)
+    for gap in [nil, SequenceCandidates.moment, failover] {
+      for step in sequence.steps.reversed().map(\.id) {
+        let edited =
+          if let gap { best.sequence.shortening(step, to: gap) } else {
+            best.sequence.removing(step)
+          }
+        if let edited, let counts = try counts(of: edited) { best = (edited, counts) }
+      }
     }
-    var shown = configuration(best)
-    let suffix = "-\(findings[reduction.finding].harm.rawValue)"
+    var shown = configuration(best.sequence)
+    let suffix = "-\(harm.rawValue)"
     shown.name = shown.name.prefix(Self.maxNameLength - suffix.count) + suffix
-    findings[reduction.finding].example = .init(
-      actions: best.actions(from: start), configuration: shown, end: end(of: best), counts: counts)
+    return .init(
+      actions: best.sequence.actions(from: start), configuration: shown,
+      end: end(of: best.sequence), counts: best.counts)
   }
 }

@@ -1,9 +1,8 @@
 import ClusterSim
 import Plots
 
-/// Tracks how many nodes have learned of a node failure as time passes. To predict future counts,
-/// it forks the simulation at the time of the failure and runs the fork until every node has
-/// learned of it.
+/// Tracks how many nodes have learned of a node failure as time passes. Future counts come from a
+/// fork, which the session starts at the time of the failure and runs until every node has learned of it.
 ///
 /// During a partition there is no prediction, because running ahead is too slow when thousands of
 /// nodes suspect each other.
@@ -17,10 +16,8 @@ public struct GossipSpread {
   /// When to fork the simulation in order to predict how the gossip will spread. Nil if no fork is
   /// planned.
   private var due: Instant?
-  private var fork: Fork?
-  /// The time of the fork's latest sample. Before the first sample, it is the time at which the
-  /// fork started.
-  private var sampledAt = Instant.zero
+  /// The time of the fork's latest sample, or of its start. Nil while no fork runs.
+  private var sampledAt: Instant?
 
   private static let step = SimDuration.milliseconds(250)
   private static let maxSamples = 160
@@ -39,7 +36,7 @@ public struct GossipSpread {
     guard faults != self.faults else { return }
     let isNew = faults[0] != self.faults.first
     self.faults = faults
-    fork = nil
+    sampledAt = nil
     due = active.contains(where: \.action.isPartition) ? nil : isNew ? death.at : simulation.now
     // Seconds can have passed since the change that made the prediction wrong.
     let changes = [active.last?.at, simulation.lastEndedFault?.endedAt].compactMap { $0 }
@@ -58,7 +55,7 @@ public struct GossipSpread {
   /// sampled.
   mutating func add(_ simulation: Simulation, _ nodes: [HostView]) {
     refresh(simulation)
-    guard !faults.isEmpty, due == nil, fork == nil, counts.count < Self.maxSamples,
+    guard !faults.isEmpty, due == nil, sampledAt == nil, counts.count < Self.maxSamples,
       counts.last.map({ $0.at < simulation.now }) ?? true
     else { return }
     if !isOver(nodes) { append(GossipSnapshot(simulation, nodes), at: simulation.now) }
@@ -68,29 +65,27 @@ public struct GossipSpread {
     counts.append((time, snapshot.counts, snapshot.declaredCounts))
   }
 
-  /// Advances the fork that predicts how gossip will spread. Each call takes a few milliseconds.
-  /// Returns false if there is nothing to do.
-  public mutating func advance(_ simulation: Simulation, earlier: (Instant) -> Fork) -> Bool {
-    guard simulation.storageNodes.count >= GossipSnapshot.minNodes else { return false }
+  /// When the fork is to be sampled next. Nil if it is no longer needed.
+  ///
+  /// - Parameter fork: Starts a new fork at or before a time, and returns its start, if it can.
+  public mutating func nextSample(in simulation: Simulation, fork: (Instant) -> Instant?)
+    -> Instant?
+  {
+    guard simulation.storageNodes.count >= GossipSnapshot.minNodes else { return nil }
     refresh(simulation)
-    if let due {
-      // Fork the run from an earlier checkpoint, which is already in memory, to predict how the
-      // gossip spreads.
-      fork = simulation.hasRoom(forForks: 1) ? earlier(due) : nil
-      (self.due, sampledAt) = (nil, fork?.start.now ?? due)
-    }
-    guard fork != nil else { return false }
-    let next = max(counts.last?.at ?? .zero, sampledAt) + Self.step
-    guard fork!.run(until: next) else { return true }
-    sampledAt = next
-    let then = fork!.simulation
+    if let due = due.take() { sampledAt = fork(due) }
+    return sampledAt.map { max(counts.last?.at ?? .zero, $0) + Self.step }
+  }
+
+  /// Records the fork, which has run until `nextSample`.
+  public mutating func add(prediction then: Simulation) {
+    sampledAt = then.now
     let nodes = then.storageViews
     // The scenario may kill another node in the fork, but the chart stays with this failure.
     if let death = then.activeFaultTimelines.first(where: { $0.number == faults[0] }) {
-      append(GossipSnapshot(then, nodes, about: death), at: next)
+      append(GossipSnapshot(then, nodes, about: death), at: then.now)
     }
-    if isOver(nodes) || counts.count >= Self.maxSamples { fork = nil }
-    return true
+    if isOver(nodes) || counts.count >= Self.maxSamples { sampledAt = nil }
   }
 
   /// Returns the time at which `share` (0 to 1) of the nodes had heard about the failure. `all` is

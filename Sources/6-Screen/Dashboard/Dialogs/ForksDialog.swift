@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
 import Plots
 import Studies
@@ -140,7 +141,7 @@ struct ForksDialog: Dialog {
       let y = first + 1 + index
       canvas.text(0, y, row.name, .text)
       for (figure, end) in zip(row.figures, ends) {
-        canvas.textRight(end, y, figure.text, figure.role.map { Style($0, .bold) } ?? .text)
+        canvas.textRight(end, y, figure.text, figure.color.map { Style($0, .bold) } ?? .text)
       }
       guard let mine = row.figures[0].value, let theirs = row.figures[1].value else { continue }
       let isSame = row.figures[0].text == row.figures[1].text

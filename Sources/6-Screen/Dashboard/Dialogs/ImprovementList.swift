@@ -27,7 +27,7 @@ extension AppState {
     set { self[page: .improve]?[ImprovementResults.self] = newValue ?? ImprovementResults() }
   }
 
-  /// Starts measuring the possible changes for the list of improvements. Returns nil if the cluster
+  /// Prepares the study for the list of improvements. Returns nil if the cluster
   /// is too large to fork. During a lesson's growth stage, the goals and budget of `stage` replace
   /// the scenario's objectives.
   public mutating func studyImprovements(
@@ -45,7 +45,6 @@ extension AppState {
   /// Updates the list with the results measured so far. If the ranking changes, the selection
   /// follows the selected entry, unless the selection is on the first row, where it stays.
   public mutating func update(_ study: ImprovementStudy) {
-    guard improvements?.progress != study.progress || study.progress == 0 else { return }
     let advice = Advice(study)
     if let list = overlays.firstIndex(where: { $0.kind == .improve }), overlays[list].row > 0 {
       let selected = improvements?.rows.dropFirst(overlays[list].row).first

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
 
 /// A dial that crosses two settings. Each cell has as many captions as fit. If the cells don't all fit,
@@ -113,7 +114,7 @@ struct DialGrid {
     }
     let bare = figure.brief == nil ? caption : String(caption.drop { !$0.isNumber })
     return [caption, bare, figure.brief ?? figure.text].map {
-      Phrase($0, Style(figure.role ?? .soft))
+      Phrase($0, Style(figure.color ?? .soft))
     }
   }
 

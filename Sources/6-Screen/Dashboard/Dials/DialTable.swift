@@ -1,4 +1,5 @@
 import CellUI
+import Dials
 import Formatting
 
 /// A dial with a column for each value and a line for each figure. If the columns don't all fit,
@@ -58,7 +59,7 @@ struct DialTable {
       if case .share = rows[row].unit { largest = max(largest, 0.1) }
       let cells = max(1, Int((number / largest * Double(barWidth)).rounded()))
       canvas.hline(
-        end + 1, y, cells, Style(figure?.role ?? .soft, shade: isAtCursor ? 0 : 5), "━")
+        end + 1, y, cells, Style(figure?.color ?? .soft, shade: isAtCursor ? 0 : 5), "━")
     }
   }
 }

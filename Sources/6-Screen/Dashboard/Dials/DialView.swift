@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
 
 /// Draws the open dial: a rule with the tabs, the figures as a table or a grid, and a line of help.
@@ -18,7 +19,7 @@ struct DialView {
     figures =
       scene.hidesFigures
       ? open.dial.values.map { _ in [] }
-      : scene.dialStudy.figures(of: open.dial, in: scene.simulation)
+      : scene.zooms.dial.figures(of: open.dial, in: scene.simulation)
     placeholder =
       scene.hidesFigures ? "?" : DialStudy.canMeasure(open.dial, scene.simulation) ? "…" : "-"
   }
@@ -48,7 +49,7 @@ struct DialView {
         }
     }
     // The caption must find its figures on the screen.
-    let claimed = (dial.trade.gains + dial.trade.costs).map(\.row)
+    let claimed = dial.trade.rows
     let extra =
       telling.last { claimed.contains(rows[$0].name) }
       ?? telling.first { rows[$0].name == Dial.Row.failed.name }
@@ -101,7 +102,7 @@ struct DialView {
   }
 
   private var timing: String? {
-    scene.hidesFigures ? nil : scene.dialStudy.timing(of: open.dial, in: scene.simulation)
+    scene.hidesFigures ? nil : scene.zooms.dial.timing(of: open.dial, in: scene.simulation)
   }
 
   /// The line below the figures, in wordings from the most to the least useful.
@@ -134,7 +135,7 @@ struct DialView {
   func style(_ figure: Figure?, of value: Int) -> Style {
     guard let figure else { return .soft }
     let isAtCursor = value == open.cursor
-    return figure.role.map { Style($0, isAtCursor ? .bold : []) } ?? (isAtCursor ? .strong : .text)
+    return figure.color.map { Style($0, isAtCursor ? .bold : []) } ?? (isAtCursor ? .strong : .text)
   }
 
   /// Declares `frame` as the place of a value, and shades it if the cursor is there. Call this
@@ -152,4 +153,9 @@ struct DialView {
     let first = min(max(0, cursor - count / 2), all - count)
     return first..<first + count
   }
+}
+
+extension Figure {
+  /// The color of a figure that is bad news.
+  var color: CellUI.Role? { role.map { $0 == .failed ? .failed : .stale } }
 }

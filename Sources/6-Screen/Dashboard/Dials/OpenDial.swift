@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 import Lessons
 
 /// Which dial of a zoomed panel is open, and which of its values is previewed.

@@ -1,15 +1,15 @@
 import ClusterSim
+import Dials
 import Formatting
 import Lessons
+import Studies
 
 extension PlainText {
   /// Measures the dial that changes a setting, and describes each value in one line.
-  ///
-  /// - Parameter mayContinue: Is asked between slices of work, and ends the measurement if false.
   public static func dial(
     _ path: String, in simulation: Simulation, product: String? = nil, lesson: LessonRunner?,
-    while mayContinue: () -> Bool
-  ) -> [String] {
+    _ work: Work
+  ) throws -> [String] {
     var state = AppState()
     do { state.dial = try DialSelection(changing: path, in: simulation) } catch {
       return [sentence(error.message)]
@@ -20,8 +20,7 @@ extension PlainText {
     guard DialStudy.canMeasure(dial, simulation) else {
       return ["This run is too large for a what-if."]
     }
-    var study = DialStudy()
-    while mayContinue(), study.advance(dial, in: simulation) != .idle {}
+    let study = try DialStudy(measuring: dial, in: simulation, work)
     let figures = study.figures(of: dial, in: simulation)
     let source = [open.source, study.timing(of: dial, in: simulation), dial.scope].compactMap { $0 }
     let head = [

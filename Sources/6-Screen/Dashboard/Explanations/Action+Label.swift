@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 import Formatting
 
 // Names an action, and the key that triggers it.

@@ -71,7 +71,7 @@ struct CacheText {
 
   private var filling: Phrase? {
     guard scene.simulation.isCacheFilling, !scene.hidesCause, outage == nil else { return nil }
-    let ratio = scene.hidesFigures ? nil : scene.cacheStudy.longRunHitRatio(in: scene.simulation)
+    let ratio = scene.hidesFigures ? nil : scene.zooms.cache.longRunHitRatio(in: scene.simulation)
     let outlook = ratio.map { NumberFormat.percent($0) + " in the long run" } ?? "still filling"
     let soFar = NumberFormat.percent(recent.hitRatio, decimals: 0)
     return .strong("Hit ratio \(soFar) so far; \(outlook).")

@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 import Plots
 
 /// The point at which a run split into two forks.

@@ -42,21 +42,10 @@ extension Scene {
   }
 
   private var incidentLoss: Loss {
-    let before = incidentStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
-    // What is lost after a new setting is not the doing of a fault that had ended by then.
-    let repair = situation.isRepaired ? Situation.lastRepair(simulation) : nil
-    let change = repair.flatMap { end in simulation.pastActions.first { $0.at > end } }
-    return (change?.loss ?? simulation.loss).since(before?.loss ?? Loss())
-  }
-
-  /// An incident is a series of overlapping faults that is still under way, or from which the cluster
-  /// is recovering, so its count doesn't restart at a further fault or a heal. Nil if there is none.
-  private var incidentStart: Instant? {
-    let known = situation.isRepaired ? simulation.lastEndedFault : disruptions.first
-    guard let known else { return nil }
-    return simulation.faults.reversed().reduce(known.at) { start, fault in
-      fault.endedAt ?? now >= start ? min(start, fault.at) : start
-    }
+    situation.isRepaired
+      ? simulation.loss(
+        inIncidentOf: simulation.lastEndedFault, repairedAt: Situation.lastRepair(simulation))
+      : simulation.loss(inIncidentOf: disruptions.first, repairedAt: nil)
   }
 }
 

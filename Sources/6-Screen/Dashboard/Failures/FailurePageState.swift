@@ -61,28 +61,23 @@ extension Simulation {
 }
 
 extension AppState {
-  /// Does a slice of what the page of failures in the dialog `kind` needs next: the single failures,
-  /// the selected row's fix, the assumptions, and then the sequences. Returns false if it needs nothing.
-  public mutating func advance(_ study: inout FailureStudy, for kind: Overlay.Kind) -> Bool {
-    guard var page = self[page: kind] else { return false }
-    let (row, revision) = (page.row, study.revision)
-    let isNew = page[FailurePageState.self].results == nil
-    // The list of all faults needs the titles of the rows, and none of their results.
-    guard isNew || !shows(.faultList) else { return false }
-    let chosen = study.results.rows.dropFirst(row).first
-    // The search for sequences takes seconds, so only a user's own database gets it unasked.
-    let wantsSequences = chosen == nil || study.results.scenario.product != nil
-    let didWork =
-      isNew || study.measure() || chosen.map { study.findFix(for: $0) } == true
-      || study.tryAssumptions() || wantsSequences && study.searchSequences()
-    guard isNew || study.revision != revision else { return didWork }
-    if isNew {
+  public var showsFaultList: Bool { shows(.faultList) }
+
+  /// Fills in the page of failures in the dialog `kind`.
+  public mutating func show(_ study: FailureStudy, in kind: Overlay.Kind) {
+    guard var page = self[page: kind] else { return }
+    if page[FailurePageState.self].results == nil {
       page[FailurePageState.self].baseline = study.origin.departures
       page[FailurePageState.self].start = study.origin.now
     }
+    let row = page.row
     page.row = page[FailurePageState.self].update(study.results, row: row)
     self[page: kind] = page
-    return true
+  }
+
+  /// Nil if the selected row is about sequences of faults.
+  public func selectedFailure(in kind: Overlay.Kind) -> FailureRow? {
+    self[page: kind].flatMap { $0[FailurePageState.self].results?.rows.dropFirst($0.row).first }
   }
 
   /// The state of the uppermost page of failures.

@@ -12,9 +12,9 @@ public struct LearnState: Equatable, Sendable {
   /// The results of the simulations that test the course's claims about system design. Each claim
   /// is tested by comparing several clusters. The outer key is the claim's text, and the inner key
   /// is the cluster's index in the comparison.
-  public var results: [String: [Int: StatementRun.Result]] = [:]
+  public var results: [String: [Int: StatementRun]] = [:]
   /// For each lesson ID, the request outcomes in the lesson's cluster before the learner acts.
-  var lessonPreviews: [String: LessonPreview] = [:]
+  public var lessonPreviews: [String: LessonPreview] = [:]
   /// The system design claims to show, in order. The user presses Enter to move to the next one.
   public var playlist: [Statement] = []
   /// The ID of the lesson to start after the last page of `playlist`.
@@ -55,7 +55,7 @@ extension LearnState {
       .max { $0 == .unmeasured && $1 != .unmeasured }
   }
 
-  func result(_ statement: Statement, _ side: Int) -> StatementRun.Result? {
+  func result(_ statement: Statement, _ side: Int) -> StatementRun? {
     results[statement.sentence]?[side]
   }
 

@@ -1,6 +1,8 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
+import Lessons
 import Plots
 import ScenarioFiles
 

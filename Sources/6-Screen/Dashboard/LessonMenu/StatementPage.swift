@@ -220,7 +220,7 @@ extension StatementPage {
   }
 
   private func drawChart(
-    _ trial: Statement.Trial, _ result: StatementRun.Result, _ top: Double, _ part: inout Canvas
+    _ trial: Statement.Trial, _ result: StatementRun, _ top: Double, _ part: inout Canvas
   ) {
     guard top > 0, !result.series.isEmpty else { return }
     func slice(_ column: Int) -> Int { column * result.series.count / max(1, part.width) }

@@ -14,7 +14,9 @@ struct QuorumBand {
 
   init(_ scene: Scene, _ frames: Frames) {
     (self.scene, self.frames) = (scene, frames)
-    guard scene.settings.storage.engine == .leaderless, !scene.quorumStudy.hasFailed else { return }
+    guard scene.settings.storage.engine == .leaderless, !scene.zooms.quorum.hasFailed else {
+      return
+    }
     let picture = QuorumPicture(scene, progress: scene.quorumPlayback.progress)
     if picture.fits(frames) { self.picture = picture }
   }

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import MessageDiagrams
 
 /// The keys that change the quorum in a sandbox.

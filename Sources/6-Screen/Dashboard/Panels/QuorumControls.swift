@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
 
 /// Draws N, R and W, each as a row of squares, one per replica.

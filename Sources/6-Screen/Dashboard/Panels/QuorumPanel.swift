@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
 
 /// Says for each location whether the followed key can be read and written. In a lesson, it

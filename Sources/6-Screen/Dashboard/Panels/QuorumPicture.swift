@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 import Formatting
 
 /// Draws one write of the followed key above its replicas, and a read below them. A band spans the
@@ -24,7 +25,7 @@ struct QuorumPicture: ReplicationPicture {
     let isByHand =
       (simulation.isQuiet || simulation.isHoldingMessages) && scene.dial?.previewed == nil
     let own = isByHand ? simulation.lastWriteAndRead(ofKey: key) : nil
-    study = scene.quorumStudy.result.flatMap { result in
+    study = scene.zooms.quorum.result.flatMap { result in
       let isOfThisCluster = [result.usual, result.telling].allSatisfy {
         $0.nodes.allSatisfy { scene.index(of: $0.id) != nil }
       }

@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 
 /// Plays the messages of the map's write and read once, whenever their outcome has changed.
 struct QuorumPlayback {

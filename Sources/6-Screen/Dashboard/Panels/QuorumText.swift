@@ -128,20 +128,3 @@ struct QuorumText {
 extension OperationTrace {
   var hasFailed: Bool { outcome == .fail || outcome == .info }
 }
-
-extension WriteAndRead {
-  var requests: [OperationTrace] { [write] + (read.map { [$0] } ?? []) }
-
-  /// How many nodes were there for one of the two requests.
-  func replies(to request: OperationTrace) -> Int {
-    nodes.count { $0.part(in: request).isInQuorum }
-  }
-}
-
-extension WriteAndRead.Node {
-  func part(in request: OperationTrace) -> WriteAndRead.Part { request.isRead ? read : write }
-}
-
-extension WriteAndRead.Part {
-  var isInQuorum: Bool { self == .counted || self == .usable }
-}

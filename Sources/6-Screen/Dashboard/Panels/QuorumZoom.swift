@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 
 /// The zoomed quorum panel. Its picture shows how the storage engine replicates the followed key.
 enum QuorumZoom {

@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 import Products
 import ScenarioFiles
 

@@ -1,4 +1,5 @@
 import ClusterSim
+import Dials
 import Plots
 
 extension Scene {

@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Dials
 
 /// What the user has opened, selected and typed in one cluster, lesson or figure.
 public struct AppState: Equatable, Sendable {
@@ -56,26 +57,6 @@ struct PressedKey: Equatable, Sendable {
   let action: Action
   let at: Instant
   let key: String
-}
-
-/// One of the three quorum settings: N, R or W.
-public enum QuorumField: Int, CaseIterable, Sendable {
-  case n, r, w
-
-  /// The path of this field's setting, such as `storage.r`.
-  public var path: String { "storage.\(self)" }
-
-  func value(in storage: Settings.Storage) -> Int {
-    switch self {
-    case .n: storage.n
-    case .r: storage.r
-    case .w: storage.w
-    }
-  }
-
-  func level(in storage: Settings.Storage) -> Settings.Level {
-    self == .n ? .count : self == .r ? storage.readLevel : storage.writeLevel
-  }
 }
 
 /// A status message for the user. It is shown until the next key press.

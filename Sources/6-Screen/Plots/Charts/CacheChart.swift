@@ -1,11 +1,6 @@
 import CellUI
 import ClusterSim
 
-extension Simulation {
-  /// The number of the time slice that the run is in.
-  public var currentSlice: Int { Int(now.nanoseconds / OutcomeRecord.slice.nanoseconds) }
-}
-
 /// A stacked chart of reads per second. Those that reach the database stand on the axis, because
 /// they are its load. Above them are coalesced misses, stale hits and fresh hits.
 ///

@@ -4,6 +4,7 @@ import Database
 import FileFormats
 import Formatting
 import Platform
+import Studies
 
 /// Implements `clustertop database durability`.
 struct DurabilityTable {
@@ -31,7 +32,7 @@ struct DurabilityTable {
     }
     let (trials, failures, count) = (rows, failures, rows.count * failures)
     var done = 0
-    try WorkerPool.run("simulating power failures", count: count) { job in
+    try Work.run("simulating power failures", count: count) { job, _ in
       let row = trials[job / failures]
       return row.trial.failOnce(row.failure, seed: 1 + job % failures)
     } each: { outcome, _ in

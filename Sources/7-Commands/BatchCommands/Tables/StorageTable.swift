@@ -3,6 +3,7 @@ import Database
 import FileFormats
 import Formatting
 import Platform
+import Studies
 
 /// Implements `clustertop database storage`, which prints several small tables whose rows are
 /// measured in parallel.
@@ -87,7 +88,7 @@ struct StorageTable {
     StopSignal.watch()
     let all = sections.flatMap(\.rows)
     var results: [[JSONValue]] = []
-    try WorkerPool.run("measuring", count: all.count) { job throws(Failure) in
+    try Work.run("measuring", count: all.count) { job, _ in
       do { return try all[job]() } catch { throw Failure("database error: \(error)") }
     } each: { row, _ in
       results.append(row)

@@ -6,6 +6,7 @@ import Lessons
 import Reports
 import ScenarioFiles
 import Sessions
+import Studies
 import TextSearch
 
 extension Command {
@@ -56,22 +57,22 @@ struct MeasuredStatement: Sendable {
   static func each(
     _ statements: [Statement], _ body: (MeasuredStatement) throws(Failure) -> Void
   ) throws(Failure) {
-    try WorkerPool.run("statements", count: statements.count) {
-      MeasuredStatement(statements[$0])
-    } each: { measured, bar throws(Failure) in
+    try Work.run("statements", count: statements.count) {
+      MeasuredStatement(statements[$0], $1)
+    } each: { measured, bar in
       bar.clear()
       try body(measured)
     }
   }
 
-  init(_ statement: Statement) {
+  init(_ statement: Statement, _ work: Work) {
     self.statement = statement
     guard let trial = statement.trial else {
       (values, tradeoffs, holds) = ([], [], nil)
       return
     }
     let results = [0, trial.sides.count - 1].map { side in
-      try? StatementRun.result(trial, side: side, seed: LessonProof.seeds[0])
+      try? StatementRun(trial, side: side, seed: LessonProof.seeds[0], work)
     }
     values = results.map { $0?.value }
     tradeoffs = results.map { $0?.secondary }

@@ -3,6 +3,7 @@ import CommandSupport
 import Lessons
 import ScenarioFiles
 import Sessions
+import Studies
 import TextSearch
 
 extension Option {
@@ -72,11 +73,11 @@ extension Command {
         scenarios.flatMap(draws), statements.filter { $0.trial != nil && timings == nil }
       )
       var allHold = true
-      try WorkerPool.run("lessons", count: jobs.count + proved.count) {
+      try Work.run("lessons", count: jobs.count + proved.count) {
         $0 < jobs.count
           ? report(jobs[$0], timings: timings, showsAnswers: showsAnswers)
-          : report(proved[$0 - jobs.count])
-      } each: { report, bar throws(Failure) in
+          : try report(proved[$0 - jobs.count], $1)
+      } each: { report, bar in
         bar.clear()
         allHold = allHold && report.holds
         try Descriptor.print(report.text)
@@ -137,10 +138,10 @@ extension Command {
     return Catalog.review.first { ReviewSearch(name).isName([$0.names]) }
   }
 
-  private static func report(_ statement: Statement) -> Report {
+  private static func report(_ statement: Statement, _ work: Work) throws -> Report {
     let name = statement.sentence
     do {
-      guard let trial = statement.trial, let proof = try StatementProof(statement) else {
+      guard let trial = statement.trial, let proof = try StatementProof(statement, work) else {
         return (true, "")
       }
       var text =
@@ -152,7 +153,9 @@ extension Command {
           + "or declare them all: `varies: [\(names)]`\n"
       }
       return (proof.holds, text)
-    } catch { return (false, "\(name): DOES NOT HOLD\n  FAIL \(error.message)\n") }
+    } catch let error as ActionError {
+      return (false, "\(name): DOES NOT HOLD\n  FAIL \(error.message)\n")
+    }
   }
 
   /// Formats a lesson's result, one line per step.

@@ -75,7 +75,8 @@ package final class DashboardSession: Session {
       }
       if let number = terminal.pendingSignal { return 128 + number }
       guard exitCode == nil else { break }
-      workspace.drawCache.play(at: state.profile.showsMotion && !isTimeStopped ? Clock.wall : nil)
+      workspace.drawCache.play(
+        workspace.zooms, at: state.profile.showsMotion && !isTimeStopped ? Clock.wall : nil)
       draw()
     }
     return exitCode ?? ExitCode.success
@@ -90,10 +91,12 @@ package final class DashboardSession: Session {
     if isBusy { return terminal.readKey(milliseconds: 0) }
     let start = Clock.wall
     var hasWorked = false
-    while isTimeStopped || scheduler.pausesRun || !frames.isDue(at: Clock.wall), doBackgroundWork()
+    while isTimeStopped || scheduler.pausesRun || !frames.isDue(at: Clock.wall),
+      case let progress = advanceJobs(), progress != .idle
     {
       hasWorked = true
-      if let key = terminal.readKey(milliseconds: 0) { return key }
+      let wait = progress == .waiting ? Self.studyPoll : 0
+      if let key = terminal.readKey(milliseconds: wait) { return key }
       if terminal.pendingSignal != nil || Clock.wall - start > FrameClock.interval { break }
     }
     // If background simulations made progress, return without waiting for a key, so that the screen
@@ -110,6 +113,9 @@ package final class DashboardSession: Session {
     isWaiting = Clock.wall - lastKey > Int64(Self.hintDelay) * 1_000_000
     return terminal.readKey(milliseconds: frames.milliseconds(at: Clock.wall))
   }
+
+  /// The milliseconds between two looks at a study on other threads.
+  private static let studyPoll = 10
 
   /// The idle time in milliseconds after which a lesson offers a hint.
   private static let hintDelay = 25_000
@@ -187,6 +193,7 @@ package final class DashboardSession: Session {
       _ = try? PastedCluster.readOnce(text)
       done.isSet.store(true, ordering: .releasing)
     }
+    guard let thread else { return true }
     while !done.isSet.load(ordering: .acquiring) {
       if !isTimeStopped, !isBusy, !scheduler.pausesRun, frames.isDue(at: Clock.wall) { runFrame() }
       say(.note, "Reading the paste; Esc stops.")
@@ -308,7 +315,7 @@ package final class DashboardSession: Session {
         timeline.simulation, state, status: status, lesson: activeLesson?.runner,
         counterfactuals: timeline.counterfactuals, whatIfs: timeline.whatIfStudy.whatIfs,
         writes: workspace.replay?.comparison, objectives: timeline.objectives,
-        cache: workspace.drawCache)
+        zooms: workspace.zooms, cache: workspace.drawCache)
       Screen.draw(scene, lessons: menu.entries(progress), &canvas)
     }
     terminal.present(canvas)

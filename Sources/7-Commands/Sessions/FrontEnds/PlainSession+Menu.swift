@@ -7,6 +7,7 @@ import Lessons
 import Platform
 import Products
 import ScenarioFiles
+import Studies
 
 // Handles actions that are typed in full or chosen from numbered lists.
 extension PlainSession {
@@ -233,12 +234,11 @@ extension PlainSession {
       if let step = activeLesson?.runner.step, step.cluster != nil || step.design != nil {
         printedEventCount = 0
       }
-      if activeLesson?.runner.stage == .done, var neighbors = activeLesson?.neighbors {
-        while StopSignal.pending == nil, neighbors.advance() {}
-        try printLines(PlainText.losers(neighbors.losers))
+      if activeLesson?.runner.stage == .done, let neighbors = activeLesson?.neighbors {
+        try printLines(PlainText.losers(Work.untilStopped { try neighbors.losers($0) }))
       }
       if var study = activeLesson?.weakestPointStudy {
-        while StopSignal.pending == nil, study.advance() {}
+        try Work.untilStopped { try study.measure($0) }
         try printLines(PlainText.grownSystem(timeline.simulation, risks: study.risks))
       }
     }

@@ -100,10 +100,10 @@ package final class PlainSession: Session {
     case .faults: try openFaults()
     case .settings: try printLines(Self.settings(rest, timeline.simulation.settings))
     case .dial:
-      let lines = PlainText.dial(
-        rest, in: timeline.simulation, product: timeline.product, lesson: activeLesson?.runner
-      ) {
-        StopSignal.pending == nil
+      let lines = try Work.untilStopped {
+        try PlainText.dial(
+          rest, in: timeline.simulation, product: timeline.product, lesson: activeLesson?.runner, $0
+        )
       }
       try printLines(lines.map(Sanitized.line))
     case .lessons: try openLessons()

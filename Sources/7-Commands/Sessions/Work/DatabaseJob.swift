@@ -1,20 +1,16 @@
 import Dashboard
-import Platform
+import Formatting
 import Products
+import Studies
 import Synchronization
 
-/// Measures the table of databases while a page shows it. The runs don't depend on the session, so each
-/// gets a thread, and a process measures it only once.
+/// Measures the table of databases while a page shows it. The runs don't depend on the session, so a
+/// process measures each only once.
 struct DatabaseJob: BackgroundJob {
-  private struct Runs {
-    var begun: Set<DatabaseComparison.Run> = []
-    var unfinished = 0
-    var results: [DatabaseComparison.Run: DatabaseComparison.Result] = [:]
-  }
+  private typealias Results = [DatabaseComparison.Run: DatabaseComparison.Result?]
 
-  private static let runs = Mutex(Runs())
-  private let cores = SystemThread.cores
-  private var endedRuns = 0
+  private static let known = Mutex(Results())
+  private var results = Measurement<Results>()
 
   static func owner(in state: AppState) -> PageID? {
     (state[page: .open] ?? state[page: .lessonEnd])?.id
@@ -28,30 +24,24 @@ struct DatabaseJob: BackgroundJob {
   }
 
   mutating func advance(_ session: Session) -> JobProgress {
-    if Self.runs.withLock({ $0.unfinished < cores }) {
-      let scene = Scene(
-        session.timeline.simulation, session.state, status: session.status,
-        lesson: session.activeLesson?.runner)
-      scene.wantedDatabaseRuns.forEach(beginIfCoreIsFree)
+    let wanted = Scene(
+      session.timeline.simulation, session.state, status: session.status,
+      lesson: session.activeLesson?.runner
+    ).wantedDatabaseRuns
+    results.ask(wanted) { work, show in
+      let known = Self.known.withLock { $0 }
+      show(known)
+      try work.forEach(wanted.uniqued.filter { known[$0] == nil }) { run, work in
+        let result = try DatabaseComparison.measure(run, work)
+        Self.known.withLock { $0[run] = .some(result) }
+      } each: { _, _ in
+        show(Self.known.withLock { $0 })
+      }
     }
-    let runs = Self.runs.withLock { $0 }
-    // A run that has ended frees a core, even if it had no result.
-    let ended = runs.begun.count - runs.unfinished
-    let isNew = ended != endedRuns
-    (endedRuns, session.databaseResults) = (ended, runs.results)
-    // This slice leaves the cores to the runs.
-    if runs.unfinished > 0 { Clock.sleep(milliseconds: 2) }
-    return runs.unfinished > 0 || isNew ? .worked : .idle
-  }
-
-  private func beginIfCoreIsFree(_ run: DatabaseComparison.Run) {
-    Self.runs.withLock { runs in
-      guard runs.unfinished < cores, runs.begun.insert(run).inserted else { return }
-      runs.unfinished += 1
-      SystemThread {
-        let result = DatabaseComparison.measure(run)
-        Self.runs.withLock { ($0.results[run], $0.unfinished) = (result, $0.unfinished - 1) }
-      }.detach()
+    let progress = results.update()
+    if let found = results.answer, progress == .found {
+      session.databaseResults = found.compactMapValues { $0 }
     }
+    return JobProgress(progress)
   }
 }

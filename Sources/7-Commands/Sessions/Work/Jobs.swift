@@ -1,6 +1,8 @@
 import ClusterSim
 import Dashboard
+import Dials
 import ScenarioFiles
+import Studies
 
 /// Keeps the measurements behind the panels up to date: what each action cost, the what-if
 /// runs, the open zoom and the spread of gossip. They live in the workspace, so they survive a
@@ -12,26 +14,44 @@ struct RunAnalysisJob: BackgroundJob {
 
   func advance(_ session: Session) -> JobProgress {
     let hasWhatIfs = session.activeLesson?.runner.stage ?? .done == .done
+    let (workspace, cache) = (session.workspace, session.workspace.drawCache)
     // A zoom comes first, because it hides the panels that show the rest.
-    let isZoomWork = session.workspace.drawCache.advanceZoom(
+    let questions = cache.zoomQuestions(
       session.timeline.simulation, session.state, lesson: session.activeLesson?.runner,
       product: session.timeline.product, screen: (session as? DashboardSession)?.terminal.size)
-    return isZoomWork
-      || Self.advance(
-        &session.workspace.timeline, session.workspace.drawCache, session.workspace.state,
-        hasWhatIfs: hasWhatIfs)
-      ? .worked : .idle
+    var progress = workspace.zooms.update(questions, in: session.timeline.simulation)
+    if progress == .idle,
+      workspace.timeline.advanceCounterfactuals()
+        || hasWhatIfs && workspace.advanceWhatIfs() || workspace.advanceGossipFork()
+    {
+      progress = .found
+    }
+    if progress == .found { cache.forksAdvanced() }
+    return JobProgress(progress)
+  }
+}
+
+extension Workspace {
+  fileprivate func advanceWhatIfs() -> Bool {
+    let isWatched = state.top?.kind == .why
+    return timeline.advanceWhatIfs(isWatched: isWatched)
   }
 
-  private static func advance(
-    _ timeline: inout Timeline, _ cache: DrawCache, _ state: AppState, hasWhatIfs: Bool
-  ) -> Bool {
-    let hasWorked =
-      timeline.advanceCounterfactuals()
-      || hasWhatIfs && timeline.advanceWhatIfs(isWatched: state.top?.kind == .why)
-      || cache.gossipSpread.advance(timeline.simulation) { timeline.fork(before: $0) }
-    if hasWorked { cache.forksAdvanced() }
-    return hasWorked
+  /// Returns false if there is nothing to do.
+  fileprivate func advanceGossipFork() -> Bool {
+    let next = drawCache.gossipSpread.nextSample(in: timeline.simulation) { time in
+      // An earlier checkpoint is already in memory.
+      gossipFork = timeline.simulation.hasRoom(forForks: 1) ? timeline.fork(before: time) : nil
+      return gossipFork?.start.now
+    }
+    guard let next else {
+      gossipFork = nil
+      return false
+    }
+    if gossipFork!.run(until: next) {
+      drawCache.gossipSpread.add(prediction: gossipFork!.simulation)
+    }
+    return true
   }
 }
 
@@ -45,11 +65,11 @@ struct WriteComparisonJob: BackgroundJob {
     let workspace = session.workspace
     guard !workspace.hasUnfinishedLesson,
       workspace.replay != nil
-        || workspace.timeline.comparedPartition != nil && workspace.timeline.simulation.canFork,
-      workspace.advanceReplay() || workspace.replay?.measurePrice() == true
+        || workspace.timeline.comparedPartition != nil && workspace.timeline.simulation.canFork
     else { return .idle }
-    workspace.drawCache.forksAdvanced()
-    return .worked
+    let progress = workspace.advanceReplay() ? .found : workspace.replay?.updatePrice() ?? .idle
+    if progress == .found { workspace.drawCache.forksAdvanced() }
+    return JobProgress(progress)
   }
 }
 

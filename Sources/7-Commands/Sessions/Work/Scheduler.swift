@@ -1,7 +1,10 @@
 import Dashboard
+import Platform
+import Studies
 
-/// Work that takes longer than a frame. The main loop runs it in slices and polls the keyboard
-/// between them. A job publishes its results by writing them to the session.
+/// Work that takes longer than a frame. The main loop calls it whenever no key is waiting. It does a
+/// slice of work that follows the live run, or looks after a `Measurement`, and writes its results to the
+/// session.
 ///
 /// A command that the user must wait for puts its job in `Workspace.awaitedJob`. The run stands
 /// still until that job has finished or Esc has stopped it.
@@ -19,8 +22,8 @@ extension Job {
 /// A job that nobody waits for. It belongs to a page: it starts when the page opens, writes its
 /// results to the page's `PageState`, and is dropped when the page closes.
 ///
-/// It runs in slices of about a millisecond, and only while no key waits and no frame is due. It
-/// asks `hasRoom(forForks:)` before it forks.
+/// It is called only while no key waits, no frame is due, and no more urgent job is busy. It asks
+/// `hasRoom(forForks:)` before it forks.
 protocol BackgroundJob: Job {
   /// The page that the job should work for now, or nil if none shows its results.
   static func owner(in state: AppState) -> PageID?
@@ -38,10 +41,16 @@ extension BackgroundJob {
 
 enum JobProgress {
   case worked
+  /// A study of the job is under way on other threads, and has no news.
+  case waiting
   /// The job has nothing to do now, but may have later.
   case idle
   /// The job is dropped, and doesn't start again for the same page.
   case finished
+
+  init(_ progress: StudyProgress) {
+    self = progress == .found ? .worked : progress == .waiting ? .waiting : .idle
+  }
 }
 
 /// The state of all background jobs. The main loop runs a slice of one job whenever no key press is
@@ -120,28 +129,37 @@ extension Session {
     job.status(self).map { Message(.note, "\($0). Press Esc to stop.") }
   }
 
-  /// Runs one slice of the most urgent job. Returns false if no job has anything to do.
-  func doBackgroundWork() -> Bool {
+  /// Calls the most urgent job that has anything to do. Never returns `finished`.
+  func advanceJobs() -> JobProgress {
     workspace.dropStaleMeasurements()
     for job in Scheduler.jobs {
-      guard let page = job.owner(in: state), advance(job, for: page) else { continue }
+      guard let page = job.owner(in: state), case let progress = advance(job, for: page),
+        progress != .idle
+      else { continue }
       scheduler.pausesRun = job.pausesRun
-      return true
+      return progress
     }
     scheduler.pausesRun = false
-    return false
+    return .idle
   }
 
-  /// Returns whether the job did anything that may change the screen.
-  private func advance(_ type: any BackgroundJob.Type, for page: PageID) -> Bool {
+  /// The same for a front end that has no keys to wait for. Returns false once all jobs are idle.
+  func doBackgroundWork() -> Bool {
+    let progress = advanceJobs()
+    if progress == .waiting { Clock.sleep(milliseconds: 2) }
+    return progress != .idle
+  }
+
+  private func advance(_ type: any BackgroundJob.Type, for page: PageID) -> JobProgress {
     guard scheduler.hasStarted(type, for: page) else {
       let job = type.init(self)
       scheduler.keep(job, as: type, for: page)
-      return true
+      return .worked
     }
-    guard var job = scheduler.take(type, for: page) else { return false }
+    guard var job = scheduler.take(type, for: page) else { return .idle }
     let progress = job.advance(self)
-    if progress != .finished { scheduler.keep(job, as: type, for: page) }
-    return progress != .idle
+    guard progress != .finished else { return .worked }
+    scheduler.keep(job, as: type, for: page)
+    return progress
   }
 }

@@ -5,7 +5,7 @@ import Containers
 /// whole TTLs after the first.
 ///
 /// It assumes that every request succeeds, and that a miss keeps taking as long as it has so far.
-public struct CacheForecast {
+public struct CacheForecast: Sendable {
   public struct Figures: Equatable, Sendable {
     public let hitRatio: Double
     /// The share of reads that are stale because a write left the cache alone. Replicas and races
@@ -24,7 +24,7 @@ public struct CacheForecast {
   /// A forecast counts up to `preferredTTLs`, as far as they fit into this many requests.
   private static let preferredRequests = 1_000_000.0
   private static let preferredTTLs = 12.0
-  /// The requests of one `advance`, which take about a millisecond.
+  /// The requests between two reports of progress, which take about a millisecond.
   private static let slice = 5000
   /// The mean time between requests. A clock in these ticks can't overflow at any request rate.
   private static let ticksPerRequest = 65536.0
@@ -110,9 +110,19 @@ public struct CacheForecast {
     return (miss - (hit ?? 0)) / 1000
   }
 
-  /// Nil until the forecast is complete.
-  public var figures: Figures? {
-    guard now >= counted.upperBound else { return nil }
+  /// Plays the requests.
+  ///
+  /// - Parameter progress: Gets the share that has been played, and ends the forecast by throwing.
+  public func figures(progress: (Double) throws -> Void = { _ in }) rethrows -> Figures {
+    var forecast = self
+    while forecast.now < forecast.counted.upperBound {
+      forecast.playSlice()
+      try progress(min(1, Double(forecast.now) / Double(forecast.counted.upperBound)))
+    }
+    return forecast.totals
+  }
+
+  private var totals: Figures {
     let seconds = Double(counted.count) / Self.ticksPerRequest / workload.totalRate
     return Figures(
       hitRatio: Double(counts.hits) / Double(max(1, counts.reads)),
@@ -123,11 +133,7 @@ public struct CacheForecast {
       objects: servers.reduce(0) { $0 + $1.store.count })
   }
 
-  /// The share of the requests that have been played.
-  public var progress: Double { min(1, Double(now) / Double(counted.upperBound)) }
-
-  /// Works for about a millisecond.
-  public mutating func advance() {
+  private mutating func playSlice() {
     // Random gaps are slow to draw, and matter only if a TTL spans few requests.
     let hasRandomGaps = Double(ttl) < 1000 * Self.ticksPerRequest
     for _ in 0..<Self.slice where now < counted.upperBound {

@@ -23,11 +23,9 @@ public struct Counterfactuals {
     var pending: [(at: Instant, sum: Tally.Sum, loss: Loss, doomed: Int, isFinal: Bool)] = []
     /// Whether the cost can't change any more.
     var isFinal = false
-    /// For how long after `end` losses still count as the action's. Some come to light only just after
-    /// a server has restarted or a partition has healed.
-    var lossDelay = SimDuration.seconds(2)
+    var lossWindow = LossWindow()
 
-    func countsLosses(at time: Instant) -> Bool { time - (end ?? time) <= lossDelay }
+    func countsLosses(at time: Instant) -> Bool { lossWindow.includes(time, after: end) }
 
     /// Whether the period is over, and none of its requests is still waiting in this tally's run.
     func isClosed(_ tally: Tally) -> Bool {
@@ -157,7 +155,7 @@ public struct Counterfactuals {
       let isLater = !action.isOperation && !isRepeat && entries[index].cost.at < now
       guard isLater, entries[index].end == nil else { continue }
       entries[index].end = now
-      if isFault || action.isSetting { entries[index].lossDelay = .zero }
+      if isFault || action.isSetting { entries[index].lossWindow.closeWithPeriod() }
     }
     if action.endsFault || action.isOperation || isRepeat {
       oppositeCAPFork?.schedule(repeated, at: now)
@@ -202,9 +200,7 @@ public struct Counterfactuals {
         !$0.isActive && $0.endedAt == entry.end && $0.recovered == nil
       }
       && entry.countsLosses(at: simulation.now)
-    if isConverging {
-      entry.lossDelay = max(entry.lossDelay, simulation.now - entry.end! + .seconds(1))
-    }
+    if isConverging { entry.lossWindow.keepOpen(at: simulation.now, after: entry.end!) }
     let sum = entry.actualTally.sum(until: entry.end, in: simulation)
     if entry.pending.count > 1,
       entry.countsLosses(at: entry.pending.last!.at) == entry.countsLosses(at: simulation.now)

@@ -31,7 +31,7 @@ extension Fork {
   public var recoveryTime: SimDuration? { settlement.recoveryTime }
 
   /// What each location's clients have met so far. It is the norm for the forks that add a failure.
-  public struct Norm {
+  public struct Norm: Sendable {
     fileprivate var locations: [DisruptionRecord.Slice] = []
 
     public init() {}
@@ -55,13 +55,33 @@ extension Fork {
     return clients
   }
 
-  /// Runs for at most a second. Once the cluster has settled or is known to stay down, sets
-  /// `settlement` and returns true.
+  /// Runs until the cluster has settled or is known to stay down, and sets `settlement`.
   ///
-  /// - Parameter norm: That of a fork without this one's actions.
-  public mutating func settle(norm: Norm = Norm(), events: Int = Fork.slice) -> Bool {
-    // The last call may have stopped between two events of one instant, before stalls were counted.
-    guard run(until: simulation.now, events: events) else { return false }
+  /// - Parameters:
+  ///   - norm: That of a fork without this one's actions.
+  ///   - between: Is called after each slice of events, and at least once in a simulated second.
+  public mutating func settle(
+    norm: Norm = Norm(), between: (Simulation) throws -> Void = { _ in }
+  ) rethrows {
+    // Recovery is checked only at whole seconds, because the check is expensive.
+    var elapsed = SimDuration.seconds((simulation.now - start.now).seconds.rounded(.up))
+    while true {
+      while !run(until: start.now + elapsed) { try between(simulation) }
+      try between(simulation)
+      let slices = disruptions
+      let found = slices.indices.map {
+        Self.disruption(in: slices[$0], beyond: norm.locations.dropFirst($0).first ?? .init())
+      }
+      if isSettled(after: elapsed, disruptedUntil: found.map(\.end).max()!) {
+        conclude(slices, found.map(\.end), after: elapsed)
+        settlement.hasLongerWaits = found.contains(where: \.hasLongerWaits)
+        return
+      }
+      elapsed += .seconds(1)
+    }
+  }
+
+  private func isSettled(after elapsed: SimDuration, disruptedUntil end: SimDuration) -> Bool {
     let settings = start.settings
     // A fault may not affect clients until a failure detector notices it. So if this fork added a
     // detectable fault, keep simulating until all timeouts have had time to expire.
@@ -70,26 +90,9 @@ extension Fork {
         && ($0.isDetectable
           || !settings.actsOnGossip && $0.timeline.action.record.group == .network)
     }
-    let elapsed = SimDuration.seconds((simulation.now - start.now).seconds.rounded(.down))
-    // Check for recovery only at whole seconds, because the check is expensive.
-    if start.now + elapsed == simulation.now || simulation.state.isOverloaded {
-      let slices = disruptions
-      let found = slices.indices.map {
-        Self.disruption(in: slices[$0], beyond: norm.locations.dropFirst($0).first ?? .init())
-      }
-      let ends = found.map(\.end)
-      let isQuiet = elapsed >= ends.max()! + Self.quietTime
-      let lastAction = max(start.now, simulation.pastActions.last?.at ?? .zero) - start.now
-      if ends.max()! > lastAction + settings.settleLimit || simulation.state.isOverloaded
-        || isQuiet && (!startsTimers || elapsed >= settings.reactionTime)
-      {
-        conclude(slices, ends, after: elapsed)
-        settlement.hasLongerWaits = found.contains(where: \.hasLongerWaits)
-        return true
-      }
-    }
-    _ = run(until: start.now + elapsed + .seconds(1), events: events)
-    return false
+    let lastAction = max(start.now, simulation.pastActions.last?.at ?? .zero) - start.now
+    return end > lastAction + settings.settleLimit || simulation.state.isOverloaded
+      || elapsed >= end + Self.quietTime && (!startsTimers || elapsed >= settings.reactionTime)
   }
 
   private static func disruption(

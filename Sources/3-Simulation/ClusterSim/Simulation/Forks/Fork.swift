@@ -1,12 +1,12 @@
 import Consistency
 
 /// A copy of a cluster that runs on its own, to answer a what-if question. It runs in slices, so
-/// that the caller can handle input in between:
+/// that the caller can handle input or give up in between:
 ///
 ///     var fork = try Fork(simulation, applying: [.kill(host: "n3")])
 ///     while !fork.run(until: simulation.now + .seconds(20)) { /* handle input */ }
 ///     fork.outcome
-public struct Fork {
+public struct Fork: Sendable {
   /// The number of events in one slice of background work, which takes about a millisecond.
   public static let slice = 2000
 
@@ -15,8 +15,7 @@ public struct Fork {
   public private(set) var start: Simulation
   private var steps: [(at: Instant, action: RepeatedAction)] = []
   private var appliedSteps = 0
-  /// Whether and when the clients recovered from the failure. This value is valid only after
-  /// `settle` has returned true.
+  /// Whether and when the clients recovered from the failure. `settle` finds that out.
   public internal(set) var settlement = Settlement()
 
   /// - Parameters:

@@ -1,25 +1,26 @@
-import CellUI
 import ClusterSim
 import Formatting
 
 /// One measurement on a dial.
-struct Figure: Equatable {
-  var text: String
+public struct Figure: Equatable, Sendable {
+  /// The two kinds of bad news.
+  public enum Role: Sendable { case failed, stale }
+
+  public var text: String
   /// The number behind the text, or the mean of its draws. A large screen draws it as a bar.
-  var value: Double?
+  public var value: Double?
   /// Orders a figure that has no number among the others of its row.
-  var rank: Double?
+  public var rank: Double?
   /// A shorter text, for a grid's title, or for when it has to say in how many draws it happened.
-  let brief: String?
-  /// The color of a figure that is bad news.
-  var role: Role?
+  public let brief: String?
+  public var role: Role?
   /// The figure in words that need no label, for the cell of a grid. A grid omits a figure that has
   /// no caption.
-  var caption: String?
+  public var caption: String?
   /// A line that explains the figure, which is shown while the cursor is on its value.
-  var remark: String?
+  public var remark: String?
   /// Why the caption is not what its cell's titles suggest. A grid marks the caption with a star.
-  var footnote: String?
+  public var footnote: String?
 
   /// The rank of a figure that is worse than any number, such as a failover that doesn't happen.
   static let worstRank = 1e12
@@ -33,26 +34,26 @@ struct Figure: Equatable {
   }
 
   /// What the figure is compared by. Nil if it can't be.
-  var score: Double? { rank ?? value }
+  public var score: Double? { rank ?? value }
 
-  static let unknown = Figure("-")
+  public static let unknown = Figure("-")
 
-  static func duration(seconds: Double?, role: Role? = nil) -> Figure {
+  public static func duration(seconds: Double?, role: Role? = nil) -> Figure {
     Figure(NumberFormat.duration(seconds: seconds), value: seconds, role: role)
   }
 
-  static func percent(_ share: Double?, role: Role? = nil) -> Figure {
+  public static func percent(_ share: Double?, role: Role? = nil) -> Figure {
     Figure(NumberFormat.percent(share), value: share, role: role)
   }
 
-  static func count(_ count: Int, role: Role? = nil) -> Figure {
+  public static func count(_ count: Int, role: Role? = nil) -> Figure {
     Figure(NumberFormat.count(count), value: Double(count), role: role)
   }
 
   /// A count of things that should never happen.
   static func alarms(_ count: Int) -> Figure { .count(count, role: count > 0 ? .failed : nil) }
 
-  static func rate(_ count: Int, seconds: Double) -> Figure {
+  public static func rate(_ count: Int, seconds: Double) -> Figure {
     .count(Int((Double(count) / seconds).rounded()))
   }
 

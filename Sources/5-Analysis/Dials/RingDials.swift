@@ -1,10 +1,9 @@
-import CellUI
 import ClusterSim
 import Formatting
 
 /// The dials of the ring. They trade an even split of the keys against what a new node moves, and
 /// against the chance that a few dead nodes hold too many replicas of one key.
-struct RingDials {
+public struct RingDials: Sendable {
   private let simulation: Simulation
   private let nodes: Int
   /// The fewest dead nodes that can take a key offline.
@@ -13,7 +12,7 @@ struct RingDials {
   /// More tokens or keys than this take too long to place between two key presses.
   private static let maxPlaced = 20_000
 
-  static func all(_ simulation: Simulation) -> [Dial] {
+  public static func all(_ simulation: Simulation) -> [Dial] {
     let settings = simulation.settings
     // The dials vary random tokens, and would leave those that were placed by hand as they are.
     let isPlacedByHand =

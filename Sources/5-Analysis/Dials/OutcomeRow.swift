@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 import Formatting
 import Studies
@@ -7,9 +6,16 @@ import Studies
 public struct ClientResults: Equatable, Sendable {
   public var requests: Outcomes
   /// The latencies of the requests that succeeded.
-  var latency: LatencyHistogram
-  var lostWrites: Int
-  var concurrentWrites = 0
+  public var latency: LatencyHistogram
+  public var lostWrites: Int
+  public var concurrentWrites: Int
+
+  public init(
+    requests: Outcomes, latency: LatencyHistogram, lostWrites: Int, concurrentWrites: Int = 0
+  ) {
+    (self.requests, self.latency) = (requests, latency)
+    (self.lostWrites, self.concurrentWrites) = (lostWrites, concurrentWrites)
+  }
 }
 
 extension ClientResults {
@@ -20,12 +26,12 @@ extension ClientResults {
 }
 
 /// The rows by which `V` and the dials compare what clients get.
-enum OutcomeRow: CaseIterable {
+public enum OutcomeRow: CaseIterable, Sendable {
   /// The share of requests that failed or had no answer after a second.
   case failed
   case staleReads, lostWrites, p99
 
-  var name: String {
+  public var name: String {
     switch self {
     case .failed: "not served"
     case .staleReads: "stale reads"
@@ -34,7 +40,7 @@ enum OutcomeRow: CaseIterable {
     }
   }
 
-  func figure(_ results: ClientResults) -> Figure {
+  public func figure(_ results: ClientResults) -> Figure {
     let requests = results.requests
     switch self {
     case .failed: return .unserved(requests)
@@ -46,7 +52,7 @@ enum OutcomeRow: CaseIterable {
   }
 
   /// The size of a difference between two of this row's figures.
-  func text(ofDifference difference: Double) -> String {
+  public func text(ofDifference difference: Double) -> String {
     switch self {
     case .lostWrites: NumberFormat.count(Int(difference))
     case .p99: NumberFormat.duration(seconds: difference)
@@ -57,7 +63,7 @@ enum OutcomeRow: CaseIterable {
 
 extension Figure {
   /// The share of the requests that failed or had no answer.
-  static func unserved(_ outcomes: Outcomes) -> Figure {
+  public static func unserved(_ outcomes: Outcomes) -> Figure {
     outcomes.total > 0 ? .failed(outcomes.share(\.unserved)) : .unknown
   }
 }

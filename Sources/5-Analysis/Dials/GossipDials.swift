@@ -1,17 +1,17 @@
-import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// The dials of gossip. Each setting trades the time to detect a crash against false alarms and messages.
 /// The last dial is the cluster's size.
-struct GossipDials {
+public struct GossipDials: Sendable {
   private let simulation: Simulation
   /// The settings at the start and now. A dial has the values of both.
   private let both: [Settings.Membership]
   private let tuning: DetectorTuning
   private var membership: Settings.Membership { both[1] }
 
-  static func all(_ simulation: Simulation) -> [Dial] {
+  public static func all(_ simulation: Simulation) -> [Dial] {
     guard simulation.storageNodes.count > 1 else { return [] }
     let dials = GossipDials(
       simulation: simulation,
@@ -217,7 +217,7 @@ struct GossipDials {
   /// Freezes a node, so that each of the others keeps the time at which it heard the last heartbeat.
   private static var spread: Experiment {
     /// Nil while some node hasn't heard it.
-    func time(_ run: Experiment.Run) -> SimDuration? {
+    @Sendable func time(_ run: Experiment.Run) -> SimDuration? {
       let (nodes, cluster) = (run.end.storageNodes, run.end)
       guard let origin = nodes.drawn(run.draw), let own = cluster.belief(of: origin, about: origin)
       else { return nil }
@@ -284,7 +284,7 @@ struct GossipDials {
 
   private static func pause(_ length: SimDuration) -> Experiment {
     /// Nodes beyond a partition take the paused node for dead anyway.
-    func isDeclaredDead(_ run: Experiment.Run) -> Bool {
+    @Sendable func isDeclaredDead(_ run: Experiment.Run) -> Bool {
       guard let node = victim(run.start, run.draw), run.end.census(of: node).dead > 0 else {
         return false
       }

@@ -3,28 +3,28 @@ import Products
 
 /// A choice between a few values of a setting, with the experiments that measure what each value
 /// gains and costs. A panel lists its dials in `Panel.dials`, and its zoom shows one at a time.
-struct Dial {
+public struct Dial: Sendable {
   /// One position of the dial.
-  struct Value {
-    let label: String
+  public struct Value: Sendable {
+    public let label: String
     /// What choosing the value does.
-    let actions: [Action]
+    public let actions: [Action]
     /// One line on what the value means, which is shown while it is previewed.
-    var about: String?
+    public var about: String?
     /// The size of a new cluster without faults, in which the value is measured instead of a fork.
-    var size: Size?
+    public var size: Size?
   }
 
-  struct Size {
-    let nodes: Int
+  public struct Size: Sendable {
+    public let nodes: Int
     /// Whether the cluster on the screen has as many.
     let isPresent: Bool
   }
 
   /// One figure that is measured for every value.
-  struct Row {
+  public struct Row: Sendable {
     /// Where a grid shows the row's figure. A table gives every row a line.
-    enum Place {
+    public enum Place: Sendable {
       case cell, columnTitle, rowTitle
       /// In the cell, after all other figures.
       case detail
@@ -32,19 +32,19 @@ struct Dial {
       case belowColumn
     }
 
-    enum Direction { case lower, higher }
+    public enum Direction: Sendable { case lower, higher }
 
-    let name: String
-    let unit: Figure.Unit
+    public let name: String
+    public let unit: Figure.Unit
     /// Nil if the row only explains the others.
     let better: Direction?
-    let place: Place
+    public let place: Place
     /// The figure of one draw.
-    let figure: (Experiment.Run) -> Figure
+    let figure: @Sendable (Experiment.Run) -> Figure
 
     init(
       _ name: String, _ unit: Figure.Unit, better: Direction? = .lower, at place: Place = .cell,
-      _ figure: @escaping (Experiment.Run) -> Figure
+      _ figure: @escaping @Sendable (Experiment.Run) -> Figure
     ) {
       (self.name, self.unit, self.better, self.place, self.figure) = (
         name, unit, better, place, figure
@@ -53,40 +53,42 @@ struct Dial {
   }
 
   /// The titles of a dial that crosses two settings. Its values are listed row by row.
-  struct Grid {
-    let rows: [String]
-    let columns: [String]
+  public struct Grid: Sendable {
+    public let rows: [String]
+    public let columns: [String]
   }
 
-  let title: String
-  let trade: Trade
-  let values: [Value]
+  public let title: String
+  public let trade: Trade
+  public let values: [Value]
   /// How long a value takes to have its full effect, given the settings with that value.
-  var settleTime: (Settings) -> SimDuration = { _ in .seconds(2) }
-  let experiments: [Experiment]
-  var grid: Grid?
+  var settleTime: @Sendable (Settings) -> SimDuration = { _ in .seconds(2) }
+  public let experiments: [Experiment]
+  public var grid: Grid?
   /// How many rows a low table always has. It adds one of the others, if that tells the values apart.
-  var mainRows = Int.max
+  public var mainRows = Int.max
   /// A request rate that is enough for the experiments, if they hardly depend on the traffic.
   var sufficientRate: Double?
   /// What the figures are limited to, such as `databaseScope`.
-  var scope: String?
+  public var scope: String?
   /// Why the dial makes no difference on this cluster, or doesn't exist in its product. Tab skips
   /// such a dial, but `:dial` opens it.
-  var noEffect: String?
+  public var noEffect: String?
   /// A sentence on the figures of all values, which takes the place of the trade's.
-  var summary: (([[Figure]]) -> String?)?
+  var summary: (@Sendable ([[Figure]]) -> String?)?
 
-  var rows: [Row] { experiments.flatMap(\.rows) }
+  public var rows: [Row] { experiments.flatMap(\.rows) }
 
-  static let databaseScope = "latency and staleness of the database alone"
+  public static let databaseScope = "latency and staleness of the database alone"
 
-  var needsForks: Bool { experiments.contains { $0.duration != nil } }
+  public var needsForks: Bool { experiments.contains { $0.duration != nil } }
 
   /// The index of the value that the cluster has.
-  func present(in settings: Settings) -> Int? { values.firstIndex { $0.holds(in: settings) } }
+  public func present(in settings: Settings) -> Int? {
+    values.firstIndex { $0.holds(in: settings) }
+  }
 
-  func changes(_ setting: SettingDefinition) -> Bool {
+  public func changes(_ setting: SettingDefinition) -> Bool {
     values.contains { $0.changes.contains { SettingCatalog.find($0.path)?.path == setting.path } }
   }
 
@@ -98,7 +100,7 @@ struct Dial {
   }
 
   /// The dial as the product with this ID has it.
-  func offered(by id: String?, in simulation: Simulation) -> Dial {
+  public func offered(by id: String?, in simulation: Simulation) -> Dial {
     guard let product = id.flatMap({ Product(named: $0, simulation.settings) }) else { return self }
     let paths = values.flatMap(\.changes).map(\.path)
     if paths.contains("replication.mode") { return PrimaryDial.make(simulation, product: id) }
@@ -129,23 +131,25 @@ struct Dial {
 }
 
 extension Dial.Value {
-  init(_ label: String, setting changes: [(path: String, value: String)], about: String? = nil) {
+  public init(
+    _ label: String, setting changes: [(path: String, value: String)], about: String? = nil
+  ) {
     self.init(
       label: label, actions: changes.map { .set(path: $0.path, value: $0.value) }, about: about)
   }
 
-  var changes: [(path: String, value: String)] {
+  public var changes: [(path: String, value: String)] {
     actions.compactMap { if case .set(let path, let value) = $0 { (path, value) } else { nil } }
   }
 
-  func applied(to settings: Settings) -> Settings {
+  public func applied(to settings: Settings) -> Settings {
     var settings = settings
     for change in changes { try? settings.set(change.path, to: change.value) }
     return settings
   }
 
   /// The actions that would change something in a cluster with these settings.
-  func actions(from settings: Settings) -> [Action] {
+  public func actions(from settings: Settings) -> [Action] {
     actions.filter { action in
       guard case .set(let path, let value) = action, let setting = SettingCatalog.find(path) else {
         return true
@@ -156,7 +160,7 @@ extension Dial.Value {
 
   /// Whether the value has a size, or changes a setting that is fixed at the start. It is then measured
   /// on a new cluster like the present one, and choosing it opens that cluster.
-  func needsNewCluster(from settings: Settings) -> Bool {
+  public func needsNewCluster(from settings: Settings) -> Bool {
     guard size == nil else { return true }
     return actions(from: settings).contains {
       if case .set(let path, _) = $0 { SettingCatalog.find(path)?.live == false } else { false }
@@ -177,5 +181,7 @@ extension Dial.Value {
     return Fork(new, isObserved: isObserved)
   }
 
-  func holds(in settings: Settings) -> Bool { size?.isPresent ?? actions(from: settings).isEmpty }
+  public func holds(in settings: Settings) -> Bool {
+    size?.isPresent ?? actions(from: settings).isEmpty
+  }
 }

@@ -1,11 +1,11 @@
-import CellUI
 import ClusterSim
 import Products
+import Studies
 
 /// The dial of a database whose leaders are watched by Raft or by failover voters.
-enum FailoverDial {
+public enum FailoverDial {
   /// Returns nil if failover is manual, or if there is no replica to fail over to.
-  static func make(_ simulation: Simulation) -> Dial? {
+  public static func make(_ simulation: Simulation) -> Dial? {
     let (settings, configured) = (simulation.settings, simulation.configuration.settings)
     let isRaft = settings.storage.engine == .raft
     guard isRaft || settings.replication.failsOverByItself, simulation.storageNodes.count > 1,
@@ -53,8 +53,8 @@ enum FailoverDial {
 
   /// An experiment that hits the leader, and ends when another has taken over.
   private static func onLeader(
-    for duration: @escaping (Settings) -> SimDuration, _ row: Dial.Row,
-    faults: @escaping (String) -> [Experiment.Fault]
+    for duration: @escaping @Sendable (Settings) -> SimDuration, _ row: Dial.Row,
+    faults: @escaping @Sendable (String) -> [Experiment.Fault]
   ) -> Experiment {
     let draws = Experiment.Draws(
       count: { _ in 5 },

@@ -1,4 +1,3 @@
-import CellUI
 import ClusterSim
 import Formatting
 import Studies
@@ -11,21 +10,21 @@ extension Dial.Row {
     }
   }
 
-  static var failed: Dial.Row { Dial.Row(.failed) }
+  public static var failed: Dial.Row { Dial.Row(.failed) }
   static var staleReads: Dial.Row { Dial.Row(.staleReads) }
   static var p99: Dial.Row { Dial.Row(.p99) }
 }
 
 extension Figure {
-  static func failed(_ share: Double) -> Figure {
+  public static func failed(_ share: Double) -> Figure {
     .percent(share, role: share >= Diagnosis.failingThreshold ? .failed : nil)
   }
 
-  static func stale(_ share: Double?) -> Figure {
+  public static func stale(_ share: Double?) -> Figure {
     .percent(share, role: share ?? 0 >= Diagnosis.staleThreshold ? .stale : nil)
   }
 
-  static func p99(_ histogram: LatencyHistogram) -> Figure {
+  public static func p99(_ histogram: LatencyHistogram) -> Figure {
     latency(seconds: histogram.milliseconds(0.99).map { $0 / 1000 })
   }
 

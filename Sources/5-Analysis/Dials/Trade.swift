@@ -1,7 +1,7 @@
 /// What a dial usually trades for what. The caption says only as much of it as the figures show.
-struct Trade {
+public struct Trade: Sendable {
   /// A difference between the two compared values, and the row that would show it.
-  struct Claim {
+  struct Claim: Sendable {
     let row: String
     let words: String
 
@@ -16,8 +16,11 @@ struct Trade {
   /// and the trade is about every step.
   var compared: (from: String, to: String)?
 
+  /// The names of the rows that would show the trade.
+  public var rows: [String] { (gains + costs).map(\.row) }
+
   /// The usual trade, whatever the figures are.
-  var sentence: String { sentence(gains.prefix(1), costs.prefix(1)) }
+  public var sentence: String { sentence(gains.prefix(1), costs.prefix(1)) }
 
   fileprivate func sentence(_ gains: some Collection<Claim>, _ costs: some Collection<Claim>)
     -> String
@@ -29,7 +32,7 @@ struct Trade {
 
 extension Dial {
   /// The indices of the two values that the caption compares.
-  var compared: (from: Int, to: Int) {
+  public var compared: (from: Int, to: Int) {
     let labels = values.map(\.label)
     return (
       labels.firstIndex { $0 == trade.compared?.from } ?? 0,
@@ -48,7 +51,7 @@ extension Dial {
 
   /// What the figures say about the trade, in wordings from long to short. Empty until all are known,
   /// and if they show no trade.
-  func captions(_ figures: [[Figure]]) -> [String] {
+  public func captions(_ figures: [[Figure]]) -> [String] {
     let rows = rows
     guard values.count > 1, figures.allSatisfy({ $0.count == rows.count }),
       figures.joined().contains(where: { $0.score != nil })
@@ -87,7 +90,7 @@ extension Dial {
 
 extension Dial.Row {
   /// Whether one figure is worse than another by more than noise.
-  func isWorse(_ figure: Figure, than other: Figure) -> Bool {
+  public func isWorse(_ figure: Figure, than other: Figure) -> Bool {
     guard let better, let own = figure.score, let others = other.score, !unit.isNoise(own, others)
     else { return false }
     return better == .lower ? own > others : own < others

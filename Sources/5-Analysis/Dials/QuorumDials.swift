@@ -1,9 +1,10 @@
 import ClusterSim
 import Formatting
+import Studies
 
 /// The dials of the quorum panel, which depend on the storage engine.
-enum QuorumDials {
-  static func all(_ simulation: Simulation) -> [Dial] {
+public enum QuorumDials {
+  public static func all(_ simulation: Simulation) -> [Dial] {
     switch simulation.settings.storage.engine {
     case .primaryReplica: [PrimaryDial.make(simulation)]
     case .raft: [RaftDial.make(simulation)]
@@ -120,7 +121,7 @@ enum QuorumDials {
         $0.end.outcome(since: $0.start).concurrentWrites, $0.start.promises.database.durability,
         despite: [.crash, .powerFailure])
     }
-    func partitions(_ cluster: Simulation) -> [Int] {
+    @Sendable func partitions(_ cluster: Simulation) -> [Int] {
       cluster.failures.filter(\.action.isPartition).map(\.number)
     }
     let isPartitioned = !partitions(simulation).isEmpty
@@ -160,7 +161,7 @@ enum QuorumDials {
   }
 
   /// How many of a key's replicas may be down, whichever they are, while reads and writes succeed.
-  static var tolerance: Dial.Row {
+  public static var tolerance: Dial.Row {
     Dial.Row("failures tolerated", .outcome, better: .higher, at: .detail) { run in
       let promises = run.end.promises
       guard let count = promises.rules.tolerance else {
@@ -181,7 +182,7 @@ enum QuorumDials {
 extension Simulation {
   /// Whether the ring has a node for each of the replicas that `promises` counts. One that joins or leaves
   /// is counted there, although it may hold nothing.
-  var hasAllReplicas: Bool {
+  public var hasAllReplicas: Bool {
     settings.storage.engine != .leaderless
       || storageViews.count { $0.ringRole == .member } >= promises.n
   }

@@ -2,7 +2,7 @@ import Formatting
 
 extension Figure {
   /// What a row's figures measure. It decides how a range is written, and what counts as noise.
-  enum Unit {
+  public enum Unit: Sendable {
     case share, duration, count, ratio
     /// A percentile of the latency, which few requests decide.
     case tail

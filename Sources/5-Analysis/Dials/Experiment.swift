@@ -1,7 +1,8 @@
 import ClusterSim
+import Studies
 
 /// What is done to a fork once a dial's value has settled in it, and the figures that are then read.
-struct Experiment {
+public struct Experiment: Sendable {
   /// One draw of an experiment: its fork at the start, and as far as it has run.
   struct Run {
     let start: Simulation
@@ -25,11 +26,11 @@ struct Experiment {
   }
 
   /// How often an experiment is repeated, because its result depends on the moment or the victim.
-  struct Draws {
-    let count: (Settings) -> Int
+  struct Draws: Sendable {
+    let count: @Sendable (Settings) -> Int
     /// The period of whatever makes the moment matter, such as a heartbeat. The draws begin at
     /// different points of it.
-    var period: (Settings) -> SimDuration = { _ in .milliseconds(500) }
+    var period: @Sendable (Settings) -> SimDuration = { _ in .milliseconds(500) }
 
     static func times(_ count: Int) -> Draws { Draws { _ in count } }
 
@@ -42,14 +43,14 @@ struct Experiment {
   typealias Fault = (after: SimDuration, action: Action)
 
   /// How long the fork runs at most. Nil if the figures are computed without a fork.
-  private(set) var duration: ((Settings) -> SimDuration)?
+  private(set) var duration: (@Sendable (Settings) -> SimDuration)?
   let draws: Draws
   /// The actions to take, in order of time, given the cluster at the start and the draw's number.
-  let faults: (Simulation, _ draw: Int) -> [Fault]
+  let faults: @Sendable (Simulation, _ draw: Int) -> [Fault]
   /// Whether the figures are known already. This is asked every `checkInterval`.
-  let isOver: ((Run) -> Bool)?
+  let isOver: (@Sendable (Run) -> Bool)?
   let rows: [Dial.Row]
-  private(set) var isLongRun = false
+  public private(set) var isLongRun = false
 
   static let checkInterval = SimDuration.milliseconds(250)
 
@@ -57,9 +58,10 @@ struct Experiment {
   var isPerColumn: Bool { rows.allSatisfy { $0.place == .belowColumn } }
 
   init(
-    for duration: @escaping (Settings) -> SimDuration = Experiment.steadyTime,
-    draws: Draws = .times(1), faults: @escaping (Simulation, Int) -> [Fault] = { _, _ in [] },
-    until isOver: ((Run) -> Bool)? = nil, rows: [Dial.Row]
+    for duration: @escaping @Sendable (Settings) -> SimDuration = Experiment.steadyTime,
+    draws: Draws = .times(1),
+    faults: @escaping @Sendable (Simulation, Int) -> [Fault] = { _, _ in [] },
+    until isOver: (@Sendable (Run) -> Bool)? = nil, rows: [Dial.Row]
   ) {
     (self.duration, self.draws, self.faults) = (duration, draws, faults)
     (self.isOver, self.rows) = (isOver, rows)
@@ -81,8 +83,9 @@ struct Experiment {
 
   /// The faults of an experiment that hits one host. A draw that finds no victim has none.
   static func on(
-    _ victim: @escaping (Simulation, Int) -> NodeID?, _ faults: @escaping (String) -> [Fault]
-  ) -> (Simulation, Int) -> [Fault] {
+    _ victim: @escaping @Sendable (Simulation, Int) -> NodeID?,
+    _ faults: @escaping @Sendable (String) -> [Fault]
+  ) -> @Sendable (Simulation, Int) -> [Fault] {
     { cluster, draw in victim(cluster, draw).map { faults(cluster.host($0).name) } ?? [] }
   }
 
@@ -92,21 +95,17 @@ struct Experiment {
   }
 }
 
-extension Action {
-  static func rate(_ rate: Double) -> Action { .set(path: "workload.rate", value: "\(rate)") }
-}
-
 extension SimDuration {
   private static let roundSeconds = [
     0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 7, 10, 15, 20, 30, 40, 60, 90, 120, 300,
   ]
 
   /// The longest round duration, such as 500ms or 3s, that is at most this many seconds.
-  static func round(atMost seconds: Double) -> SimDuration {
+  public static func round(atMost seconds: Double) -> SimDuration {
     .seconds(roundSeconds.last { $0 <= seconds } ?? roundSeconds[0])
   }
 
-  static func round(atLeast seconds: Double) -> SimDuration {
+  public static func round(atLeast seconds: Double) -> SimDuration {
     .seconds(roundSeconds.first { $0 >= seconds } ?? roundSeconds[roundSeconds.count - 1])
   }
 }

@@ -3,7 +3,7 @@ import ClusterSim
 extension Simulation {
   /// The leader that a draw of an experiment kills, pauses or partitions. It is one that leads now,
   /// in a group that can spare it best, so that an earlier fault elsewhere doesn't decide the result.
-  func victim(_ draw: Int) -> Leadership? {
+  public func victim(_ draw: Int) -> Leadership? {
     let groups =
       settings.storage.engine == .raft
       ? raftGroups.map { $0.servers.filter(\.isRunning).map(\.host) }
@@ -24,7 +24,9 @@ extension Simulation {
   }
 
   /// The active faults of hosts and links.
-  var failures: [FaultTimeline] { activeFaultTimelines.filter { $0.action.record.group != .load } }
+  public var failures: [FaultTimeline] {
+    activeFaultTimelines.filter { $0.action.record.group != .load }
+  }
 
   /// What a row calls the crash of an experiment.
   var aCrash: String { failures.isEmpty ? "a crash" : "another crash" }

@@ -1,10 +1,11 @@
 import ClusterSim
 import Formatting
 import Products
+import Studies
 
 /// The dial of who answers a read under Raft, and what it makes sure of first.
-enum RaftDial {
-  static func describe(_ reads: Settings.RaftReads) -> (label: String, about: String) {
+public enum RaftDial {
+  public static func describe(_ reads: Settings.RaftReads) -> (label: String, about: String) {
     switch reads {
     case .log: ("via the log", "each read is committed to the log, like a write")
     case .index: ("ReadIndex", "the leader first hears from a majority")
@@ -15,7 +16,7 @@ enum RaftDial {
   }
 
   /// - Parameter product: The product that the cluster stands for. It offers only its own levels.
-  static func make(_ simulation: Simulation, product: Product? = nil) -> Dial {
+  public static func make(_ simulation: Simulation, product: Product? = nil) -> Dial {
     let present = simulation.settings.raft.reads
     let values = Settings.RaftReads.allCases.compactMap { reads -> Dial.Value? in
       let (label, about) = describe(reads)

@@ -178,7 +178,7 @@ struct PrimaryDial {
 
   /// Kills each of a primary's replicas in turn, since writes may wait for only one of them.
   private var replicaCrash: Experiment {
-    func victim(_ cluster: Simulation, _ draw: Int) -> (group: GroupID, name: String)? {
+    @Sendable func victim(_ cluster: Simulation, _ draw: Int) -> (group: GroupID, name: String)? {
       guard let primary = cluster.victim(0),
         let replica = Self.replicas(of: primary, cluster).drawn(draw)
       else { return nil }

@@ -3,7 +3,7 @@ import Formatting
 import Studies
 
 /// The dials of the cache panel.
-struct CacheDials {
+public struct CacheDials: Sendable {
   private let simulation: Simulation
   private let now: Settings.Cache
   /// The settings with which the cluster began.
@@ -14,7 +14,7 @@ struct CacheDials {
   /// After this many reads for each object that fits, a cache is full, or hardly misses any more.
   private static let readsToFill = 30.0
 
-  static func all(_ simulation: Simulation) -> [Dial] {
+  public static func all(_ simulation: Simulation) -> [Dial] {
     let dials = CacheDials(
       simulation: simulation, now: simulation.settings.cache,
       configured: simulation.configuration.settings.cache)
@@ -318,5 +318,12 @@ struct CacheDials {
 
 extension Simulation {
   /// Whether a cache server is booting. Every fork would soon have it too.
-  var isStartingCache: Bool { machines.contains { $0.tier == .cache && $0.phase == .starting } }
+  public var isStartingCache: Bool {
+    machines.contains { $0.tier == .cache && $0.phase == .starting }
+  }
+}
+
+extension Simulation {
+  /// The number of the time slice that the run is in.
+  public var currentSlice: Int { Int(now.nanoseconds / OutcomeRecord.slice.nanoseconds) }
 }
