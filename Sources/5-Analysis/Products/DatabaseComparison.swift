@@ -89,7 +89,7 @@ public enum DatabaseComparison {
   }
 
   private static func result(of writes: [OperationTrace], lost: LostWrites) -> Result {
-    let values = lost.values
+    let values = lost.harmfulValues
     let seconds = [Writes](repeating: Writes(), count: Int(partitionLength.seconds))
     var sides = [seconds, seconds]
     for write in writes {

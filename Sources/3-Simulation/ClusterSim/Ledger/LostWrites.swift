@@ -116,6 +116,8 @@ public struct LostWrites: Sendable {
 
   /// The values of all lost writes that are on record, stranded or not.
   public var values: Set<UInt64> { strandedValues.union(counted.values) }
+  /// Those of `values` that count as `harmful`.
+  public var harmfulValues: Set<UInt64> { values.filter { counted[$0]?.isConcurrent != true } }
   func isPermanent(_ value: UInt64) -> Bool { counted[value] != nil }
   func cause(of value: UInt64) -> LostWrite.Cause? { counted[value]?.cause }
   func isStranded(_ value: UInt64) -> Bool { strandedValues.contains(value) }
