@@ -116,7 +116,7 @@ struct FailureKind: Hashable, Sendable {
     let some = ("aeiouAEIOU".contains(noun.prefix(1)) ? "An " : "A ") + noun
     if total == 1 { return "The \(noun)" }
     if targets.count == total { return areAlike ? "Any \(noun)" : some }
-    return targets.count <= 2
+    return targets.count <= 4
       ? targets.listed(with: "or") : "One of \(counted(targets.count, noun))"
   }
 }

@@ -100,14 +100,12 @@ public struct FailureRow: Equatable, Sendable {
       } else {
         groups(failures, by: \.risk.cost?.settlement.staysDown).flatMap(\.partedByShare)
       }
-    let rest = parts.firstIndex { $0.count > 2 && $0[0].risk.cost?.settlement.staysDown == false }
-    return parts.enumerated().map { index, part in
-      let isRest = parts.count > 1 && index == rest
+    return parts.map { part in
       let name = kind.name(
         part.map(\.risk.victim), of: failures.count,
         areAlike: areAlike && measured.count == failures.count
           && measured.allSatisfy { abs($0.worstShare - measured[0].worstShare) <= 0.05 })
-      return FailureRow(isRest ? "Another \(kind.noun)" : name, kind.predicate, part)
+      return FailureRow(name, kind.predicate, part)
     }
   }
 
