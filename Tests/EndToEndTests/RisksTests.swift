@@ -128,6 +128,7 @@ struct RisksTests {
 
   @Test(arguments: [
     ("cassandra", "Client: the Java driver, timeout 2s, R=QUORUM W=QUORUM."),
+    ("consul", "Client: an agent, rpc_hold_timeout 7s, reads default."),
     ("etcd", "Client: clientv3 with Kubernetes' keepalive, timeout 7s, reads linearizable."),
   ])
   func page_namesItsClient(product: String, line: String) {

@@ -13,6 +13,8 @@ public struct Product: Equatable, Sendable {
   public let nodesFrom: String
   /// The driver that its settings for clients stand for.
   let client: String?
+  /// The name of what `client.timeout` stands for, if that is not the driver's timeout.
+  let clientTimeout: String?
   /// Where the user can look up the replication factor in this product. Nil if every node stores
   /// all keys.
   private let replicasSource: String?
@@ -156,7 +158,8 @@ public struct Product: Equatable, Sendable {
     let fields = try entry.value.fields(
       "a product",
       known: [
-        "name", "kind", "aliases", "nodes", "client", "replicas", "racks", "voters", "timeout",
+        "name", "kind", "aliases", "nodes", "client", "client_timeout", "replicas", "racks",
+        "voters", "timeout",
         "reads",
         "writes", "layout", "choice", "write_choice", "sources", "known", "differs", "settings",
         "assumes", "terms",
@@ -197,6 +200,7 @@ public struct Product: Equatable, Sendable {
     aliases = try fields["aliases"].map(line)?[...].words.map(String.init) ?? []
     nodesFrom = try line(fields.require("nodes"))
     client = try fields["client"].map(line)
+    clientTimeout = try fields["client_timeout"].map(line)
     replicasSource = try fields["replicas"].map(line)
     rackSpread = try fields["racks"].map(line).flatMap(Spread.init(rawValue:)) ?? .zone
     voters = try fields["voters"].map { node throws(ScenarioError) in

@@ -4,6 +4,7 @@
 #   aliases    other names that --kind accepts
 #   nodes      the command that shows its nodes
 #   client     the driver that the `client.` settings below stand for
+#   client_timeout  the name of what `client.timeout` stands for, if that is not the driver's timeout
 #   replicas   where its replication factor is shown; without it, every node stores all keys
 #   racks      its `ring.spread` if the nodes have racks; by default `zone`
 #   voters     how many voters on hosts of their own are assumed, then what it calls one
@@ -911,6 +912,7 @@ consul:
   kind: raft
   nodes: consul operator raft list-peers
   client: an agent
+  client_timeout: rpc_hold_timeout
   timeout:
     {name: the base election timeout, default: 5s, least: 1s, most: 10s, setting: raft_multiplier 1s,
      stall: raft.step_down 100ms,

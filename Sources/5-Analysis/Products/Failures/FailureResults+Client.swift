@@ -2,12 +2,13 @@ import ClusterSim
 import ScenarioFiles
 
 extension FailureResults {
-  /// Names the client that every verdict assumes, such as `Client: PyMongo, timeout 30s, reads primary,
-  /// writes w:majority.`
+  /// Names the client that every verdict assumes, such as `Client: redis-py, timeout 5s, reads primary,
+  /// writes async.`
   public var clientLine: String {
-    let settings = scenario.configuration.settings
     let named = scenario.product == nil ? nil : product
-    let parts = [driver(of: named), "timeout \(settings.client.timeout)"] + levels(of: named)
+    let timeout =
+      "\(named?.clientTimeout ?? "timeout") \(scenario.configuration.settings.client.timeout)"
+    let parts = [driver(of: named), timeout] + levels(of: named)
     return "Client: " + parts.compactMap { $0 }.joined(separator: ", ") + "."
   }
 
