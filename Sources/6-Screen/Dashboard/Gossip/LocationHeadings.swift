@@ -46,7 +46,7 @@ struct LocationHeadings {
     let outcomes = scene.diagnosis.byLocation[location]
     guard isMeasured, outcomes.total > 0 else { return .soft("clients") }
     let fresh = NumberFormat.wholePercent(outcomes.share(\.fresh))
-    let words = harms.isEmpty ? nil : wordings(harms[location], outcomes, keepsFigure: true)
+    let words = harms.isEmpty ? nil : wordings(harms[location], keepsFigure: true)
     return .longest(
       (words ?? [.bold("\(fresh)% fresh", .fresh)]).map { .soft("clients: ") + $0 }, within: width)
   }
@@ -67,33 +67,37 @@ struct LocationHeadings {
     let outcomes = scene.diagnosis.byLocation[location]
     guard !harms.isEmpty, outcomes.total > 0 else { return nil }
     let name = name(location)
-    let words = wordings(harms[location], outcomes) ?? [.soft("ok")]
+    let words = wordings(harms[location]) ?? [.soft("ok")]
     let shares = words.map { .soft(" clients ") + $0 }
     // The name gives way to the words, without which the share would seem to be the nodes'.
     let letters = max(2, width - shares.last!.columns - 1)
     let initials = Phrase.bold(name.text.prefix(letters) + "…", .location(location))
-    let bare = [name + .soft(": ") + words.last!]
-    // Only clients get no answer, so those words need no subject.
+    let bare = words.map { name + .soft(": ") + $0 }
+    // Only clients get no answer, or have reads and writes, so those words need no subject.
+    let worst = harms[location].first
+    let isClear = worst?.kind == .noAnswer || worst?.requests != nil && worst?.kind != .stale
     let all =
-      shares.map { name + $0 } + (harms[location][0].kind == .noAnswer ? bare : [])
-      + [initials + shares.last!] + (harms[location].count > 1 ? bare : [])
+      shares.map { name + $0 } + (isClear ? bare : []) + [initials + shares.last!]
+      + (isClear
+        ? [name + .soft(": ") + Array(harms[location].prefix(2)).withoutNumbers]
+        : harms[location].count > 1 ? [bare.last!] : [])
     return all.first { $0.columns <= width } ?? all.last
   }
 
-  /// From long to short. The shortest share is of all requests that its harm can hit. Nil if no
-  /// harm is worth a word.
+  /// From long to short. Nil if no harm is worth a word.
   ///
   /// - Parameter keepsFigure: Whether the largest harm's figure counts for more than the other's name.
-  private func wordings(_ harms: [Harm], _ outcomes: Outcomes, keepsFigure: Bool = false)
+  private func wordings(_ harms: [Harm], keepsFigure: Bool = false)
     -> [Phrase]?
   {
     let present = harms.filter { $0.share >= Diagnosis.failingThreshold }
     guard !present.isEmpty else { return nil }
     func clause(_ harm: Harm, isBrief: Bool = false) -> Phrase {
-      let isOfAll = harm.requests == nil || harm.kind == .stale
-      let share = isOfAll || !isBrief ? harm.share : outcomes.share(harm.kind.count)
+      let (requests, share) = (
+        harm.kind == .stale ? nil : harm.requests, NumberFormat.wholePercent(harm.share)
+      )
       let subject =
-        isOfAll || isBrief ? "\(NumberFormat.wholePercent(share))%" : harm.countedSubject
+        requests.map { isBrief ? "\(share)% \($0.plural)" : harm.countedSubject } ?? "\(share)%"
       let verb = isBrief ? harm.kind.briefestVerb : harm.kind.briefVerb
       return Phrase("\(subject) \(verb)", harm.kind.style)
     }
