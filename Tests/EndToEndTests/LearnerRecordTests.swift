@@ -31,6 +31,31 @@ struct LearnerRecordTests {
     #expect(output == Self.unplayed + Self.week5 + Self.week6 + "\"id\": \"homework.yaml\"\n")
   }
 
+  /// 0.11.0 stored a lesson's prose with the current names, which is what the first play does here.
+  @Test func progress_isFound_howeverTheLessonSpellsASetting() {
+    let output = Self.output(
+      """
+      mkdir mine; cat > mine/a.yaml <<'END'
+      nodes: 3
+      lesson:
+        title: About replication.election_timeout
+        topic: Mine
+        steps:
+          - say: Kill one.
+            predict: {ask: Does replication.election_timeout matter?, choices: {"yes": failed > 9999, "no": failed < 9999}}
+            goal: {one is dead: nodes.up = 2}
+            hint: K
+            conclude: Done.
+            act: [{kill: n1}]
+      END
+      own() { grep -o '"id": "a.yaml".*'; }
+      play mine/a.yaml 1 'kill n1' 'run 3s'; sed -i 's/election_timeout/canvass/' mine/a.yaml
+      "$CT" lessons mine --format json | own | grep -o '"missed_steps": [^]]*]' | head -1
+      mv mine moved; "$CT" lessons moved --format json | own | grep -o '"steps_done": [0-9]*' | head -1
+      """)
+    #expect(output == "\"missed_steps\": [1]\n\"steps_done\": 1\n")
+  }
+
   /// The earliest releases stored only the steps that were done.
   @Test(arguments: ["finished", "progress"])
   func courseOfTwelveLessons_onceFinished_hasOnlyTheShopLeft(file: String) {

@@ -14,6 +14,12 @@ public enum Migration {
 
   package static func action(_ text: String) -> String { text.applying(edits(text, in: .settings)) }
 
+  /// Prose with the current names of settings, as 0.11.0 stored it in a learner's progress.
+  package static func prose(_ text: String) -> String {
+    text.split(separator: "settings.", omittingEmptySubsequences: false).map { action(String($0)) }
+      .joined(separator: "settings.")
+  }
+
   package static func lesson(_ id: String) -> String { Renames.lessons[id] ?? id }
 
   /// Whether this many steps finished a lesson, in the releases that didn't count its plays.

@@ -39,7 +39,7 @@ struct LessonFile {
     self.lesson = lesson
     signature = Signature(
       path: Sanitized.line(FileSystem.resolved(path) ?? path), title: Sanitized.line(lesson.title),
-      fingerprint: lesson.fingerprint(titled: lesson.title))
+      fingerprint: Self.fingerprint(of: lesson.text(titled: lesson.title)))
   }
 
   private var path: String { signature.path }
@@ -48,17 +48,27 @@ struct LessonFile {
   /// Whether this is `earlier` in the same place. Its title or its text may have been edited, but not both.
   func isRevision(of earlier: Signature) -> Bool {
     path == earlier.path
-      && (signature.title == earlier.title
-        || lesson.fingerprint(titled: earlier.title) == earlier.fingerprint)
+      && (hasTitle(of: earlier) || hasText(earlier.fingerprint, titled: earlier.title))
   }
+
+  private func hasTitle(of earlier: Signature) -> Bool {
+    Migration.prose(signature.title) == Migration.prose(earlier.title)
+  }
+
+  private func hasText(_ fingerprint: String, titled title: String) -> Bool {
+    let text = lesson.text(titled: title)
+    return [text, Migration.prose(text)].contains { Self.fingerprint(of: $0) == fingerprint }
+  }
+
+  private static func fingerprint(of text: String) -> String { String(text.utf8.fnv1a, radix: 16) }
 
   /// Whether this is `earlier` in another place. That lesson must be gone from its path, and this one must
   /// have its text or, if it was edited as well, its title and the names of its file and folder.
   func wasMoved(from earlier: Signature) -> Bool {
     let ends = [path, earlier.path].map { Array($0.split(separator: "/").suffix(2)) }
     let isAlike =
-      signature.fingerprint == earlier.fingerprint
-      || signature.title == earlier.title && ends[0] == ends[1]
+      hasText(earlier.fingerprint, titled: lesson.title)
+      || hasTitle(of: earlier) && ends[0] == ends[1]
     guard isAlike else { return false }
     guard FileSystem.isFile(earlier.path) else { return true }
     // A file that can't be read may just be in the middle of an edit.
@@ -85,33 +95,34 @@ extension Lesson {
   func asks(_ question: String, inStep index: Int) -> Bool {
     ([steps] + draws).compactMap { $0.dropFirst(index).first }.contains { step in
       switch step.kind {
-      case .estimate(let estimate): Sanitized.line(estimate.ask) == question
+      case .estimate(let estimate):
+        Migration.prose(Sanitized.line(estimate.ask)) == Migration.prose(question)
       case .scope: question == ScopeQuestion.prompt
       default: step.predict?.ask.couldRead(as: question) == true
       }
     }
   }
 
-  fileprivate func fingerprint(titled title: String) -> String {
+  fileprivate func text(titled title: String) -> String {
     var texts = [title, topic]
     for step in steps {
       texts += [step.say.words, step.predict?.ask.words ?? "", step.conclude.words]
       if let estimate = step.estimate { texts += [estimate.ask] + estimate.operands }
     }
-    return String(texts.joined(separator: "\n").utf8.fnv1a, radix: 16)
+    return texts.joined(separator: "\n")
   }
 }
 
 extension LessonText {
-  /// Whether some values of the metrics turn this text into `shown`.
+  /// Whether some values of the metrics turn this text into `shown`, however each spells a setting.
   fileprivate func couldRead(as shown: String) -> Bool {
-    var (rest, followsMetric) = (shown[...], false)
+    var (rest, followsMetric) = (Migration.prose(shown)[...], false)
     for part in parts {
       guard case .text(let text) = part else {
         followsMetric = true
         continue
       }
-      let literal = Sanitized.line(text)
+      let literal = Migration.prose(Sanitized.line(text))
       guard !literal.isEmpty else { continue }
       guard let found = rest.firstRange(of: literal),
         followsMetric || found.lowerBound == rest.startIndex
