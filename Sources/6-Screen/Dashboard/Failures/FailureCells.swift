@@ -18,8 +18,11 @@ struct FailureCells {
       switch risk.recovery {
       case nil: ""
       case .after(.zero)?: "until it ends"
+      case .after(let time)? where risk.endsByItself:
+        Phrase(NumberFormat.duration(seconds: time.seconds) + " longer")
       case .after(let time)?:
-        Phrase(NumberFormat.duration(seconds: time.seconds) + (risk.endsByItself ? " longer" : ""))
+        Phrase(
+          NumberFormat.duration(seconds: (cost.harms.compactMap(\.until).max() ?? time).seconds))
       case .partly?: Phrase(cost.lastingText, left)
       case .no?: Phrase(Risk.Cost.untilHealed(nil), left)
       }
