@@ -77,5 +77,10 @@ import Testing
     live.play("+3 P Enter +6 a +6 U +4")
     let lost = live.simulation.lostWrites.harmful
     #expect(lost > 1 && live.text.contains("Healed. \(lost) writes lost."), "\(live.text)")
+    live.play("+20")
+    let before = live.simulation.lostWrites.harmful
+    live.play("P Enter +6 U +4")
+    let more = live.simulation.lostWrites.harmful - before
+    #expect(more > 1 && live.text.contains(" \(more) more writes lost."), "\(live.text)")
   }
 }

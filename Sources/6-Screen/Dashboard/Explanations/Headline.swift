@@ -79,10 +79,11 @@ struct Headline {
   private var loss: Phrase? {
     let (atRisk, lost) = (scene.countAtRisk, scene.hidesCause ? 0 : scene.writesLostInIncident)
     let figure = NumberFormat.count(lost) + (simulation.mayHaveLostMoreWrites ? "+" : "")
+    let more = scene.hasLostWritesBeforeIncident ? " more" : ""
     let conflicts = scene.conflictsAfterHeal
     let parts: [(count: Int, words: Phrase)] = [
       (atRisk, .bold(counted(atRisk, "write") + " at risk.", .stale)),
-      (lost, .bold("\(figure) \(plural(lost, "write")) lost.", .failed)),
+      (lost, .bold("\(figure)\(more) \(plural(lost, "write")) lost.", .failed)),
       (conflicts, .bold(counted(conflicts, "key") + " in conflict.", .stale)),
     ].filter { $0.0 > 0 }
     return parts.isEmpty ? nil : parts.map(\.words).joined(" ")

@@ -31,6 +31,10 @@ extension Scene {
 
   var writesLostInIncident: Int { incidentLoss.harmful }
 
+  var hasLostWritesBeforeIncident: Bool {
+    simulation.loss(inIncidentOf: nil, repairedAt: repair).harmful > writesLostInIncident
+  }
+
   /// The keys with several versions, which a database with version vectors keeps instead of losing one.
   var conflictsAfterHeal: Int { isAfterHeal ? simulation.keysWithSiblings() : 0 }
 
@@ -42,11 +46,11 @@ extension Scene {
   }
 
   private var incidentLoss: Loss {
-    situation.isRepaired
-      ? simulation.loss(
-        inIncidentOf: simulation.lastEndedFault, repairedAt: Situation.lastRepair(simulation))
-      : simulation.loss(inIncidentOf: disruptions.first, repairedAt: nil)
+    let fault = situation.isRepaired ? simulation.lastEndedFault : disruptions.first
+    return simulation.loss(inIncidentOf: fault, repairedAt: repair)
   }
+
+  private var repair: Instant? { situation.isRepaired ? Situation.lastRepair(simulation) : nil }
 }
 
 extension Simulation {
