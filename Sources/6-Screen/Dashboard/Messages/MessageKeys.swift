@@ -65,10 +65,11 @@ struct MessageKeys {
     return LessonKeys.actions(lesson, scene)
   }
 
-  /// The key with which to begin in an empty diagram. In a puzzle, it gives nothing away.
+  /// The key with which to begin in an empty diagram. A puzzle has none, since every action counts.
   static func firstKey(_ view: MessageViewState, _ scene: Scene) -> ScreenKey? {
     guard case .key = view.query.subject, scene.state.home.story == nil,
-      scene.lesson?.isPaused != true, scene.lesson?.step?.design == nil
+      scene.lesson?.isPaused != true, scene.lesson?.step?.design == nil,
+      scene.lesson?.step?.puzzle == nil
     else { return nil }
     let keys = MessageKeys(view: view, scene: scene)
     guard let lesson = scene.lesson, let step = lesson.step, step.isGuided,
