@@ -42,7 +42,8 @@ lesson:
           the old master's: lost_writes.conflict = 0 and lost_writes.split_brain > 0
       goal:
         healed: reachable(n1, n3)
-      for: 5s
+        one master is left: split_groups = 0
+      for: 2s
       expect: lost_writes > 0
       hint: U heals everything.
       conclude: >
