@@ -55,6 +55,21 @@ import Testing
     #expect(Diagnosis(screen.simulation).staleReads.map(\.kind) == [.lostWrite])
   }
 
+  @Test func staleReadsOfAHealedPartition_areNotCalledReplicaLag() throws {
+    var screen = try ScriptedScreen(builtIn: "cassandra")
+    let text = screen.text(after: "+3 P Enter +10 a +10 U +15 w")
+    func shown(_ title: String) throws -> Int {
+      let row = try #require(text.split(separator: "\n").first { $0.contains(title) }, "\(text)")
+      let count = try #require(row.firstMatch(of: /([\d,]+) +Stale/), "\(text)").1
+      return Int(count.filter(\.isNumber))!
+    }
+    let (partition, lag) = (try shown("Stale: Partition"), try shown("Stale: Replica lag"))
+    let history = try screen.history
+    let during = history.requests("reads", in: 3..<23).count(where: \.isStale)
+    #expect(partition <= during && partition > during * 9 / 10, "\(text)")
+    #expect(lag >= history.requests("reads", in: 23..<37).count(where: \.isStale), "\(text)")
+  }
+
   @Test func pastCause_isDatedByItsLastRequest() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     let text = screen.text(after: "+4 K +12 w")

@@ -281,6 +281,11 @@ extension Simulation {
     promisesOfRun.database.freshReads.hazards == [.retriedWrite]
   }
 
+  /// Whether a stale replica is one that a write has yet to reach, because of lag or of a partition.
+  var areStaleReadsFromReplication: Bool {
+    !areStaleReadsFromRetries && !areStaleReadsFromDeposedLeaders
+  }
+
   /// The part of the system that a host belongs to, such as "database" or "web tier".
   public func tierName(of id: NodeID) -> String {
     switch host(id).kind {

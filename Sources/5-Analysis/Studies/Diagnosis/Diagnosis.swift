@@ -10,13 +10,15 @@ import Formatting
 /// only from `outcomes` and `byLocation`.
 public struct Diagnosis: Sendable {
   /// A group of failed or stalled requests, or a group of stale reads, with the same kind of cause.
-  /// Each overloaded tier gets its own finding.
+  /// Each overloaded tier gets its own finding, and a partition's stale reads are apart from those of lag.
   public struct Finding: Sendable {
     /// What the findings of one cause have in common, in any period or run.
     public struct Key: Hashable, Sendable {
       fileprivate let kind: Cause.Kind
       /// The name of the overloaded tier, if that is the cause.
-      fileprivate let tier: String?
+      fileprivate var tier: String?
+      /// Whether a partition, rather than lag, kept the write from the replicas.
+      fileprivate var isPartition = false
     }
 
     public let key: Key
@@ -109,8 +111,7 @@ public struct Diagnosis: Sendable {
     let record = simulation.metrics.outcomes
     self.init(
       record, slices, record.table(in: slices).map(\.afterOneSecond),
-      record.causesAfterOneSecond(in: slices), simulation.faultsAndRestarts,
-      tier: simulation.tierName)
+      record.causesAfterOneSecond(in: slices), simulation.faultsAndRestarts, in: simulation)
   }
 
   /// Diagnoses the last two seconds for a report.
@@ -118,16 +119,14 @@ public struct Diagnosis: Sendable {
     let (record, slices) = (simulation.metrics.outcomes, Self.window(simulation))
     self.init(
       record, slices, record.table(in: slices), record.causes(in: slices),
-      simulation.faultsAndRestarts, tier: simulation.tierName)
+      simulation.faultsAndRestarts, in: simulation)
   }
 
   /// Diagnoses, for a report, a run of which only the outcomes are known, so its tiers can't be told apart.
   ///
   /// - Parameter faults: The faults of the run that `record` belongs to.
   public init(_ record: OutcomeRecord, slices: Range<Int>, faults: [FaultTimeline]) {
-    self.init(record, slices, record.table(in: slices), record.causes(in: slices), faults) { _ in
-      ""
-    }
+    self.init(record, slices, record.table(in: slices), record.causes(in: slices), faults, in: nil)
   }
 
   /// Diagnoses everything since the start of the run, for a report.
@@ -135,19 +134,18 @@ public struct Diagnosis: Sendable {
     let record = simulation.metrics.outcomes
     self.init(
       record, 0..<record.current + 1, record.totals, record.totalCauses,
-      simulation.faultsAndRestarts,
-      tier: simulation.tierName)
+      simulation.faultsAndRestarts, in: simulation)
   }
 
   private init(
     _ record: OutcomeRecord, _ window: Range<Int>, _ table: [Outcomes], _ counts: [CauseCount],
-    _ faults: [FaultTimeline], tier: (NodeID) -> String
+    _ faults: [FaultTimeline], in simulation: Simulation?
   ) {
     (self.record, self.window) = (record, window)
     (byLocation, outcomes) = (table, table.reduce(Outcomes(), +))
     (self.counts, self.faults) = (counts, faults)
-    failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, tier)
-    staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, tier)
+    failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, in: simulation)
+    staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, in: simulation)
     isStale = outcomes.staleShare ?? 0 >= Self.staleThreshold
   }
 
@@ -194,7 +192,7 @@ public struct Diagnosis: Sendable {
     guard !alike.isEmpty else { return self }
     let counts = alike.flatMap(\.counts)
     let sum = Finding(
-      key: .init(kind: kinds[0], tier: nil), count: counts.total,
+      key: .init(kind: kinds[0]), count: counts.total,
       share: alike.reduce(0) { $0 + $1.share }, hosts: [], faults: [], counts: counts)
     var result = self
     result.failures = ([sum] + failures.filter { !kinds.contains($0.kind) }).sorted {
@@ -207,8 +205,8 @@ public struct Diagnosis: Sendable {
 
   /// A report's `failures` as the screen has them, and so with the requests that succeeded late.
   var failuresAfterOneSecond: [Finding] {
-    Self.findings(record.causesAfterOneSecond(in: window).filter { !$0.cause.kind.isStale }, faults)
-    { _ in "" }
+    Self.findings(
+      record.causesAfterOneSecond(in: window).filter { !$0.cause.kind.isStale }, faults, in: nil)
   }
 
   /// The causes of failure that are worth naming. If the largest cause explains two thirds of the
@@ -236,10 +234,18 @@ public struct Diagnosis: Sendable {
   }
 
   private static func findings(
-    _ counts: [CauseCount], _ faults: [FaultTimeline], _ tier: (NodeID) -> String
+    _ counts: [CauseCount], _ faults: [FaultTimeline], in simulation: Simulation?
   ) -> [Finding] {
+    func isPartition(_ cause: Cause) -> Bool {
+      cause.kind == .replica && cause.traits.contains(.partitioned)
+    }
+    let separatesPartition =
+      counts.contains { isPartition($0.cause) } && simulation?.areStaleReadsFromReplication == true
     func group(_ cause: Cause) -> Finding.Key {
-      .init(kind: cause.kind, tier: cause.kind == .overloaded ? cause.host.map(tier) : nil)
+      .init(
+        kind: cause.kind,
+        tier: cause.kind == .overloaded ? cause.host.flatMap { simulation?.tierName(of: $0) } : nil,
+        isPartition: separatesPartition && isPartition(cause))
     }
     let members = Dictionary(grouping: counts) { group($0.cause) }
     return counts.ranked(by: group).map { group, count in
