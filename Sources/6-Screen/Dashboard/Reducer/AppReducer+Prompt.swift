@@ -189,13 +189,16 @@ extension AppReducer {
     case .text(let text): return runText(text)
     case .changes(let changes):
       let texts = changes.flatMap(\.actions)
-      guard let assignments = reopening(texts) else { return inject(texts) }
+      guard let sets = reopening(texts) else { return inject(texts) }
       if line.offer == nil {
+        let reasons = sets.compactMap { ignored(.set(path: $0.path, value: $0.value)) }
         state.line = line
         state.line?.offer =
-          "This change restarts the cluster. Press Enter to apply it (undo with u)."
+          reasons.count == sets.count
+          ? "No effect: \(reasons[0]). Enter restarts the cluster anyway."
+          : "This change restarts the cluster. Press Enter to apply it (undo with u)."
       } else {
-        commands.append(.openWith(assignments))
+        commands.append(.openWith(sets.map { "\($0.path)=\($0.value)" }))
       }
     }
     return nil
@@ -296,22 +299,22 @@ extension AppReducer {
   /// A command that is only tried out for the help must not copy or build a large cluster.
   private var isPreviewOfLargeCluster: Bool { knownScene?.isCheapToCopy == false }
 
-  /// Returns each `set` as `PATH=VALUE`, if they can only be made by restarting the cluster.
-  private func reopening(_ texts: [String]) -> [String]? {
-    let sets = texts.map { $0.split(separator: " ", maxSplits: 2).map(String.init) }
-    guard !hasLesson, !sets.isEmpty, sets.allSatisfy({ $0[0] == "set" }) else { return nil }
-    let assignments = sets.map { "\($0[1])=\($0[2])" }
+  /// Returns the setting and the value of each `set`, if they can only be made by restarting the cluster.
+  private func reopening(_ texts: [String]) -> [(path: String, value: String)]? {
+    let words = texts.map { $0.split(separator: " ", maxSplits: 2).map(String.init) }
+    guard !hasLesson, !words.isEmpty, words.allSatisfy({ $0[0] == "set" }) else { return nil }
+    let sets = words.map { (path: $0[1], value: $0[2]) }
     if isPreviewOfLargeCluster {
-      return sets.contains { SettingCatalog.find($0[1])?.live == false } ? assignments : nil
+      return sets.contains { SettingCatalog.find($0.path)?.live == false } ? sets : nil
     }
     var trial = simulation
-    guard sets.contains(where: { (try? trial.inject(.set(path: $0[1], value: $0[2]))) == nil })
+    guard sets.contains(where: { (try? trial.inject(.set(path: $0, value: $1))) == nil })
     else { return nil }
     var configuration = simulation.presentConfiguration()
-    guard sets.allSatisfy({ (try? configuration.settings.set($0[1], to: $0[2])) != nil }),
+    guard sets.allSatisfy({ (try? configuration.settings.set($0, to: $1)) != nil }),
       (try? Simulation(configuration)) != nil
     else { return nil }
-    return assignments
+    return sets
   }
 
   /// Selects the server of that name, or the first node whose name contains the text. If there is none,
