@@ -56,4 +56,9 @@ import Testing
     #expect(error?.line == 7 && error?.column == 15 && error?.others.isEmpty == true)
     #expect(error?.message.contains("mongodb") == true)
   }
+
+  @Test func kindWithoutAProduct_isDescribedByItsKind() throws {
+    let scenario = try NamedCluster.find("multi-primary", folder: nil)
+    #expect(scenario.about == "Multi-primary, 2 in east, 1 in west.")
+  }
 }

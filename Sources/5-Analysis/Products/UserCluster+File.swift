@@ -35,7 +35,7 @@ extension UserCluster {
     let sizes = locations.map {
       $0.name == "here" ? counted($0.nodes, "node") : "\($0.nodes) in \($0.name)"
     }
-    return "\(product.name), \(sizes.joined(separator: ", "))."
+    return "\(product.title), \(sizes.joined(separator: ", "))."
   }
 
   /// The cluster written as a YAML scenario file.

@@ -16,7 +16,7 @@ extension Session {
       let scenario = try state.own.cluster.scenario()
       rememberMyCluster()
       state.overlays = [Overlay(.userCluster)]
-      propose(scenario, heading: state.own.cluster.product.name)
+      propose(scenario, heading: state.own.cluster.product.title)
     } catch { say(.error, error.message) }
   }
 
@@ -24,7 +24,7 @@ extension Session {
     do throws(ScenarioError) {
       let scenario = try state.own.cluster.scenario()
       rememberMyCluster()
-      let name = ClusterName(state.own.cluster.product.name)
+      let name = ClusterName(state.own.cluster.product.title)
       open(scenario.configuration, scenario.name, as: name) { Timeline($0, of: scenario) }
     } catch { say(.error, error.message) }
   }
