@@ -19,8 +19,8 @@ lesson:
   review: [CAP Theorem, Consistency, Availability]
   steps:
     - say: >
-        You run a shop, and each feature gets its own cluster. First, browsing. The west will be cut off, and the
-        east will change a price. An old price is better than an error page.
+        You run a shop, and each feature gets its own cluster. First, browsing. The data centers will be partitioned,
+        and the east will change a price. An old price is better than an error page.
       show: messages
       design:
         for: 15s

@@ -100,7 +100,7 @@ struct FailureKind: Hashable, Sendable {
 
   private static func briefPredicate(of action: Action, _ subject: Subject) -> String? {
     switch action {
-    case .partition(.dataCenter) where subject == .cluster: "The data centers are split"
+    case .partition(.dataCenter) where subject == .cluster: "The network is partitioned"
     case .partition(.peers): "loses its peers"
     case .fault(let kind, let host, let amounts):
       kind.words(host: host, amounts: amounts).briefFailure
