@@ -70,6 +70,13 @@ import Testing
     #expect(lag >= history.requests("reads", in: 23..<37).count(where: \.isStale), "\(text)")
   }
 
+  /// Most of the row's reads are from the partition, and too old to be kept.
+  @Test func causeThatOutlastsAPartition_stillHasAnExample() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.text(after: "+3 P Enter +10 U +12 w")
+    #expect(text.contains(/▶ +[\d,]+ +Stale: Cache/) && text.contains("show an example"), "\(text)")
+  }
+
   @Test func pastCause_isDatedByItsLastRequest() throws {
     var screen = try ScriptedScreen(builtIn: "default")
     let text = screen.text(after: "+4 K +12 w")

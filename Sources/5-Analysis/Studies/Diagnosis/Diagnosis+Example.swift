@@ -1,13 +1,18 @@
 import ClusterSim
 
 extension Diagnosis.Finding {
-  /// Whether a request has this cause, and ran into a partition if most of its requests did, and into none
-  /// if none did. After the faults have ended, a stale read must have missed a write from their time.
-  public func matches(_ trace: OperationTrace) -> Bool {
+  /// Whether some of these requests are like this one, in their cause and in whether they ran into a partition.
+  public func includes(_ trace: OperationTrace) -> Bool {
+    let partitioned = count(with: .partitioned)
+    return trace.cause == kind && (trace.isAcrossPartition ? partitioned > 0 : partitioned < count)
+  }
+
+  /// Whether a request has this cause, and ran into a partition if most of its requests did. After the
+  /// faults have ended, a stale read must have missed a write from their time.
+  fileprivate func matches(_ trace: OperationTrace) -> Bool {
     let end = faults.contains(where: \.isActive) ? nil : faults.compactMap(\.endedAt).max()
     let isLater = trace.isStale && trace.invoked - trace.staleBy > end?.nanoseconds ?? .max
-    return trace.cause == kind && !isLater
-      && (trace.isAcrossPartition ? count(with: .partitioned) > 0 : !isMostly(.partitioned))
+    return includes(trace) && !isLater && (trace.isAcrossPartition || !isMostly(.partitioned))
   }
 }
 

@@ -79,7 +79,7 @@ struct WhyDialog: Dialog {
   /// The most recent request with the selected cause.
   private var example: OperationTrace? {
     guard let chosen else { return nil }
-    let alike = simulation.traces.notableTraces(limit: 2000).filter(chosen.matches)
+    let alike = simulation.traces.notableTraces(limit: 2000).filter(chosen.includes)
     // A cache hit never reaches the replicas, so it shows less than any other request.
     let deep = alike.filter { !$0.isCacheHit }
     return deep.first { $0.outcome != .ok } ?? deep.first ?? alike.first
