@@ -83,7 +83,7 @@ final class ExplanationCheck {
   }
 
   func evidence(for reason: Explanation.Reason) -> MechanismEvidence {
-    MechanismEvidence(reason.finding.kind, diagnosis, simulation, traces)
+    MechanismEvidence(reason.finding, diagnosis, simulation, traces)
   }
 
   func expectTrueMechanisms() {

@@ -2,23 +2,26 @@ import ClusterSim
 import Studies
 
 /// Tests a mechanism against the traces of the requests that it explains, and against the hosts that they
-/// needed. It uses neither the traits nor the hosts of their causes.
+/// needed. The finding only selects those requests: no verdict uses the traits or the hosts of their causes.
 struct MechanismEvidence {
   private let simulation: Simulation
   private let diagnosis: Diagnosis
   private let traces: TraceRing
-  /// The period's requests with this kind of cause.
+  /// The period's requests that the finding counts.
   let requests: [OperationTrace]
   private var settings: Settings { simulation.settings }
 
   /// - Parameter traces: those of all requests of the run.
-  init(_ kind: Cause.Kind, _ diagnosis: Diagnosis, _ simulation: Simulation, _ traces: TraceRing) {
+  init(
+    _ finding: Diagnosis.Finding, _ diagnosis: Diagnosis, _ simulation: Simulation,
+    _ traces: TraceRing
+  ) {
     self.simulation = simulation
     self.diagnosis = diagnosis
     self.traces = traces
     let period = diagnosis.start.nanoseconds..<diagnosis.end.nanoseconds
     requests = traces.notableTraces(limit: .max).filter {
-      $0.cause == kind && period.contains($0.invoked)
+      finding.includes($0) && period.contains($0.invoked)
     }
   }
 
