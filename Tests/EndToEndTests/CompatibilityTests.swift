@@ -5,7 +5,7 @@ import Testing
 struct CompatibilityTests {
   private static let versions = [
     "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293", "ee93e32",
-    "64bf942", "494774f", "c1ad173", "97b8ea4", "d097aea", "a4ef621",
+    "64bf942", "494774f", "c1ad173", "97b8ea4", "d097aea", "a4ef621", "7a0f1e2",
   ]
 
   /// Runs lines of `bash` in the folder of a version's files.
@@ -56,6 +56,7 @@ struct CompatibilityTests {
       ("97b8ea4/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("d097aea/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("a4ef621/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("7a0f1e2/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -477,6 +478,53 @@ struct CompatibilityTests {
     #expect(outcome.output.ranges(of: "23 operations on 3 keys").count == 2, "\(outcome)")
     #expect(outcome.output.contains("34 requests for 24 keys"), "\(outcome)")
     #expect(outcome.errors.isEmpty, "\(outcome.errors)")
+  }
+
+  @Test(arguments: [
+    ("recordings/add-replica", "7de23a92b2735767"), ("recordings/map", "ff828c5efba43610"),
+    ("recordings/timed-faults", "685e74d7b9eecf67"),
+    ("state/recording-timed-faults-0m21s", "b81bb09db7b802d6"),
+  ])
+  func recordings_ofFormat14_reachTheirState(file: String, hash: String) {
+    let outcome = Self.shell("7a0f1e2", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""state_hash": "\#(hash)""#), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("kafka-driver", ["discovery: ask", "attempt_timeout: 30s", "retries: 200"]),
+    ("consul-driver", ["discovery: any", "down_after: 7s", "retries: 10"]),
+    ("timed-faults", ["freeze: n5", "kill: leader", "data-center west", "slow: n2", "burst: x3"]),
+  ])
+  func clusters_ofFormat14_areWhole(name: String, parts: [String]) {
+    let outcome = Self.shell(
+      "7a0f1e2", "\"$CT\" scenarios/\(name).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  /// The parts are those of the notes that the release itself made of this progress.
+  @Test func progress_ofFormat14_isWhole() {
+    let outcome = Self.shell(
+      "7a0f1e2",
+      """
+      mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
+      "$CT" lessons --notes cap; "$CT" lessons --notes course/week8; "$CT" verify-lessons course/week8
+      """)
+    #expect(outcome.code == 0 && outcome.errors.isEmpty, "\(outcome)")
+    for part in [
+      "Finished: 3 of 8 lessons. Predictions: 3 of 7 right. In all, 6 of 11 steps right, 4 wrong, 1 skipped.",
+      "Which acknowledged writes does PostgreSQL lose? all until n1 stops (you: none)",
+      "2 of 3 steps done: `clustertop lesson run-the-shop`",
+      "Finished: 2 of 2 lessons. Predictions: 1 of 2 right. In all, 2 of 3 steps right, 1 wrong.",
+      "| Raft | times out | times out | \\[tea, milk] | CP |",
+    ] {
+      #expect(outcome.output.contains(part), "\(part): \(outcome.output)")
+    }
+  }
+
+  @Test func traces_ofFormat14_areWhole() {
+    let outcome = Self.shell("7a0f1e2", "\"$CT\" cache trace.txt; \"$CT\" cache trace.jsonl")
+    #expect(outcome.output.ranges(of: "34 requests for 24 keys").count == 2, "\(outcome)")
   }
 
   /// The stored predictions of the built-in lessons say which were wrong, and `cleared` which of those
