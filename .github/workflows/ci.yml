@@ -43,6 +43,21 @@ jobs:
           include-hidden-files: true
           if-no-files-found: error
 
+  races:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: swift:6.3-bookworm
+      # The sanitizer turns off the randomization of addresses.
+      options: --privileged
+    steps:
+      - uses: actions/checkout@v7
+      - run: |
+          apt-get update -q
+          apt-get install -y -q libncurses-dev libyaml-dev libmd-dev libsqlite3-dev zlib1g-dev liblzma-dev libzstd-dev
+          .ci/sanitize
+
   release:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: check

@@ -83,6 +83,39 @@ import Testing
     #expect(measurement.answer == "whole" && gauge.state.withLock { $0.most } == 1)
   }
 
+  @Test func measurement_reportsAnError_afterItsLastAnswer_butNoCancellation() {
+    func end(throwing error: any Error) -> (StudyProgress, Int?) {
+      var measurement = Measurement<Int>()
+      measurement.ask { _, show in
+        show(1)
+        throw error
+      }
+      var progress = StudyProgress.waiting
+      while measurement.isRunning { progress = measurement.update() }
+      return (progress, measurement.answer)
+    }
+    #expect(end(throwing: ActionError("no such host")) == (.failed("no such host"), 1))
+    #expect(end(throwing: Work.Canceled()) == (.found, 1))
+  }
+
+  /// Each study keeps a core of its own, and together they borrow only those that are left.
+  @Test func measurements_shareTheCores() {
+    let (gauge, started) = (Gauge(), Gauge())
+    var measurements = [Measurement<Int>(), Measurement<Int>()]
+    for index in measurements.indices {
+      measurements[index].ask { work, _ in
+        started.during {}
+        while started.state.withLock({ $0.ended < 2 }) { Clock.sleep(milliseconds: 1) }
+        _ = try work.map(Array(0..<4 * SystemThread.cores)) { _, _ in
+          gauge.during { Clock.sleep(milliseconds: 5) }
+        }
+      }
+    }
+    for index in measurements.indices { while measurements[index].update() != .idle {} }
+    let (most, ended) = gauge.state.withLock { ($0.most, $0.ended) }
+    #expect(most <= max(2, SystemThread.cores) && ended == 8 * SystemThread.cores)
+  }
+
   /// The copies share their tables, their traces and their stores until each writes to them.
   @Test func copiesOnFourThreads_runLikeAClusterThatWasNeverCopied() throws {
     let configuration = try Catalog.find("web-shop", folder: nil).configuration

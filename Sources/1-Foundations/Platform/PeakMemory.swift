@@ -18,13 +18,9 @@ public enum PeakMemory {
   public static var available: Int? {
     var addressSpace = rlimit()
     getrlimit(__rlimit_resource_t(RLIMIT_AS.rawValue), &addressSpace)
-    let groups = (try? FileSystem.read("/proc/self/cgroup", limit: 1 << 13)) ?? []
-    let group = String(decoding: groups, as: UTF8.self).split(separator: "\n").first {
-      $0.hasPrefix("0::")
-    }
     return [
       read("MemAvailable:", in: "/proc/meminfo").map { $0 << 10 },
-      read("", in: "/sys/fs/cgroup\(group?.dropFirst(3) ?? "")/memory.max"),
+      ControlGroup.numbers(in: "memory.max").first,
       Int(exactly: addressSpace.rlim_cur).map { $0 - (read("VmSize:") ?? 0) << 10 },
     ].compactMap { $0 }.min()
   }

@@ -1,3 +1,5 @@
+import CMalloc
+
 /// A thread, which starts when it is created and must be joined or detached.
 public final class SystemThread {
   private final class Body: Sendable {
@@ -6,8 +8,15 @@ public final class SystemThread {
   }
   private var thread = pthread_t()
 
-  /// The number of online CPU cores.
-  public static var cores: Int { max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN))) }
+  /// The number of cores that the process may use: those of its affinity, within its control group's quota.
+  public static var cores: Int {
+    var mask = [UInt](repeating: 0, count: 128)
+    sched_getaffinity(0, mask.count * MemoryLayout<UInt>.size, &mask)
+    let allowed = mask.reduce(0) { $0 + $1.nonzeroBitCount }
+    // The file has the time that the group may run in each period, and then that period.
+    let times = ControlGroup.numbers(in: "cpu.max")
+    return max(1, min(allowed, times.count == 2 ? (times[0] + times[1] - 1) / times[1] : .max))
+  }
 
   /// Returns nil if the system refuses a thread, as it does at the limit of processes.
   public init?(_ run: @escaping @Sendable () -> Void) {

@@ -1,3 +1,4 @@
+import ClusterSim
 import Platform
 import Synchronization
 
@@ -6,6 +7,8 @@ public enum StudyProgress: Comparable, Sendable {
   case idle, waiting
   /// It has a new answer, or has ended.
   case found
+  /// It has ended with this error. Being canceled is none.
+  case failed(String)
 }
 
 /// A study that runs beside the screen, and its latest answer. A new question cancels the study before,
@@ -16,7 +19,7 @@ public struct Measurement<Answer: Sendable> {
 
   /// What the study's thread has left for the screen.
   private final class Mailbox: Sendable {
-    let state = Mutex<(answer: Answer?, count: Int, isOver: Bool)>((nil, 0, false))
+    let state = Mutex<(answer: Answer?, count: Int, end: StudyProgress?)>((nil, 0, nil))
   }
 
   private final class Run {
@@ -48,10 +51,14 @@ public struct Measurement<Answer: Sendable> {
     let run = Run()
     (self.question, self.run, answer, seen) = (question, run, nil, 0)
     let body: @Sendable () -> Void = { [work = run.work, mailbox = run.mailbox] in
-      try? study(work) { answer in
-        mailbox.state.withLock { $0 = (answer, $0.count + 1, false) }
-      }
-      mailbox.state.withLock { $0.isOver = true }
+      var end = StudyProgress.found
+      do {
+        try work.pool.withOwnCore {
+          try study(work) { answer in mailbox.state.withLock { $0 = (answer, $0.count + 1, nil) } }
+        }
+      } catch is Work.Canceled {
+      } catch { end = .failed((error as? ActionError)?.message ?? "\(error)") }
+      mailbox.state.withLock { $0.end = end }
     }
     let thread = SystemThread {
       // The keys and the live run come first.
@@ -69,9 +76,12 @@ public struct Measurement<Answer: Sendable> {
   /// Takes over what the study has shown.
   public mutating func update() -> StudyProgress {
     guard let latest = run?.mailbox.state.withLock({ $0 }) else { return .idle }
-    guard latest.count > seen || latest.isOver else { return .waiting }
-    (answer, seen) = (latest.answer, latest.count)
-    if latest.isOver { run = nil }
-    return .found
+    guard latest.count == seen else {
+      (answer, seen) = (latest.answer, latest.count)
+      if latest.end == .found { run = nil }
+      return .found
+    }
+    if latest.end != nil { run = nil }
+    return latest.end ?? .waiting
   }
 }

@@ -13,10 +13,13 @@ public final class Work: Sendable {
   private let weight: Double
   private let isCanceled = Atomic(false)
   private let done = Mutex(0.0)
+  /// How many jobs fit in memory. Only that of the whole work counts.
+  private let room = Atomic(Int.max)
 
-  /// - Parameter threads: How many jobs may run at once. No answer depends on it.
-  public init(threads: Int = SystemThread.cores) {
-    (pool, whole, weight) = (WorkerPool(threads: threads), nil, 1)
+  /// - Parameter threads: How many jobs may run at once, or nil to share the cores with all other studies.
+  ///   No answer depends on it.
+  public init(threads: Int? = nil) {
+    (pool, whole, weight) = (threads.map(WorkerPool.init) ?? .shared, nil, 1)
   }
 
   private init(_ weight: Double, of whole: Work) {
@@ -52,9 +55,14 @@ public final class Work: Sendable {
     whole?.add(added * weight)
   }
 
+  /// The work starts no further job while the pool runs this many.
+  var threads: Int { whole?.threads ?? min(pool.threads, room.load(ordering: .relaxed)) }
+
   /// Runs no more jobs at once than fit in memory, if each has this many forks of the cluster.
   public func makeRoom(forForks count: Int, of cluster: Simulation) {
-    pool.limit { cluster.hasRoom(forForks: $0 * count, isRequested: true) }
+    if let whole { return whole.makeRoom(forForks: count, of: cluster) }
+    let jobs = (1...threads).last { cluster.hasRoom(forForks: $0 * count, isRequested: true) }
+    room.min(jobs ?? 1, ordering: .relaxed)
   }
 
   public func run(_ fork: inout Fork, until end: Instant) throws {

@@ -2,20 +2,27 @@ import Platform
 import Synchronization
 
 /// Runs jobs on threads, and hands over their results in order. A job may run jobs of its own: each caller
-/// lends its core to one of them while it waits, and all callers of one `Work` share the other cores.
+/// lends its core to one of them while it waits, and all callers share the other cores.
 public final class WorkerPool: Sendable {
-  private let cores: Mutex<(all: Int, borrowed: Int)>
+  /// The pool of the process, which every study uses unless it is given a number of threads.
+  static let shared = WorkerPool(threads: SystemThread.cores)
 
-  init(threads: Int) { cores = Mutex((threads, 0)) }
+  let threads: Int
+  /// The cores that studies beside the screen have of their own, and those that jobs have borrowed.
+  private let cores = Mutex((owned: 0, borrowed: 0))
 
-  /// Lowers the number of threads until it fits, or is 1.
-  func limit(to fits: (Int) -> Bool) {
-    cores.withLock { while $0.all > 1, !fits($0.all) { $0.all -= 1 } }
+  init(threads: Int) { self.threads = threads }
+
+  /// Keeps other studies from borrowing the core on which one runs.
+  func withOwnCore(_ study: () throws -> Void) rethrows {
+    cores.withLock { $0.owned += 1 }
+    defer { cores.withLock { $0.owned -= 1 } }
+    try study()
   }
 
-  private func borrowCore() -> Bool {
+  private func borrowCore(within limit: Int) -> Bool {
     cores.withLock {
-      guard $0.borrowed < $0.all - 1 else { return false }
+      guard max(1, $0.owned) + $0.borrowed < limit else { return false }
       $0.borrowed += 1
       return true
     }
@@ -29,9 +36,9 @@ public final class WorkerPool: Sendable {
 
     init(_ pool: WorkerPool) { self.pool = pool }
 
-    func takeCore() -> Bool {
+    func takeCore(within limit: Int) -> Bool {
       state.withLock {
-        guard $0.running == 0 || pool.borrowCore() else { return false }
+        guard $0.running == 0 || pool.borrowCore(within: limit) else { return false }
         $0.running += 1
         return true
       }
@@ -58,14 +65,14 @@ public final class WorkerPool: Sendable {
     let (batch, jobs) = (Batch<Value>(work.pool), work.part(1))
     defer { jobs.cancel() }
     // One slow job holds back only so many results.
-    let ahead = 64 + 8 * work.pool.cores.withLock { $0.all }
+    let ahead = 64 + 8 * work.threads
     var (started, handed) = (0, 0)
     while handed < count {
       try work.check()
       if let result = batch.state.withLock({ $0.ready.removeValue(forKey: handed) }) {
         if try isLast(handed, result.get()) { return }
         handed += 1
-      } else if started < min(count, handed + ahead), batch.takeCore() {
+      } else if started < min(count, handed + ahead), batch.takeCore(within: work.threads) {
         let (index, part) = (started, jobs.part(1 / Double(count)))
         let body: @Sendable () -> Void = {
           let result = Result { try job(index, part) }

@@ -7,7 +7,7 @@ extension Work {
   public static func untilStopped<Value>(threads: Int? = nil, _ study: (Work) throws -> Value)
     throws(Failure) -> Value
   {
-    do { return try study(Work(threads: threads ?? SystemThread.cores)) } catch {
+    do { return try study(Work(threads: threads)) } catch {
       try StopSignal.check()
       throw error as? Failure ?? Failure("\(error)")
     }

@@ -89,7 +89,7 @@ private struct FailureMeasurements {
       if isOver { study?.results.hasSearchedSequences = true }
     }
     if let study { state.show(study, in: kind) }
-    return .worked
+    return JobProgress(progress.max()!)
   }
 
   private mutating func ask(_ state: AppState) {

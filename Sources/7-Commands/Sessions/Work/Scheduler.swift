@@ -39,7 +39,7 @@ extension BackgroundJob {
   static var pausesRun: Bool { false }
 }
 
-enum JobProgress {
+enum JobProgress: Equatable {
   case worked
   /// A study of the job is under way on other threads, and has no news.
   case waiting
@@ -47,9 +47,16 @@ enum JobProgress {
   case idle
   /// The job is dropped, and doesn't start again for the same page.
   case finished
+  /// A study of the job has ended with this error.
+  case failed(String)
 
   init(_ progress: StudyProgress) {
-    self = progress == .found ? .worked : progress == .waiting ? .waiting : .idle
+    switch progress {
+    case .idle: self = .idle
+    case .waiting: self = .waiting
+    case .found: self = .worked
+    case .failed(let message): self = .failed(message)
+    }
   }
 }
 
@@ -60,7 +67,7 @@ struct Scheduler {
   fileprivate static var jobs: [any BackgroundJob.Type] {
     [
       MessageJob.self, HeartbeatJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
-      LessonEndJob.self,
+      LessonEndJob.self, DesignOutcomeJob.self,
       FailureJob.self, ImprovementJob.self, DatabaseJob.self, WriteComparisonJob.self,
       RunAnalysisJob.self, PreloadJob.self,
     ]
@@ -159,6 +166,7 @@ extension Session {
     guard var job = scheduler.take(type, for: page) else { return .idle }
     let progress = job.advance(self)
     guard progress != .finished else { return .worked }
+    if case .failed(let message) = progress { say(.error, "can't measure this: " + message) }
     scheduler.keep(job, as: type, for: page)
     return progress
   }
