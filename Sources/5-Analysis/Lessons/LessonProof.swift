@@ -87,7 +87,11 @@ public struct LessonProof: Equatable, Sendable {
   /// Runs all tests of a scenario's lesson on each seed. Returns nil if the scenario has no lesson.
   ///
   /// Throws `ActionError` if the cluster cannot be built.
-  public init?(_ scenario: Scenario, seeds: [UInt64] = seeds) throws(ActionError) {
+  ///
+  /// - Parameter takesDetours: Whether each step is also played with wrong actions, late, and on other nodes.
+  public init?(_ scenario: Scenario, seeds: [UInt64] = seeds, takesDetours: Bool = true)
+    throws(ActionError)
+  {
     guard let lesson = scenario.lesson else { return nil }
     self.init(unplayed: lesson)
     doubts = lesson.calculationDoubts
@@ -129,7 +133,8 @@ public struct LessonProof: Equatable, Sendable {
         lengths[runner.stepIndex] = max(lengths[runner.stepIndex], elapsed)
         recordMeasurements(runner, simulation, name)
         noteAnswer(runner)
-        if seedIndex == 0 {
+        let startsDetours = seedIndex == 0 && takesDetours
+        if startsDetours {
           stepStarts.append(
             StepStart(
               runner: before.runner, simulation: before.simulation, elapsed: elapsed,
@@ -137,9 +142,9 @@ public struct LessonProof: Equatable, Sendable {
               score: runner.results.last?.score))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // Also check that the goal isn't reached if the learner does nothing. For the first seed,
-          // `tryThinkTimes` has already checked this.
-          let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "no action", actions: [])]
+          // Also check that the goal isn't reached if the learner does nothing. Among the
+          // detours, `tryThinkTimes` checks this.
+          let nothing = startsDetours ? [] : [Lesson.Bypass(name: "no action", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
             trials += 1

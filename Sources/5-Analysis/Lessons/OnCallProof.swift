@@ -18,10 +18,11 @@ public struct OnCallProof: Equatable, Sendable {
   /// The maximum ratio of the impact on clients with the best known response to the impact with no
   /// response.
   static let maxImpactShare = 0.75
+  public static let seeds = Array(LessonProof.seeds.prefix(3))
 
   /// Returns nil if the scenario has no on-call exercises. Throws `ActionError` if the cluster
   /// cannot be built.
-  public init?(_ scenario: Scenario, seeds: [UInt64] = [1, 2, 3]) throws(ActionError) {
+  public init?(_ scenario: Scenario, seeds: [UInt64] = seeds) throws(ActionError) {
     guard let onCall = scenario.onCall else { return nil }
     for (index, incident) in onCall.incidents.enumerated() {
       var row = Row(what: incident.cause)

@@ -8,6 +8,8 @@ import TextSearch
 
 extension Option {
   static let answers = Option("answers", "also print each question and its right answer")
+  static let quick = Option(
+    "quick", "only play the solutions and the listed bypasses, with one seed")
   static let timings = Option(
     "timings", value: "N", "only play each lesson N times, with the keys pressed at other moments")
 }
@@ -16,7 +18,7 @@ extension Command {
   static let verifyLessons = Command(
     "verify-lessons", operands: "[ID|FILE|FOLDER|TOPIC...]", count: 0...1000,
     "Tests that lessons can be solved and that review statements match measurements",
-    options: [.answers, .timings],
+    options: [.answers, .quick, .timings],
     notes: """
       Without an ID, all built-in lessons and review statements are tested. Measurements over \
       several seeds are printed as median [lowest .. highest].
@@ -34,7 +36,7 @@ extension Command {
       """,
     run: { arguments throws(Failure) in
       let timings = try arguments.integer(.timings, in: 1...10_000)
-      let showsAnswers = arguments.has(.answers)
+      let (showsAnswers, isQuick) = (arguments.has(.answers), arguments.has(.quick))
       var scenarios: [(id: String, scenario: Scenario)] = []
       var statements: [Statement] = []
       var operands: [String] = []
@@ -75,8 +77,8 @@ extension Command {
       var allHold = true
       try Work.run("lessons", count: jobs.count + proved.count) {
         $0 < jobs.count
-          ? report(jobs[$0], timings: timings, showsAnswers: showsAnswers)
-          : try report(proved[$0 - jobs.count], $1)
+          ? report(jobs[$0], timings: timings, isQuick: isQuick, showsAnswers: showsAnswers)
+          : try report(proved[$0 - jobs.count], isQuick: isQuick, $1)
       } each: { report, bar in
         bar.clear()
         allHold = allHold && report.holds
@@ -116,17 +118,24 @@ extension Command {
     }
   }
 
-  private static func report(_ draw: Draw, timings: Int?, showsAnswers: Bool) -> Report {
+  private static func report(_ draw: Draw, timings: Int?, isQuick: Bool, showsAnswers: Bool)
+    -> Report
+  {
     let (id, scenario) = (draw.name, draw.scenario)
+    let seeds = isQuick ? [draw.seeds[0]] : draw.seeds
     do {
-      let timed = try LessonProof(scenario, timings: timings ?? LessonProof.sampleTimings)
+      let timed = try LessonProof(
+        scenario, timings: timings ?? (isQuick ? 0 : LessonProof.sampleTimings))
       if timings != nil, let timed { return lesson(id, timed, scenario, answers: [:]) }
-      if var proof = try LessonProof(scenario, seeds: draw.seeds) {
+      if var proof = try LessonProof(scenario, seeds: seeds, takesDetours: !isQuick) {
         proof.resolveDoubts(asWarnings: !draw.isBuiltIn)
         if let timed { proof.include(timed, onlyAsWarnings: !draw.isBuiltIn) }
         return lesson(id, proof, scenario, answers: showsAnswers ? proof.answers : [:])
       }
-      if let proof = try OnCallProof(scenario) { return onCallShifts(id, proof) }
+      if let proof = try OnCallProof(scenario, seeds: Array(seeds.prefix(OnCallProof.seeds.count)))
+      {
+        return onCallShifts(id, proof)
+      }
       return (false, "\(id): neither a lesson nor an on-call scenario\n")
     } catch { return (false, "\(id): \(error.message)\n") }
   }
@@ -138,10 +147,12 @@ extension Command {
     return Catalog.review.first { ReviewSearch(name).isName([$0.names]) }
   }
 
-  private static func report(_ statement: Statement, _ work: Work) throws -> Report {
-    let name = statement.sentence
+  private static func report(_ statement: Statement, isQuick: Bool, _ work: Work) throws -> Report {
+    let (name, seeds) = (statement.sentence, Array(LessonProof.seeds.prefix(isQuick ? 1 : .max)))
     do {
-      guard let trial = statement.trial, let proof = try StatementProof(statement, work) else {
+      guard let trial = statement.trial,
+        let proof = try StatementProof(statement, seeds: seeds, work)
+      else {
         return (true, "")
       }
       var text =
