@@ -3,7 +3,7 @@ import Formatting
 import ScenarioFiles
 import Studies
 
-/// Finds the designs that differ from the learner's in one part, and miss a goal.
+/// Runs the designs that differ from the learner's in one part.
 public struct DesignNeighbors: Sendable {
   /// A design that loses, and the measurement that sinks it.
   public struct Loser: Equatable, Sendable {
@@ -13,6 +13,15 @@ public struct DesignNeighbors: Sendable {
     public let measured: String
     /// False if the design was over budget, and so never ran.
     public let hasRun: Bool
+    /// What went wrong, in sentences.
+    public var verdict = ""
+  }
+
+  /// What one of the named setups of a choice did.
+  public struct Outcome: Equatable, Sendable {
+    public let name: String
+    /// What went wrong, or nil if it met every goal.
+    public let verdict: String?
   }
 
   /// The values of one part to try, nearest first. The first loser ends it.
@@ -64,6 +73,13 @@ public struct DesignNeighbors: Sendable {
     return losers
   }
 
+  /// Every setup of a design that is one choice among them, including the learner's.
+  public func outcomes(_ work: Work) throws -> [Outcome] {
+    try work.map(design.parts[0].values) {
+      Outcome(name: $0, verdict: try loser(with: $0, of: 0, $1)?.verdict)
+    }
+  }
+
   private func loser(with value: String, of part: Int, _ work: Work) throws -> Loser? {
     var values = values
     values[part] = value
@@ -77,17 +93,17 @@ public struct DesignNeighbors: Sendable {
     guard let start = try? Simulation(design.cluster(values, from: base)) else { return nil }
     var end = start
     try work.run(&end, until: .zero + design.length)
-    let missed = step.goals.lazy.compactMap { goal -> Loser? in
-      let status = goal.condition.status(in: end, since: start)
-      guard !status.holdsNow, let clause = status.clauses.first(where: { !$0.holds }) else {
-        return nil
-      }
-      // Rounding can make a miss look like the limit itself.
-      let measured =
-        clause.text.hasSuffix("= " + clause.measured)
-        ? "a narrow miss" : Int(clause.measured).map(NumberFormat.count) ?? clause.measured
-      return Loser(change: change, goal: goal.text.plain, measured: measured, hasRun: true)
-    }
-    return missed.first
+    let statuses = step.goals.map { $0.condition.status(in: end, since: start) }
+    let missed = statuses.indices.filter { !statuses[$0].holdsNow }
+    guard let first = missed.first, let clause = statuses[first].clauses.first(where: { !$0.holds })
+    else { return nil }
+    let verdicts = missed.map { design.verdict(missing: $0, as: step.goals[$0].text.plain) }
+    // Rounding can make a miss look like the limit itself.
+    let measured =
+      clause.text.hasSuffix("= " + clause.measured)
+      ? "a narrow miss" : Int(clause.measured).map(NumberFormat.count) ?? clause.measured
+    return Loser(
+      change: change, goal: step.goals[first].text.plain, measured: measured, hasRun: true,
+      verdict: verdicts.joined(separator: " "))
   }
 }

@@ -48,6 +48,7 @@ extension LessonRunner {
       attempt.design.firstMissAt = simulation.now
     }
     guard simulation.now >= Instant.zero + design.length, let step else { return }
+    gradeChoice(design, hasPassed: missed.isEmpty)
     guard !missed.isEmpty else {
       return conclude(
         StepResult(at: simulation.now, conclusion: text(step.conclude, in: simulation), score: nil))
@@ -56,11 +57,26 @@ extension LessonRunner {
     let began = attempt.design.firstMissAt ?? simulation.now
     let moment =
       began < first + .seconds(1)
-      ? " The design missed a goal from the start."
-      : " The design first missed a goal after \(Int(began.seconds))s."
+      ? " That was so from the start."
+      : " It first missed one after \(Int(began.seconds))s."
     // Without traffic, a goal is open until its one request is sent.
-    attempt.design.failure =
-      "\(plural(missed.count, "Goal")) missed: " + missed.map(\.text).joined(separator: "; ") + "."
-      + (!simulation.settings.workload.hasTraffic && step.instrument == .messages ? "" : moment)
+    let isQuiet = !simulation.settings.workload.hasTraffic && step.instrument == .messages
+    let sentences = goals.enumerated().filter { !$1.holds }.map {
+      design.verdict(missing: $0, as: $1.text)
+    }
+    attempt.design.failure = sentences.joined(separator: " ") + (isQuiet ? "" : moment)
+  }
+
+  /// The learner's first choice among named setups counts like a prediction.
+  private mutating func gradeChoice(_ design: Design, hasPassed: Bool) {
+    guard let question = design.question, !attempt.isSolution, record.firstScores[stepIndex] == nil,
+      let chosen = attempt.answers.first, let index = design.parts[0].values.firstIndex(of: chosen)
+    else { return }
+    let winners = design.trials.filter(\.wins).map { $0.values[0] }
+    record.firstScores[stepIndex] = PredictionScore(
+      question: question, answer: .choice(index), guessed: chosen,
+      measured: hasPassed
+        ? chosen : winners.isEmpty ? "another" : winners.joined(separator: " or "),
+      value: nil, grade: hasPassed ? .right : .wrong)
   }
 }

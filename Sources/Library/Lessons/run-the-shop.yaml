@@ -34,6 +34,7 @@ lesson:
               merged-versions: {storage: {versions: vector}}
         passes: {any replica: last-write-wins, read replicas: read-replicas, siblings: merged-versions}
         fails: {consensus: Raft}
+        misses: {the west can read the price: The west got no price.}
       goal:
         the west can read the price: reads.p50(west) > 0ms and failed(west) = 0
       hint: Which designs let the west's replica answer a read alone?
@@ -62,6 +63,7 @@ lesson:
               merged-versions: {storage: {versions: vector}}
         passes: {siblings: merged-versions}
         fails: {any replica: last-write-wins, consensus: Raft, read replicas: read-replicas}
+        misses: {both sides can add: One side couldn't add., no item is lost: An added item was lost.}
       goal:
         both sides can add: writes.p50(west) > 0ms and failed = 0 and unknown = 0
         no item is lost: lost_items = 0
@@ -70,13 +72,13 @@ lesson:
         Both adds worked, and the replicas keep both carts until a client merges them. A cart can be merged, so
         it can stay available.
     - say: >
-        Last, one ticket is left. A purchase reads its buyers, and adds a name. During the partition, alice buys in
-        the east, and bob in the west.
+        Last, one ticket is left. A purchase reads its buyers, and adds a name. This time the east, where any primary
+        starts, is the small side. Just after the partition, alice buys there. Seconds later, bob buys in the west.
       show: messages
-      setup: {}
+      setup: {cluster: {nodes: {east: 1, west: 2}}}
       actions:
         - {at: 6.5s, partition: data-center west}
-        - {at: 12s, append: buyers alice via east}
+        - {at: 7s, append: buyers alice via east}
         - {at: 13s, append: buyers bob via west}
       design:
         for: 16s
@@ -88,13 +90,13 @@ lesson:
               Raft: {storage: {engine: raft, shards: 1}}
               read-replicas: {storage: {engine: primary-replica, shards: 1}, replication: {mode: async, reads: any}}
               merged-versions: {storage: {versions: vector}}
-        passes: {consensus: Raft, one primary: read-replicas}
-        fails: {any replica: last-write-wins, siblings: merged-versions}
-      # A stale read in the west found no buyer, although alice's purchase had been acknowledged.
+        passes: {consensus: Raft}
+        fails: {any replica: last-write-wins, siblings: merged-versions, a failover: read-replicas}
+        misses: {a purchase is acknowledged: Nobody could buy., the other one is not: The ticket was sold twice.}
       goal:
-        somebody can buy the ticket: writes.p50 > 0ms
-        it is sold only once: stale_reads = 0 or failed(west) > 0 or unknown(west) > 0
-      hint: No merge gives two people one seat. Which design lets only one side go ahead?
+        a purchase is acknowledged: writes.p50 > 0ms
+        the other one is not: failed > 0 or unknown > 0
+      hint: No merge gives two people one seat. And what does a new primary know of the old one's last writes?
       conclude: >
-        bob got an error, and the ticket was sold once. No merge can undo a sale, so only one side may write: that
-        of the majority, or of a single primary. Two buyers on that side also need a compare-and-set.
+        Only bob's purchase was acknowledged, because only he reached a majority. An asynchronous primary sells it
+        again after its failover; a synchronous one would pass too. Two buyers on one side also need a compare-and-set.

@@ -42,10 +42,23 @@ public struct Design: Equatable, Sendable {
   /// How long the cluster runs before its goals are checked.
   public let length: SimDuration
   public let trials: [Trial]
+  /// What has gone wrong if a goal is missed, by the goal's index.
+  var misses: [Int: String] = [:]
   /// Whether the step begins by running the learner's figures from earlier steps.
   public var runsAtOnce = false
   /// The estimates of earlier steps. Their answers give the cluster its load.
   var estimates: [Estimate] = []
+
+  /// If the design is one choice among named setups, the question under which that is graded.
+  public var question: String? {
+    guard parts.count == 1, case .setups? = parts[0].targets.first else { return nil }
+    return "Which design suits \(parts[0].name)?"
+  }
+
+  /// Says in a sentence that a run has missed the goal with this index and text.
+  public func verdict(missing goal: Int, as text: String) -> String {
+    misses[goal] ?? "The design misses the goal \"\(text)\"."
+  }
 
   /// For each design decision, the index of the value that is selected at first. A decision that
   /// sets a server count or has a price starts at the first value in its list. All other decisions
@@ -180,6 +193,7 @@ struct DesignReader {
         "passes", .map(.text), "named example designs that must meet the goals"),
       Field(
         "fails", .map(.text), "named example designs that must not meet the goals"),
+      Field("misses", .map(.text), "for a goal's text, the sentence that says what went wrong"),
     ])
 
   private static let partFields = FieldTable(
@@ -195,7 +209,8 @@ struct DesignReader {
       Field("start", .text, "the value that is selected at first"),
     ])
 
-  func design(_ node: YAMLNode) throws(ScenarioError) -> Design {
+  /// - Parameter goals: The texts of the step's goals.
+  func design(_ node: YAMLNode, goals: [String]) throws(ScenarioError) -> Design {
     let fields = try node.fields(Self.fields)
     let budget = try fields["budget"]?.number(in: 0...1e9)
     let runsAtOnce = try fields["at_once"]?.flag() ?? false
@@ -214,9 +229,17 @@ struct DesignReader {
         trials.append(.init(name: Sanitized.line(entry.key), values: values, wins: wins))
       }
     }
+    var misses: [Int: String] = [:]
+    for entry in try fields["misses"]?.mapping(example: "no item is lost") ?? [] {
+      guard let goal = goals.firstIndex(of: entry.key) else {
+        throw entry.fail(Nearest.message("goal", Sanitized.line(entry.key), among: goals))
+      }
+      misses[goal] = try entry.value.line(limit: 200)
+    }
     return Design(
       budget: budget, parts: parts,
       length: try fields.require("for").span(in: .seconds(1)...(.seconds(600))), trials: trials,
+      misses: misses,
       runsAtOnce: runsAtOnce)
   }
 

@@ -79,7 +79,11 @@ extension LessonReader {
       let own = database == nil ? fields["setup"].map { [$0] } ?? [] : []
       return try build(database, own + [changes]).settings
     }
-    var kind = try fields["design"].map(designs.design).map(Lesson.Step.Kind.design) ?? .task
+    var kind = Lesson.Step.Kind.task
+    if let node = fields["design"] {
+      let goals = try fields["goal"]?.mapping(example: "no item is lost").map(\.key) ?? []
+      kind = .design(try designs.design(node, goals: goals))
+    }
     let isDesign = kind != .task
     if let node = fields["stage"] {
       guard !isDesign else { throw node.fail("a step can't have both a `design` and a `stage`") }

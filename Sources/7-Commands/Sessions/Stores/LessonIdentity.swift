@@ -98,6 +98,7 @@ extension Lesson {
       case .estimate(let estimate):
         Migration.prose(Sanitized.line(estimate.ask)) == Migration.prose(question)
       case .scope: question == ScopeQuestion.prompt
+      case .design(let design): question == design.question
       default: step.predict?.ask.couldRead(as: question) == true
       }
     }
