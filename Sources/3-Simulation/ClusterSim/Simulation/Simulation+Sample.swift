@@ -35,6 +35,7 @@ extension Simulation.State {
     checkClocks()
     if !world.hasGroups { ring.reconcile(&world) }
     noteTerms()
+    groups.sampleLogs(at: world.now)
     if !injected.activeFaults.isEmpty { endColdCacheFaults() }
     advanceRamp()
     clients.retimeArrivals(&world)

@@ -26,7 +26,7 @@ struct GroupMember {
 
   static func all(in group: GroupID, _ scene: Scene, _ glyphs: Glyphs) -> [GroupMember] {
     func mark(_ role: Mark, of host: NodeID) -> Mark {
-      scene.simulation.host(host).state == .frozen && !scene.hidesCause
+      scene.facts(of: host).trueState == .frozen
         ? Mark(glyph: role.glyph, word: "frozen", style: role.style) : role
     }
     let raft = scene.raftGroups.dropFirst(group.index).first?.servers.map {
@@ -61,15 +61,10 @@ struct GroupMember {
   }
 
   private func lag(whileWritten isWritten: Bool, _ simulation: Simulation) -> Lag {
-    let isRunning = simulation.host(host).state == .up
-    guard let entries, entries > 0 || isRunning else { return .unknown }
+    guard let entries, simulation.host(host).state == .up else { return .unknown }
     // Without a leader, there is no log to count against: a crash may have emptied it.
     guard entries > 0 else { return isWritten ? .none : .unknown }
-    guard isWritten else { return isRunning ? .entries(entries) : .unknown }
-    // A former primary that is down has no useful lag. It lacks only the writes since the failover,
-    // and may have writes that the new primary never got.
-    let hasDiverged = simulation.lostWrites.stranded.contains { $0.strandedOn == host }
-    guard isRunning || !hasDiverged && age ?? .seconds(1) >= .seconds(1) else { return .unknown }
+    guard isWritten else { return .entries(entries) }
     guard let age, age >= .microseconds(50) else { return .entries(entries) }
     return .time(age)
   }

@@ -4,6 +4,8 @@ package struct ReplicaGroups {
   package var servers = GroupServers()
   /// The engine that `storage.engine` selects, or nil for the leaderless store.
   var engine: (any GroupEngine)?
+  /// By server. It is only for display, and no part of the state hash.
+  var activity: [LogActivity] = []
 
   package var hasLeaders: Bool { engine is any LeaderEngine }
 

@@ -5,6 +5,8 @@ package struct Member {
   private var heartbeat = HeartbeatGossip()
   package private(set) var phi = PhiAccrual()
   private(set) var swim: Swim
+  /// When each peer's counter rose, by `NodeID.index`, in slots of `Silence.resolution`. Empty in a large cluster.
+  private(set) var arrivals: [Moments] = []
 
   init(table: MembershipTable, stream: RandomStream) {
     self.table = table
@@ -14,7 +16,7 @@ package struct Member {
   package var incarnation: UInt32 { table.incarnation }
 
   /// The number of bytes that this member's tables add to each copy of the simulation.
-  var bytes: Int { table.bytes + phi.bytes }
+  var bytes: Int { table.bytes + phi.bytes + arrivals.count * MemoryLayout<Moments>.stride }
 
   mutating func learn(_ node: NodeID, memberList: MemberList, now: Int64) {
     table.learn(node, memberList: memberList, now: now)
@@ -32,6 +34,7 @@ package struct Member {
     heartbeat = HeartbeatGossip()
     phi = PhiAccrual()
     swim = Swim(stream: stream)
+    arrivals = []
   }
 
   // MARK: Heartbeat gossip
@@ -70,7 +73,7 @@ package struct Member {
     if let whole = payload.whole {
       heartbeat.receive(
         whole, into: &table, now: now, packet: settings.packet,
-        wantsRisen: settings.detector == .phi, changes: &changes, risen: &risen)
+        wantsRisen: settings.detector == .phi || keepsArrivals, changes: &changes, risen: &risen)
     } else {
       heartbeat.receive(
         payload.entries, into: &table, now: now, packet: settings.packet, changes: &changes,
@@ -95,9 +98,17 @@ package struct Member {
     }
   }
 
+  private var keepsArrivals: Bool { table.width <= HeartbeatRecord.maxNodes }
+
   private mutating func noteArrivals(
     of risen: [Rise], now: Int64, settings: Settings.Membership
   ) {
+    let slot = Silence.resolution.nanoseconds
+    for rise in risen where keepsArrivals {
+      while arrivals.count <= rise.node.index { arrivals.append(Moments()) }
+      if arrivals[rise.node.index].isEmpty { arrivals[rise.node.index].mark(Int(max(0, rise.before) / slot)) }
+      arrivals[rise.node.index].mark(Int(now / slot))
+    }
     guard settings.detector == .phi else { return }
     for rise in risen { phi.arrived(rise, now: now, width: table.width, settings: settings) }
   }

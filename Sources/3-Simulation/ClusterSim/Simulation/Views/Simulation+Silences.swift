@@ -13,6 +13,9 @@ public struct Silence: Equatable, Sendable {
   /// The Raft group whose election timer this is.
   public var group: GroupID?
 
+  /// How exactly the times of past heartbeats are known.
+  public static let resolution = SimDuration(nanoseconds: 62_500_000)
+
   init(
     _ duration: SimDuration?, thresholds: [SimDuration], passed: Int, progress: SimDuration? = nil
   ) {
@@ -50,6 +53,14 @@ extension Simulation {
       }
     }
     return silences
+  }
+
+  /// When `observer` heard of a new heartbeat of `node`, over at least the last 32s and oldest first. Each time is the
+  /// middle of a slot of `Silence.resolution`. Empty under SWIM, and for more than `HeartbeatRecord.maxNodes`.
+  public func arrivals(of node: NodeID, at observer: NodeID) -> [Instant] {
+    guard let all = world.members[observer.index]?.arrivals, node.index < all.count else { return [] }
+    let slot = Silence.resolution.nanoseconds
+    return all[node.index].slots.map { Instant(nanoseconds: Int64($0) * slot + slot / 2) }
   }
 
   /// How many running nodes other than `node` take it for alive, suspect and dead.
