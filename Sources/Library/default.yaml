@@ -1,11 +1,11 @@
 name: default
 about: >
-  Eight nodes, three replicas of every key, and a quorum of two. Kill a node and see what its
-  clients notice.
+  Eight nodes, three replicas of every key, and a quorum of two. Two of the replicas are in the east
+  and one is in the west, so a partition leaves only the east with a quorum.
 cluster:
   nodes: {east: 5, west: 3}
 # Hinted handoff is slow, so that you can watch the replicas catch up.
-storage: {n: 3, r: 2, w: 2, hint_rate: 20}
+storage: {n: {east: 2, west: 1}, r: 2, w: 2, hint_rate: 20}
 # With few tokens, every arc of the ring is long enough to carry its name.
 ring: {vnodes: 3}
 workload: {read_share: 95%, zipf_theta: 1.2}

@@ -6,6 +6,7 @@
 
 static const unsigned char scenarios[] = {
 #embed "../../Library/default.yaml" suffix(, 0,)
+#embed "../../Library/one-ring.yaml" suffix(, 0,)
 #embed "../../Library/partition.yaml" suffix(, 0,)
 #embed "../../Library/kill-one.yaml" suffix(, 0,)
 #embed "../../Library/cache-loss.yaml" suffix(, 0,)

@@ -74,14 +74,18 @@ public enum QuorumDials {
     }
   }
 
-  /// Nil if N is set per location, or if there is no other N to try.
+  /// Nil if there is no other N to try.
   private static func replicationFactor(_ simulation: Simulation) -> Dial? {
     let storage = simulation.settings.storage
     let least = max(
       storage.readLevel == .count ? storage.r : 1, storage.writeLevel == .count ? storage.w : 1)
-    let steps = [1, 2, 3, 4, 5, 7].filter { $0 >= least && $0 <= simulation.storageNodes.count }
+    let replicas = ReplicaCounts(simulation)
+    let steps = [1, 2, 3, 4, 5, 7].map { $0 * replicas.step }.filter {
+      $0 >= least && $0 <= min(16, simulation.storageNodes.count)
+    }
     let counts = Dial.ladder(Array(steps.prefix(5)), including: [storage.n], size: Double.init)
-    guard storage.replicasPerLocation.isEmpty, counts.count > 1 else { return nil }
+    guard counts.count > 1 else { return nil }
+    let present = SettingCatalog.find("storage.n")!.text(in: simulation.settings)
     let work = Dial.Row("replica ops/s", .count) { run in
       func served(_ cluster: Simulation) -> Int {
         cluster.storageViews.reduce(0) { $0 + $1.reads + $1.writes }
@@ -94,7 +98,10 @@ public enum QuorumDials {
       costs: [.init(work, "multiply the work"), .init(.freshness, "outgrow the quorums")])
     return Dial(
       title: "N", trade: trade,
-      values: counts.map { Dial.Value("N=\($0)", setting: [("storage.n", "\($0)")]) },
+      values: counts.map {
+        Dial.Value(
+          "N=\($0)", setting: [("storage.n", $0 == storage.n ? present : replicas.value(for: $0))])
+      },
       experiments: [
         Experiment(rows: [tolerance, .freshness, .meanRead, .meanWrite, work, .failed])
       ],
