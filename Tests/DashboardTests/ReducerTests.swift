@@ -103,9 +103,9 @@ import Testing
   @Test func observer_o_seesThroughTheSelectedNode() {
     var bench = ReducerBench()
     bench.press("G", "o")
-    #expect(bench.state.observer == bench.simulation.storageNodes[7])
+    #expect(bench.state.observers == [bench.simulation.storageNodes[7]])
     bench.press("o")
-    #expect(bench.state.observer == nil)
+    #expect(bench.state.observers.isEmpty)
   }
 
   @Test func faults_eachKey_injectsItsActionOnTheSelectedNode() {

@@ -21,7 +21,7 @@ import Testing
   /// How many thresholds the drawn bar of a node covers.
   private static func crossed(_ cluster: Simulation, _ node: Int, observer: NodeID? = nil) -> Int {
     var state = AppState()
-    state.observer = observer
+    state.observers = [observer].compactMap { $0 }
     let scene = Scene(cluster, state, lesson: nil)
     guard let silence = scene.silence(node) else { return 0 }
     var canvas = Canvas(width: 30, height: 1)

@@ -12,7 +12,7 @@ import Testing
     var state = AppState()
     state.focus = focus
     state.selectedHost = missingNode
-    state.observer = missingNode
+    state.observers = [missingNode]
     state.location = 7
     state.diagram = DiagramSelection(box: .dns, machine: missingNode)
     return state
@@ -29,7 +29,8 @@ import Testing
           var state = Self.state(focus)
           _ = AppReducer.reduce(&state, key, simulation, context)
           _ = Fixture.draw(simulation, state, width: 120, height: 40)
-          #expect(state.selectedHost != Self.missingNode && state.observer != Self.missingNode)
+          #expect(
+            state.selectedHost != Self.missingNode && !state.observers.contains(Self.missingNode))
         }
       }
     }

@@ -42,7 +42,7 @@ struct TidyTests {
     }
   }
 
-  /// The screen draws, and a job of the session measures.
+  /// What-if runs belong to the jobs of the session. `Sources/README.md` lists the few runs that the screen makes itself.
   @Test func screen_makesNoFork() {
     let files = Self.files("Sources/6-Screen")
     for file in files {
@@ -124,26 +124,26 @@ struct TidyTests {
 
   /// A simulation folder may depend only on the folders listed above it in `Sources/README.md`.
   @Test func simulationFolders_dependOnlyOnEarlierOnes() {
-    let map = Folder.text(of: "\(Program.package)/Sources/README.md").split(separator: "\n")
-    let used = Self.usedFolders()
-    let folders = Set(used.keys.map(Self.top))
-    let order = map.filter { $0.hasPrefix("| `") }.compactMap {
-      $0.split(separator: "`").dropFirst().first
-    }
-    .map(String.init).filter(folders.contains)
-    #expect(Set(order) == folders, "the map lists \(order)")
-    for (folder, others) in used {
-      for other in others {
-        #expect(
-          order.firstIndex(of: Self.top(other))! <= order.firstIndex(of: Self.top(folder))!,
-          "\(folder) uses \(other)")
-      }
+    #expect(
+      Self.typesFromLaterFolders(in: Self.simulation, listedUnder: "Inside the simulation") == [:])
+  }
+
+  /// The same holds for the screen, but for a list of exceptions. One that is no longer needed must go.
+  @Test func dashboardFolders_dependOnlyOnEarlierOnes_butForTheListedTypes() {
+    let lines = Folder.text(of: "\(Program.cases)/dashboard-exceptions.txt").split(separator: "\n")
+    let entries = lines.filter { !$0.hasPrefix("#") }.map { $0.split { " :".contains($0) } }
+    let listed = Dictionary(uniqueKeysWithValues: entries.map { ($0[0], Set($0.dropFirst())) })
+    let found = Self.typesFromLaterFolders(
+      in: "Sources/6-Screen/Dashboard", listedUnder: "Inside the screen")
+    for folder in Set(listed.keys).union(found.keys) {
+      #expect(
+        found[folder, default: []].symmetricDifference(listed[folder] ?? []) == [], "\(folder)")
     }
   }
 
   /// The simulation's subfolders must have no dependency cycles.
   @Test func simulationFolders_haveNoCycles() {
-    var uses = Self.usedFolders()
+    var uses = Self.usedTypes(in: Self.simulation).mapValues { Set($0.values) }
     // A folder that depends on none of the remaining folders is not part of a cycle.
     while let free = uses.first(where: { $0.value.isDisjoint(with: uses.keys) }) {
       uses[free.key] = nil
@@ -151,31 +151,50 @@ struct TidyTests {
     #expect(uses.isEmpty, "in or depending on a cycle: \(uses)")
   }
 
-  /// Returns the top-level folder, such as `Data` for `Sources/3-Simulation/ClusterSim/Data/Ring`.
-  private static func top(_ folder: String) -> String {
-    String(folder.split(separator: "/")[3])
+  private static let simulation = "Sources/3-Simulation/ClusterSim"
+
+  /// For each top-level folder of a module, the types that it uses from folders below it in the table of a
+  /// section of `Sources/README.md`.
+  private static func typesFromLaterFolders(in module: String, listedUnder heading: String)
+    -> [Substring: Set<Substring>]
+  {
+    func top(_ folder: String) -> Substring {
+      folder.split(separator: "/").dropFirst(3).first ?? ""
+    }
+    let section = Folder.text(of: "\(Program.package)/Sources/README.md").split(separator: "\n")
+      .drop { $0 != "## " + heading }.dropFirst().prefix { !$0.hasPrefix("## ") }
+    let order = section.filter { $0.hasPrefix("| `") }.flatMap {
+      $0.split(separator: "|")[0].split { !$0.isLetter }
+    }
+    let used = usedTypes(in: module)
+    #expect(Set(order) == Set(used.keys.map(top)), "the map lists \(order)")
+    var later: [Substring: Set<Substring>] = [:]
+    for (folder, types) in used {
+      for (type, other) in types
+      where order.firstIndex(of: top(other)) ?? 0 > order.firstIndex(of: top(folder)) ?? 0 {
+        later[top(folder), default: []].insert(type)
+      }
+    }
+    return later
   }
 
-  /// Returns the folders that each simulation folder depends on. Catalogs are excluded because they
-  /// list what other folders declare.
-  private static func usedFolders() -> [String: Set<String>] {
-    let files = Self.files("Sources/3-Simulation/ClusterSim").filter {
-      !$0.path.hasSuffix("Catalog.swift")
-    }
+  /// For each folder of a module, the types that it uses from others, each with the folder that declares it.
+  /// Catalogs are excluded because they list what other folders declare.
+  private static func usedTypes(in module: String) -> [String: [Substring: String]] {
+    let files = Self.files(module).filter { !$0.path.hasSuffix("Catalog.swift") }
     var declaringFolder: [Substring: String] = [:]
     for file in files {
       for name in file.types(nested: false) { declaringFolder[name] = file.folder }
     }
-    #expect(declaringFolder.count > 300)
-    var uses: [String: Set<String>] = [:]
+    #expect(declaringFolder.count > 200)
+    var uses: [String: [Substring: String]] = [:]
     for file in files {
-      uses[file.folder, default: []].formUnion([])
       let own = Set(file.types(nested: true))
+      var types = uses[file.folder] ?? [:]
       for word in file.typesUsed where !own.contains(word) {
-        if let other = declaringFolder[word], other != file.folder {
-          uses[file.folder]!.insert(other)
-        }
+        if let other = declaringFolder[word], other != file.folder { types[word] = other }
       }
+      uses[file.folder] = types
     }
     return uses
   }

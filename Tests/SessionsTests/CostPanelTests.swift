@@ -72,16 +72,6 @@ import Testing
       text.contains("of \(lost) lost writes are stranded"), "\(text)")
   }
 
-  @Test func barThatIsTooNarrowForTwoHarms_keepsTheLarger() throws {
-    var screen = try ScriptedScreen(builtIn: "write-back-loss")
-    _ = screen.text(after: "+4 P Enter +6")
-    let outcomes = Diagnosis(screen.simulation).outcomes
-    #expect(outcomes[.read].stale > outcomes[.read].failed && outcomes[.read].failed > 0)
-    var canvas = Canvas(width: 12, height: 1)
-    OutcomeBar.draw(outcomes, of: .read, &canvas, 0, 0, width: 12)
-    #expect(canvas.grid.line(0).contains(/^\d+% stale *$/), "\(canvas.grid.line(0))")
-  }
-
   /// The run without the removal loses as many writes, once its gray node is healed.
   @Test func conflictsThatARemovalDecides_areNotItsCost() throws {
     var screen = try ScriptedScreen(

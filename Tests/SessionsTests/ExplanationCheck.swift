@@ -117,7 +117,7 @@ final class ExplanationCheck {
     #expect(Set(rows).count == rows.count, note)
     // A cluster without faults and with little harm has the list of faults to try instead.
     let isCalm = simulation.faults.isEmpty && !diagnosis.affectsClients
-    guard explanation.isCurrent, !diagnosis.harms.isEmpty, !isCalm else { return }
+    guard explanation.isCurrent, diagnosis.experience.isHarmed, !isCalm else { return }
     // Writes that are being put at risk come before any harm to requests.
     guard !rows[0].contains("still acknowledges writes") else {
       return #expect(rows[0].hasPrefix(" Why ") && simulation.writesAtRisk.total > 0, note)

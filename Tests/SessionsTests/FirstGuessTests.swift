@@ -63,7 +63,7 @@ import Testing
     if state.focus != before.state.focus { return .panel(PanelCatalog.digit(state.focus) ?? 0) }
     if state.followedKey != before.state.followedKey { return .follows(state.followedKey) }
     if state.speed != before.state.speed { return .speed(state.speed) }
-    if let observer = state.observer { return .observes(simulation.host(observer).name) }
+    if let observer = state.observers.last { return .observes(simulation.host(observer).name) }
     let back = Int((before.simulation.now - simulation.now).seconds)
     return back > 0 ? .rewound(seconds: back) : .nothing
   }

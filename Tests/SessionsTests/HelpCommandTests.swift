@@ -43,12 +43,12 @@ import Testing
     help.play("Enter")
     prompt.command(typed)
     reference.command(spelledOut)
-    #expect(!reference.simulation.pastActions.isEmpty || reference.state.observer != nil)
+    #expect(!reference.simulation.pastActions.isEmpty || !reference.state.observers.isEmpty)
     for live in [help, prompt] {
       #expect(live.state.top == nil && live.state.line == nil)
       #expect(
         live.simulation.pastActions.map(\.action) == reference.simulation.pastActions.map(\.action))
-      #expect(live.state.observer == reference.state.observer)
+      #expect(live.state.observers == reference.state.observers)
     }
   }
 

@@ -74,10 +74,10 @@ import Testing
     else { return false }
     let history = try ExportedHistory(
       simulation.configuration, simulation.actionLog, until: simulation.now, withPaths: true)
-    let wires = simulation.locationNames.indices.flatMap { Wires.wires(from: $0, scene) }
+    let wires = simulation.locationNames.indices.flatMap { Wire.all(from: $0, scene) }
     let note: Comment = "\(simulation.actionLog.map(\.action.text)) at \(simulation.now)"
     for kind in RequestKind.allCases {
-      let own = wires.filter { $0.kinds.contains(kind) }
+      let own = wires.filter { ($0.kind ?? kind) == kind }
       let requests = history.requests(kind.plural, in: start.seconds..<end.seconds)
       let served = requests.filter { !$0.suffers("fail or wait") }
       let places = served.compactMap { $0.path?.asked.last?.node }

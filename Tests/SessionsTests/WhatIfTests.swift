@@ -39,7 +39,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: scenario)
     let table = screen.whatIfs(after: keys)
     let diagnosis = Diagnosis(screen.simulation)
-    let requests = diagnosis.reportedHarms[0].requests?.plural ?? "requests"
+    let requests = diagnosis.experience.harms[0].requests?.plural ?? "requests"
     for (name, omitted) in omissions {
       let expected = try history(of: screen.simulation, without: omitted).percent(
         "fail or wait", of: requests, in: diagnosis.start.seconds..<diagnosis.end.seconds)

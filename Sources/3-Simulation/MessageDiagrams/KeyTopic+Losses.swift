@@ -54,7 +54,7 @@ extension KeyTopic {
         "Its \(simulation.leaderWord) had already been replaced, and didn't know: split brain."
       case .conflict:
         "Neither it nor \(winner) knew of the other, and last-write-wins keeps \(winner)."
-      case .repeated: "A retry of the older write \(winner) has overwritten it."
+      case .repeated: "A retry of the older write \(winner) has replaced it."
       case .wiped: "A disk that held it was wiped, and the database went on without it."
       case .unsynced: "It was not yet synced to disk when its replicas went down."
       case .hints: "It existed only as hints, which were dropped."

@@ -102,12 +102,15 @@ extension Theme {
       case .chip, .rule, .track: dark ? 8 : 7
       case .text, .strong: dark ? 15 : 0
       case .soft: dark ? 7 : 8
-      case .fresh, .freshArea: 2
-      case .stale, .staleArea: 3
+      // The palette's green, yellow and cyan can't be read on white.
+      case .fresh: dark ? 2 : 0
+      case .stale: dark ? 3 : 0
+      case .freshArea: 2
+      case .staleArea: 3
       case .failed, .failedArea: 1
-      case .location1: 12
-      case .location2: 13
-      case .location3: 14
+      case .location1: dark ? 12 : 4
+      case .location2: dark ? 13 : 5
+      case .location3: dark ? 14 : 0
       }
     if depth == .sixteen { return number }
     // The eight-color palette has no gray, so use black or white.

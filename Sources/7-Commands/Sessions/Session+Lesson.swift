@@ -78,7 +78,7 @@ struct ActiveLesson {
   /// Advances to the next step, which may replace the cluster.
   mutating func next(_ timeline: inout Timeline) {
     let query = runner.messageQuery(in: timeline.simulation)
-    findings = Measurement()
+    (findings, ending.outcomes) = (Measurement(), [])
     if runner.isAtDecisiveMoment {
       neighbors = DesignNeighbors(runner)
       ending.diagram = MessageViewState(conclusionOf: runner, in: timeline.simulation)
@@ -226,6 +226,28 @@ struct LessonEndJob: BackgroundJob {
     session.activeLesson!.ending.losers = found.answer?.losers ?? []
     session.activeLesson!.ending.isMeasuring = found.isRunning && (study != nil || neighbors != nil)
     return progress == .idle ? .finished : JobProgress(progress)
+  }
+}
+
+/// Runs every setup of a design once the learner has seen what the chosen one does.
+struct DesignOutcomeJob: BackgroundJob {
+  private var outcomes = Measurement<[DesignNeighbors.Outcome]>()
+
+  static func owner(in state: AppState) -> PageID? { .dashboard }
+
+  init(_ session: Session) {}
+
+  mutating func advance(_ session: Session) -> JobProgress {
+    guard let runner = session.activeLesson?.runner, runner.stage == .concluding,
+      runner.step?.design?.question != nil, let neighbors = DesignNeighbors(runner)
+    else {
+      outcomes = Measurement()
+      return .idle
+    }
+    outcomes.ask(runner.step) { $1(try neighbors.outcomes($0)) }
+    let progress = outcomes.update()
+    session.activeLesson!.ending.outcomes = outcomes.answer ?? []
+    return JobProgress(progress)
   }
 }
 

@@ -13,7 +13,7 @@ struct CostTrial {
   private static let length = 12.0
 
   init(seed: UInt64) throws {
-    var configuration = try Catalog.find("default", folder: nil).configuration
+    var configuration = try Catalog.find("one-ring", folder: nil).configuration
     configuration.seed = seed
     simulation = try Simulation(configuration)
     random = RandomStream(seed: seed, purpose: 99)
@@ -37,7 +37,7 @@ struct CostTrial {
     let log = simulation.actionLog
     for cost in counterfactuals.costs {
       let others = log.filter { $0.at != cost.at }
-      let outcomes = [log, others].map { replay($0)?.metrics.outcomes.outcomes(in: cost.period) }
+      let outcomes = [log, others].map { replay($0)?.metrics.requests.outcomes(in: cost.period) }
       guard outcomes == [cost.actual, cost.baseline] else {
         return "\(cost.actions[0].text): \([cost.actual, cost.baseline]) instead of \(outcomes)"
       }

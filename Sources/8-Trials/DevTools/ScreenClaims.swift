@@ -26,7 +26,7 @@ struct ScreenClaims {
     self.simulation = simulation
     self.diagnosis = diagnosis
     window = Diagnosis.window(simulation)
-    outcomes = simulation.metrics.outcomes.outcomes(in: window).afterOneSecond
+    outcomes = simulation.metrics.requests.outcomes(in: window).afterOneSecond
     let clients = lines.firstIndex { $0.contains(" 1 ") && $0.contains("─") } ?? 1
     (headline, numbers) = Self.clientsPanel(lines[clients...])
     let title = lines.lastIndex { $0.contains("─ 6 ") } ?? lines.count - 1
@@ -96,7 +96,8 @@ struct ScreenClaims {
   /// Why begins with the cause that most stale reads have recorded if they are the largest harm, and
   /// otherwise with that of most unserved requests.
   private var namesTheLargestCause: String? {
-    guard isFailing || isStale, let harm = diagnosis.reportedHarms.max(by: { $0.share < $1.share })
+    guard isFailing || isStale,
+      let harm = diagnosis.experience.harms.max(by: { $0.share < $1.share })
     else { return nil }
     let record = simulation.metrics.outcomes
     let causes = record.causesAfterOneSecond(in: window)
@@ -161,9 +162,7 @@ struct ScreenClaims {
   private var showsTheTable: String? {
     for (kind, word) in [(Harm.Kind.failed, "failed"), (.stale, "stale")] {
       let isUnmeasured = outcomes.of(kind == .stale ? .read : nil).total == 0
-      let figures =
-        isUnmeasured
-        ? ["-"] : (outcomes.harms(kind) + [Harm(kind, of: nil, in: outcomes)]).map(\.figure)
+      let figures = isUnmeasured ? ["-"] : shares(of: kind).map(\.figure)
       let shown = numbers.map { $0.split(separator: " ") }.first {
         $0.dropFirst().first == word[...]
       }
@@ -171,10 +170,15 @@ struct ScreenClaims {
         return "\(word) isn't \(figures[0])"
       }
     }
-    let harms = outcomes.harms(.noAnswer) + [Harm(.noAnswer, of: nil, in: outcomes)]
+    let harms = shares(of: .noAnswer)
     let shown = numbers.lazy.compactMap { $0.firstMatch(of: /no answer +(\S+)/) }.first
     return outcomes.stalled == 0 || harms.contains { $0.figure == shown.map { String($0.1) } }
       ? nil : "no figure of the \(outcomes.stalled) requests without an answer"
+  }
+
+  /// The harm's share of each kind of request that a screen may word it for.
+  private func shares(of kind: Harm.Kind) -> [Harm] {
+    (kind == .stale ? [.read] : [nil, .write, .read]).map { Harm(kind, of: $0, in: outcomes) }
   }
 
   /// Reruns the scenario without the given faults, and returns its request outcomes.
@@ -253,21 +257,14 @@ struct ScreenClaims {
     guard explained == reported else {
       return "causes for \(explained) failed, stalled and stale requests, of \(reported)"
     }
-    // The headline has room for the two largest shares.
-    let harms = [Harm.Kind.failed, .noAnswer, .stale].flatMap(outcomes.harms)
-    // The names of several faults can take the room of the second.
-    let namesFaults = simulation.activeFaultTimelines.count > 1 && !headline.contains(" faults.")
-    return harms.filter { !isOutdated && $0.share >= Self.threshold }
-      .sorted { $0.share > $1.share }.prefix(namesFaults ? 1 : 2)
-      .first { harm in
-        // Beside another share, one of all requests may go without its noun.
-        let bare = ["fail", "no answer", "get no answer"].map {
-          "\(NumberFormat.percent(harm.share)) \($0)"
-        }
-        return !([harm.countedSubject] + (harm.requests == nil ? bare : [])).contains(
-          where: headline.contains)
-      }
-      .map { "the headline doesn't say \($0.subject)" }
+    let harms = [Harm.Kind.failed, .noAnswer, .stale].map(shares)
+    guard !isOutdated, let largest = harms.map(\.[0]).max(by: { $0.share < $1.share }),
+      largest.share >= Self.threshold
+    else { return nil }
+    let isNamed = harms.joined().contains {
+      $0.share >= largest.share && headline.contains($0.figure.prefix { $0 != "/" })
+    }
+    return isNamed ? nil : "the headline doesn't say \(largest.subject)"
   }
 
   // MARK: Words

@@ -98,7 +98,7 @@ struct ScreenTrial {
     var configuration = RandomCluster(seed: seed).configuration
     // Shares of fewer requests say little.
     configuration.settings.workload.rate = max(100, configuration.settings.workload.rate)
-    var scenario = try Catalog.find("default", folder: nil)
+    var scenario = try Catalog.find("one-ring", folder: nil)
     (scenario.configuration, scenario.objectives) = (configuration, [])
     return (
       scenario, "cat > c.yaml <<'END'\n\(SwarmCase(scenario).file)END\nclustertop picture c.yaml"

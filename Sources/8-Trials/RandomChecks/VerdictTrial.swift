@@ -18,7 +18,7 @@ public struct VerdictTrial {
 
   /// Runs a trial for `seconds` of virtual time. The seed determines every random choice.
   public init(seed: UInt64, seconds: Int = 12) throws(ActionError) {
-    guard var scenario = try? Catalog.find("default", folder: nil) else {
+    guard var scenario = try? Catalog.find("one-ring", folder: nil) else {
       preconditionFailure("there is no default scenario")
     }
     scenario.configuration = Self.configuration(seed, seconds)

@@ -34,7 +34,7 @@ lesson:
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
         On each key, the last set to be written replaced the other side's, and no client was told. Those
-        {lost_writes(step)} overwritten sets took their new items with them. Even without a partition, a few
+        {lost_writes(step)} lost sets took their new items with them. Even without a partition, a few
         items are lost in races.
       published:
         by: Jepsen

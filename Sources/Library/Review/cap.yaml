@@ -83,7 +83,7 @@ review:
       keywords: [CAP, shop, oversell, double booking]
       takeaway: Answer where old data is harmless, merge where you can, and refuse where you can't.
       advice: Write down what each of your reads and writes does during a partition.
-      try: U heal the network. Does bob's purchase arrive?
+      try: U heal the network. Does alice's purchase arrive?
   statements:
     - con: "CP: during a partition, some requests fail."
       id: cp-during-partition
@@ -225,11 +225,6 @@ review:
     Monotonic reads:
       means: Once a client has read a value, it never reads an older one.
       see: neither-cp-nor-ap
-    Overwritten write:
-      means: >
-        An acknowledged write that is discarded when a partition heals, because a concurrent write
-        replaces it.
-      see: where-is-my-milk
     CA:
       means: Consistent and available, which a system can be only for as long as there is no partition.
       see: only-a-timeout

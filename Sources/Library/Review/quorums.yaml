@@ -31,7 +31,7 @@ review:
       keywords: [hinted handoff, hint, Dynamo]
       takeaway: R+W > N means nothing if the R and the W are different nodes.
       advice: Find out whether your database counts stand-ins toward its quorum.
-      try: U heal the network. How many writes are overwritten?
+      try: U heal the network. How many writes are lost?
   statements:
     - note: R=1 W=N makes reads fast and writes slow.
       id: consistency/r-1-w

@@ -48,6 +48,24 @@ struct QueryTests {
     #expect(metrics.failed == 0 && metrics.parts == metrics.groups)
   }
 
+  /// A query of ten of twenty nodes' keys meets the dead one with probability 1 - 0.95^10, which is 40%. Half of
+  /// the requests are plain reads, of which 5% meet it.
+  @Test func requests_countEachQueryOnce() throws {
+    var configuration = cluster(nodes: 20, fanOut: 10, rate: 400, seed: 1)
+    configuration.settings.workload.queryShare = 0.5
+    configuration.settings.ring.vnodes = 256
+    var simulation = try Simulation(configuration)
+    try simulation.inject(.kill(host: "n2"))
+    simulation.run(until: .zero + .seconds(20))
+    let slices = OutcomeRecord.slices(from: .zero + .seconds(8), to: .zero + .seconds(18))
+    let sent = simulation.metrics.requests.outcomes(in: slices)
+    #expect(
+      abs(Double(sent.total) / 4000 - 1) < 0.05
+        && sent.total == simulation.metrics.requests.begun(in: slices))
+    #expect(abs(sent.share(\.unserved) - (0.40 + 0.05) / 2) < 0.04)
+    #expect(abs(simulation.metrics.outcomes.outcomes(in: slices).share(\.unserved) - 0.05) < 0.015)
+  }
+
   @Test func latestDistribution_drawsOnlyTheNewestTwentieth() {
     let sampler = KeySampler(.latest, count: 100)
     var stream = RandomStream(seed: 1, purpose: 0)

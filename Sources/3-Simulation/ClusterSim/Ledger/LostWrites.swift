@@ -118,6 +118,13 @@ public struct LostWrites: Sendable {
   public var values: Set<UInt64> { strandedValues.union(counted.values) }
   /// Those of `values` that count as `harmful`.
   public var harmfulValues: Set<UInt64> { values.filter { counted[$0]?.isConcurrent != true } }
+  /// When each of a group's lost writes was acknowledged, and by whom, in no order.
+  func acknowledgments(inGroup group: GroupID) -> [(at: Instant, by: NodeID)] {
+    let gone = count(ofGroup: group) == 0 ? [] : counted.values.compactMap { counted[$0] }
+    return stranded.filter { $0.group == group }.map { ($0.acknowledged, $0.coordinator) }
+      + gone.filter { $0.groupIndex.map(Int.init) == group.index }.map { ($0.acknowledged, $0.coordinator) }
+  }
+
   func isPermanent(_ value: UInt64) -> Bool { counted[value] != nil }
   func cause(of value: UInt64) -> LostWrite.Cause? { counted[value]?.cause }
   func isStranded(_ value: UInt64) -> Bool { strandedValues.contains(value) }

@@ -226,7 +226,7 @@ extension Simulation.State {
     if injected.pastActions.count == PastAction.capacity { injected.pastActions.removeFirst() }
     injected.pastActions.append(
       PastAction(
-        action: action, at: world.now, isPlanned: isPlanned, before: world.metrics.outcomes.total,
+        action: action, at: world.now, isPlanned: isPlanned, before: world.metrics.requests.total,
         differingKeys: differingKeys, pendingHints: hintsWaiting,
         loss: loss, keysMoved: world.keysMoved))
   }

@@ -20,7 +20,9 @@ extension Simulation.State {
     world.metrics.nextStall = oldest + Outcomes.stallAfter.nanoseconds
     for handle in due {
       world.operations[handle].isStalled = true
-      world.metrics.countStall(1, of: world.operations[handle])
+      let operation = world.operations[handle]
+      world.metrics.countStall(1, of: operation)
+      if operation.query != 0 { clients.stallSubquery(operation, &world) }
     }
   }
 

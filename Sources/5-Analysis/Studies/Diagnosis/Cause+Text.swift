@@ -133,7 +133,7 @@ extension Diagnosis.Finding {
       return "two nodes acted as \(leader), and the one that answered lacked the other's write"
     }
     if kind == .replica, simulation.areStaleReadsFromRetries {
-      return "a delayed retry of an older write had overwritten the latest one"
+      return "a delayed retry of an older write had replaced the latest one"
     }
     if kind == .noReplica, simulation.settings.storage.countsLocalReplicas {
       return "none of the key's replicas in the client's data center could respond"

@@ -35,7 +35,7 @@ extension Diagnosis {
   public func example(in simulation: Simulation, loss: LostWrite.Cause?) -> Example? {
     let traces = simulation.traces.notableTraces(limit: 5000)
     let failure = mainFailures.first ?? failures.first
-    switch harms.max(by: { $0.share < $1.share })?.kind {
+    switch experience.isHarmed ? experience.largest?.kind : nil {
     case .stale?: return stale(of: traces, staleReads.first)
     case .failed?: return unserved(of: traces, failure, isWaiting: false)
     case _ where stalledCount > 0: return unserved(of: traces, failure, isWaiting: true)

@@ -8,8 +8,8 @@ extension Diagnosis {
     let change = faults.filter(\.action.isBurst).map { $0.endedAt ?? $0.at }.max() ?? .zero
     let after = Self.slice(at: change) + 1..<Self.slice(at: change + .milliseconds(500)) + 1
     let (count, slices) =
-      change >= end && after.upperBound <= record.current
-      ? (record.begun(in: after), after) : (record.outcomes(in: window).total, window)
+      change >= end && after.upperBound <= requests.current
+      ? (requests.begun(in: after), after) : (requests.outcomes(in: window).total, window)
     return Double(count) / Double(max(1, slices.count)) / OutcomeRecord.slice.seconds
   }
 
@@ -18,8 +18,8 @@ extension Diagnosis {
   /// A percentile of the latency of the diagnosed requests, such as `43ms`. A failed request has no
   /// latency, and of one that still waits, or waited in vain, only a lower bound is known.
   public func latency(_ quantile: Double) -> String {
-    var latencies = record.latencies(in: window)
-    let sent = record.outcomes(in: window)
+    var latencies = requests.latencies(in: window)
+    let sent = requests.outcomes(in: window)
     let (waiting, bound) = (sent.stalled + sent.failedLate, Outcomes.stallAfter)
     for _ in 0..<waiting { latencies.record(2 * bound.nanoseconds) }
     let value = latencies.quantile(quantile)
@@ -38,24 +38,13 @@ extension Diagnosis {
     outcomes.share(\.slow) + outcomes.share(\.stalled) >= Harm.Kind.slow.threshold
   }
 
-  /// The shares of failed, unanswered and stale requests that are worth reporting, in that order.
-  public var harms: [Harm] {
-    Harm.Kind.unserved.flatMap(outcomes.harms).filter { $0.share >= $0.kind.threshold }
-      + (isStale ? outcomes.harms(.stale) : [])
-  }
-
-  /// The shares that the headline has: `harms`, or else those of the few requests that weren't served.
-  public var reportedHarms: [Harm] {
-    let all = harms
-    return all.isEmpty
-      ? Harm.Kind.unserved.map { outcomes.harms($0)[0] }.filter { $0.count > 0 } : all
-  }
+  public var experience: ClientExperience { ClientExperience(byLocation, isStale: isStale) }
 
   /// The number of requests that are stalled now, including those from before the period.
-  public var stalledCount: Int { record.total.stalled }
+  public var stalledCount: Int { requests.total.stalled }
 
   /// Those of the stalled requests that are not among the diagnosed ones.
-  public var backlog: Int { stalledCount - record.outcomes(in: window).stalled }
+  public var backlog: Int { stalledCount - requests.outcomes(in: window).stalled }
 
   /// Whether requests are stalled although the diagnosed ones are served.
   public var hasBacklog: Bool { !isDisrupted && backlog > 0 }

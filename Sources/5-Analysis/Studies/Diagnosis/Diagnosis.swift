@@ -85,7 +85,10 @@ public struct Diagnosis: Sendable {
   public private(set) var isStale: Bool
   let counts: [CauseCount]
   let faults: [FaultTimeline]
+  /// The operations, which have the causes.
   let record: OutcomeRecord
+  /// What the table counts. For the screen, a multi-key query is one request there.
+  private(set) var requests: OutcomeRecord
 
   /// Diagnoses the requests of the last two seconds whose outcomes are known.
   ///
@@ -102,16 +105,17 @@ public struct Diagnosis: Sendable {
     while (Self.freshThreshold..<Self.staleThreshold).contains(share), slices.lowerBound > 0 {
       let end = slices.upperBound - Self.slicesPerSecond
       slices = max(0, end - 2 * Self.slicesPerSecond)..<max(0, end)
-      share = record.outcomes(in: slices).afterOneSecond.staleShare ?? 0
+      share = requests.outcomes(in: slices).afterOneSecond.staleShare ?? 0
     }
     isStale = share >= Self.staleThreshold
   }
 
   public init(_ simulation: Simulation, slices: Range<Int>) {
-    let record = simulation.metrics.outcomes
+    let (record, requests) = (simulation.metrics.outcomes, simulation.metrics.requests)
     self.init(
-      record, slices, record.table(in: slices).map(\.afterOneSecond),
+      record, slices, requests.table(in: slices).map(\.afterOneSecond),
       record.causesAfterOneSecond(in: slices), simulation.faultsAndRestarts, in: simulation)
+    self.requests = requests
   }
 
   /// Diagnoses the last two seconds for a report.
@@ -141,7 +145,7 @@ public struct Diagnosis: Sendable {
     _ record: OutcomeRecord, _ window: Range<Int>, _ table: [Outcomes], _ counts: [CauseCount],
     _ faults: [FaultTimeline], in simulation: Simulation?
   ) {
-    (self.record, self.window) = (record, window)
+    (self.record, requests, self.window) = (record, record, window)
     (byLocation, outcomes) = (table, table.reduce(Outcomes(), +))
     (self.counts, self.faults) = (counts, faults)
     failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, in: simulation)
@@ -175,7 +179,7 @@ public struct Diagnosis: Sendable {
     guard all.total > 0 else { return nil }
     let own = Double(count(of: finding))
     let harmed: KeyPath<Outcomes, Int> = finding.kind.isStale ? \.stale : \.unserved
-    // Beside a lesson, the table's share can be that of a longer time.
+    // The table's share can be that of whole queries or, beside a lesson, of a longer time.
     let whole = outcomes.of(finding.kind.isStale ? .read : nil).share(harmed)
     return whole * own / Double(max(1, all[keyPath: harmed]))
   }

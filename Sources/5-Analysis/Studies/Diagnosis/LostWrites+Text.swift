@@ -5,7 +5,7 @@ extension LostWrite.Cause {
   /// What happened to the writes with this cause. It holds on every cluster.
   public var summary: String {
     switch self {
-    case .clocks: "Earlier writes with later timestamps overwrote acknowledged ones."
+    case .clocks: "Earlier writes with later timestamps replaced acknowledged ones."
     case .wiped: "A wiped disk held writes that no replica in use has."
     case .unsynced: "The lost writes were acknowledged before they were synced to disk."
     case .hints: "The lost writes existed only as hints, which were dropped."
@@ -15,7 +15,7 @@ extension LostWrite.Cause {
     case .splitBrain: "Split brain: a deposed primary went on acknowledging writes."
     case .conflict: "Conflicts: of two writes unaware of each other, last-write-wins kept one."
     case .queue: "The message queue dropped writes after acknowledging them."
-    case .repeated: "A late attempt of an older write overwrote a newer one."
+    case .repeated: "A late attempt of an older write replaced a newer one."
     }
   }
 

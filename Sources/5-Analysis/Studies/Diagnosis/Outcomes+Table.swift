@@ -84,12 +84,12 @@ public struct Harm: Equatable, Sendable {
   }
 
   /// Like `subject`, but `2 of 3 writes` if there are too few of that kind for a share.
-  public var countedSubject: String {
+  public var countedSubject: String { countedSubject(named: requests?.plural ?? "requests") }
+
+  public func countedSubject(named noun: String) -> String {
     // "100% of writes" says that none can succeed, unless all requests together are this few.
-    guard total < Self.fewestForShare, count > 0, count < total || requests == nil else {
-      return subject
-    }
-    return "\(count) of \(total) \(requests?.plural ?? "requests")"
+    let isCounted = total < Self.fewestForShare && count > 0 && (count < total || requests == nil)
+    return (isCounted ? "\(count) of \(total)" : NumberFormat.percent(share) + " of") + " " + noun
   }
 }
 

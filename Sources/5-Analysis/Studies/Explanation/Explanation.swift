@@ -46,7 +46,7 @@ public struct Explanation {
   /// are two harms if they fare differently. They are in the order of their shares, but that of stale reads
   /// leads only if those are the largest harm.
   public var mainReasons: [Reason] {
-    let largest = diagnosis.reportedHarms.sorted { $0.share > $1.share }.compactMap { harm in
+    let largest = diagnosis.experience.harms.sorted { $0.share > $1.share }.compactMap { harm in
       reasons.filter { $0.finding.kind.isStale == (harm.kind == .stale) }
         .max { $0.finding.count(of: harm.requests) < $1.finding.count(of: harm.requests) }
     }
@@ -61,8 +61,8 @@ public struct Explanation {
   /// The runs to compare while clients are harmed. Until a what-if run is measured, there is only the
   /// real one.
   public var comparison: WhatIfs? {
-    guard isCurrent, !diagnosis.harms.isEmpty else { return nil }
-    return whatIfs.flatMap { $0.harms.isEmpty ? nil : $0 } ?? WhatIfs(simulation, diagnosis)
+    guard isCurrent, diagnosis.experience.isHarmed else { return nil }
+    return whatIfs.flatMap { $0.experience.isHarmed ? $0 : nil } ?? WhatIfs(simulation, diagnosis)
   }
 }
 

@@ -101,7 +101,7 @@ public struct WhatIfStudy {
     let diagnosis = Diagnosis(simulation)
     guard change < diagnosis.end, simulation.canFork else { return false }
     let isResting = simulation.now - change > Self.restAfter
-    guard isWatched || !diagnosis.harms.isEmpty else {
+    guard isWatched || diagnosis.experience.isHarmed else {
       if isResting { self = WhatIfStudy(examined: examined) }
       return false
     }
@@ -131,7 +131,7 @@ extension WhatIfs {
   /// wanders under packet loss must not keep the forks running, so it has to halve, double or move by 20
   /// points.
   fileprivate func describes(_ diagnosis: Diagnosis) -> Bool {
-    !harms.isEmpty
+    experience.isHarmed
       && [Harm.Kind.failedOrWaited, .stale].allSatisfy { kind in
         let requests = kind == .stale ? .read : diagnosis.worseKind
         let (then, now) = (real.outcomes.of(requests), diagnosis.outcomes.of(requests))

@@ -34,8 +34,9 @@ public struct WhatIfs {
   public let period: Range<Int>
   /// The longer period of `Run.pastShares`, which ends with `period`.
   public let record: Range<Int>
-  /// The harms that the headline had for `period`.
-  public let harms: [Harm]
+  /// What the headline had for `period`. The other runs are worded alike.
+  public let experience: ClientExperience
+  private var harms: [Harm] { experience.isHarmed ? experience.harms : [] }
   /// Whether two runs can differ widely by chance.
   public let isNoisy: Bool
   /// The real run, the opposite trade-off, the runs without a subject in the order of their actions,
@@ -66,7 +67,7 @@ public struct WhatIfs {
   init(_ simulation: Simulation, _ diagnosis: Diagnosis) {
     period = diagnosis.window
     record = max(0, simulation.metrics.outcomes.expiring)..<diagnosis.window.upperBound
-    harms = diagnosis.harms.isEmpty ? [] : diagnosis.reportedHarms
+    experience = diagnosis.experience
     isNoisy = simulation.isNoisy(in: diagnosis.window)
     runs = [Run(.real, diagnosis)]
     lastChange = simulation.lastChange

@@ -34,16 +34,16 @@ public struct RequestRoute: Equatable {
       end = ends.contains(location) ? location : ends.first!
       return
     }
-    // A node passes on a request that its client can't send to the leader itself.
+    // A node passes on a request, unless the client's driver sends it to the leader itself.
+    let known = simulation.leader(ofGroup: .first, knownTo: location)
     func isInReach(_ host: NodeID) -> Bool {
       simulation.areConnected(client, host)
-        || entries.contains { simulation.areConnected($0.id, host) }
+        || known == nil && entries.contains { simulation.areConnected($0.id, host) }
     }
     let acting = simulation.leaderships.filter {
       $0.group == .first && $0.until == nil && simulation.host($0.host).state == .up
         && isInReach($0.host)
     }
-    let known = simulation.leader(ofGroup: .first, knownTo: location)
     let newest = acting.filter { $0.host == known ?? $0.host }
       .max { ($0.term, $0.from) < ($1.term, $1.from) }
     let ends = Set(acting.map { simulation.host($0.host).location })

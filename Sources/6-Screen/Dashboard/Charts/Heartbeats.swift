@@ -13,25 +13,24 @@ enum Heartbeats {
       && scene.nodes.count <= HeartbeatRecord.maxNodes && scene.lesson == nil
   }
 
-  /// Draws a line such as `┴─┴────`, with a spike for each second in which the node's heartbeat counter
-  /// rose at the observer. The latest second is on the right.
-  static func drawTrace(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, x: Int, width: Int) {
-    guard let observer = scene.observer else { return }
-    let (node, record) = (scene.nodes[index], scene.simulation.heartbeats)
-    let style =
-      switch scene.belief(index) {
-      case .dead?: Style(.failed)
-      case .suspect?: Style(.stale)
-      default: scene.colors[node]
-      }
+  /// Draws a line such as `┴─┴────`, with a spike for each second in which the heartbeat counter of one of the
+  /// nodes rose at the observer. The latest second is on the right.
+  static func drawTrace(
+    of indices: [Int], _ belief: Belief?, _ view: Viewpoint, _ color: Style, _ canvas: inout Canvas,
+    x: Int, width: Int
+  ) {
+    guard let observer = view.observerID else { return }
+    let (scene, record) = (view.scene, view.scene.simulation.heartbeats)
+    let ids = indices.map { scene.nodes[$0].id }
+    let style = belief == .dead ? Style(.failed) : belief == .suspect ? Style(.stale) : color
     let spike: Unicode.Scalar = canvas.glyphs.isASCII ? "^" : "┴"
     let past = Int(scene.now.seconds)
     canvas.hline(x, 0, width - 2 * past)
     for cell in 0..<min(width, 2 * past) {
       let rose =
         cell.isMultiple(of: 2)
-        && record.received(scene.nodes[observer].id, node.id, ago: cell / 2) == true
-      canvas.put(x + width - 1 - cell, 0, rose ? spike : "─", rose ? scene.colors[node] : style)
+        && ids.contains { record.received(observer, $0, ago: cell / 2) == true }
+      canvas.put(x + width - 1 - cell, 0, rose ? spike : "─", rose ? color : style)
     }
   }
 

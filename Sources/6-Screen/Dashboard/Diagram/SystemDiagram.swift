@@ -316,12 +316,10 @@ struct SystemDiagram {
       (machine.condition, machine.detail) = (truth, "")
     } else if host.slowFactor > 1 {
       (machine.badge, machine.detail) = (.strong("\(truth.glyph)"), truth.word)
-    } else if let fault = NodeMark.linkFault(of: host, scene) {
+    } else if let fault = scene.facts(of: host).fault {
       machine.badge = .strong("≈")
       machine.detail = fault.rawValue
-    } else if !scene.hidesCause, scene.situation.isPartitioned,
-      !simulation.clientHosts.contains(where: { simulation.reachable($0, host.id) })
-    {
+    } else if scene.facts(of: host).isBeyondPartition {
       machine.badge = .bold("✂", .failed)
     }
     return machine

@@ -36,9 +36,12 @@ struct CauseTable {
 
   func isPast(_ finding: Diagnosis.Finding) -> Bool { present.count(of: finding) == 0 }
 
-  /// How many data centers have a column. That of a single one would repeat the totals.
-  private var locations: Range<Int> {
-    0..<(simulation.locationNames.count == 1 ? 0 : min(3, simulation.locationNames.count))
+  /// The data centers of each column. Those that have no room share the last, and a single one would repeat
+  /// the totals.
+  private func columns(width: Int) -> [Range<Int>] {
+    let all = simulation.locationNames.count
+    let count = all == 1 ? 0 : min(all, max(3, (width - 53) / 7))
+    return (0..<count).map { $0..<($0 == count - 1 ? all : $0 + 1) }
   }
 
   private func line(_ count: Phrase, _ title: Phrase, _ counts: [Phrase], _ share: Phrase) -> Phrase
@@ -47,37 +50,46 @@ struct CauseTable {
       + counts.map { " " + $0.rightAligned(6) }.joined("") + " " + share.rightAligned(6)
   }
 
-  var heading: Phrase {
-    let names = locations.map {
-      Phrase(String(simulation.shortLocationNames[$0].prefix(6)), Style(.location($0), .bold))
+  func heading(width: Int) -> Phrase {
+    let names = columns(width: width).map { column in
+      let name = simulation.shortLocationNames[column.lowerBound].prefix(6)
+      return column.count > 1
+        ? .soft("others") : Phrase.bold(String(name), .location(column.lowerBound))
     }
-    return line(.soft("harmed"), .soft("cause"), names, .soft(scene.isMeasuring ? "then" : "now"))
+    // Each read of a query has its own cause.
+    let count = simulation.queryMetrics.begun > 0 ? "keys" : "harmed"
+    return line(.soft(count), .soft("cause"), names, .soft(scene.isMeasuring ? "then" : "now"))
   }
 
-  func line(of finding: Diagnosis.Finding) -> Phrase {
+  func line(of finding: Diagnosis.Finding, width: Int) -> Phrase {
     let role: Role = finding.kind.isStale ? .stale : .failed
     let last = diagnosis.lastOccurrence(of: finding).map { NumberFormat.clock(wholeSeconds: $0) }
     let note =
       isPast(finding) ? last.map { "  last " + $0 } : finding.kind.isStale ? " of reads" : nil
     return line(
       .bold(NumberFormat.count(finding.count), role), .strong(title(of: finding)),
-      counts([finding]),
+      counts([finding], width),
       Phrase(NumberFormat.percent(present.share(of: finding)))) + .soft(note ?? "")
   }
 
   /// The row "Other causes", if there are any.
-  var others: [Phrase] {
+  func others(width: Int) -> [Phrase] {
     guard !rest.isEmpty else { return [] }
     let count = NumberFormat.count(rest.reduce(0) { $0 + $1.count })
     let share = rest.filter { !$0.kind.isStale }.compactMap(present.share).reduce(0, +)
     return [
-      line(.soft(count), .soft("Other causes"), counts(rest), .soft(NumberFormat.percent(share)))
+      line(
+        .soft(count), .soft("Other causes"), counts(rest, width), .soft(NumberFormat.percent(share))
+      )
     ]
   }
 
-  private func counts(_ findings: [Diagnosis.Finding]) -> [Phrase] {
-    locations.map { location in
-      Phrase(NumberFormat.count(findings.reduce(0) { $0 + diagnosis.count(of: $1, in: location) }))
+  private func counts(_ findings: [Diagnosis.Finding], _ width: Int) -> [Phrase] {
+    columns(width: width).map { column in
+      let counts = column.flatMap { location in
+        findings.map { diagnosis.count(of: $0, in: location) }
+      }
+      return Phrase(NumberFormat.count(counts.reduce(0, +)))
     }
   }
 

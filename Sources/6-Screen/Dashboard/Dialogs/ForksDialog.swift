@@ -74,13 +74,12 @@ struct ForksDialog: Dialog {
       Row(name: name, figures: forks.map { .count(value($0)) }) { NumberFormat.count(Int($0)) }
     }
     let results = forks.map(\.results)
-    // Reads and writes get a row each if they differ in either run.
-    let differ = results.contains { $0.requests.worseKind != nil }
+    let scopes = ClientExperience(results.map(\.requests)).scopes
     let kinds = Harm.Kind.unserved.filter { kind in
       results.contains { $0.requests[keyPath: kind.count] > 0 }
     }
     let unserved = (kinds.isEmpty ? [.failed] : kinds).flatMap { kind in
-      (differ ? [.read, .write] : [RequestKind?.none]).map { requests in
+      scopes.map { requests in
         let (word, link) = kind == .failed ? ("failed", " ") : ("no answer", " to ")
         let figures = results.map { $0.requests.of(requests) }.map {
           $0.total == 0 ? Figure.unknown : .failed($0.share(kind.count))

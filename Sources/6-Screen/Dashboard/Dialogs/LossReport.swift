@@ -33,12 +33,23 @@ struct LossReport {
     var lines: [Phrase] = [
       .bold(lost.text + " since the start.", lost.harmful > 0 ? .failed : .text)
     ]
-    for cause in lost.causes {
-      let caveat = cause == .conflict ? " " + LostWrite.Cause.conflictCaveat : ""
-      let count = Phrase.bold(NumberFormat.count(lost.count(cause)).rightAligned(8), .failed)
-      lines += Phrase.wrapped(
-        cause.summary(simulation.settings) + caveat, .soft, width: width - 9, after: count + "  ")
+    func add(_ count: Int, _ role: Role, _ text: String) {
+      guard count > 0 else { return }
+      let figure = Phrase.bold(NumberFormat.count(count).rightAligned(8), role)
+      lines += Phrase.wrapped(text, .soft, width: width - 9, after: figure + "  ")
     }
+    for cause in lost.causes {
+      let overwritten = cause == .conflict ? lost.concurrent : 0
+      let text =
+        cause == .conflict
+        ? "Lost: a partition kept two writes of a key apart, and last-write-wins kept one."
+        : cause.summary(simulation.settings)
+      add(lost.count(cause) - overwritten, .failed, text)
+    }
+    add(
+      lost.concurrent, .text,
+      "Overwritten: a concurrent write won, with no partition between them. "
+        + LostWrite.Cause.conflictCaveat)
     let unsettled = simulation.areLostWritesSettled ? [] : [simulation.unsettledLossText]
     for text in [simulation.strandedWritesText].compactMap({ $0 }) + unsettled {
       lines += Phrase.wrapped(text, .soft, width: width)

@@ -130,7 +130,8 @@ struct NodeDialog: Dialog {
     if let own = scene.index(of: host.id) {
       drawName(of: host, 3, &canvas)
       Heartbeats.draw(scene, &canvas, own, y: 3, x: 6, seconds: 16)
-      canvas.phrase(detection.exists ? 24 : 7, 3, NodeMark.phrase(scene, own), end: canvas.width)
+      canvas.phrase(
+        detection.exists ? 24 : 7, 3, NodeMark.phrase(scene.viewpoint, own), end: canvas.width)
     }
     canvas.phrase(1, 4, .longest(detection.notes(scene.settings), within: canvas.width - 1))
     guard !others.isEmpty else { return }

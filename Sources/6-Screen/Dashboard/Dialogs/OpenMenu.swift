@@ -66,7 +66,7 @@ enum OpenMenu {
   /// that says what it demonstrates, and a summary that fits beside it on 80 columns.
   fileprivate static let featured: [(file: String, name: String, summary: String)] = [
     ("sandbox", "Three empty nodes", "A sandbox: you deliver each message."),
-    ("default", "Eight nodes", "Three replicas per key, and a quorum of two."),
+    ("default", "Eight nodes", "Two replicas in the east, one in the west."),
     ("thousand-nodes", "A thousand nodes", "Gossip spreads the news of a death."),
     ("global-write", "Three data centers", "Local quorums on three continents."),
     ("web-shop", "Full-stack web shop", "Every tier, from DNS to the database."),

@@ -48,7 +48,7 @@ struct WhatIfTable {
       runs.contains { $0.outcomes[keyPath: kind.count] > 0 }
     }
     return (kinds.isEmpty ? [.failed] : kinds).flatMap { kind in
-      text.requests.map { column(kind, of: $0) }
+      whatIfs.experience.scopes.map { column(kind, of: $0) }
     } + [column(.stale, of: .read)]
   }
 

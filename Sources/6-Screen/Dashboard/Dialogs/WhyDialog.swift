@@ -105,7 +105,8 @@ struct WhyDialog: Dialog {
     let whatIfs = scene.isInLesson ? nil : scene.explanation.whatIfs
     let runs = whatIfs.map { WhatIfTable($0, scene).lines(width: width, past: past) } ?? []
     let losses = scene.hidesCause ? [] : LossReport(simulation).versions(width: width - 1)
-    let notes = earlier + Why.failedQueries(scene) + ClientNotes(scene).sentences.map(Phrase.soft)
+    let notes =
+      earlier + Why.failedQueries(scene).prefix(1) + ClientNotes(scene).sentences.map(Phrase.soft)
     func version(isRoomy: Bool, isWhole: Bool) -> [Line] {
       let blocks = [runs, (isWhole ? losses.first : losses.last) ?? [], isWhole ? notes : []]
       return causeLines(width: width, explainsAll: isRoomy)
@@ -129,12 +130,12 @@ struct WhyDialog: Dialog {
         ? TextWrap.lines(causes.meaning(of: finding), width: width - 10) : []
       let indent = String(repeating: " ", count: 10)
       let below = meaning.map { Phrase(indent + $0, isChosen ? .text : .soft) }
-      return ([causes.line(of: finding)] + below).map { ($0, index) }
+      return ([causes.line(of: finding, width: width)] + below).map { ($0, index) }
     }
-    let ends = Self.endsOfWaits(simulation.metrics.outcomes.outcomes(in: diagnosis.window))
+    let ends = Self.endsOfWaits(simulation.metrics.requests.outcomes(in: diagnosis.window))
     let waits = ends.isEmpty ? [] : Phrase.wrapped("After the wait: \(ends).", .text, width: width)
-    return ([totals] + waits + [causes.heading]).map { ($0, nil) } + rows
-      + causes.others.map { ($0, nil) }
+    return ([totals] + waits + [causes.heading(width: width)]).map { ($0, nil) } + rows
+      + causes.others(width: width).map { ($0, nil) }
   }
 
   private var withoutCauses: [Phrase] {
@@ -162,10 +163,13 @@ struct WhyDialog: Dialog {
 
   /// The harm of the requests that are too old for the table.
   private var earlier: [Phrase] {
-    let record = simulation.metrics.outcomes
+    let record = simulation.metrics.requests
     let old = record.total - record.outcomes(in: diagnosis.window)
-    let counts = [RequestOutcome.failed, .stale, .noAnswer].filter { old.count($0) > 0 }.map {
-      "\(NumberFormat.count(old.count($0))) \($0 == .noAnswer ? "with " : "")\($0.word(for: nil))"
+    let words = [
+      (RequestOutcome.failed, "failed"), (.noAnswer, "with no answer"), (.stale, "stale"),
+    ]
+    let counts = words.filter { old.count($0.0) > 0 }.map {
+      "\(NumberFormat.count(old.count($0))) \($1)"
     }
     guard !counts.isEmpty else { return [] }
     let ends = Self.endsOfWaits(old)
@@ -190,21 +194,26 @@ struct WhyDialog: Dialog {
   /// The totals of the period, such as `30 requests failed.  65 stale reads.`
   private func summary(isShort: Bool) -> Phrase {
     let outcomes = diagnosis.outcomes
-    func count(_ count: Int, _ noun: String) -> String {
-      isShort ? NumberFormat.count(count) : counted(count, noun)
+    func requests(_ count: Int) -> String {
+      isShort ? NumberFormat.count(count) : scene.requests(count)
     }
     var parts: [Phrase] = []
     if outcomes.failed > 0 {
-      parts.append(.bold(count(outcomes.failed, "request") + " failed.", .failed))
+      parts.append(
+        .bold(
+          requests(outcomes.failed)
+            + " failed.", .failed))
     }
     if outcomes.stalled > 0 {
       let unanswered =
-        count(outcomes.stalled, "request") + " got no answer within \(Outcomes.stallAfter)."
+        requests(outcomes.stalled) + " got no answer within \(Outcomes.stallAfter)."
       parts.append(.bold(unanswered, .failed))
     }
     if parts.isEmpty { parts.append(.strong("No requests failed.")) }
     if outcomes.stale > 0 {
-      parts.append(.bold(count(outcomes.stale, "stale read") + (isShort ? " stale." : "."), .stale))
+      let count = outcomes.stale
+      let stale = isShort ? NumberFormat.count(count) + " stale" : counted(count, "stale read")
+      parts.append(.bold(stale + ".", .stale))
     }
     return parts.joined(isShort ? " " : "  ")
   }

@@ -15,7 +15,8 @@ struct CausePointer {
     guard !scene.state.isZoomed, scene.lesson == nil, scene.diagnosis.affectsClients,
       case .cause(let key)? = Why(scene).subject,
       let finding = scene.explanation.mainReasons.first(where: { $0.finding.key == key })?.finding,
-      let panel = Self.instrument(showing: finding, in: scene.simulation)
+      let panel = Self.instrument(showing: finding, in: scene.simulation),
+      panel != .quorum || Self.harmsFollowedKey(finding, scene)
     else { return nil }
     let window = scene.diagnosis.window
     let hasLasted = [Self.slices / 2, Self.slices].allSatisfy { age in
@@ -29,6 +30,14 @@ struct CausePointer {
 
   /// Such as `4 see why`.
   var note: Phrase { PanelCatalog.digit(panel).map { .key("\($0)") + .soft(" see why") } ?? "" }
+
+  /// The quorum's panel is about one key, and says nothing of a cause that spares it.
+  private static func harmsFollowedKey(_ finding: Diagnosis.Finding, _ scene: Scene) -> Bool {
+    let keys = scene.simulation.locationNames.indices.compactMap(scene.availability(in:))
+    guard finding.kind.isStale else { return keys.contains { !$0.canRead || !$0.canWrite } }
+    return keys.contains(where: \.mayBeStale)
+      || scene.settings.storage.engine == .leaderless && !scene.promises.quorumsOverlap
+  }
 
   private static func instrument(showing finding: Diagnosis.Finding, in simulation: Simulation)
     -> PanelID?

@@ -46,10 +46,11 @@ struct CostWording {
     if !parts.isEmpty {
       parts[0] = .soft("in its first \(NumberFormat.trimmed(length.seconds, 1))s: ") + parts[0]
     }
-    parts.insert(contentsOf: losses(cost.concurrentWrites, "writes overwritten"), at: harms.count)
+    parts.insert(
+      contentsOf: losses(cost.concurrentWrites, "writes overwritten", .strong), at: harms.count)
     // The count includes a tier's own work, such as the bank's transfers.
     let label = simulation.workLostInTiers.isEmpty ? "writes lost" : "lost"
-    parts.insert(contentsOf: losses(cost.lostWrites, label), at: unserved)
+    parts.insert(contentsOf: losses(cost.lostWrites, label, .failed), at: unserved)
     return parts
   }
 
@@ -58,10 +59,11 @@ struct CostWording {
     .slow: "over \(Outcomes.slowAfter)",
   ]
 
-  /// One pair for all requests, or one each for reads and writes if they fare differently.
+  /// One pair for all requests, or one each for writes and reads, as the headline had them.
   private func pairs(of kind: Harm.Kind) -> [Phrase] {
-    actual.harms(kind).compactMap { with in
-      let without = Harm(kind, of: with.requests, in: baseline)
+    let scopes = kind.isOutage ? ClientExperience([actual]).scopes : [kind == .stale ? .read : nil]
+    return scopes.compactMap { scope in
+      let (with, without) = (Harm(kind, of: scope, in: actual), Harm(kind, of: scope, in: baseline))
       guard
         actual.of(with.requests).differs(from: baseline.of(with.requests), in: kind.count),
         with.figure != without.figure
@@ -89,17 +91,21 @@ struct CostWording {
     return [Phrase("\(change.statistic.rawValue) \(times[0]) → ") + .strong(times[1])]
   }
 
-  /// The lost items, or else the writes that will be overwritten, unless writes have been lost already.
+  /// The lost items, or else the writes that will lose a conflict, unless writes have been lost already.
   private var items: [Phrase] {
     guard cost.lostWrites == nil, cost.concurrentWrites == nil, !cost.period.isEmpty else {
       return []
     }
     if let items = cost.lostItems { return [Self.pair("items lost", items.baseline, items.actual)] }
-    return cost.doomedWrites.map { [Self.pair("conflicting writes", $0.baseline, $0.actual)] } ?? []
+    return cost.doomedWrites.map {
+      [Self.pair("writes that a merge will drop", $0.baseline, $0.actual, .stale)]
+    } ?? []
   }
 
   /// A loss can show long after its write, so the losses have a period of their own.
-  private func losses(_ lost: (baseline: Int, actual: Int, until: Instant)?, _ label: String)
+  private func losses(
+    _ lost: (baseline: Int, actual: Int, until: Instant)?, _ label: String, _ role: Role
+  )
     -> [Phrase]
   {
     // The baseline of a kill that was planned anyway has yet to lose its writes.
@@ -107,14 +113,21 @@ struct CostWording {
       simulation.plannedTime(of: $0) != nil
     }
     guard let lost, !isEarly else { return [] }
+    // If the loss has outlasted the comparison, panel 1 has the whole of it.
+    let isPart =
+      simulation.lostWrites.newest.last.map { $0.at > lost.until } == true
+      && !simulation.faults.contains { $0.at > cost.at }
+    guard !isPart || role != .failed else { return [] }
     let span = NumberFormat.trimmed((lost.until - cost.at).seconds, 1)
     return [
-      Self.pair(label, lost.baseline, lost.actual)
+      Self.pair(label, lost.baseline, lost.actual, role)
         + .soft(lost.until > cost.at ? " in \(span)s" : "")
     ]
   }
 
-  private static func pair(_ label: String, _ without: Int, _ with: Int) -> Phrase {
-    Phrase("\(label) \(NumberFormat.count(without)) → ") + .bold(NumberFormat.count(with), .failed)
+  private static func pair(_ label: String, _ without: Int, _ with: Int, _ role: Role = .failed)
+    -> Phrase
+  {
+    Phrase("\(label) \(NumberFormat.count(without)) → ") + .bold(NumberFormat.count(with), role)
   }
 }

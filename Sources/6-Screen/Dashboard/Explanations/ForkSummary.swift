@@ -21,7 +21,7 @@ public struct BranchPoint: Equatable, Sendable {
   }
 
   fileprivate func results(in fork: Simulation) -> ClientResults {
-    let (record, slices) = (fork.metrics.outcomes, OutcomeRecord.slices(from: at, to: fork.now))
+    let (record, slices) = (fork.metrics.requests, OutcomeRecord.slices(from: at, to: fork.now))
     let lost = fork.loss.since(loss)
     return ClientResults(
       requests: record.outcomes(in: slices).afterOneSecond, latency: record.latencies(in: slices),
@@ -51,7 +51,7 @@ public struct ForkSummary: Equatable, Sendable {
   public init(_ simulation: Simulation, since branchPoint: BranchPoint) {
     self.branchPoint = branchPoint
     now = simulation.now
-    record = simulation.metrics.outcomes
+    record = simulation.metrics.requests
     results = branchPoint.results(in: simulation)
     top = OutcomeChart.top(simulation)
     differingKeys = simulation.differingKeys

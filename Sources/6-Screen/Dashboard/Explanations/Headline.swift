@@ -10,6 +10,7 @@ struct Headline {
   private let scene: Scene
   private var diagnosis: Diagnosis { scene.diagnosis }
   private var simulation: Simulation { scene.simulation }
+  private var experience: ClientExperience { scene.experience }
 
   /// From this share on, a second harm matters more than the name of a lone fault.
   private static let minSecondShare = 0.05
@@ -32,45 +33,32 @@ struct Headline {
 
   /// From long to short.
   private var wordings: [Phrase] {
-    let results = results
-    let largest = mainHarm.map { [$0] } ?? []
-    let brief = largest.map { sentence([$0], isShort: true) }
-    // Beside a lesson, there may be no room to tell reads from writes: `29% fail.`
-    let bare = largest.filter { $0.kind != .stale }.map {
-      sentence([Harm($0.kind, of: nil, in: diagnosis.outcomes)], isShort: true, isBare: true)
+    // A wording may lack a small harm for the sake of any other words.
+    let shortenings = isHarmed ? experience.shortenings : []
+    let whole = shortenings.prefix {
+      $0.count >= experience.harms.count { $0.share >= Self.minSecondShare }
     }
+    let results = isHarmed ? whoIsServed + whole.flatMap(sentences) : withoutHarm
+    let parts = shortenings.dropFirst(whole.count).flatMap(sentences)
     func stating(_ states: [String], _ results: [Phrase]) -> [Phrase] {
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } }
     }
-    let isSecondSmall = harms.count { $0.share >= Self.minSecondShare } < 2
-    let state = HeadlineState(scene, isDelayed: harms.isEmpty && delay != nil)
-    let names = state.wordings
-    let isFirstSmall = !scene.isMeasuring && harms.allSatisfy { $0.share < Self.minSecondShare }
-    let withLoss = loss.map { loss in
-      (results + (isSecondSmall ? brief : [])).map { loss + " " + $0 }
-        + (isFirstSmall ? [loss] : [])
+    let state = HeadlineState(scene, isDelayed: !isHarmed && delay != nil)
+    let (names, counts) = (state.wordings, state.counts)
+    guard let loss else {
+      return stating(names, results) + stating(names, counts.isEmpty ? [] : parts)
+        + stating(counts, results) + results + parts
     }
     // What happens to acknowledged writes matters more than the fault's name or a second harm.
-    let lossFirst = loss.map { loss in
-      stating(names, brief.map { loss + " " + $0 }) + (results + brief).map { loss + " " + $0 }
-        + [loss]
-    }
-    return stating(names, withLoss ?? []) + (lossFirst ?? []) + stating(names, results)
-      + stating(names, isSecondSmall || !state.counts.isEmpty ? brief : [])
-      + stating(state.counts, results) + results
-      + (isSecondSmall || harms[0].kind != harms[1].kind ? brief + bare : bare)
+    let isSmall =
+      !scene.isMeasuring && experience.harms.allSatisfy { $0.share < Self.minSecondShare }
+    let withLoss = (results + parts).map { loss + " " + $0 }
+    return stating(names, withLoss + (isSmall ? [loss] : [])) + withLoss + [loss]
   }
 
   /// Only the harm to clients, in short wordings from long to short. Empty while there is none.
   var harmWordings: [Phrase] {
-    let largest = harms.sorted { $0.share > $1.share }.prefix(2)
-    var wordings: [Phrase] = []
-    if let first = mainHarm {
-      let bare = first.kind == .stale ? first : Harm(first.kind, of: nil, in: diagnosis.outcomes)
-      wordings =
-        sentences(harms.filter(largest.contains)).dropFirst()
-        + [sentence([first], isShort: true), sentence([bare], isShort: true, isBare: true)]
-    }
+    let wordings = isHarmed ? experience.shortenings.flatMap { sentences($0).dropFirst() } : []
     guard let loss else { return wordings }
     return wordings.map { loss + " " + $0 } + (wordings.isEmpty ? [loss] : wordings)
   }
@@ -89,62 +77,72 @@ struct Headline {
     return parts.isEmpty ? nil : parts.map(\.words).joined(" ")
   }
 
-  private var harms: [Harm] {
-    scene.isMeasuring ? [] : diagnosis.harms
-  }
+  private var isHarmed: Bool { !scene.isMeasuring && experience.isHarmed }
 
-  /// The harm to name where only one fits. If many requests fail and many get no answer, either alone would
-  /// understate the outage.
-  private var mainHarm: Harm? {
-    let large = harms.filter { $0.share >= Self.minSecondShare }.map(\.kind)
-    let unserved =
-      Harm.Kind.unserved.allSatisfy(large.contains) ? diagnosis.outcomes.harms(.failedOrWaited) : []
-    return (unserved + harms).max { $0.share < $1.share }
-  }
-
-  /// What clients get, in wordings from long to short.
-  private var results: [Phrase] {
+  /// What clients get unless `isHarmed`, in wordings from long to short.
+  private var withoutHarm: [Phrase] {
     let (outcomes, waiting) = (diagnosis.outcomes, diagnosis.stalledCount)
     if outcomes.total == 0, waiting == 0, simulation.isQuiet {
       guard scene.disruptions.isEmpty else { return ["No requests."] }
       return [Phrase("The key ") + .key(".") + " lets you send requests by hand.", "No requests."]
     }
     if scene.isMeasuring { return ["Measuring."] }
-    let harms = harms
-    let largest = harms.sorted { $0.share > $1.share }.prefix(2)
-    if !harms.isEmpty { return sentences(harms.filter(largest.contains)) }
     if waiting > 0 {
       let noun = diagnosis.backlog == waiting ? "earlier request" : "request"
       return [.strong("\(counted(waiting, noun + " is", noun + "s are")) waiting.")]
     }
     if outcomes.total == 0 { return ["No requests have finished yet."] }
-    if outcomes.unserved > 0 { return sentences(diagnosis.reportedHarms) }
+    if outcomes.unserved > 0 { return experience.shortenings.flatMap(sentences) }
     if hasKeptAllWrites { return delay ?? ["No acknowledged write was lost."] }
     if !scene.hidesCause, case .healing(let keys) = scene.situation.status, keys > 0 {
       let about = simulation.comparesAllKeys ? "" : "about "
       return [.bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)]
     }
     if outcomes.total < Harm.fewestForShare, !scene.disruptions.isEmpty, scene.lesson == nil {
-      return delay ?? [Phrase("0 of \(counted(outcomes.total, "request")) failed.")]
+      return delay ?? [Phrase("0 of \(scene.requests(outcomes.total)) failed.")]
     }
     let scope = scene.disruptedTier.map { "Outside the \($0), no" } ?? "No"
-    let noun = scene.countsSubqueries ? "subqueries" : "requests"
-    return delay ?? pastHarm ?? [Phrase("\(scope) \(noun) are failing.")]
+    let plain = Phrase("\(scope) \(scene.requestNoun) are failing.")
+    return delay ?? pastHarm ?? (scene.disruptedTier == nil ? whoIsServed : []) + [plain]
   }
 
-  /// How many requests the latest fault has harmed, once it harms none. Nil if that is 0, or if the
-  /// count would include another fault's harm or answer a lesson's question.
+  /// Such as `east is served, and west is refused.`, with any stale reads, from long to short. Empty unless each
+  /// data center's clients get all or nothing.
+  private var whoIsServed: [Phrase] {
+    guard let services = scene.services else { return [] }
+    let clauses = ClientExperience.Service.allCases.compactMap { service -> Phrase? in
+      let names = services.filter { $0.service == service }.map {
+        Phrase.bold(simulation.shortLocationNames[$0.location], .location($0.location))
+      }
+      guard let last = names.last else { return nil }
+      let (subject, count) = (
+        names.count > 1 ? names.dropLast().joined(", ") + " and " + last : last, names.count
+      )
+      return switch service {
+      case .served: subject + Phrase(plural(count, " is ", " are ")) + .bold("served", .fresh)
+      case .refused: subject + Phrase(plural(count, " is ", " are ")) + .bold("refused", .failed)
+      case .unanswered:
+        subject + Phrase(plural(count, " gets ", " get ")) + .bold("no answer", .failed)
+      }
+    }
+    let stale = isHarmed ? experience.harms.filter { $0.kind == .stale } : []
+    let ends = stale.isEmpty ? [""] : sentences(stale).map { " " + $0 }
+    return ends.flatMap { end in [", and ", ", "].map { clauses.joined($0) + "." + end } }
+  }
+
+  /// How many requests a lone fault has harmed, once it harms none. Nil if that is 0, or if the count would
+  /// include another fault's harm or answer a lesson's question.
   private var pastHarm: [Phrase]? {
-    guard scene.lesson == nil, !scene.hidesCause, let fault = scene.disruptions.last,
+    guard scene.lesson == nil, scene.disruptions.count == 1, let fault = scene.disruptions.first,
       !simulation.faultEnds.contains(where: { $0 > fault.at }),
       let before = simulation.pastActions.first(where: { $0.at == fault.at })?.before
     else { return nil }
-    let since = (simulation.metrics.outcomes.total - before).afterOneSecond
+    let since = (simulation.metrics.requests.total - before).afterOneSecond
     guard since.unserved > 0 else { return nil }
     let fate = since.stalled <= 0 ? "failed" : since.failed == 0 ? "got no answer" : "not served"
-    let (long, short) = (counted(since.unserved, "request"), NumberFormat.count(since.unserved))
+    let (long, short) = (scene.requests(since.unserved), NumberFormat.count(since.unserved))
     return [
-      .strong("\(long) \(fate).") + " No requests are failing now.",
+      .strong("\(long) \(fate).") + " No \(scene.requestNoun) are failing now.",
       .strong("\(long) \(fate),") + " none now.", .strong("\(short) \(fate),") + " none now.",
     ]
   }
@@ -158,7 +156,7 @@ struct Headline {
   /// What is slow or behind although every request succeeds. Nil if nothing is.
   private var delay: [Phrase]? {
     // The share must agree with the p99 below it, even where a lesson's figures are of a longer time.
-    let slow = simulation.metrics.outcomes.outcomes(in: diagnosis.window).harms(.slow)
+    let slow = simulation.metrics.requests.outcomes(in: diagnosis.window).harms(.slow)
     let quoted = scene.lesson?.quotedValue(of: "p99", in: simulation)
     let isRefuted = quoted.map { $0 <= Outcomes.slowAfter.seconds * 1000 } ?? false
     if slow[0].share >= Harm.Kind.slow.threshold, !isRefuted { return sentences(slow) }
@@ -172,43 +170,9 @@ struct Headline {
     return [backlog.text, backlog.brief].map { .bold($0.capitalizedFirst + ".", .stale) }
   }
 
-  /// Words one or two shares, from long to short. Only two different harms need the shortest wording,
-  /// `16% fail, 35% of reads stale`, to leave room for the faults.
+  /// From long to short.
   private func sentences(_ harms: [Harm]) -> [Phrase] {
-    [false, true].map { sentence(harms, isShort: $0) }
-      + (harms.count > 1 ? [sentence(harms, isShort: true, isBare: true)] : [])
+    let text = HarmText(experience, scene)
+    return [.sentence, .clause, .bare, .brief, .terse].map { text.phrase(harms, $0) + "." }
   }
-
-  private func sentence(_ harms: [Harm], isShort: Bool, isBare: Bool = false) -> Phrase {
-    func clause(_ harm: Harm) -> Phrase {
-      let share = NumberFormat.percent(harm.share)
-      let whole =
-        isBare
-        ? share
-        : scene.countsSubqueries
-          ? share + " of subqueries" : harm.kind == .noAnswer ? harm.figure : nil
-      let subject = (harm.requests == nil ? whole : nil) ?? harm.countedSubject
-      let predicate =
-        isBare && harm.requests == nil
-        ? harm.kind.briefestVerb : isShort ? nil : Self.predicates[harm.kind]
-      return Phrase("\(subject) \(predicate ?? harm.kind.briefVerb)", harm.kind.style)
-    }
-    let last = harms.last!
-    let end = clause(last) + "."
-    guard harms.count > 1, let first = harms.first else { return end }
-    return first.kind == last.kind
-      ? Phrase(first.countedSubject + " and ", first.kind.style) + end
-      : clause(first) + (isShort ? ", " : ", and ") + end
-  }
-
-  private static let predicates: [Harm.Kind: String] = [
-    .failed: "are failing", .noAnswer: "get no answer within \(Outcomes.stallAfter)",
-    .stale: "are stale",
-  ]
-}
-
-extension Scene {
-  /// Whether a lesson is about queries that fan out. The panels count their parts, and must not seem to
-  /// contradict what the lesson says of whole queries.
-  var countsSubqueries: Bool { lesson != nil && settings.workload.queryShare > 0 }
 }

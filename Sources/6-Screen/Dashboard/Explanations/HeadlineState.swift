@@ -21,7 +21,7 @@ struct HeadlineState {
   var wordings: [String] {
     if scene.hidesCause {
       // A cluster can serve some stale reads before anything has happened to it.
-      let isWrong = diagnosis.isDisrupted || !diagnosis.harms.isEmpty && !faults.isEmpty
+      let isWrong = diagnosis.isDisrupted || scene.experience.isHarmed && !faults.isEmpty
       return isWrong ? ["Something is wrong"] : []
     }
     return faults.isEmpty ? withoutFaults : activeFaults
@@ -58,10 +58,10 @@ struct HeadlineState {
     if diagnosis.outcomes.total == 0 { return [simulation.isQuiet ? "No traffic" : "Starting"] }
     let loss = scene.settings.network.loss
     if loss > 0 { return [NumberFormat.percent(loss) + " packet loss"] }
-    if diagnosis.mainFailures.first?.kind == .distance, !diagnosis.harms.isEmpty {
+    if diagnosis.mainFailures.first?.kind == .distance, scene.experience.isHarmed {
       return ["Slow link"]
     }
-    let isHealthy = diagnosis.harms.isEmpty && !diagnosis.hasBacklog && !isDelayed
+    let isHealthy = !scene.experience.isHarmed && !diagnosis.hasBacklog && !isDelayed
     let isElecting = scene.leaders.groupsWithKeys.contains { scene.leaders.groupLeaders[$0] == nil }
     let faultless = simulation.faults.isEmpty ? "No faults" : "No active fault"
     let state = isHealthy && !isElecting && !scene.hasLostWork ? "Healthy" : faultless

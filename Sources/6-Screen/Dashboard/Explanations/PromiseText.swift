@@ -17,21 +17,21 @@ enum PromiseText {
 
   /// One line on whether reads see the latest write, in the longest wording that fits.
   ///
-  /// - Parameter hidesFaults: Whether the line must not give away an active fault.
-  static func reads(
-    _ promises: Promises, _ settings: Settings, width: Int, hidesFaults: Bool = false
-  ) -> Phrase {
+  /// - Parameter unnamed: The hazards that the line must not name.
+  static func reads(_ promises: Promises, _ settings: Settings, width: Int, unnamed: [Hazard])
+    -> Phrase
+  {
     let (role, texts) =
       settings.storage.engine == .leaderless
-      ? quorums(promises, settings, hidesFaults) : groups(promises, hidesFaults)
+      ? quorums(promises, settings, unnamed) : groups(promises, unnamed)
     return .longest(texts.map { Phrase($0, Style(role)) }, within: width)
   }
 
-  private static func quorums(_ promises: Promises, _ settings: Settings, _ hidesFaults: Bool) -> (
+  private static func quorums(_ promises: Promises, _ settings: Settings, _ unnamed: [Hazard]) -> (
     Role, [String]
   ) {
-    let hazards = promises.database.freshReads.hazards
-    if hazards.contains(.skewedClock), !hidesFaults { return (.stale, labels(.skewedClock)) }
+    let hazards = promises.database.freshReads.hazards.filter { !unnamed.contains($0) }
+    if hazards.contains(.skewedClock) { return (.stale, labels(.skewedClock)) }
     let replicas = replicas(promises, settings)
     guard promises.isQuorumPossible else {
       let excess = "\(promises.r ?? 0 > promises.n ? "R" : "W") > \(replicas)"
@@ -58,12 +58,10 @@ enum PromiseText {
     promises.n == settings.storage.n ? "N" : counted(promises.n, "replica")
   }
 
-  private static func groups(_ promises: Promises, _ hidesFaults: Bool) -> (Role, [String]) {
+  private static func groups(_ promises: Promises, _ unnamed: [Hazard]) -> (Role, [String]) {
     let (reads, writes) = (promises.database.freshReads, promises.database.durability)
     // Where the product's reads are not modeled, only what its writes risk can be said.
-    let hazards = (reads.unmodeled == nil ? reads : writes).hazards.filter {
-      !(hidesFaults && [.skewedClock, .driftingClock].contains($0))
-    }
+    let hazards = (reads.unmodeled == nil ? reads : writes).hazards.filter { !unnamed.contains($0) }
     if hazards.first == .failover, hazards.contains(.powerFailure) {
       return (.stale, ["failover or power loss can lose writes", "may lose writes"])
     }

@@ -5,9 +5,11 @@ import Formatting
 /// The latest changes in membership: who was suspected, marked down or seen again.
 enum RecentEvents {
   /// Returns the latest events that fit in `rows` whole, oldest first. Long events are wrapped.
-  static func lines(_ simulation: Simulation, width: Int, rows: Int) -> [Phrase] {
+  static func lines(_ scene: Scene, width: Int, rows: Int) -> [Phrase] {
+    // The log names faults, which a learner may have to find.
+    guard !scene.hidesCause else { return [] }
     var lines: [Phrase] = []
-    for event in latest(simulation, limit: rows).reversed() {
+    for event in latest(scene.simulation, limit: rows).reversed() {
       let time = NumberFormat.clock(wholeSeconds: event.at) + "  "
       let wrapped = Phrase.wrapped(event.text, width: width - time.columns, after: .soft(time))
       if lines.count + wrapped.count <= rows { lines = wrapped + lines }

@@ -195,6 +195,7 @@ struct ResilienceText {
         return ["Every key has a sloppy quorum: other nodes stand in for missing replicas."]
       }
       if let remoteClients { return remoteClients }
+      if storage.partialQuorum { return ["Every key still has a reachable replica."] }
       let enough =
         "Every key still has " + (scene.needsOneReplica ? "a reachable replica" : "a quorum")
       guard storage.usesNumericQuorum, let r = scene.promises.r, let w = scene.promises.w else {

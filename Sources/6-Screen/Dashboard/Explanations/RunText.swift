@@ -61,55 +61,17 @@ struct RunText {
     return noun + (hasTwin ? " (\(NumberFormat.clock(wholeSeconds: subject.at)))" : "")
   }
 
-  /// The requests whose failures and waits get a figure each: all, or writes and reads as in the headline.
-  var requests: [RequestKind?] {
-    guard let worse = whatIfs.harms.first(where: { $0.kind != .stale })?.requests else {
-      return [nil]
-    }
-    return [worse, worse.other]
-  }
-
-  /// All harms of a run, such as `5% fail, 32% stale` or `writes 74%, reads 24% fail`.
-  ///
-  /// - Parameter isBrief: Whether to leave out the kind of request that fares better.
-  func figures(of run: WhatIfs.Run, isBrief: Bool = false) -> Phrase {
-    let outcomes = run.outcomes
-    let unserved = Harm.Kind.unserved.map { kind in
-      requests.map { Harm(kind, of: $0, in: outcomes) }.filter { $0.count > 0 }.prefix(
-        isBrief ? 1 : 2)
-    }.filter { !$0.isEmpty }
-    let large = unserved.filter { $0.contains { $0.share >= $0.kind.threshold } }
-    var parts = (large.isEmpty ? unserved : large).map { harms in
-      let shares = harms.map { harm in
-        guard let requests = harm.requests else { return harm.figure }
-        return harms.count > 1 ? "\(requests.plural) \(harm.figure)" : harm.countedSubject
-      }
-      let kind = harms[0].kind
-      let verb = isBrief || harms[0].requests == nil ? kind.briefestVerb : kind.verb
-      return Phrase(shares.joined(separator: ", ") + " " + verb, kind.style)
-    }
-    let stale = Harm(.stale, of: .read, in: outcomes)
-    let comparesStale = whatIfs.harms.contains { $0.kind == .stale }
-    let least = parts.isEmpty ? Diagnosis.failingThreshold : Diagnosis.freshThreshold
-    if stale.share >= least || comparesStale && stale.count > 0 {
-      parts.append(Phrase(stale.figure + " stale", Harm.Kind.stale.style))
-    }
-    return parts.isEmpty ? .soft("100% ok") : parts.joined(", ")
+  /// All harms of a run, such as `5% fail, 32% stale`, from long to short.
+  func figures(of run: WhatIfs.Run) -> [Phrase] {
+    let own = whatIfs.experience.alike(run.outcomes)
+    return own.harms.isEmpty ? [.soft("100% ok")] : HarmText(own, scene).wordings(.brief, .terse)
   }
 
   /// The harms to one kind of request, such as `26% fail, 24% stale`.
   func figures(of run: WhatIfs.Run, _ requests: RequestKind) -> Phrase {
-    let outcomes = run.outcomes
-    var harms = outcomes.harms(to: requests)
-    if harms.isEmpty {
-      let all = (Harm.Kind.unserved + [.stale]).map {
-        Harm($0, of: requests, in: outcomes)
-      }
-      harms = all.filter { $0.count > 0 }.max { $0.count < $1.count }.map { [$0] } ?? []
-    }
-    return harms.isEmpty
-      ? .soft(outcomes[requests].total > 0 ? "100% ok" : "none sent")
-      : harms.map { Phrase("\($0.figure) \($0.kind.briefestVerb)", $0.kind.style) }.joined(", ")
+    let own = whatIfs.experience.alike(run.outcomes)[requests]
+    return HarmText(own, scene).wordings(.labeled).first
+      ?? .soft(run.outcomes[requests].total > 0 ? "100% ok" : "none sent")
   }
 
   /// A run's side of the CAP theorem.

@@ -8,9 +8,8 @@ enum SuggestedKeys {
     let why: [Phrase] = scene.diagnosis.affectsClients ? [.key("w") + .soft(" why")] : []
     if scene.isShortOfCapacity { return [.key("I") + .soft(" what would help most?")] + why }
     let faults: [Phrase?] = [
-      .key("K") + .soft(" kill \(scene.selectedName)"),
       scene.present > 1 ? .key("P") + .soft(" partition the network") : nil,
-      .key("x") + .soft(" list all faults"),
+      .key("K") + .soft(" kill \(scene.selectedName)"), .key("t") + .soft(" learn CAP"),
     ]
     return why + faults.compactMap(\.self)
   }

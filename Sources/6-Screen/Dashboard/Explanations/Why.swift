@@ -70,16 +70,13 @@ struct Why {
     return titled + [Phrase(clauses.last! + "."), title + "."]
   }
 
-  /// A line on the multi-key queries, whose parts count as requests. Empty if none has just failed.
+  /// A line on the multi-key queries, which panel 1 counts among the other requests. Empty if they are served.
   static func failedQueries(_ scene: Scene) -> [Phrase] {
-    let ((failed, total), all) = (scene.simulation.latestQueries, scene.simulation.queryMetrics)
-    // A query can time out long after the cluster has recovered.
-    guard failed > 0, scene.diagnosis.outcomes.unserved > 0 else { return [] }
-    let open = scene.diagnosis.stalledCount > 0 ? all.begun - all.ok - all.failed : 0
-    let rest = open > 0 ? ", and \(NumberFormat.count(open)) more are unfinished" : ""
-    let count = Phrase.strong(
-      "\(failed) of the last \(counted(total, "query", "queries")) failed" + rest)
-    return [count + (open > 0 ? "." : ": a query needs all of its reads.")]
+    guard scene.diagnosis.outcomes.unserved > 0, let share = scene.unservedQueries, share > 0
+    else { return [] }
+    guard !scene.sendsOnlyQueries else { return ["A query needs all of its reads."] }
+    let figure = Phrase.strong(NumberFormat.percent(share) + " of multi-key queries are not served")
+    return [figure + ": each needs all of its reads.", figure + "."]
   }
 
   /// The requests that began before the diagnosed ones, and still wait.

@@ -87,11 +87,7 @@ struct DetectorText {
   /// Names the bars and the marks of their thresholds, in wordings from long to short.
   var legend: [Phrase] {
     let all = thresholds
-    guard let last = all.last else { return [] }
-    guard !Heartbeats.hasTraces(scene) else {
-      let rule = membership.detector == .phi ? "at \(last.value)" : "after \(last.value) of silence"
-      return ["A node is declared dead \(rule).", "threshold \(last.value)"].map(Phrase.soft)
-    }
+    guard !all.isEmpty, !Heartbeats.hasTraces(scene) else { return [] }
     guard !scene.votersLackMajority || !canFailOver else {
       let state = "no node reaches a majority of the voters"
       return [state + ", so no failover", "no majority of voters, so no failover"].map(Phrase.soft)
@@ -167,7 +163,10 @@ struct DetectorText {
     }
     guard overdue.isEmpty else {
       let verdict = Phrase.bold("\(who) has declared \(names(overdue)) dead.", .failed)
-      guard overdue.contains(where: { scene.nodes[$0].state != .killed }), !scene.hidesCause else {
+      guard
+        overdue.contains(where: { scene.facts(of: scene.nodes[$0]).trueState ?? .killed != .killed }
+        )
+      else {
         guard overdue.count == 1 else { return [verdict] }
         let census = scene.simulation.census(of: scene.nodes[overdue[0]].id)
         let all = counted(census.alive + census.suspect + census.dead, "running node")

@@ -122,7 +122,7 @@ enum GossipPicture {
     guard !scene.hidesCause else { return canvas.hline(events.x, 0, events.width) }
     canvas.inside(events) { part in
       part.section("Events")
-      let lines = RecentEvents.lines(scene.simulation, width: part.width - 3, rows: part.height - 1)
+      let lines = RecentEvents.lines(scene, width: part.width - 3, rows: part.height - 1)
       let invites = scene.simulation.activeFaultTimelines.isEmpty && !scene.isInLesson
       let none: Phrase =
         invites ? .key("K") + .soft(" kills the selected node") : .soft("None yet.")

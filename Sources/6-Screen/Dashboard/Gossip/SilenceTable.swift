@@ -115,13 +115,13 @@ struct SilenceTable {
       return scene.leaders.mark(node.id)
         ?? (scene.silence(index) == nil ? "" : Phrase("●", scene.colors[node]) + " follower")
     }
-    guard scene.settings.actsOnGossip else { return NodeMark.phrase(scene, index) }
+    guard scene.settings.actsOnGossip else { return NodeMark.phrase(scene.viewpoint, index) }
     switch scene.belief(index) {
     case .suspect?: return .bold("? suspected", .stale)
     case .alive? where index == scene.probed:
-      let symbol = scene.looksAlive(index) ? "◐" : "●"
+      let symbol = scene.viewpoint.status(index) == .looksAlive ? "◐" : "●"
       return .strong(symbol + (scene.silence(index)?.duration == .zero ? " ping, ack" : " ping…"))
-    default: return NodeMark.phrase(scene, index)
+    default: return NodeMark.phrase(scene.viewpoint, index)
     }
   }
 }

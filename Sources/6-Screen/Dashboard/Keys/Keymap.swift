@@ -150,7 +150,8 @@ public enum Keymap {
         "Esc", .back, "Go back one step along the top row: out of a page, a zoom or a lesson."),
       KeyBinding(
         "o", .observer, word: "observer",
-        "Show the cluster as the selected node sees it. Press again for the default view."),
+        "Show the cluster as the selected node sees it, in that node's frame. Press again for the default view."
+      ),
     ]
 
   private static let cluster: [KeyBinding] = [

@@ -6,12 +6,14 @@ import Plots
 import Products
 import ScenarioFiles
 
-/// What has been replayed or measured for a lesson's last page.
+/// What has been replayed or measured for a lesson's last page, or for a design's conclusion.
 public struct LessonEnding: Equatable, Sendable {
   /// The message diagram of the decisive step, once it has been replayed.
   public var diagram: MessageViewState?
   public var losers: [DesignNeighbors.Loser] = []
   public var isMeasuring = true
+  /// What each setup did, at the conclusion of a step that is a choice among them.
+  public var outcomes: [DesignNeighbors.Outcome] = []
 
   public init() {}
 }

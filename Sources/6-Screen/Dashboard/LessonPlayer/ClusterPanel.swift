@@ -12,36 +12,34 @@ enum ClusterPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if let board = Whiteboard(scene.lesson) { return board.draw(&canvas) }
     if let draft = DesignPicture(scene) { return draft.draw(scene, &canvas) }
-    drawTitle("Cluster", note: .longest(notes(scene), within: canvas.width - 15), scene, &canvas)
+    drawTitle(
+      "Cluster", note: .longest(notes(scene.settings, scene), within: canvas.width - 15), scene,
+      &canvas)
     if let page = PagePicture(scene), canvas.height > PagePicture.rows {
       return canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 1)) { page.draw(&$0) }
     }
     let nodes = LessonNodes(scene)
-    let hosts = nodes.hosts
-    let findings = findings(scene)
+    let (groups, findings) = (nodes.hosts.byLocation(scene), findings(scene))
     // Two rows are always kept for findings, so that the picture stays in place when one appears.
     let boxes = NodeBoxes(
-      hosts, scene, clientRows: scene.simulation.isQuiet ? 1 : 4,
+      groups.map(\.count), clientRows: scene.simulation.isQuiet ? 1 : 4,
       in: canvas.bounds.inset(top: 1, bottom: 2))
-    boxes.draw(&canvas) { nodes.draw($0, &$1) }
-    let layout = boxes.layout
-    for (location, column) in layout.columns.enumerated() {
-      canvas.inside(column.clients) { drawClients(scene, location, &$0) }
-      let own = hosts.filter { $0.location == location }
-      let reachesNodes =
-        own.isEmpty || location >= scene.simulation.clientHosts.count
-        || own.contains {
-          scene.simulation.reachable(scene.simulation.clientHosts[location], $0.id)
-        }
-      column.drawStem(location, isCut: !reachesNodes, &canvas)
-      if nodes.showsLoad, column.hidden == 0, column.nodes.first?.width ?? 0 >= 17,
-        column.box.width >= 24
+    boxes.draw(scene, &canvas)
+    for (location, (box, cells)) in zip(boxes.frames.boxes, boxes.cells).enumerated() {
+      for (host, cell) in zip(groups[location], cells) {
+        canvas.inside(cell) { nodes.draw(host, &$0) }
+        canvas.clickable(cell, .host(host.id))
+      }
+      canvas.inside(boxes.clients(location)) { drawClients(scene, location, &$0) }
+      boxes.drawStem(location, &canvas)
+      if nodes.showsLoad, cells.count == groups[location].count, cells.first?.width ?? 0 >= 17,
+        box.width >= 24
       {
-        canvas.textRight(column.box.maxX - 2, column.box.maxY - 1, " utilization, ops/s ", .soft)
+        canvas.textRight(box.maxX - 2, box.maxY - 1, " utilization, ops/s ", .soft)
       }
     }
-    let top = min(layout.end + 1, canvas.height - findings.count)
-    canvas.lines(layout.columns[0].box.x, top, findings)
+    let first = boxes.frames.boxes[0]
+    canvas.lines(first.x, min(first.maxY + 1, canvas.height - findings.count), findings)
   }
 
   /// Whether each shard is on a single node, which then has nobody to lead.
@@ -49,8 +47,8 @@ enum ClusterPanel: Panel {
     scene.leaders.groups > 1 && scene.settings.storage.n == 1
   }
 
-  static func notes(_ scene: Scene) -> [Phrase] {
-    let (storage, replication) = (scene.settings.storage, scene.settings.replication)
+  static func notes(_ settings: Settings, _ scene: Scene) -> [Phrase] {
+    let (storage, replication) = (settings.storage, settings.replication)
     var parts = [storage.engine.rawValue]
     if storage.engine == .leaderless {
       let read = storage.readLevel.rawValue
@@ -58,6 +56,7 @@ enum ClusterPanel: Panel {
       let levels = read == write ? [read] : ["reads: \(read)", "writes: \(write)"]
       parts = storage.usesNumericQuorum ? ["N=\(storage.n) R=\(storage.r) W=\(storage.w)"] : levels
       if storage.quorum == .sloppy { parts.append("sloppy") }
+      if storage.versions == .vector { parts.append("version vectors") }
     } else if hasLoneShards(scene) {
       parts = ["sharded by \(storage.sharding.rawValue)"]
     } else if storage.engine == .primaryReplica {
@@ -70,14 +69,16 @@ enum ClusterPanel: Panel {
   }
 
   private static func drawClients(_ scene: Scene, _ location: Int, _ canvas: inout Canvas) {
-    canvas.phrase(0, 0, LocationColumns.clientsTitle(scene, location, width: canvas.width))
-    let outcomes = scene.diagnosis.byLocation[location]
-    let kinds = OutcomeBar.kinds(of: scene.diagnosis.byLocation)
-    // The rows below name each kind of request, so the bar needs no name unless it has a twin.
-    if kinds.count > 1, canvas.width >= 48 {
-      OutcomeBar.draw(outcomes, of: kinds, &canvas, 0, 1, width: canvas.width)
-    } else {
-      OutcomeBar.draw(outcomes, of: kinds[0], &canvas, 0, 1, width: canvas.width)
+    canvas.phrase(0, 0, NodeBoxes.clientsTitle(scene, location, width: canvas.width))
+    if let own = scene.experience(in: location) {
+      let words =
+        own.isHarmed ? HarmText(own, scene).wordings(.brief, .terse) : [LocationHeadings.fresh(own)]
+      let end = canvas.phrase(0, 1, .longest(words, within: canvas.width))
+      // The bar keeps its place while the figures change.
+      let x = max(end + 1, canvas.width / 2)
+      if canvas.width - x >= 5 {
+        OutcomeBar.fill(own.outcomes, &canvas, x, 1, width: canvas.width - x)
+      }
     }
     let reach = reach(scene, location, width: canvas.width)
     guard reach.isEmpty else {
@@ -89,7 +90,6 @@ enum ClusterPanel: Panel {
 
   /// Draws a row for the reads and one for the writes, with their median latency or else their failures.
   static func drawLatencies(_ scene: Scene, _ location: Int, _ canvas: inout Canvas) {
-    let outcomes = scene.diagnosis.byLocation[location]
     guard let phase = scene.simulation.metrics.phases.last else { return }
     // The latencies are those since the last action. Not every action begins a phase.
     let start = scene.lesson?.start
@@ -104,13 +104,15 @@ enum ClusterPanel: Panel {
     }
     for (row, kind) in RequestKind.allCases.enumerated() {
       let room = canvas.width - canvas.text(0, row, kind.plural, .soft) - 1
-      let worst = Harm.Kind.unserved.map { Harm($0, of: kind, in: outcomes) }.max {
-        $0.count < $1.count
-      }!
-      let wordings = ["\(worst.figure) \(worst.kind.briefestVerb)", "✗" + worst.figure]
-      let failure: Phrase? =
-        worst.share < Diagnosis.failingThreshold
-        ? nil : .longest(wordings.map { .bold($0, .failed) }, within: room)
+      var failure: Phrase?
+      if let own = scene.experience(in: location)?[kind], own.isHarmed, let worst = own.largest,
+        worst.kind.isOutage
+      {
+        let wordings = [
+          HarmText(own, scene).phrase([worst], .labeled), .bold("✗" + worst.figure, .failed),
+        ]
+        failure = .longest(wordings, within: room)
+      }
       let latency = median(kind.plural).map { milliseconds -> Phrase in
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
         return .longest([.soft("median ") + text, text], within: room)
@@ -121,7 +123,7 @@ enum ClusterPanel: Panel {
 
   /// Two rows such as `reaches 1 of 3,` and `needs 2`, if a partition is active and those counts decide.
   static func reach(_ scene: Scene, _ location: Int, width: Int) -> [Phrase] {
-    guard scene.situation.isPartitioned, !scene.hidesCause,
+    guard scene.situation.isPartitioned,
       let counts = scene.availability(in: location)?.counts, counts.reads == counts.writes
     else { return [] }
     let reached = .soft("reaches ") + .strong("\(counts.reached)") + .soft(" of \(counts.replicas)")
@@ -140,8 +142,9 @@ enum ClusterPanel: Panel {
     }
     var lines: [Phrase] = []
     let asked = (lesson.step ?? lesson.lesson.steps.last)?.metricNames ?? []
-    if asked.contains("queries.availability"), let share = value("queries.availability", .step) {
-      lines.append(.strong(NumberFormat.percent(1 - share)) + .soft(" of multi-key queries fail"))
+    if asked.contains("queries.availability"), let share = scene.unservedQueries {
+      lines.append(
+        .strong(NumberFormat.percent(share)) + .soft(" of multi-key queries are not served"))
     }
     if asked.contains("queries.groups"), let groups = value("queries.groups", .step) {
       lines.append(.soft("shards per query ") + .strong(NumberFormat.fixed(groups, 1)))

@@ -335,7 +335,9 @@ struct LessonLines {
   private mutating func addConclusion() {
     if lesson.hasFailed {
       first = lines("Not yet.", .strong)
-      second = lines(lesson.failureSummary, .text) + keys([("Enter", "change the design")])
+      second =
+        lines(lesson.failureSummary, .text) + designOutcomes
+        + keys([("Enter", "change the design")])
       return
     }
     guard let result = lesson.results.last else { return }
@@ -355,7 +357,22 @@ struct LessonLines {
     second = lines(result.conclusion + offer, .text)
     let replays = replayRows(lesson.replays.compactMap(\.items))
     if !replays.isEmpty { second += [blank] + lines("Your actions, replayed", .strong) + replays }
-    second += keys([("Enter", "continue")])
+    second += designOutcomes + keys([("Enter", "continue")])
+  }
+
+  /// What each setup of a choice did in the same run.
+  private var designOutcomes: [Line] {
+    let outcomes = scene.status.lessonEnding.outcomes
+    guard lesson.step?.design?.question != nil, !outcomes.isEmpty else { return [] }
+    return [blank]
+      + outcomes.flatMap { outcome -> [Line] in
+        let name = Phrase(outcome.name, Style(outcome.verdict == nil ? .fresh : .failed, .bold))
+        let mark: Unicode.Scalar = outcome.verdict == nil ? "✓" : "✗"
+        let row = name + .soft(outcome.verdict.map { "  " + $0 } ?? "")
+        return row.columns <= width
+          ? [Line(text: row, mark: mark)]
+          : [Line(text: name, mark: mark)] + lines(outcome.verdict ?? "", .soft)
+      }
   }
 
   /// A table with one row for each variant. A row that is too wide takes two lines.

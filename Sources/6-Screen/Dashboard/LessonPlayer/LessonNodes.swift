@@ -33,7 +33,11 @@ struct LessonNodes {
     if isSelected { canvas.pointer(0, 0) }
     let style = isSelected ? .strong : scene.colors[node].with(.bold)
     canvas.text(1, 0, scene.short(node.name, nameWidth), style, width: nameWidth)
-    let truth = Words.truth(node, canvas.glyphs)
+    canvas.phrase(1 + nameWidth, 0, NodeMark.scissors(node, scene))
+    var truth = Words.truth(node, canvas.glyphs)
+    if truth.isNormal, let fault = scene.facts(of: node).fault {
+      truth = Mark(glyph: "≈", word: fault.rawValue, style: .strong)
+    }
     let hasRole = truth.isNormal && !ClusterPanel.hasLoneShards(scene)
     let role = hasRole ? scene.leaders.mark(node.id) ?? fence(of: node) : nil
     let status = role ?? truth.phrase

@@ -7,7 +7,7 @@ enum ClientsBand {
     let headings = LocationHeadings(scene)
     frames.each(in: band.inset(top: 1), &canvas) { location, part in
       part.phrase(0, 0, headings.clients(in: location, width: part.width))
-      guard !headings.hasNoClients(location) else { return }
+      guard !scene.hasNoClients(in: location) else { return }
       part.inside(part.bounds.inset(top: 1)) {
         ClientsPanel.drawChart(scene, of: location, &$0, seconds: ClientsPanel.seconds(scene))
       }

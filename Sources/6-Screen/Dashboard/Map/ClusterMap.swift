@@ -8,12 +8,11 @@ enum ClusterMap {
   static let leastRows = 30
 
   /// The least rows of the clients' band, with the frames' top border.
-  static func clientRows(inFramesOf height: Int) -> Int { 6 + max(0, height - 33) / 4 }
+  private static func clientRows(inFramesOf height: Int) -> Int { 6 + max(0, height - 33) / 4 }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let frames = Frames(count: scene.simulation.locationNames.count, in: canvas.bounds)
     else { return }
-    if scene.showsLeaderPicture { return LeaderMap(scene, frames, canvas.glyphs).draw(&canvas) }
     let (gossip, quorum) = (GossipBand(scene, frames), QuorumBand(scene, frames))
     let hasCache = CachePanel.showsHitRatios(scene.simulation)
     var rows = RowShares(

@@ -6,7 +6,7 @@ import Studies
 /// log below them.
 ///
 ///      ╭ clients ─────────╮   │   ╭ clients ──────────╮
-///      │ reads and writes │   │   │ all get no answer │
+///      │ reads and writes │   │   │ 100% get no answer│
 ///      ╰────────┬─────────╯   │   ╰─────────┬─────────╯
 ///               ▼             ✗─────────────╯
 ///      ╭ n1 ──────────────╮   │   ╭ n2 ───────────────╮
@@ -26,11 +26,16 @@ struct LeaderMap {
     (self.scene, self.frames, picture) = (scene, frames, LeaderPicture(scene, glyphs))
   }
 
-  func draw(_ canvas: inout Canvas) {
-    var rows = RowShares(canvas.height - 1, least: [6, 1 + Self.pictureRows, 3])
+  static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    guard let frames = Frames(count: scene.simulation.locationNames.count, in: canvas.bounds)
+    else { return }
+    LeaderMap(scene, frames, canvas.glyphs).draw(&canvas)
+  }
+
+  private func draw(_ canvas: inout Canvas) {
+    var rows = RowShares(canvas.height - 1, least: [6, 1 + Self.pictureRows])
     rows.grow(0, to: 7)
     rows.grow(1, to: 3 + Self.pictureRows)
-    rows.grow(2, to: 4)
     rows.spread(over: [0, 1])
     let bands = rows.bands(width: canvas.width)
     frames.draw(scene, linkY: bands[1].y, &canvas)
@@ -39,7 +44,6 @@ struct LeaderMap {
       .longest([picture.caption(width: $0)], within: $0)
     }
     drawPicture(in: bands[1].inset(top: 1), &canvas)
-    VotesPanel.draw(scene, frames, in: bands[2], &canvas)
   }
 
   /// Draws the clients' boxes, the nodes, and the wires between them.
@@ -71,46 +75,24 @@ struct LeaderMap {
 
   /// Draws a box for each data center's clients, or one for their reads and one for their writes if those part.
   private func drawRequests(to cards: [NodeID: Rect], y: Int, _ canvas: inout Canvas) {
-    var starts: [(wire: Wires.Wire, x: Int)] = []
+    var starts: [(wire: Wire, start: Point)] = []
     for location in frames.boxes.indices {
-      var wires = Wires.wires(from: location, scene)
-      // The wire that leaves for a frame on the right must not cross the other.
-      if wires.first?.route?.end ?? location > location { wires.reverse() }
+      let wires = Wire.all(from: location, scene)
       let widest = max(39, (wires.map { $0.words[0].columns + 4 }.max() ?? 0) | 1)
       let boxes = frames.row(wires.count, in: location, widths: 1...widest, y: y, height: 3) ?? []
       for (wire, box) in zip(wires, boxes) {
         canvas.inside(box) {
           $0.frame(Style(.location(location)))
-          let name = wires.count == 1 ? "clients" : wire.kinds[0].plural
-          $0.phrase(1, 0, .bold(" \(name) ", .location(location)))
+          $0.phrase(1, 0, .bold(" \(wire.kind?.plural ?? "clients") ", .location(location)))
           $0.centered(1, wire.words)
         }
-        starts.append((wire, box.middle))
+        if wire.route != nil { canvas.put(box.middle, y + 2, "┬", Style(.location(location))) }
+        starts.append((wire, Point(box.middle, y + 2)))
       }
     }
-    // Wires that share a way join, and the one that has the shortest way gives the joint its color.
-    var lines = JoinedLines()
-    func length(_ wire: Wires.Wire) -> Int { abs((wire.route?.end ?? 0) - wire.location) }
-    for (wire, x) in starts.sorted(by: { length($0.wire) > length($1.wire) }) {
-      guard let route = wire.route else { continue }
-      canvas.put(x, y + 2, "┬", Style(.location(wire.location)))
-      let (style, stop) = (Style(wire.role), Style(.failed, .bold))
-      let cut = scene.cuts.first(from: wire.location, to: route.end).map(frames.line)
-      // A wire that stops keeps to a row of its own, since others may pass the same line.
-      if route.obstacle == .partition, let cut {
-        lines.add([Point(x, y + 2), Point(x, y + 3), Point(cut, y + 3)], style)
-        lines.end(at: Point(cut, y + 3), "✗", stop)
-        continue
-      }
-      let bend = y + (wire.kinds == [.write] ? 3 : 4)
-      for end in ends(of: route, from: wire.location).compactMap({ cards[$0]?.middle }) {
-        lines.add([Point(x, y + 2), Point(x, bend), Point(end, bend), Point(end, y + 5)], style)
-        lines.end(
-          at: Point(end, y + 5), route.obstacle == nil ? "▼" : "✗",
-          route.obstacle == nil ? style : stop)
-      }
+    Wire.draw(starts, bends: y + 3...y + 4, frames, scene, &canvas) { wire, route, _ in
+      ends(of: route, from: wire.location).compactMap { cards[$0] }.map { Point($0.middle, y + 5) }
     }
-    lines.draw(&canvas)
   }
 
   /// The leader, or else the replicas that may answer.
@@ -141,7 +123,7 @@ struct LeaderMap {
         lines.add(start + [Point(end.x, end.y + 1), end], .soft)
         lines.end(at: end, "▲", .soft)
         ends.append(end.x)
-      } else if let cut = scene.cuts.first(from: leader.location, to: host.location) {
+      } else if let cut = scene.links.firstPartition(from: leader.location, to: host.location) {
         let end = Point(frames.line(after: cut), card.maxY + 1)
         lines.add(start + [end], .soft)
         lines.end(at: end, "✗", Style(.failed, .bold))

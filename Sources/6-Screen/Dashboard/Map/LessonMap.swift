@@ -12,9 +12,7 @@ enum LessonMap {
     guard let frames = Frames(count: scene.simulation.locationNames.count, in: area) else { return }
     canvas.lines(1, below.y, ClusterPanel.findings(scene))
     let nodes = LessonNodes(scene)
-    let groups = frames.boxes.indices.map { location in
-      nodes.hosts.filter { $0.location == location }
-    }
+    let groups = nodes.hosts.byLocation(scene)
     let most = groups.map(\.count).max() ?? 0
     var rows = RowShares(area.height - 1, least: [6, 3, 3, 0])
     let isPlain = !nodes.showsLoad && !scene.hidesCause && nodes.hosts.count == scene.present
@@ -50,7 +48,7 @@ enum LessonMap {
       return quorum.draw(in: bands[3], &canvas)
     }
     frames.drawTitle(of: ClusterPanel.self, "Nodes", in: bands[2], scene, &canvas) {
-      .longest(ClusterPanel.notes(scene), within: $0)
+      .longest(ClusterPanel.notes(scene.settings, scene), within: $0)
     }
     let body = bands[2].inset(top: 1)
     guard !hasWires else {

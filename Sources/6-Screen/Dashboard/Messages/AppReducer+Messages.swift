@@ -58,7 +58,7 @@ extension AppReducer {
   mutating func openLikelyMessages() {
     if let query = context.lesson?.messageQuery(in: simulation) { return openMessages(query) }
     let scene = scene
-    if Why(scene).subject == .writesAtRisk, scene.diagnosis.harms.isEmpty,
+    if Why(scene).subject == .writesAtRisk, !scene.experience.isHarmed,
       let write = simulation.writeAtRisk(preferring: state.followedKey)
     {
       let query = MessageQuery(write, in: simulation).showing(simulation.activeFaultTimelines)

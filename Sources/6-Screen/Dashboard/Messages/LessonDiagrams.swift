@@ -7,6 +7,7 @@ import ScenarioFiles
 struct LessonPlace: Equatable, Sendable {
   let step: Int
   let isConcluding: Bool
+  var isChoosingDesign = false
 }
 
 extension AppReducer {
@@ -16,7 +17,9 @@ extension AppReducer {
     _ lesson: LessonRunner?, _ state: inout AppState, _ simulation: Simulation
   ) {
     guard let lesson else { return }
-    let place = LessonPlace(step: lesson.stepIndex, isConcluding: lesson.stage == .concluding)
+    let place = LessonPlace(
+      step: lesson.stepIndex, isConcluding: lesson.stage == .concluding,
+      isChoosingDesign: lesson.isChoosingDesign)
     guard place != state.lessonStep.place else { return }
     state.lessonStep.place = place
     let (dialogs, query) = (state.overlays, lesson.messageQuery(in: simulation))
@@ -51,7 +54,7 @@ extension LessonRunner {
     if stage == .concluding, let ending = step?.diagram {
       return ending.query(in: simulation, since: start.now)
     }
-    guard
+    guard !isChoosingDesign,
       instrument == .messages || step?.kind == .replay && start.isQuiet
         || !drawnReplays.isEmpty || twinRuns != nil
     else { return nil }

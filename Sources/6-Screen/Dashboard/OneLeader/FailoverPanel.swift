@@ -3,16 +3,19 @@ import ClusterSim
 import Formatting
 import Studies
 
-/// Panel 3 of a cluster with one leader: how long that has been silent, and when a failover starts.
+/// Panel 3 of a cluster with one leader: how long that has been silent, when a failover starts, and who has led.
 enum FailoverPanel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let watch = FailoverWatch(ofGroup: scene.followedGroup, scene.simulation)
     let isRaft = scene.settings.storage.engine == .raft
     let noun = isRaft ? "election" : "failover"
     let term = scene.simulation.latestLeadership(ofGroup: scene.followedGroup)?.term
-    let note = isRaft ? term.map { "term \($0)" } : nil
+    let (title, hasLine) = (PanelID.nodes.title(in: scene.simulation), canvas.height >= 4)
+    let own = Phrase.soft(isRaft ? term.map { "term \($0)" } ?? "" : "")
+    let gaps = hasLine ? LeadershipView.notes(scene) : []
+    let notes = (own.isEmpty ? gaps : gaps.map { $0 + "   " + own }) + [own]
     NodesPanel.drawTitle(
-      PanelID.nodes.title(in: scene.simulation), note: .soft(note ?? ""), scene, &canvas)
+      title, note: .longest(notes, within: canvas.width - title.columns - 9), scene, &canvas)
     let width = canvas.width - 1
     canvas.phrase(1, 1, .longest(state(watch, scene), within: width))
     var x = 1
@@ -23,10 +26,11 @@ enum FailoverPanel {
       x += max(0, bar) + 1
     }
     canvas.phrase(x, 2, .longest(outlook(watch, noun, scene), within: canvas.width - x - 1))
-    let below = canvas.bounds.inset(left: 1, top: canvas.height >= 7 ? 4 : 3, right: 1)
+    if hasLine { LeadershipView.drawLine(scene, &canvas, left: 1, y: 3, width: width - 1) }
+    let below = canvas.bounds.inset(left: 1, top: canvas.height >= 8 ? 5 : 4, right: 1)
     guard below.height > 0 else { return }
     canvas.lines(
-      1, below.y, RecentEvents.lines(scene.simulation, width: below.width, rows: below.height))
+      1, below.y, RecentEvents.lines(scene, width: below.width, rows: below.height))
   }
 
   private static func state(_ watch: FailoverWatch, _ scene: Scene) -> [Phrase] {

@@ -6,13 +6,13 @@ import Studies
 
 /// Panel 2 of a cluster with one leader: each data center's clients, their wires, and a box with its nodes.
 ///
-///       east clients                     ┊     west clients
-///        │ reads and writes              ┊      │ writes fail   │ reads 78% stale
-///        │                               ┊✗─────╯               │
-///      ╭─▼────────────────────────────╮  ┊    ╭─────────────────▼────────────╮
+///       east clients                     │     west writes     west reads
+///        │ reads and writes              │      │ 100% fail     │ 78% stale
+///        │                               ✗──────╯               │
+///      ╭─▼────────────────────────────╮  │    ╭─────────────────▼────────────╮
 ///      │▸n1 ★ primary                 │  ✂    │ n3 replica  16s behind       │
-///      │ n2 replica  18ms behind      │  ┊    │                              │
-///      ╰─ east ───────────────────────╯  ┊    ╰─ west ───────────────────────╯
+///      │ n2 replica  18ms behind      │  │    │                              │
+///      ╰─ east ───────────────────────╯  │    ╰─ west ───────────────────────╯
 struct LeaderPicture {
   private static let maxLocations = 3
   /// The rows of the title, the clients, their wires and a box's border.
@@ -90,16 +90,59 @@ struct LeaderPicture {
     host.id == scene.selectedHost?.id ? 0 : leads(host) ? 1 : isTroubled(host) ? 2 : 3
   }
 
+  /// Draws the small picture, with its title.
   func draw(_ canvas: inout Canvas) {
+    let title =
+      scene.lesson?.picturedReplay.map { "Replayed with " + $0.name } ?? "Replication" + subtitle
+    RingPanel.drawTitle(
+      title, note: caption(width: canvas.width - title.columns - 10), scene, &canvas)
+    let groups = hosts.byLocation(scene)
     let boxes = NodeBoxes(
-      hosts, scene, clientRows: 3, in: canvas.bounds.inset(top: 1), isWide: true, rank: rank)
-    boxes.draw(&canvas) { draw($0, boxes, &$1) }
-    for (location, column) in boxes.layout.columns.enumerated()
-    where simulation.locationNames != ["here"] {
+      groups.map(\.count), clientRows: 3, in: canvas.bounds.inset(top: 1), isWide: true)
+    boxes.draw(scene, &canvas)
+    var places: [NodeID: Rect] = [:]
+    for (location, (box, cells)) in zip(boxes.frames.boxes, boxes.cells).enumerated() {
+      for (host, cell) in zip(groups[location].lowest(cells.count, by: rank), cells) {
+        draw(host, as: boxes.isTall ? .twoRows : .row, in: cell, &canvas)
+        places[host.id] = cell
+      }
+      guard simulation.locationNames != ["here"] else { continue }
       let name = scene.short(simulation.shortLocationNames[location], 10)
-      canvas.phrase(column.box.x + 2, column.box.maxY - 1, .bold(" \(name) ", .location(location)))
+      canvas.phrase(box.x + 2, box.maxY - 1, .bold(" \(name) ", .location(location)))
     }
-    Wires(scene, boxes).draw(&canvas)
+    drawWires(above: boxes, to: places, &canvas)
+  }
+
+  private func drawWires(above boxes: NodeBoxes, to places: [NodeID: Rect], _ canvas: inout Canvas)
+  {
+    var starts: [(wire: Wire, start: Point)] = []
+    for location in boxes.cells.indices {
+      let (wires, area) = (Wire.all(from: location, scene), boxes.clients(location).inset(left: 2))
+      let width = (area.width + 1) / max(1, wires.count)
+      for (index, wire) in wires.enumerated() {
+        let x = area.x + index * width
+        let title = NodeBoxes.clientsTitle(
+          scene, location, width: width - 1, noun: wire.kind?.plural ?? "clients")
+        // Of two wires, each needs its kind more than its data center.
+        let kind = wire.kind.flatMap {
+          title.text.hasSuffix($0.plural) ? nil : Phrase.soft($0.plural)
+        }
+        canvas.phrase(x, area.y, kind ?? title)
+        let words = Phrase.longest(wire.words, within: width - 1)
+        canvas.phrase(x + (words.columns + 2 < width ? 2 : 1), area.y + 1, words)
+        starts.append((wire, Point(x, area.y)))
+      }
+    }
+    let bend = boxes.frames.boxes[0].y - 1
+    Wire.draw(starts, bends: bend...bend, boxes.frames, scene, &canvas) { wire, route, start in
+      let box = boxes.frames.boxes[route.end]
+      if let cell = route.leader.flatMap({ places[$0] }) {
+        if cell.x > box.x + 1 { return [Point(cell.x + 1, box.y)] }
+        if cell.y > box.y + 1 { return [Point(box.x, cell.y)] }
+      }
+      let local = starts.first { $0.wire.location == route.end && $0.wire.route == route }
+      return [Point(local?.start.x ?? box.x + 2, box.y)]
+    }
   }
 
   private func leads(_ host: HostView) -> Bool {
@@ -107,51 +150,7 @@ struct LeaderPicture {
   }
 
   private func isTroubled(_ host: HostView) -> Bool {
-    Situation.hostFault(host) != nil || members.contains { $0.host == host.id && $0.isLagging }
-  }
-
-  // MARK: A node
-
-  private func draw(_ host: HostView, _ boxes: NodeBoxes, _ canvas: inout Canvas) {
-    if host.id == scene.selectedHost?.id { canvas.pointer(0, 0) }
-    let member = members.first { $0.host == host.id }
-    let start =
-      scene.label(host, width: scene.nameWidth).leftAligned(scene.nameWidth + 1)
-      + .bold(hasScissors(host) ? "✂ " : "", .failed)
-      + role(of: host, member, canvas.glyphs)
-    let x = canvas.phrase(1, 0, start, end: canvas.width)
-    let isTall = boxes.layout.isTall
-    let writes = writesOnly(on: host.id)
-    guard writes.isEmpty || canvas.height > 1 else {
-      canvas.phrase(x + 1, 0, .longest(writes, within: canvas.width - x - 1))
-      return
-    }
-    let left = scene.nameWidth + 2
-    canvas.phrase(left, 1, .longest(writes, within: canvas.width - left))
-    var end = canvas.width
-    if host.state == .up, host.kind == .storage, canvas.width >= (isTall ? 30 : 48) {
-      let rate = Phrase.soft(NumberFormat.compact(Int(host.servedPerSecond.rounded())) + " ops/s")
-      canvas.phraseRight(canvas.width - 1, 0, .longest([rate], within: canvas.width - x - 2))
-      end -= isTall ? 1 : 12
-    }
-    guard let member, !member.leads, !member.isPrimary else { return }
-    let notes = lagWords(of: member)
-    guard isTall, writes.isEmpty else {
-      // Lags stand in one column if all have room there.
-      let column = max(x + 1, end >= 30 ? scene.nameWidth + 11 : 0)
-      canvas.phrase(column, 0, .longest(notes, within: end - column))
-      return
-    }
-    guard member.lag != .unknown else { return }
-    let bar = end - left >= 24 ? min(24, end - left - 18) : 0
-    member.drawLagBar(&canvas, left, 1, width: bar)
-    let column = left + (bar > 0 ? bar + 1 : 0)
-    canvas.phrase(column, 1, .longest(notes, within: end - column))
-  }
-
-  private func lagWords(of member: GroupMember) -> [Phrase] {
-    scene.divergedNodes.contains(member.host)
-      ? [" reinitializes it", " repairs it"].map { .key("r") + .soft($0) } : member.lagWords
+    !scene.facts(of: host).isSound || members.contains { $0.host == host.id && $0.isLagging }
   }
 
   // MARK: On the map
@@ -168,8 +167,7 @@ struct LeaderPicture {
       let shown = own.lowest((frames.width + 1) / (widths.lowerBound + 1), by: rank)
       let boxes = frames.row(shown.count, in: location, widths: widths, y: y, height: Self.cardRows)
       for (host, box) in zip(shown, boxes ?? []) {
-        canvas.inside(box) { drawCard(host, &$0) }
-        canvas.clickable(box, .host(host.id))
+        draw(host, as: .card, in: box, &canvas)
         cards[host.id] = box
       }
       guard shown.count < own.count else { continue }
@@ -179,109 +177,18 @@ struct LeaderPicture {
     return cards
   }
 
-  /// Otherwise a node has other groups too, and a row of its own in panel 3.
-  private var isWholeCluster: Bool { Self.nodeRows(simulation) != nil }
-
-  private func drawCard(_ host: HostView, _ canvas: inout Canvas) {
-    canvas.frame(Style(host.state == .up ? .location(host.location) : .failed))
-    let isApart = isWholeCluster && hasScissors(host)
-    let name = " " + scene.label(host, width: scene.nameWidth) + .bold(isApart ? " ✂" : "", .failed)
-    let end = canvas.phrase(1, 0, name + " ", end: canvas.width - 1)
-    if host.id == scene.selectedHost?.id, isWholeCluster { canvas.pointer(1, 0) }
-    if host.state == .up, host.kind == .storage {
-      let rate = " \(NumberFormat.compact(Int(host.servedPerSecond.rounded()))) ops/s "
-      canvas.phraseRight(
-        canvas.width - 1, 0, .longest([.soft(rate)], within: canvas.width - end - 2))
-    }
-    let member = members.first { $0.host == host.id }
-    let lag = member.flatMap { $0.leads || $0.isPrimary ? nil : lagWords(of: $0) } ?? []
-    let writes = isWholeCluster ? writesOnly(on: host.id) : []
-    let role = role(of: host, member, canvas.glyphs)
-    let isDiverged = scene.divergedNodes.contains(host.id)
-    // A role that takes both rows leaves none for the lag.
-    let lines =
-      role.broken(at: canvas.width - 2, after: [",", ""]) ?? [
-        Phrase(role.parts[0].text.prefix(canvas.width - 3) + "…", role.parts[0].style)
-      ]
-    canvas.centered(1, (isDiverged ? lag.map { role + " " + $0 } : []) + [lines[0]])
-    canvas.centered(2, writes + lines.dropFirst() + lag)
-  }
-
-  /// Whether a node is apart from the largest side, without a cut between their boxes. If some links join
-  /// the sides, it is compared with the leader.
-  private func hasScissors(_ host: HostView) -> Bool {
-    guard
-      let largest = scene.votes.sides?.max(by: { $0.hosts.count < $1.hosts.count })?.hosts.first
-        ?? latest?.host
-    else { return false }
-    return !simulation.areConnected(largest, host.id)
-      && !scene.cuts.isCut(host.location, simulation.host(largest).location)
-  }
-
-  /// The writes at risk that a node took, or else the lost ones that it keeps, or else those by which it has
-  /// diverged. From long to short.
-  private func writesOnly(on host: NodeID) -> [Phrase] {
-    if let risk = scene.writesAtRisk.first(where: { $0.holder == host }) {
-      let only = counted(risk.count, "write is", "writes are") + " only here"
-      let writes = counted(risk.count, "write") + " at risk"
-      return [risk.isShared ? writes : only, writes, NumberFormat.count(risk.count) + " at risk"]
-        .map { .bold($0, .stale) }
-    }
-    let lost = simulation.lostWrites.stranded.count { $0.strandedOn == host }
-    let texts = [
-      counted(lost, "lost write is", "lost writes are") + " here", counted(lost, "lost write"),
-      NumberFormat.count(lost) + " lost",
-    ]
-    guard lost == 0 else { return texts.map { .bold($0, .failed) } }
-    guard scene.divergedNodes.contains(host), let primary = (latest?.host).map(scene.name) else {
-      return []
-    }
-    return [.soft("has writes that \(primary) lacks"), .soft("has extra writes")]
-  }
-
-  private func role(of host: HostView, _ member: GroupMember?, _ glyphs: Glyphs) -> Phrase {
-    let truth = Words.truth(host, glyphs)
-    guard host.state == .up else {
-      let word = host.state == .killed ? "dead" : truth.word
-      let role = host.id == latest?.host ? " " + scene.leaders.word : ""
-      return .bold("\(truth.glyph) \(word)\(role)", .failed)
-    }
-    let fault = NodeMark.linkFault(of: host, scene) ?? Situation.hostFault(host)?.verb
-    let suffix = Phrase.bold(fault.map { ", \($0)" } ?? "", .stale)
-    guard let member else { return .soft(outsider(host, truth)) + suffix }
-    // Most nodes are plain replicas, so their dot would only hide the marks of the others.
-    let isPlain = member.mark.glyph == glyphs.alive
-    let isDeposed = member.isPrimary && scene.leaders.leads[host.id]?.claims ?? 0 > 0
-    return (isPlain ? Phrase(member.mark.word) : member.mark.phrase)
-      + .bold(isDeposed ? ", deposed" : "", .failed) + suffix
-  }
-
-  /// The word for a running host that is not in the group.
-  private func outsider(_ host: HostView, _ truth: Mark) -> String {
-    guard host.kind == .storage else { return "voter" }
-    if let lead = scene.leaders.mark(host.id) { return lead.text }
-    if [.joining, .leaving].contains(host.ringRole) || host.phase != .serving { return truth.word }
-    let abstains = simulation.configuration.nodes.contains {
-      $0.name == host.name && !$0.properties.votes
-    }
-    return abstains ? "learner" : scene.leaders.groups == 1 ? "spare" : "other shard"
+  private func draw(
+    _ host: HostView, as form: LeaderNode.Form, in place: Rect, _ canvas: inout Canvas
+  ) {
+    let node = LeaderNode(
+      scene.facts(of: host), members.first { $0.host == host.id }, latest, scene)
+    canvas.inside(place) { node.draw(as: form, &$0) }
+    canvas.clickable(place, .host(host.id))
   }
 }
 
 extension Scene {
-  /// Whether panels 2 to 5 are those of a cluster with one leader.
-  var showsLeaderPicture: Bool {
-    lesson?.showsDatabase != false && !state.isZoomed && LeaderPicture.nodeRows(simulation) != nil
-  }
-
   /// The replica group of the followed key.
   var followedGroup: GroupID { simulation.group(ofKey: state.followedKey) ?? .first }
 
-  /// The replicas whose logs differ from the primary's, and that it won't take back until they are wiped.
-  var divergedNodes: [NodeID] {
-    let replication = settings.replication
-    guard !replication.rejoinsDiverged, replication.decider == .leaseStore else { return [] }
-    return simulation.replicaGroups.joined()
-      .filter { $0.isRunning && $0.isDivergent && $0.role == .replica }.map(\.host)
-  }
 }

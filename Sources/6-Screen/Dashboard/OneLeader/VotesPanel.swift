@@ -16,14 +16,6 @@ enum VotesPanel {
     canvas.lines(2, 1, lines.prefix(canvas.height - 1))
   }
 
-  /// Draws the panel as a band of the map.
-  static func draw(_ scene: Scene, _ frames: Frames, in band: Rect, _ canvas: inout Canvas) {
-    frames.drawTitle(of: QuorumPanel.self, "Quorum", in: band, scene, &canvas) {
-      .longest(writeWait(scene).map { .soft("a write " + $0) }, within: $0)
-    }
-    drawVotes(scene, frames, in: band.inset(top: band.height >= 4 ? 2 : 1), &canvas)
-  }
-
   /// Each frame has a dot for each of its voters, and says how many votes its hosts reach.
   static func drawVotes(_ scene: Scene, _ frames: Frames, in rows: Rect, _ canvas: inout Canvas) {
     let votes = countedVotes(scene)
@@ -125,12 +117,13 @@ enum VotesPanel {
     return .bold(2 * count == votes.voters.count ? "✗ just half" : "✗ minority", .failed)
   }
 
-  /// Names a side by its data centers if it has all of their hosts, and else by its nodes. From long to short.
+  /// Names a side by its data centers if it has all of their hosts, and else by the nodes that count. From long to short.
   private static func names(of side: [NodeID], _ scene: Scene) -> [Phrase] {
     let hosts = side.map(scene.simulation.host)
     let places = hosts.map(\.location).uniqued.sorted()
     let others = (scene.votes.sides ?? []).flatMap(\.hosts).filter { !side.contains($0) }
-    let nodes = hosts.filter { $0.kind == .storage }
+    let idle = countedVotes(scene).idle
+    let nodes = hosts.filter { $0.kind == .storage && $0.state == .up && !idle.contains($0.id) }
     let isWhole = !others.contains { places.contains(scene.simulation.host($0).location) }
     let names =
       isWhole

@@ -56,9 +56,6 @@ enum CachePanel: Panel {
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    if scene.showsLeaderPicture, LeadershipView.isShown(scene.simulation) {
-      return LeadershipView.drawRow(scene, &canvas)
-    }
     if let tier = OtherServerPanel.tier(scene.simulation) {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }

@@ -45,7 +45,9 @@ struct CacheTable {
   private var counts: [String] {
     let host = scene.simulation.host(cache.host)
     let (hits, misses) = (counted(cache.hits, "hit"), counted(cache.misses, "miss", "misses"))
-    guard host.state == .up || scene.hidesCause else { return ["\(host.name) is down.", "down"] }
+    guard scene.facts(of: host.id).trueState ?? .up == .up else {
+      return ["\(host.name) is down.", "down"]
+    }
     guard cache.hits + cache.misses > 0 else { return ["No key has been read yet.", "No reads"] }
     let ratio = NumberFormat.percent(Double(cache.hits) / Double(cache.hits + cache.misses))
     let name = scene.simulation.cacheServers.count > 1 ? host.name + ": " : ""

@@ -20,37 +20,39 @@ struct ClientFigures {
   static func swatch(_ area: Role) -> Phrase { Phrase("■", Style(area, shade: 15)) }
 
   func draw(_ canvas: inout Canvas) {
-    let label = noAnswerLabel
+    let labels = labels
     // The figures stand in one column, which the longer label moves.
-    let column = label == nil ? 14 : 16
-    let shares = [
-      row(Self.swatch(.failedArea) + .soft(" failed"), .failed, column),
-      row(Self.swatch(.staleArea) + .soft(" stale"), .stale, column),
-    ]
+    let shares = labels.map { row($0, $1, labels.count > 2 ? 16 : 14) }
+    guard canvas.height > shares.count || labels.count < 3 else {
+      canvas.lines(0, 0, shares.dropLast() + [sharedRow(labels.last!.label)])
+      return
+    }
     let totals = Phrase.longest(
       [(false, "   "), (false, "  "), (true, "   ")].map { self.totals(isBrief: $0).joined($1) },
       within: Self.width)
-    // A lesson's picture of the cluster has the medians, over a longer time.
-    let hasMedian = scene.lesson?.instrument != .cluster || quoted("p50") != nil
-    let median = hasMedian ? [latency("p50", 0.5)] : []
-    guard let label else {
-      canvas.lines(0, 0, shares + [totals] + median)
-      return
-    }
-    let rest =
-      canvas.height > 3 ? [row(label, .noAnswer, column), totals] + median : [sharedRow(label)]
-    canvas.lines(0, 0, shares + rest)
+    canvas.lines(0, 0, shares + [totals] + median)
   }
 
-  /// All figures side by side.
+  /// The harms and the totals side by side: `50% fail   0 writes lost   p99 15ms`.
   func row(width: Int) -> Phrase {
+    let failed = figure(Harm(.failed, of: nil, in: diagnosis.outcomes)) + .soft(" fail")
     let shares =
-      [
-        row(Self.swatch(.failedArea) + .soft(" failed"), .failed, 0),
-        row(Self.swatch(.staleArea) + .soft(" stale"), .stale, 0),
-      ] + (noAnswerLabel.map { [row($0, .noAnswer, 0)] } ?? [])
-    let rests = [totals(isBrief: false) + [latency("p50", 0.5)], totals(isBrief: true), []]
-    return .longest(rests.map { (shares + $0).joined("   ") }, within: width)
+      scene.isMeasuring
+      ? [""]
+      : scene.experience.isHarmed
+        ? HarmText(scene.experience, scene).wordings(.brief, .terse) : [failed]
+    let rests = [totals(isBrief: false) + median, totals(isBrief: true), lost(isBrief: true)]
+    let rows = shares.flatMap { share in rests.map { [share] + $0 } } + [[shares.last!]]
+    return .longest(rows.map { $0.filter { !$0.isEmpty }.joined("   ") }, within: width)
+  }
+
+  /// The median latency, beside a text that quotes it. Otherwise only the zoom of the latency has it.
+  private var median: [Phrase] { quoted("p50") == nil ? [] : [latency("p50", 0.5)] }
+
+  private var labels: [(label: Phrase, kind: Harm.Kind)] {
+    [(Self.swatch(.failedArea) + .soft(" failed"), .failed)]
+      + (noAnswerLabel.map { [($0, .noAnswer)] } ?? [])
+      + [(Self.swatch(.staleArea) + .soft(" stale"), .stale)]
   }
 
   /// The lost writes, with the p99 latency or else the writes at risk.
@@ -67,7 +69,7 @@ struct ClientFigures {
 
   /// Nil unless the chart has requests without an answer.
   var noAnswerLabel: Phrase? {
-    let record = scene.simulation.metrics.outcomes
+    let record = scene.simulation.metrics.requests
     let shown = max(0, record.current - OutcomeChart.spanSlices)..<record.current + 1
     guard diagnosis.outcomes.stalled + record.outcomes(in: shown).count(.noAnswer) > 0 else {
       return nil
@@ -86,52 +88,40 @@ struct ClientFigures {
     return .longest(wordings, within: Self.width)
   }
 
-  /// The share of requests without an answer, and the totals, in one row. The headline has the
-  /// writes at risk too, so they give way to lost ones.
+  /// The share of stale reads, and the totals, in one row. The headline has the writes at risk too, so they give
+  /// way to lost ones.
   private func sharedRow(_ label: Phrase) -> Phrase {
-    // If only reads or only writes wait, the headline has their share, and so does this row.
-    let harms = diagnosis.outcomes.harms(.noAnswer).filter { $0.count > 0 }
-    let kind = harms.count == 1 ? harms[0].requests : nil
-    let share =
-      label + " " + figure(Harm(.noAnswer, of: kind, in: diagnosis.outcomes))
-      + .soft(kind.map { " " + $0.plural } ?? "")
+    let share = label + " " + figure(scene.experience.shares(of: .stale)[0])
     let risk = scene.simulation.lostWrites.harmful == 0 ? atRisk(isBrief: true) : nil
-    let least = [share] + (risk.map { [$0] } ?? lost(isBrief: true))
-    return .longest(
-      [([share] + totals(isBrief: true)).joined("  "), least.joined("  "), least.joined(" ")],
-      within: Self.width)
+    let rests = [totals(isBrief: true), risk.map { [$0] } ?? lost(isBrief: true)]
+    return .longest(rests.map { ([share] + $0).joined("  ") } + [share], within: Self.width)
   }
 
-  /// A harm's share and what it is of, from long to short. Reads and writes have one each if they fare
-  /// differently.
+  /// A harm's share and what it is of, from long to short.
   private func wordings(_ kind: Harm.Kind) -> [(figure: Phrase, words: Phrase)] {
     if let change = scene.unmeasuredChange {
       let all = figure(Harm(kind, of: kind == .stale ? .read : nil, in: diagnosis.outcomes))
       return [" before " + NumberFormat.clock(wholeSeconds: change), ""].map { (all, .soft($0)) }
     }
-    let harms = diagnosis.outcomes.harms(kind).filter {
-      $0.count > 0 || $0.requests == nil || kind == .stale
-    }
-    let (first, noun) = (figure(harms[0]), harms[0].requests?.plural ?? "requests")
+    let harms = scene.experience.shares(of: kind)
+    let plural = scene.sendsOnlyQueries ? nil : harms[0].requests?.plural
+    let noun = plural ?? scene.requestNoun
     var words = [" of " + noun, " " + noun].map(Phrase.soft)
-    if let other = harms.dropFirst().first, let others = other.requests?.plural {
-      let both = [", ", " "].map { .soft(" " + noun + $0) + figure(other) + .soft(" " + others) }
-      // The worse share alone would hide a large one of the other kind.
-      guard other.share < Diagnosis.failingThreshold else {
-        return both.map { (first, $0) } + [
-          (figure(Harm(kind, of: nil, in: diagnosis.outcomes)), .soft(" of requests"))
-        ]
-      }
-      words.insert(contentsOf: both, at: 0)
+    if let reads = harms.dropFirst().first {
+      words = [" writes, ", " writes "].map { .soft($0) + figure(reads) + .soft(" reads") }
+      // Of two shares, only the one that the headline would keep is left.
+      let kept = scene.experience.largest(of: harms)!
+      return words.map { (figure(harms[0]), $0) }
+        + [(figure(kept), .soft(" of " + kept.requests!.plural))]
     } else if kind == .stale, harms[0].count > 0, diagnosis.staleReads.map(\.kind) == [.cache] {
       words.insert(contentsOf: [" of reads (cache)", " reads (cache)"].map(Phrase.soft), at: 0)
     }
-    return words.map { (first, $0) }
+    return words.map { (figure(harms[0]), $0) }
   }
 
   private func figure(_ harm: Harm) -> Phrase {
     guard diagnosis.outcomes.of(harm.requests).total > 0 else { return .soft("-") }
-    let isNotable = harm.kind == .stale ? diagnosis.isStale : harm.share >= harm.kind.threshold
+    let isNotable = scene.experience.isHarmed && scene.experience.harms.contains(harm)
     return Phrase(harm.figure, isNotable && !scene.isMeasuring ? harm.kind.style : plain)
   }
 

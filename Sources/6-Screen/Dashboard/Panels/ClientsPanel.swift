@@ -39,18 +39,15 @@ enum ClientsPanel: Panel {
     }
   }
 
-  /// Draws the headline and the figures without the chart, which the map has. A low panel has the figures in
-  /// one row.
+  /// Draws the headline and one row of figures. The map has the charts, whose legend is in the title.
   static func drawBesideMap(_ scene: Scene, _ canvas: inout Canvas) {
-    let (width, figures) = (canvas.width - 2, ClientFigures(scene))
-    drawTitle("Clients", note: ClientFigures.swatch(.freshArea) + .soft(" fresh"), scene, &canvas)
-    guard hasHeadlineRow(canvas.bounds) else {
-      canvas.phrase(1, 1, Headline(scene).phrase(width: width), end: width + 1)
-      canvas.phrase(1, 2, figures.row(width: width))
-      return
-    }
-    canvas.lines(1, 1, Headline(scene).twoLines(width: width), end: width + 1)
-    canvas.inside(canvas.bounds.inset(left: 1, top: 3)) { figures.draw(&$0) }
+    let (width, headline) = (canvas.width - 2, Headline(scene))
+    drawTitle(
+      "Clients", note: .longest([legend(scene), legend], within: width - 13), scene, &canvas)
+    let lines =
+      canvas.height > 3 ? headline.twoLines(width: width) : [headline.phrase(width: width)]
+    canvas.lines(1, 1, lines, end: width + 1)
+    canvas.phrase(1, canvas.height - 1, ClientFigures(scene).row(width: width))
   }
 
   /// Whether the panel is tall enough to give its one-line summary a separate row. In a shorter
@@ -94,7 +91,7 @@ enum ClientsPanel: Panel {
   ) {
     guard canvas.width > 2, canvas.height > 1 else { return }
     let hasAxis = canvas.height >= 5 || location != nil
-    let record = scene.simulation.metrics.outcomes
+    let record = scene.simulation.metrics.requests
     let chart = OutcomeChart(record, width: canvas.width, seconds: seconds)
     let area = hasAxis ? canvas.bounds.inset(bottom: 1) : canvas.bounds
     canvas.inside(area) { part in
@@ -124,8 +121,8 @@ enum ClientsPanel: Panel {
     canvas.phrase(1, canvas.height - 1, .longest([.pressed(label)], within: canvas.width - 2))
   }
 
-  /// Marks each action in the last row, with its name if that fits before the next mark. The latest has
-  /// its name on the left until there is room on the right. Returns the columns from the first mark to
+  /// Marks each action in the last row, with its name if that fits before the next mark, or else after
+  /// the one before. Returns the columns from the first mark to
   /// the last.
   @discardableResult
   private static func drawEvents(
@@ -139,7 +136,7 @@ enum ClientsPanel: Panel {
       let end = used.map { $0.lowerBound - 1 } ?? canvas.width
       let earlier = events.dropFirst(index + 1).first?.x ?? -3
       let names = (isOverChart ? [] : [row.label.text]) + [row.short]
-      let onLeft = index == 0 && x - row.short.columns > earlier + 2
+      let onLeft = x - row.short.columns > earlier + 2
       let places =
         names.map { (x, "↑" + $0) } + (onLeft ? [(x - row.short.columns, row.short + "↑")] : [])
         + (row.key.allSatisfy(\.isLetter) ? [(x, "↑" + row.key)] : []) + [(x, "↑")]

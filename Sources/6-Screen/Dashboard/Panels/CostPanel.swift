@@ -67,6 +67,8 @@ enum CostPanel: Panel {
       scene.explanation.comparison != nil && scene.counterfactuals.latestFaultBaseline != nil
     let keys: [Phrase?] = [
       scene.isShortOfCapacity ? .key("I") + .soft(" improve") : nil,
+      scene.markedActions.count > 1 && !scene.state.isZoomed
+        ? .key("6") + .soft(" all actions") : nil,
       hasOtherRun ? .key("V") + .soft(" both runs") : nil,
       scene.pointer != nil && width >= 120 ? .key("w") + .soft(" all causes") : nil,
     ]

@@ -6,6 +6,7 @@ struct CostRows {
   enum Extent {
     /// One answer at a time: why clients are harmed, or else what the newest action cost.
     case small
+    /// Both, with the newest action only.
     case large
     /// Every run and every action.
     case zoomed
@@ -43,7 +44,7 @@ struct CostRows {
     writes = rows < 2 || isBeside ? nil : WriteBars(scene)
     let hasBars = rows >= 3 && (writes == nil || extent == .zoomed)
     let bars = !hasBars ? [] : text.map { Self.variants($0, extent, scene).map(Claim.run) } ?? []
-    let isHarmed = !reasons.reasons.isEmpty && !scene.diagnosis.harms.isEmpty
+    let isHarmed = !reasons.reasons.isEmpty && scene.experience.isHarmed
     var costs = extent == .small && isHarmed ? [] : Self.actions(scene, rows: rows, extent)
     if extent != .zoomed, writes != nil || isHarmed && bars.count > 1 {
       costs = costs.compactMap { [writes] in $0.besideBars(ofWrites: writes != nil) }
@@ -103,11 +104,10 @@ struct CostRows {
   }
 
   private static func actions(_ scene: Scene, rows: Int, _ extent: Extent) -> [ActionRows.Row] {
-    let all = ActionRows.rows(scene, limit: extent == .small ? 2 : max(12, rows))
-    guard extent != .zoomed else { return all }
-    // Where one row fits, a repair without a cost of its own gives way to the fault that it ended.
-    let kept = extent == .small ? Array(all.filter { $0.isFree || $0.hasDetails }.prefix(1)) : all
-    return kept.filter(\.saysSomething)
+    guard extent != .zoomed else { return ActionRows.rows(scene, limit: max(12, rows)) }
+    // A repair without a cost of its own gives way to the fault that it ended.
+    let latest = ActionRows.rows(scene, limit: 2).filter { $0.isFree || $0.hasDetails }.prefix(1)
+    return latest.filter(\.saysSomething)
   }
 }
 

@@ -32,10 +32,11 @@ struct GossipSummary {
     }
   }
 
-  func draw(_ scene: Scene, _ canvas: inout Canvas) {
+  func draw(_ view: Viewpoint, _ canvas: inout Canvas) {
+    let scene = view.scene
     for (location, group) in groups.enumerated() {
       canvas.phrase(
-        area.x + 1, area.y + location * rowsPerLocation, counts(group, first + location, scene),
+        area.x + 1, area.y + location * rowsPerLocation, counts(group, first + location, view),
         end: area.maxX)
     }
     for (index, frame) in cells {
@@ -44,32 +45,35 @@ struct GossipSummary {
       if index == scene.selected { canvas.pointer(frame.x, frame.y) }
       let name = Phrase(scene.short(node.name, cellWidth - 3), scene.colors[node])
       let x = canvas.phrase(frame.x + 1, frame.y, name, end: frame.maxX - 2)
-      let isPlain =
-        scene.belief(index) == .alive && scene.leaders.leads[node.id] == nil
-        && !scene.looksAlive(index) && (node.state != .up || Situation.hostFault(node) == nil)
-      if !isPlain { canvas.phrase(x, frame.y, NodeMark.symbol(scene, index)) }
+      let isPlain = view.status(index) == .alive
+      let scissors = NodeMark.scissors(node, scene)
+      canvas.phrase(
+        x, frame.y, isPlain || !scissors.isEmpty ? scissors : NodeMark.symbol(view, index))
     }
   }
 
   /// A line such as `east  497 alive, 2 suspected, 1 down`.
-  private func counts(_ group: [Int], _ location: Int, _ scene: Scene) -> Phrase {
-    func count(_ belief: Belief) -> Int { group.count { scene.belief($0) == belief } }
+  private func counts(_ group: [Int], _ location: Int, _ view: Viewpoint) -> Phrase {
+    let scene = view.scene
+    func count(_ belief: Belief) -> Int { group.count { view.belief($0) == belief } }
     let name = scene.short(scene.simulation.shortLocationNames[location], 12)
-    let unnoticed = group.count(where: scene.looksAlive)
+    let unnoticed = group.count { scene.nodes[$0].state != .up && view.status($0) == .looksAlive }
     var line =
-      Phrase.bold(name, .location(location))
+      (groups.count > 1 ? LinkLine.prefix(of: location, scene) : "")
+      + Phrase.bold(name, .location(location))
       + "  \(NumberFormat.count(count(.alive) - unnoticed)) alive"
     if unnoticed > 0 {
       line += ", " + .strong("◐ " + counted(unnoticed, "looks alive", "look alive"))
     }
     let running = group.count {
-      scene.belief($0) == .dead && scene.nodes[$0].state == .up
-        && NodeMark.phrase(scene, $0) != NodeMark.dead
+      view.belief($0) == .dead && scene.nodes[$0].state == .up
+        && view.status($0) != .dead
     }
     let (suspected, dead) = (count(.suspect), count(.dead) - running)
     if suspected > 0 { line += ", " + .bold("\(NumberFormat.count(suspected)) suspected", .stale) }
     if running > 0 { line += ", " + .bold(counted(running, "looks dead", "look dead"), .failed) }
     if dead > 0 { line += ", " + .bold("\(NumberFormat.count(dead)) down", .failed) }
+    line += NodeMark.beyondPartition(in: location, scene)
     guard NodeGridView.isShown(scene), scene.settings.actsOnGossip,
       let subject = scene.gossip.subject
     else { return line }

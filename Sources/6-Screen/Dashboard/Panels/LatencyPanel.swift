@@ -15,7 +15,7 @@ enum LatencyPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     drawTitle("Latency", note: .soft("stronger: more requests"), scene, &canvas)
     guard canvas.width > 20, canvas.height > 4 else { return }
-    let record = scene.simulation.metrics.outcomes
+    let record = scene.simulation.metrics.requests
     let chart = OutcomeChart(record, width: canvas.width - labelWidth - 2)
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 1, bottom: 1)) { part in
       let past = ClientsPanel.past(scene)
@@ -44,7 +44,7 @@ enum LatencyPanel: Panel {
     let shown = record.outcomes(in: chart.slices(of: 0).lowerBound..<record.current)
     for (y, outcome) in unserved.enumerated() {
       let style = Style(shown.count(outcome) > 0 ? .failed : .soft)
-      canvas.textRight(labelWidth - 1, y, outcome.word(for: nil), style)
+      canvas.textRight(labelWidth - 1, y, outcome == .failed ? "failed" : "no answer", style)
     }
     for group in 0..<groups {
       let last = min(bands - 1, group * bandsPerRow + bandsPerRow - 1)

@@ -5,11 +5,12 @@ import Plots
 
 /// Shows which nodes were leaders during the last 30s. There is one line per node or, if there are
 /// several replica groups, one line per group. The cache panel (panel 5) shows this view if the
-/// cluster has no cache.
+/// cluster has no cache, unless the failover's panel has its one line.
 enum LeadershipView {
   static func isShown(_ simulation: Simulation) -> Bool {
     let settings = simulation.settings
     return !settings.cache.enabled && [.raft, .primaryReplica].contains(settings.storage.engine)
+      && LeaderPicture.nodeRows(simulation) == nil
   }
 
   /// The number of lines that the view would like to draw.
@@ -81,22 +82,28 @@ enum LeadershipView {
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
   }
 
-  /// Draws the title and one line for the followed key's group, on which each leader has its name.
+  /// Draws panel 5 with only the line of the followed key's group.
+  static func drawRow(_ scene: Scene, _ canvas: inout Canvas) {
+    let note = Phrase.longest(notes(scene), within: canvas.width - 27)
+    CachePanel.drawTitle(PanelID.cache.title(in: scene.simulation), note: note, scene, &canvas)
+    drawLine(scene, &canvas, left: 1, y: 1, width: canvas.width - 2)
+  }
+
+  /// What `drawLine` shows, with the time without a leader, from long to short.
+  static func notes(_ scene: Scene) -> [Phrase] {
+    let own = recent(scene).filter { $0.group == scene.followedGroup }
+    let gaps =
+      currentGap(scene)?.map { Phrase.bold($0, .failed) }
+      ?? longestGap(own, scene)?.map(Phrase.soft)
+    return gaps ?? [.soft("\(scene.leaders.word) in the last 30s"), .soft("last 30s")]
+  }
+
+  /// Draws one line for the followed key's group, on which each leader has its name.
   ///
   ///     n1 ━━━━━━━━━━━━━━━·············· n2 ━━━━━━━━━━
-  static func drawRow(_ scene: Scene, _ canvas: inout Canvas) {
-    let title = PanelID.cache.title(in: scene.simulation)
+  static func drawLine(_ scene: Scene, _ canvas: inout Canvas, left: Int, y: Int, width: Int) {
+    guard width > 0 else { return }
     let own = recent(scene).filter { $0.group == scene.followedGroup }
-    let isFlat = canvas.height < 2
-    let gaps =
-      currentGap(scene).map { $0.map { Phrase.bold($0, .failed) } } ?? longestGap(own, scene)?.map(
-        Phrase.soft) ?? []
-    let notes = gaps.map { $0 + .soft("   last 30s") } + [.soft("last 30s")]
-    CachePanel.drawTitle(
-      title, note: isFlat ? "" : .longest(notes, within: canvas.width - 27), scene, &canvas)
-    let (left, y) = isFlat ? (title.columns + 5, 0) : (1, 1)
-    let width = max(0, canvas.width - left - (isFlat ? 2 : 1))
-    if isFlat { canvas.put(left + width, 0, " ", .text) }
     var leaders = Array(repeating: [NodeID](), count: width)
     for leadership in own {
       for x in columns(of: leadership, width: width, scene)

@@ -43,22 +43,22 @@ enum NodeGridView {
       canvas.phrase(frame.x, 1, title, end: frame.maxX + 6)
       drawSquares(of: location, as: location, in: grid, scene, &canvas)
     }
-    guard scene.simulation.locationNames.count > 1,
-      scene.simulation.links(from: 0, to: 1).blocked > 0
-    else { return }
-    let x = (grid.frames[0].maxX + grid.frames[1].x) / 2
-    canvas.vline(x, 2, canvas.height - 2, Style(.failed), "╎")
-    canvas.text(x - 1, 2 + (canvas.height - 2) / 2, " ✂ ", Style(.failed, .bold))
+    for (location, (frame, next)) in zip(grid.frames, grid.frames.dropFirst()).enumerated()
+    where scene.links[after: location].isPartitioned {
+      let gap = Rect(x: frame.maxX, y: 2, width: next.x - frame.maxX, height: canvas.height - 2)
+      LinkLine.draw(after: location, in: gap, y: gap.y + gap.height / 2, scene, &canvas)
+    }
   }
 
-  /// Such as `500 nodes`, or `212 of 499 suspect`.
+  /// Such as `500 nodes`, or `212 of 499 suspect`. A square has no room for scissors, so they follow.
   static func count(in location: Int, _ scene: Scene) -> Phrase {
     let (gossip, nodes) = (scene.gossip, scene.gossip.nodes[location])
-    guard gossip.subject != nil else { return .strong("\(nodes.count)") + " nodes" }
+    let beyond = NodeMark.beyondPartition(in: location, scene)
+    guard gossip.subject != nil else { return .strong("\(nodes.count)") + " nodes" + beyond }
     let others = nodes.count { scene.nodes[$0.index].state == .up }
     let (heard, dead) = (gossip.counts[location], gossip.declaredCounts[location])
     return .strong("\(dead == 0 ? heard : dead)")
-      + " of \(others) \(dead == 0 ? "suspect" : "say dead")"
+      + " of \(others) \(dead == 0 ? "suspect" : "say dead")" + beyond
   }
 
   /// - Parameter part: Which of the grid's frames is the location's.

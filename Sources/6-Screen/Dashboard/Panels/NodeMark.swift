@@ -1,137 +1,107 @@
 import CellUI
 import ClusterSim
+import Formatting
+import Studies
 
 /// Words a node's status, such as `? suspected`, for every panel that lists nodes.
 enum NodeMark {
-  static let dead = Phrase.bold("✗ dead", .failed)
-  static let unreachable = Phrase.bold("✗ unreachable", .failed)
-  /// A running node that gossip has given up. A cross would say that it is dead.
-  static let looksDead = Phrase("looks dead", Style(.failed))
+  /// The columns of the longest status.
+  static let width = "✗ unreachable".columns
 
-  /// The status symbol and text for a node, as the failure detector sees it. If it believes
-  /// that the node is alive, any actual fault on the node is shown too.
-  static func phrase(_ scene: Scene, _ index: Int) -> Phrase {
-    let node = scene.nodes[index]
-    // Only one fault has room, and a bad link does more harm than slowness.
-    let own = Situation.hostFault(node)?.verb
-    let link = linkFault(of: node, scene)
-    let fault = node.gray ? own : link ?? own
-    let isOneOfMany = scene.settings.storage.engine == .multiPrimary
-    if node.state == .up, fault == nil, !isOneOfMany, let lead = scene.leaders.mark(node.id) {
-      return lead
+  static func phrase(_ view: Viewpoint, _ index: Int) -> Phrase {
+    let (symbol, word) = parts(view.status(index), of: view.scene.nodes[index], view.scene)
+    return symbol.isEmpty ? word : symbol + Phrase(" ", word.parts[0].style) + word
+  }
+
+  /// A narrow column has only this. A cross would say of a running node that it is dead.
+  static func symbol(_ view: Viewpoint, _ index: Int) -> Phrase {
+    let (status, scene) = (view.status(index), view.scene)
+    guard status != .looksDead, status != .unreachable else { return .bold("?", .failed) }
+    let (symbol, word) = parts(status, of: scene.nodes[index], scene)
+    return symbol.isEmpty ? Phrase(String(word.text.prefix(1)), word.parts[0].style) : symbol
+  }
+
+  /// The status beside a trace of heartbeats, which stands for the symbol of a node that is believed alive.
+  static func besideTrace(_ status: NodeFacts.Status, of host: HostView, _ scene: Scene) -> Phrase {
+    let (symbol, word) = parts(status, of: host, scene)
+    let isPlain = [.alive, .looksAlive, .joining, .leaving, .draining].contains(status)
+    return isPlain || symbol.isEmpty ? word : symbol + Phrase(" ", word.parts[0].style) + word
+  }
+
+  /// One status for several nodes, such as `looks dead`, or `2 of 3 look dead` if the observer's beliefs differ.
+  static func summary(_ view: Viewpoint, _ indices: [Int]) -> (belief: Belief?, words: Phrase) {
+    let beliefs = indices.map(view.belief)
+    let worst: Belief? = [.dead, .suspect, .alive].first { (belief: Belief) in
+      beliefs.contains(belief)
     }
-    let leads = !isOneOfMany && scene.leaders.leads[node.id]?.groups ?? 0 > 0
-    let degraded = fault.map { Phrase.bold("≈ \($0)" + (leads ? " ★" : ""), .stale) }
-    var lacksMajority: Bool { node.state == .up && scene.votersLackMajority }
-    switch scene.belief(index) {
-    case .alive?:
-      // That a node gets no more requests matters more than its slowness.
-      let isOnlySlow = !node.gray && link == nil
-      if node.state == .up, node.ringRole != .leaving || !isOnlySlow, let degraded {
-        return degraded
+    let count = beliefs.count { $0 == worst }
+    let share = count < beliefs.count ? "\(count) of \(beliefs.count) " : ""
+    let words: Phrase =
+      switch worst {
+      case .dead?:
+        Phrase(share + (share.isEmpty || count == 1 ? "looks" : "look") + " dead", Style(.failed))
+      case .suspect?: .bold(share + "suspected", .stale)
+      case .alive?:
+        Phrase(
+          share + (indices.allSatisfy { view.status($0) != .looksAlive } ? "alive" : "looks alive"))
+      default: .soft("unknown")
       }
-      if node.state == .frozen, !scene.detection.exists { return .bold("✗ frozen", .failed) }
-      let isUnnoticed = scene.looksAlive(index)
-      let isDraining = scene.simulation.movement == nil
-      let word =
-        switch node.ringRole {
-        case .joining: "joining"
-        case .leaving: isDraining ? "draining" : "leaving"
-        default: isUnnoticed ? "looks alive" : "alive"
-        }
-      // A narrow column has only the symbol.
-      return Phrase(isUnnoticed ? "◐" : "●", scene.colors[node]) + " \(word)"
-    case .suspect? where lacksMajority, .dead? where lacksMajority:
-      return .bold("● no majority", .stale)
-    case .suspect?:
-      guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
-        return .bold("? suspected", .stale)
-      }
-      // Raft's timers are random, and only a primary's silence leads to a failover.
-      let wasPrimary = scene.simulation.leaderships.contains { $0.host == node.id }
-      guard scene.settings.storage.engine != .raft, wasPrimary, !scene.votersLackMajority else {
-        if node.state == .up, let degraded, !scene.hidesCause { return degraded }
-        // Without a leader, nobody would ever find that a node is dead.
-        if node.state == .killed, !scene.hidesCause, scene.leaders.leads.isEmpty,
-          scene.settings.storage.engine == .raft, contact.silence > scene.settings.raft.electionMin
-        {
-          return dead
-        }
-        // The bar has the leader's silence, but here it is the leader that waits.
-        if scene.settings.storage.engine == .raft, node.state == .up, !scene.hidesCause,
-          !scene.leaders.leads.isEmpty,
-          !scene.situation.isPartitioned
-        {
-          return .bold("? acks late", .stale)
-        }
-        // A Raft follower's silence can have begun with its leader's, and any node's with the voters'.
-        let length =
-          scene.settings.storage.engine == .raft || scene.votersLackMajority
-          ? "" : " \(Int(contact.silence.seconds))s"
-        return .bold("? silent" + length, .stale)
-      }
-      // Show how much of the timeout has passed.
-      return .bold(
-        "? \(Int(contact.silence.seconds))s of \(Int(contact.timeout.seconds.rounded(.up)))s",
-        .stale)
-    case .dead? where node.state == .up && hasLostLease(scene, node):
-      return .bold("✗ no lease", .failed)
-    case .dead?:
-      if node.state == .frozen, !scene.hidesCause { return .bold("✗ frozen", .failed) }
-      guard node.state == .up else { return dead }
-      guard scene.settings.actsOnGossip else {
-        if leads, let degraded, !scene.hidesCause { return degraded }
-        // It has lost contact with its leader, but may be the only node that clients do reach.
-        let isApart = !scene.simulation.clientHosts.allSatisfy {
-          scene.simulation.reachable($0, node.id)
-        }
-        if isApart { return unreachable }
-        return .bold(fault.flatMap { scene.hidesCause ? nil : "≈ \($0)" } ?? "? silent", .failed)
-      }
-      return scene.hidesCause && !isUnreachable(scene, index) ? dead : looksDead
-    case .left?: return .soft("○ left")
-    case nil:
-      guard case .heartbeats = scene.detection else {
-        let isOwnDeath = index == scene.observer && node.state == .killed && !scene.hidesCause
-        return isOwnDeath ? dead : .soft("· unknown")
-      }
-      if node.state == .up, let degraded, !scene.hidesCause { return degraded }
-      guard scene.contacts[node.id.index] != nil else { return .soft("· no replica") }
-      // A leader without a majority still has its followers.
-      let follows = scene.raftGroups.contains { group in
-        group.servers.contains { $0.host == node.id && $0.state != .candidate }
-          && group.leader.map { scene.simulation.reachable($0, node.id) } == true
-      }
-      return .soft(follows ? "· follower" : "· no leader")
+    return (share.isEmpty ? worst : nil, words)
+  }
+
+  private static func parts(_ status: NodeFacts.Status, of host: HostView, _ scene: Scene) -> (
+    symbol: Phrase, word: Phrase
+  ) {
+    func bold(_ symbol: String, _ word: String, _ role: Role) -> (Phrase, Phrase) {
+      (.bold(symbol, role), .bold(word, role))
+    }
+    func alive(_ word: String) -> (Phrase, Phrase) {
+      (Phrase(status == .looksAlive ? "◐" : "●", scene.colors[host]), Phrase(word))
+    }
+    func soft(_ word: String) -> (Phrase, Phrase) {
+      (.soft(status == .left ? "○" : "·"), .soft(word))
+    }
+    return switch status {
+    case .leader: ("", scene.leaders.mark(host.id)!)
+    case .faulty(let fault):
+      bold("≈", "\(fault)" + (scene.facts(of: host).leads ? " ★" : ""), .stale)
+    case .givenUp(let fault?): bold("≈", "\(fault)", .failed)
+    case .givenUp(nil): bold("?", "silent", .failed)
+    case .alive: alive("alive")
+    case .joining: alive("joining")
+    case .leaving: alive("leaving")
+    case .draining: alive("draining")
+    case .looksAlive: alive("looks alive")
+    case .frozen: bold("✗", "frozen", .failed)
+    case .dead: bold("✗", "dead", .failed)
+    case .looksDead: ("", Phrase("looks dead", Style(.failed)))
+    case .suspected: bold("?", "suspected", .stale)
+    case .unreachable: bold("✗", "unreachable", .failed)
+    case .noMajority: bold("●", "no majority", .stale)
+    case .noLease: bold("✗", "no lease", .failed)
+    case .acksLate: bold("?", "acks late", .stale)
+    case .silent(let length):
+      bold("?", "silent" + (length.map { " \(Int($0.seconds))s" } ?? ""), .stale)
+    case .timingOut(let silence, let timeout):
+      bold("?", "\(Int(silence.seconds))s of \(Int(timeout.seconds.rounded(.up)))s", .stale)
+    case .left: soft("left")
+    case .unknown: soft("unknown")
+    case .noReplica: soft("no replica")
+    case .follower: soft("follower")
+    case .noLeader: soft("no leader")
     }
   }
 
-  /// The verb of an active fault on this node's own links, such as `lossy`.
-  static func linkFault(of node: HostView, _ scene: Scene) -> Verb? {
-    guard !scene.hidesCause else { return nil }
-    return scene.simulation.activeFaultTimelines.last {
-      $0.action.host == node.name && $0.action.record.group == .network && !$0.action.isPartition
-    }?.action.verb
+  /// What follows a host's name, in place of a blank, if it is beyond a partition.
+  static func scissors(_ host: HostView, _ scene: Scene) -> Phrase {
+    .bold(scene.facts(of: host).isBeyondPartition ? "✂" : "", .failed)
   }
 
-  /// The symbol for a node's status, which is the first character of its status text. A running node
-  /// that the detector has given up gets scissors if it is beyond a partition, and else a question mark.
-  static func symbol(_ scene: Scene, _ index: Int) -> Phrase {
-    let mark = phrase(scene, index)
-    guard mark != unreachable, mark != looksDead else {
-      return .bold(mark == unreachable || isUnreachable(scene, index) ? "✂" : "?", .failed)
-    }
-    return mark.parts.first.map { Phrase(String($0.text.prefix(1)), $0.style) } ?? ""
-  }
-
-  /// Whether the failover voters hear a node but have given up on it, as they do if it lost data.
-  private static func hasLostLease(_ scene: Scene, _ node: HostView) -> Bool {
-    let voters = scene.simulation.voters(watching: node.id)
-    return 2 * voters.count(where: \.isInContact) > voters.count
-  }
-
-  private static func isUnreachable(_ scene: Scene, _ index: Int) -> Bool {
-    guard let observer = scene.observer else { return false }
-    return !scene.simulation.reachable(scene.nodes[observer].id, scene.nodes[index].id)
+  /// The same for all nodes of a data center that has no room for their names, such as `  ✂ n7`.
+  static func beyondPartition(in location: Int, _ scene: Scene) -> Phrase {
+    let own = scene.links.beyond.intersection(NodeSet(scene.simulation.nodes(in: location)))
+    guard !own.isEmpty else { return "" }
+    return .bold(
+      "  ✂ " + (own.count > 1 ? counted(own.count, "node") : scene.name(Array(own)[0])), .failed)
   }
 }

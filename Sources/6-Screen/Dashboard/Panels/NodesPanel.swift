@@ -28,7 +28,7 @@ enum NodesPanel: Panel {
     var ranks: [[Int]] = [[], [], []]
     for index in indices {
       let belief = scene.belief(index)
-      let isHealthy = belief == .alive && Situation.hostFault(scene.nodes[index]) == nil
+      let isHealthy = belief == .alive && scene.facts(of: scene.nodes[index]).isSound
       ranks[belief == .suspect ? 0 : isHealthy ? 2 : 1].append(index)
     }
     return ranks.flatMap { $0 }
@@ -67,7 +67,6 @@ enum NodesPanel: Panel {
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    if scene.showsLeaderPicture { return FailoverPanel.draw(scene, &canvas) }
     if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
       let text = DetectorText(scene)
       let hasTree = GossipPicture.hasTree(scene, in: canvas.bounds.size)
@@ -94,7 +93,7 @@ enum NodesPanel: Panel {
       NodeGridView.draw(scene, &canvas)
     case .summary(let summary):
       drawTitle(id.title(in: scene.simulation), note: note(scene, canvas.width), scene, &canvas)
-      summary.draw(scene, &canvas)
+      summary.draw(scene.viewpoint, &canvas)
     case .rows(let columns):
       let below = canvas.bounds.inset(left: 2, top: columns.end, right: 1)
       let legend = DetectorText(scene).legend
@@ -122,12 +121,9 @@ enum NodesPanel: Panel {
 
   static func note(_ scene: Scene, within room: Int, legend: [Phrase] = []) -> Phrase {
     let title = id.title(in: scene.simulation)
-    if let warning = deadObserver(scene, within: room) { return warning }
     var (notes, extras) = (scene.detection.notes(scene.settings), [Phrase]())
-    if scene.settings.actsOnGossip, let observer = scene.observer {
-      let words = (Heartbeats.hasTraces(scene) ? ["heartbeats that reach "] : []) + ["seen by "]
-      notes = words.map { .soft($0) + scene.label(scene.nodes[observer]) }
-      extras = [.key("o") + .soft(" observer")]
+    if let note = observerNote(scene.viewpoint) {
+      (notes, extras) = ([note], [.key("o") + .soft(" observer")])
     } else if scene.situation.isPartitioned, scene.detection.exists,
       scene.settings.storage.engine == .primaryReplica
     {
@@ -141,26 +137,15 @@ enum NodesPanel: Panel {
       extras.flatMap { extra in notes.map { [$0, extra].joined("   ") } }
     }
     let stale = Phrase.strong("☆") + .soft(" stale \(scene.leaders.word)")
-    // Traces need their name more than their threshold or a key.
-    guard !Heartbeats.hasTraces(scene) || scene.leaders.isSplit else {
-      let named = (legend + extras).map { notes[0] + "   " + $0 }
-      return .longest(named + notes, within: room)
-    }
+    let legend = Heartbeats.hasTraces(scene) ? [] : legend
     let wordings = scene.leaders.isSplit ? with([stale]) : with(legend) + legend + with(extras)
     return .longest(wordings + notes, within: room)
   }
 
-  /// Says that the observer which the user chose is down, and how to get another.
-  static func deadObserver(_ scene: Scene, within width: Int) -> Phrase? {
-    guard scene.settings.actsOnGossip, !scene.hidesCause, let observer = scene.observer,
-      case let node = scene.nodes[observer], node.id == scene.state.observer, node.state != .up
-    else { return nil }
-    let wordings = [
-      ("observer \(node.name) is down, and hears nothing", "choose another"),
-      ("observer \(node.name) is down", "another"), ("\(node.name) is down", "observer"),
-    ]
-    return .longest(
-      wordings.map { .bold($0, .failed) + "   " + .key("o") + .soft(" " + $1) }, within: width)
+  /// Such as `as n1 sees it`. Nil without gossip, or without a running node.
+  static func observerNote(_ view: Viewpoint) -> Phrase? {
+    guard view.scene.settings.actsOnGossip, let observer = view.observer else { return nil }
+    return .soft("as ") + view.scene.label(view.scene.nodes[observer]) + .soft(" sees it")
   }
 
   /// The latest events. If two nodes both claim to be the leader, their election terms come first.
@@ -168,19 +153,15 @@ enum NodesPanel: Panel {
     let isSplit = scene.leaders.isSplit && scene.leaders.groups == 1
     let terms =
       isSplit ? scene.simulation.locationNames.indices.compactMap { term(in: $0, scene) } : []
-    // The event log names faults, which a learner may have to find.
-    guard !scene.hidesCause else { return terms }
     return terms
-      + RecentEvents.lines(scene.simulation, width: size.width, rows: size.height - terms.count)
+      + RecentEvents.lines(scene, width: size.width, rows: size.height - terms.count)
   }
 
-  /// Names the leader that a location follows, and that leader's term.
+  /// Names the leader to which a location's writes go, and that leader's term.
   static func term(in location: Int, _ scene: Scene) -> Phrase? {
-    let side = scene.simulation.side(ofLocation: location)
-    let leadership = scene.simulation.leaderships.last {
-      side.contains($0.host) && scene.leaders.leads[$0.host] != nil
-    }
-    guard let leadership else { return nil }
+    guard let route = RequestRoute(.write, from: location, scene.simulation), route.obstacle == nil,
+      let leadership = scene.simulation.leaderships.last(where: { $0.host == route.leader })
+    else { return nil }
     let isStale = scene.leaders.leads[leadership.host]?.claims ?? 0 > 0
     return .bold(scene.simulation.shortLocationNames[location], .location(location))
       + .soft(isStale ? " still follows " : " follows ") + scene.label(leadership.host)
@@ -192,7 +173,7 @@ enum NodesPanel: Panel {
   /// The columns that the pointer, the shortest bar, the load and the gaps take in a node's row.
   private static let besideStatus = 14
   /// The width, without the name, in which a row has room for any status too.
-  private static let fullRow = besideStatus + NodeMark.unreachable.columns + 1
+  static let fullRow = besideStatus + NodeMark.width + 1
 
   private static func drawLocations(_ scene: Scene, _ columns: NodeColumns, _ canvas: inout Canvas)
   {
@@ -202,168 +183,43 @@ enum NodesPanel: Panel {
     var hasRoom: Bool {
       columns.rows.allSatisfy { index, _ in
         scene.nodes[index].state != .up
-          || max("● alive".columns, NodeMark.phrase(scene, index).columns) + besideStatus <= width
+          || max("● alive".columns, NodeMark.phrase(scene.viewpoint, index).columns) + besideStatus
+            <= width
       }
     }
     let showsLoad =
       columns.isBoxed
       || columns.frames.allSatisfy { $0.width >= fullRow } && (width >= fullRow || hasRoom)
     let showsHints = columns.isBoxed && width >= 36 && scene.settings.storage.engine == .leaderless
-    let headings = LocationHeadings(scene)
     // All headings get the same room, so that they use the same words.
     let narrowest = columns.frames.map(\.width).min()!
+    let isStacked = columns.frames.last!.y > columns.frames[0].y
+    let headings = LocationHeadings(scene).names(
+      width: narrowest - (columns.isBoxed ? 6 : showsLoad ? 8 : 1) - (isStacked ? 2 : 0))
     for (location, frame) in columns.frames.enumerated() {
       canvas.inside(frame) { part in
         if columns.isBoxed {
           part.frame(Style(.location(location)))
-          part.phrase(2, 0, " " + headings.phrase(location, width: narrowest - 6) + " ")
+          let link = isStacked ? LinkLine.prefix(of: location, scene) : ""
+          part.phrase(2, 0, " " + link + headings[location] + " ")
           part.phraseRight(
             part.width - 1, part.height - 1, .soft(showsHints ? " ops/s  hints " : " ops/s "))
         } else {
-          part.phrase(1, 0, headings.phrase(location, width: narrowest - (showsLoad ? 8 : 1)))
+          part.phrase(1, 0, headings[location])
           if showsLoad { part.textRight(part.width - 1, 0, "ops/s", .soft) }
         }
       }
-      guard location + 1 < columns.frames.count else { continue }
-      let gap = columns.frames[location + 1].x - frame.maxX
-      let height = frame.height - (columns.isBoxed ? 2 : 1)
-      canvas.inside(Rect(x: frame.maxX, y: frame.y + 1, width: gap, height: height)) {
-        drawLink(scene, from: location, &$0)
-      }
+      guard location + 1 < columns.frames.count, !isStacked else { continue }
+      let width = columns.frames[location + 1].x - frame.maxX
+      let gap = Rect(x: frame.maxX, y: frame.y, width: width, height: frame.height)
+      let middle = frame.y + (frame.height - (columns.isBoxed ? 1 : 0)) / 2
+      LinkLine.draw(after: location, in: gap, y: middle, scene, &canvas)
     }
+    let row = NodeRow(view: scene.viewpoint, name: scene.nameWidth)
     for (index, frame) in columns.rows {
-      canvas.inside(frame) { drawRow(scene, index, load: showsLoad, hints: showsHints, &$0) }
+      canvas.inside(frame) { row.draw(index, load: showsLoad, hints: showsHints, &$0) }
       canvas.clickable(frame, .host(scene.nodes[index].id))
     }
-  }
-
-  /// Draws the link to the next location, with its latency or a partition marker.
-  static func drawLink(_ scene: Scene, from: Int, _ canvas: inout Canvas) {
-    let outbound = scene.simulation.links(from: from, to: from + 1)
-    let inbound = scene.simulation.links(from: from + 1, to: from)
-    guard outbound.pairs > 0 else { return }
-    let middle = (canvas.height - 1) / 2
-    func centered(_ y: Int, _ text: Phrase) {
-      if text.columns <= canvas.width { canvas.phrase((canvas.width - text.columns) / 2, y, text) }
-    }
-    guard outbound.blocked + inbound.blocked == 0 else {
-      let isPartial = max(outbound.blocked, inbound.blocked) < outbound.pairs
-      // Some links still work, so the scissors belong beside the nodes that are apart.
-      guard !isPartial else {
-        guard canvas.width >= "partly".columns else { return }
-        centered(middle, .bold("partly", .failed))
-        return centered(middle + 1, .bold("apart", .failed))
-      }
-      for y in 0..<canvas.height { centered(y, Phrase("┊", Style(.failed))) }
-      // For a one-way partition, draw an arrow in the direction that messages can still travel.
-      centered(
-        middle, .bold(outbound.blocked == 0 ? "→" : inbound.blocked == 0 ? "←" : "✂", .failed))
-      return
-    }
-    guard canvas.width >= 3 else { return }
-    canvas.hline(0, middle, canvas.width, .soft, "━")
-    // A fault on only some of the links is marked at its node.
-    let isDegraded = max(outbound.degraded, inbound.degraded) == outbound.pairs
-    let added = isDegraded ? Double(max(outbound.added, inbound.added)) : 0
-    if added == 0, isDegraded, !scene.hidesCause {
-      centered(middle + 1, .strong("lossy"))
-    } else if let latency = outbound.latency {
-      let text = NumberFormat.duration(seconds: (latency + added) / 1e9)
-      centered(middle + 1, Phrase(text, added > 0 ? .strong : .soft))
-    }
-  }
-
-  // MARK: Nodes
-
-  static func drawRow(
-    _ scene: Scene, _ index: Int, load: Bool, hints: Bool, _ canvas: inout Canvas
-  ) {
-    let node = scene.nodes[index]
-    let name = scene.nameWidth
-    drawName(scene, index, &canvas, 0, 0)
-    var x = name + 2
-    if canvas.width - name >= 34 {
-      if scene.replicas.contains(node.id) { canvas.put(x, 0, "◆", .strong) }
-      x += 2
-    }
-    let loadEnd = canvas.width - (hints ? 8 : 1)
-    // The longest node status, `✗ unreachable`, takes 13 columns. If there isn't that much room,
-    // show only the status symbol.
-    let hasTraces = Heartbeats.hasTraces(scene)
-    let longest = hasTraces ? "looks alive".columns + 1 : 14
-    let words = canvas.width - name >= fullRow && load ? longest + 5 + (hints ? 7 : 0) : longest
-    let hasWords = canvas.width - x - words >= (hasTraces ? -1 : 4)
-    var status = hasWords ? NodeMark.phrase(scene, index) : NodeMark.symbol(scene, index)
-    if hasTraces, hasWords {
-      (x, status) = drawTrace(scene, index, before: status, x: x, room: words, &canvas)
-    } else {
-      let bar = SilenceBar(scene, width: min(30, canvas.width - x - (hasWords ? words : 3)))
-      if hasTraces, index != scene.observer {
-        Heartbeats.drawTrace(scene, index, &canvas, x: x, width: bar.width)
-      } else if let silence = scene.silence(index) {
-        bar.draw(silence, scene.colors[node], &canvas, x: x, y: 0)
-      } else if scene.settings.actsOnGossip, index == scene.observer, bar.width >= 4 {
-        canvas.text(x, 0, bar.width >= 6 ? "itself" : "self", .soft)
-      }
-      x += bar.width + 1
-    }
-    let served = Int(node.servedPerSecond.rounded())
-    // The rate is an average over 3s, so at first that of a gray node is of its healthy past.
-    let isOutdated =
-      node.gray && served > 0 && !scene.hidesCause
-      && scene.disruptions.contains {
-        $0.host == node.name && $0.action.degradation == .gray && scene.now - $0.at < .seconds(4)
-      }
-    let rates =
-      node.state == .up && !isOutdated
-      ? [NumberFormat.count(served), NumberFormat.compact(served)] : ["-"]
-    // Gossip's verdict tells who is across a partition, once it has one and that is shown.
-    let hasVerdict =
-      scene.settings.actsOnGossip && status != scene.leaders.mark(node.id)
-      && (scene.belief(index) != .alive || scene.hidesCause)
-    let isAcross =
-      hasWords && !hasVerdict
-      && !scene.simulation.reachable(scene.simulation.clientHosts[node.location], node.id)
-    let scissors = Phrase.bold(isAcross ? " ✂" : "", .failed)
-    if status.columns <= 11 { status += scissors }
-    // The load of a running node is never left out. It gets shorter first, and then the status does.
-    if load, node.state == .up, x + status.columns + rates.last!.columns >= loadEnd {
-      status = NodeMark.symbol(scene, index) + (status == NodeMark.unreachable ? "" : scissors)
-    }
-    x = canvas.phrase(x, 0, status)
-    if load, let rate = rates.first(where: { loadEnd - $0.columns > x }) {
-      canvas.textRight(loadEnd, 0, rate, node.state == .up ? .text : .soft)
-    }
-    guard hints else { return }
-    canvas.textRight(
-      canvas.width - 1, 0, NumberFormat.count(node.hintsAwaited),
-      node.hintsAwaited > 0 ? .strong : .soft)
-  }
-
-  /// Draws a node's trace, or says that it is the observer. Returns the status that follows, and its
-  /// column. In a narrow column, a long status takes the place of the trace.
-  ///
-  /// - Parameter room: The columns to leave free for the status and the figures.
-  private static func drawTrace(
-    _ scene: Scene, _ index: Int, before status: Phrase, x: Int, room: Int, _ canvas: inout Canvas
-  ) -> (x: Int, status: Phrase) {
-    // The trace stands for the symbol of a node that is believed alive.
-    let isPlain = ["●", "◐"].contains(status.parts[0].text)
-    let word = isPlain ? Phrase(String(status.text.dropFirst(2))) : status
-    let usual = min(29, max(Heartbeats.traceWidths.usual, canvas.width - x - room))
-    let width = min(usual, canvas.width - x - 1 - word.columns)
-    guard width >= Heartbeats.traceWidths.least else { return (x, word) }
-    guard index == scene.observer else {
-      Heartbeats.drawTrace(scene, index, &canvas, x: x, width: width)
-      return (x + width + 1, word)
-    }
-    let (role, rest) = ("observer", word.text == "alive" ? "" : word)
-    let end = x + max(width, role.columns) + 1
-    guard scene.nodes[index].state == .up, rest.isEmpty || end + rest.columns <= canvas.width else {
-      return (x + width + 1, rest)
-    }
-    canvas.text(x, 0, role, .soft)
-    return (end, rest)
   }
 
   /// Draws a node's name, after a column for the pointer.
@@ -371,6 +227,7 @@ enum NodesPanel: Panel {
     if index == scene.selected { canvas.pointer(x, y) }
     let width = scene.nameWidth
     canvas.phrase(x + 1, y, scene.label(scene.nodes[index], width: width), end: x + 1 + width)
+    canvas.phrase(x + 1 + width, y, NodeMark.scissors(scene.nodes[index], scene))
   }
 
 }

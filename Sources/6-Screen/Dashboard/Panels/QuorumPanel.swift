@@ -32,7 +32,6 @@ enum QuorumPanel: Panel {
   static func dials(_ simulation: Simulation) -> [Dial] { QuorumDials.all(simulation) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    if scene.showsLeaderPicture { return VotesPanel.draw(scene, &canvas) }
     if scene.isInSpotlight(id), scene.state.isZoomed || canvas.width >= 60 {
       return QuorumZoom.draw(scene, &canvas)
     }
@@ -210,7 +209,7 @@ enum QuorumPanel: Panel {
   /// Returns a phrase that says whether reads see the last write. Uses the longest wording that
   /// fits in `width`.
   static func guarantee(_ scene: Scene, width: Int) -> Phrase {
-    PromiseText.reads(scene.promises, scene.settings, width: width, hidesFaults: scene.hidesCause)
+    PromiseText.reads(scene.promises, scene.settings, width: width, unnamed: scene.unnamedHazards)
   }
 
   /// Shows the smallest possible overlap between a write quorum and a read quorum. In this worst

@@ -52,7 +52,9 @@ struct QuorumPicture: ReplicationPicture {
   var titleNotes: [Phrase] {
     let sizes = Phrase.strong(
       PromiseText.sizes(scene.simulation.promises(with: settings), settings))
-    let ways = isTest && settings.cache.enabled ? ["bypasses the cache", "past the cache"] : []
+    let isZoomed = scene.isInSpotlight(.quorum)
+    let ways =
+      isZoomed && isTest && settings.cache.enabled ? ["bypasses the cache", "past the cache"] : []
     return ways.map { .soft($0 + "  ") + sizes } + [sizes]
   }
 
@@ -77,7 +79,7 @@ struct QuorumPicture: ReplicationPicture {
 
   private func isCutOff(_ node: NodeID, from request: OperationTrace) -> Bool {
     let origin = request.coordinator ?? scene.simulation.clientHosts[Int(request.location)]
-    return !scene.hidesCause && !scene.simulation.reachable(origin, node)
+    return !scene.simulation.reachable(origin, node)
   }
 
   private func hasEnded(_ request: OperationTrace) -> Bool { request.ended <= playedUntil }
@@ -139,10 +141,6 @@ struct QuorumPicture: ReplicationPicture {
       return canvas.height
     }
     frames.draw(scene, linkY: 1, &canvas)
-    if inside.height > QuorumPlaces.rowsInFrames.last! + 1, scene.lesson == nil {
-      // A coordinator sends nothing to a node that it takes for dead.
-      GossipBand(scene, frames).drawBeliefs(in: inside, &canvas)
-    }
     draw(in: frames, rows: inside, &canvas)
     guard let pair else { return canvas.height }
     let box = frames.boxes[Int((pair.read ?? pair.write).location)]
@@ -175,7 +173,7 @@ struct QuorumPicture: ReplicationPicture {
         canvas.inside(box) { drawBox(host, namesLocation: true, &$0) }
       }
       for request in pair?.requests ?? [] {
-        let label = QuorumText.bandLabels(of: request, replies: .max).first ?? ""
+        let label = text.bandLabels(of: request, replies: .max).first ?? ""
         canvas.text(room + 1, places.y(of: request), label, .strong)
       }
     }
@@ -208,7 +206,7 @@ struct QuorumPicture: ReplicationPicture {
   /// The column of the partition between two boxes, in a picture without frames.
   private func cut(from start: Int, to end: Int, _ places: QuorumPlaces) -> Int? {
     let gaps = (min(start, end)..<max(start, end)).filter {
-      scene.cuts.isCut(hosts[$0].location, hosts[$0 + 1].location) && !scene.hidesCause
+      scene.links.hasWall(between: hosts[$0].location, and: hosts[$0 + 1].location)
         && places.boxes[$0].maxX < places.boxes[$0 + 1].x
     }
     return (start < end ? gaps.first : gaps.last).map { places.boxes[$0 + 1].x - 1 }
@@ -288,17 +286,26 @@ struct QuorumPicture: ReplicationPicture {
     let repliers = parts.indices.filter { [.counted, .late].contains(parts[$0]) }
       .map { places.boxes[$0].middle }
     var (lines, stopped) = (JoinedLines(), Set<Int>())
-    for (index, box) in places.boxes.enumerated() where parts[index] != .notAsked {
+    for (index, box) in places.boxes.enumerated() {
       let cut =
         places.frames.map {
-          scene.cuts.first(from: location, to: hosts[index].location).map($0.line)
+          scene.links.firstPartition(from: location, to: hosts[index].location).map($0.line)
         }
         ?? cut(from: home, to: index, places)
-      if parts[index] == .silent, let cut, isCutOff(hosts[index].id, from: request),
-        repliers.allSatisfy({ ($0 < cut) == (origin < cut) })
-      {
-        lines.add(start + [Point(cut, y)], .soft)
-        lines.end(at: Point(cut, y), "✗", Style(.failed, .bold))
+      let end = cut.flatMap { cut in
+        isCutOff(hosts[index].id, from: request)
+          && repliers.allSatisfy { ($0 < cut) == (origin < cut) } ? cut : nil
+      }
+      if parts[index] == .notAsked {
+        // No message is sent to a replica that gossip has given up on. A local read has no use for it anyway.
+        guard let end, !request.isRead || !settings.storage.readLevel.isLocationAware else {
+          continue
+        }
+        canvas.hline(min(origin, end), y, abs(end - origin), .soft, "╌")
+        canvas.put(end, y, "✂", Style(.failed, .bold))
+      } else if parts[index] == .silent, let end {
+        lines.add(start + [Point(end, y)], .soft)
+        lines.end(at: Point(end, y), "✗", Style(.failed, .bold))
         stopped.insert(index)
       } else {
         let length = parts[index] == .usable ? 0 : places.stem
@@ -320,7 +327,7 @@ struct QuorumPicture: ReplicationPicture {
         members.contains(index - 1) ? pieces.removeLast().lowerBound : places.boxes[index].x
       pieces.append(from..<places.boxes[index].maxX)
     }
-    let labels = QuorumText.bandLabels(of: request, replies: members.count)
+    let labels = text.bandLabels(of: request, replies: members.count)
     let widest = pieces.max { $0.count < $1.count } ?? origin - 4..<origin + 5
     for piece in pieces where piece != widest {
       drawBand(["counts too", "too"], of: request, over: piece, places, &canvas)
@@ -363,10 +370,11 @@ struct QuorumPicture: ReplicationPicture {
     case .counted: arrow("▼", "", .text)
     case .late: arrow("▽", "later", .soft, stroke: "┊")
     case .silent: label(silence)
-    case .usable: label(["not asked"])
+    case .usable: label(["reachable"])
     case .notAsked:
       // The line of a partition needs no word.
-      let isBeyondLine = host.state == .up && scene.cuts.isCut(Int(request.location), host.location)
+      let isBeyondLine =
+        host.state == .up && scene.links.hasWall(between: Int(request.location), and: host.location)
       if isAway, !request.isRead, !isBeyondLine { label(silence) }
     }
   }

@@ -33,7 +33,7 @@ struct QuorumText {
   /// The one sentence that the map has room for.
   func line(width: Int) -> Phrase {
     guard let pair, let failed, promises.isQuorumPossible else {
-      return PromiseText.reads(promises, settings, width: width)
+      return PromiseText.reads(promises, settings, width: width, unnamed: scene.unnamedHazards)
     }
     return .longest(shortfalls(of: failed, in: pair).map { .bold($0, .failed) }, within: width)
   }
@@ -73,14 +73,7 @@ struct QuorumText {
   /// Whether a hazard can make reads stale as things are, rather than after some further event.
   private func isPresent(_ hazard: Hazard) -> Bool {
     let needsEvent: [Hazard] = [.crash, .powerFailure, .droppedHints, .retriedWrite]
-    guard hazard != .partialQuorum else {
-      return pair.map { pair in
-        pair.requests.contains {
-          $0.outcome == .ok && pair.replies(to: $0) < ($0.isRead ? promises.r : promises.w) ?? 0
-        }
-      } ?? false
-    }
-    return !needsEvent.contains(hazard) && !(scene.hidesCause && hazard == .skewedClock)
+    return !(needsEvent + scene.unnamedHazards).contains(hazard)
   }
 
   /// What the client got.
@@ -110,7 +103,7 @@ struct QuorumText {
   }
 
   /// What stands on the band of the replicas that counted for a request, from long to short.
-  static func bandLabels(of request: OperationTrace, replies: Int) -> [String] {
+  func bandLabels(of request: OperationTrace, replies: Int) -> [String] {
     guard request.coordinator != nil else { return request.hasFailed ? ["no reply"] : [] }
     guard request.outcome == .ok else {
       return replies < request.needed
@@ -119,7 +112,12 @@ struct QuorumText {
           "\(replies)/\(request.needed)",
         ] : []
     }
-    let size = "\(request.isRead ? "R" : "W")=\(request.needed)"
+    let setting = (request.isRead ? promises.r : promises.w) ?? Int(request.needed)
+    let size = "\(request.isRead ? "R" : "W")=\(setting)"
+    guard setting == request.needed else {
+      let nodes = counted(Int(request.needed), "node")
+      return ["\(nodes) for \(size)", nodes]
+    }
     guard request.needed > 1 else { return [size] }
     return [size + (request.isRead ? ": the newest wins" : " acknowledge"), size]
   }

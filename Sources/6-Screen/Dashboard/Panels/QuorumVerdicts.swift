@@ -11,8 +11,6 @@ struct QuorumVerdicts {
   private struct Row {
     var locations: [Int]
     var availability: KeyAvailability
-    /// What the clients got, with all keys.
-    var outcomes: Outcomes
   }
 
   private let scene: Scene
@@ -24,7 +22,7 @@ struct QuorumVerdicts {
     self.scene = scene
     rows = scene.simulation.locationNames.indices.compactMap { location in
       scene.availability(in: location).map {
-        Row(locations: [location], availability: $0, outcomes: scene.outcomes(in: location))
+        Row(locations: [location], availability: $0)
       }
     }
     if rows.count > height { mergeRows() }
@@ -42,9 +40,7 @@ struct QuorumVerdicts {
       )
     }
     rows = Dictionary(grouping: rows, by: \.availability).map { availability, rows in
-      Row(
-        locations: rows.flatMap(\.locations).sorted(), availability: availability,
-        outcomes: rows.map(\.outcomes).reduce(Outcomes(), +))
+      Row(locations: rows.flatMap(\.locations).sorted(), availability: availability)
     }.sorted { rank($0) < rank($1) }
   }
 
@@ -55,7 +51,7 @@ struct QuorumVerdicts {
         .longest(["No request has used this key.", "unused key"].map(Phrase.soft), within: width)
       ]
     }
-    let verdicts = rows.map(Self.wordings(of:))
+    let verdicts = rows.map { Self.wordings($0.availability) }
     let shortest = verdicts.map { $0.last!.columns }.max()!
     let names = rows.map { name($0.locations, width: max(3, width - shortest - 1)) }
     let nameWidth = rows.count > 1 ? names.map(\.columns).max()! : 0
@@ -101,19 +97,7 @@ struct QuorumVerdicts {
     return reached + .soft(isPlural ? ", need " : ", needs ") + .strong("\(counts.reads)") + " "
   }
 
-  /// A `✓` only says that nodes can be reached. Without a count beside it, it would read as "works", so
-  /// it gives way to the share of requests that aren't served.
-  private static func wordings(of row: Row) -> [Phrase] {
-    let (key, outcomes) = (row.availability, row.outcomes.afterOneSecond)
-    let claimed = (key.canRead ? [RequestKind.read] : []) + (key.canWrite ? [.write] : [])
-    guard key.counts == nil,
-      claimed.contains(where: { outcomes[$0].share(\.unserved) >= Diagnosis.failingThreshold })
-    else { return wordings(key) }
-    let share = NumberFormat.percent(outcomes.share(\.unserved))
-    return [" of all requests", ""].map { .bold(share + $0 + " not served", .failed) }
-  }
-
-  /// The verdict, in wordings from long to short.
+  /// The verdict, in wordings from long to short. A `✓` says only that replicas can be reached.
   static func wordings(_ key: KeyAvailability) -> [Phrase] {
     func yes(_ texts: String...) -> [Phrase] {
       texts.map { Phrase("✓ " + $0, Style(key.mayBeStale ? .stale : .fresh)) }
@@ -124,7 +108,7 @@ struct QuorumVerdicts {
     case (true, true) where key.mayBeStale:
       return (key.usesStandIns ? yes("with stand-ins, may be stale") : []) + yes("may be stale")
     case (true, true) where key.usesStandIns: return yes("with stand-ins")
-    case (true, true): return isQuorum ? yes("quorum") : yes("reads and writes", "available")
+    case (true, true): return isQuorum ? yes("quorum") : yes("reachable")
     case (false, false): return isQuorum ? no("no quorum") : no("no reads or writes", "unavailable")
     case (true, false), (false, true):
       let (works, fails) = key.canRead ? ("reads", "writes") : ("writes", "reads")
@@ -144,12 +128,18 @@ extension Scene {
     var key = KeyAvailability(ofKey: state.followedKey, in: location, simulation)
     let change = max(simulation.steadyPeriod.since, simulation.leaderships.last?.from ?? .zero)
     // A request that succeeds late has still reached its quorum.
-    if diagnosis.start >= change { key?.check(against: outcomes(in: location)) }
+    let outcomes = simulation.metrics.outcomes.outcomes(in: diagnosis.window, of: location)
+    if diagnosis.start >= change { key?.check(against: outcomes) }
     return key
   }
 
-  fileprivate func outcomes(in location: Int) -> Outcomes {
-    simulation.metrics.outcomes.outcomes(in: diagnosis.window, of: location)
+  /// The hazards that would give away a lesson's fault, or that don't apply to the followed key now.
+  var unnamedHazards: [Hazard] {
+    let hasQuorum = simulation.locationNames.indices.allSatisfy {
+      replicas.count(where: simulation.side(ofLocation: $0).contains)
+        >= max(promises.r ?? 0, promises.w ?? 0)
+    }
+    return (hidesCause ? [.skewedClock, .driftingClock] : []) + (hasQuorum ? [.partialQuorum] : [])
   }
 
   /// Whether clients that have no node in common can all write the followed key.

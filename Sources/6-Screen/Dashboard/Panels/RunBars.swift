@@ -54,9 +54,11 @@ enum RunBars {
       canvas.lines(end, y, notes)
       return
     }
-    var figures = runs.map { text.figures(of: $0) }
-    if room - column(figures, least: 20) - 2 < 2 * minBar {
-      figures = runs.map { text.figures(of: $0, isBrief: true) }
+    let figures = runs.map { run in
+      let wordings = text.figures(of: run)
+      // The bar gives way before a harm does.
+      return wordings.prefix(2).first { $0.columns <= room - 2 * minBar - 4 }
+        ?? wordings.first { $0.columns <= room - 2 } ?? wordings.last!
     }
     let width = column(figures, least: 20)
     // The figures matter more than a bar that is too short to read.

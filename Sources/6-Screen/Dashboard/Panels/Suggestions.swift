@@ -8,31 +8,18 @@ enum Suggestions {
     let intent: Intent
     let does: String
     let question: String
-    /// Whether it is left out before the others.
-    let isOptional: Bool
 
-    init(_ intent: Intent, _ does: String, _ question: String, isOptional: Bool = false) {
+    init(_ intent: Intent, _ does: String, _ question: String) {
       (self.intent, self.does, self.question) = (intent, does, question)
-      self.isOptional = isOptional
     }
   }
 
   static func faults(_ scene: Scene) -> [Row] {
-    let isLeaderless = scene.settings.storage.engine == .leaderless
-    let rows: [Row?] = [
-      scene.present < 2
-        ? nil : Row(.fault(.partition), "partition the network", "Consistency or availability?"),
+    let partition = Row(.fault(.partition), "partition the network", "Consistency or availability?")
+    return (scene.present < 2 ? [] : [partition]) + [
       Row(.fault(.kill), "kill \(scene.selectedName)", "Will clients notice?"),
-      isLeaderless
-        ? Row(.fault(.join), "add a node", "Which keys move?", isOptional: true)
-        : Row(.fault(.join), "add a replica", "How does it catch up?", isOptional: true),
-      scene.settings.cache.enabled
-        ? Row(.fault(.coldCache), "empty the caches", "Can the database take it?", isOptional: true)
-        : nil,
-      Row(.show(.faults), "list all faults", "What would hurt most?"),
       Row(.lessons, "learn CAP", "Predict, break, measure"),
     ]
-    return rows.compactMap(\.self)
   }
 
   static var growth: [Row] {
@@ -44,7 +31,7 @@ enum Suggestions {
     ]
   }
 
-  /// Draws the rows below a title, in two columns if they fit.
+  /// Draws the rows below a title, in two columns if they need and fit them.
   static func draw(_ rows: [Row], _ canvas: inout Canvas) {
     func line(_ row: Row) -> Phrase {
       let key = Keymap.record(doing: row.intent)!.shown.prefix { $0 != " " }
@@ -52,12 +39,9 @@ enum Suggestions {
         + .soft(row.question)
     }
     let half = canvas.width / 2
-    let columns = rows.allSatisfy { line($0).columns + 3 <= half } ? 2 : 1
     let room = max(0, canvas.height - 1)
-    var rows = rows
-    while rows.count > room * columns {
-      rows.remove(at: rows.lastIndex(where: \.isOptional) ?? rows.count - 1)
-    }
+    let columns = rows.count > room && rows.allSatisfy { line($0).columns + 3 <= half } ? 2 : 1
+    let rows = rows.prefix(room * columns)
     let height = (rows.count + columns - 1) / columns
     let top = room - height >= 2 ? 2 : 1
     for (index, row) in rows.enumerated() {

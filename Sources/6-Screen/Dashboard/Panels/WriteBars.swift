@@ -72,7 +72,7 @@ struct WriteBars {
     let (yellow, red) = (Style(.stale, .bold), Style(.failed, .bold))
     let harms =
       (hasRisk ? [Figure(word: "at risk", count: \.atRisk, style: yellow)] : [])
-      + (hasLoss || !hasRisk ? [Figure(word: "lost", count: \.lost, style: yellow)] : [])
+      + (hasLoss || !hasRisk ? [Figure(word: "lost", count: \.lost, style: red)] : [])
     let parts = [
       Figure(word: "failed", count: \.failed, style: red),
       Figure(word: "no answer", count: \.noAnswer, style: red),

@@ -216,9 +216,6 @@ extension AppReducer {
   /// Sets N, R or W in a sandbox.
   mutating func setQuorum(_ field: QuorumField, to value: Int) {
     let storage = simulation.settings.storage
-    if field == .n, !storage.replicasPerLocation.isEmpty {
-      return say(.note, "N is set per location. Change storage.n in the settings (press ',').")
-    }
     let level = field.level(in: storage)
     guard level == .count else {
       let path = field == .r ? "storage.read_level" : "storage.write_level"
@@ -237,6 +234,7 @@ extension AppReducer {
     {
       return say(.error, "\(field.path) must be \(kind.range)")
     }
-    inject(.set(path: field.path, value: "\(value)"))
+    let text = field == .n ? ReplicaCounts(simulation).value(for: value) : "\(value)"
+    inject(.set(path: field.path, value: text))
   }
 }

@@ -45,11 +45,6 @@ extension AppReducer {
   /// Shows a panel's screen. That of the clients is the dashboard, or the lesson's own.
   mutating func open(_ panel: PanelID) {
     guard mayLeaveMessages else { return }
-    // The one line of who has led needs no zoom of its own. That of the failover tells its story.
-    let isOneLine =
-      panel == .cache && LeadershipView.isShown(simulation)
-      && LeaderPicture.nodeRows(simulation) != nil && OtherServerPanel.tier(simulation) == nil
-    let panel = isOneLine ? .nodes : panel
     state.show(PanelScreen(panel: panel == .clients ? .home(of: context.lesson) : panel))
   }
 
@@ -87,13 +82,24 @@ extension AppReducer {
     guard let selected = state.target(in: simulation), selected.kind == .storage else {
       return say(.note, "Only database nodes gossip. Select one with the arrows first.")
     }
+    guard scene.facts(of: selected).trueState ?? .up == .up else {
+      return say(.note, "\(selected.name) is down, and hears nothing. Select a running node.")
+    }
     leaveMessagesForPanels()
-    if state.observer == selected.id {
-      state.observer = nil
-      say(.done, "showing the first live node's view of the cluster")
+    if state.observers.last == selected.id {
+      state.observers.removeLast()
+      say(.done, "showing the default view of the cluster")
     } else {
-      state.observer = selected.id
+      observe(selected.id)
       say(.done, "showing \(selected.name)'s view of the cluster; press o for the default view")
     }
+  }
+
+  /// Makes a node the observer of its data center's frame, and of the pictures of the whole cluster.
+  mutating func observe(_ id: NodeID) {
+    let others = state.observers.filter {
+      simulation.host($0).location != simulation.host(id).location
+    }
+    state.observers = others + [id]
   }
 }

@@ -250,7 +250,7 @@ extension AppReducer {
       seek(by: time * direction)
     case .observer:
       if let problem = runBuiltIn("select", rest) { return problem }
-      state.observer = nil
+      state.observers.removeAll { [selected = state.selectedHost] in $0 == selected }
       perform(.observer)
     case .search: search(rest)
     default: return "'\(word)' takes no argument"
@@ -283,7 +283,7 @@ extension AppReducer {
       guard let id = simulation.hostID(named: rest), simulation.storageNodes.contains(id) else {
         return Nearest.message("node", rest, among: names.nodes)
       }
-      if word == "select" { state.select(id, in: simulation) } else { state.observer = id }
+      if word == "select" { state.select(id, in: simulation) } else { observe(id) }
     case "dial": return isPreviewOfLargeCluster ? nil : openDial(changing: rest)
     case "open":
       if !isRefused(.open) { commands.append(rest.isEmpty ? .listClusters : .open(rest)) }

@@ -28,6 +28,8 @@ struct SettingName {
     case detection
     /// Every node stores all keys, so the number is reached by adding or removing nodes.
     case members
+    /// The number is a total, which may have to be divided among the data centers.
+    case replicas(ReplicaCounts)
   }
 
   /// A value for a name, with the actions that bring it about.
@@ -56,7 +58,9 @@ struct SettingName {
     }
     var replicas = SettingName(
       "replicas, replication factor, rf, copies", "storage.n", noun: "the replication factor")
-    if simulation.joinsAsSpare { replicas.scale = .members }
+    var factor = SettingName("N", "storage.n")
+    factor.scale = .replicas(ReplicaCounts(simulation))
+    replicas.scale = simulation.joinsAsSpare ? .members : factor.scale
     var writes = SettingName(
       "writes, write ratio, write share", "workload.read_share", noun: "the share of writes")
     writes.scale = .complement
@@ -88,7 +92,7 @@ struct SettingName {
     timeout.scale = .detection
     let detects = simulation.settings.actsOnGossip && timeout.hasEffect(in: simulation.settings)
     return own + (detects ? [timeout] : []) + [
-      replicas, SettingName("N", "storage.n"), SettingName("R, read quorum", "storage.r"),
+      replicas, factor, SettingName("R, read quorum", "storage.r"),
       SettingName("W, write quorum", "storage.w"),
       SettingName(
         "quorum, consistency, consistency level, R and W", "storage.r storage.w", "storage.quorum",
@@ -138,6 +142,7 @@ struct SettingName {
     case (.timer(let timer, _), _): .span(timer.value)
     case (.detection, _): .span(settings.membership.suspectAfter + settings.membership.deadAfter)
     case (.complement, .number(let share)): .number(1 - share)
+    case (.replicas, _): .integer(settings.storage.n)
     case (_, let value): value
     }
   }
@@ -187,6 +192,8 @@ struct SettingName {
       return change(shown, sets(zip(paths[0], [suspect, time - suspect]).map { ($0, "\($1)") }))
     case (.complement, .number(let share)?):
       return change(shown, sets([(setting.path, NumberFormat.trimmed(1 - share, 9))]))
+    case (.replicas(let counts), .integer(let total)?):
+      return change(shown, sets([(setting.path, counts.value(for: total))]))
     case (.members, .integer(let count)?):
       let more = count - settings.storage.n
       let removals = Array(repeating: "remove replica", count: max(0, -more))

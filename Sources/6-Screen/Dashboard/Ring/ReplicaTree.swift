@@ -85,10 +85,10 @@ struct ReplicaTree {
   private func drawName(
     _ member: GroupMember, note: Phrase? = nil, _ canvas: inout Canvas, x: Int, y: Int
   ) {
-    let host = scene.simulation.host(member.host)
+    let host = scene.shown(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }
     // A gray replica's own idea of its role, such as a copy that is about to load, leads nowhere.
-    let isGray = host.gray && host.state == .up && !scene.hidesCause
+    let isGray = scene.facts(of: host).fault == .gray
     let mark = isGray && !member.leads ? Words.truth(host, canvas.glyphs) : member.mark
     let name = scene.label(host, width: 8) + Phrase(" ", mark.style)
     // The role gives way to the lag, or the replica that is furthest behind would show none.

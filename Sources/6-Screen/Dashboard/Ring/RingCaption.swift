@@ -74,9 +74,8 @@ struct RingCaption {
     } else if Self.showsSides(scene), glyphs == nil {
       self = Self.sides(scene)
     } else if Self.showsSides(scene), let glyphs, let side = AffectedKeys(scene, marks, glyphs) {
-      self.init(side.outcomes)
-      (marking, shares) = (.access(side.access), side.shares)
-      traits = side.traits(hasHeadline: hasHeadline)
+      self.init(side.lines)
+      (marking, shares, traits) = (.shortages(side.isShort), side.shares, side.traits)
     } else if let rebalance, rebalance.endedAt == nil || marks.down.isEmpty {
       self = Self.rebalance(rebalance, scene, marks)
     } else if let move = marks.shardMove {
@@ -228,11 +227,11 @@ struct RingCaption {
     // A key counts as soon as it lacks the larger of its two quorums.
     let quorum =
       storage.engine == .raft ? scene.rules.votesNeeded : isStrict ? max(storage.r, storage.w) : 1
-    // A gray node takes quorums away too, but a lesson may ask the learner to find it.
+    // A gray node takes quorums away too.
     let gray = scene.nodes.filter { $0.gray && $0.state == .up }.map(\.id)
     let unusable = marks.model.share(
       withFewerThan: quorum, besides: marks.down.union(NodeSet(gray)))
-    if quorum > 1, unusable > all, gray.isEmpty || !scene.hidesCause {
+    if quorum > 1, unusable > all {
       let larger =
         !isStrict || storage.r == storage.w ? nil : storage.w > storage.r ? "write" : "read"
       // In Raft, a gray node still votes and confirms reads.

@@ -7,8 +7,8 @@ import Plots
 /// has that node's color, unless the ring marks the keys that a fault affects. The labels of one key's
 /// replicas are lit, and an arrow inside the circle is the clockwise search for them.
 /// In the zoom, the inside also has a band along the keys that
-/// have lost a replica or, during a partition, a band for each location, which shows the keys that the
-/// location's clients can use. A ring whose arcs are too short for their colors is gray, with ticks where
+/// have lost a replica or, during a partition, a band for each location, which shows the keys of
+/// which it reaches enough replicas. A ring whose arcs are too short for their colors is gray, with ticks where
 /// the marked arcs are.
 struct RingFigure {
   private let scene: Scene
@@ -54,7 +54,7 @@ struct RingFigure {
 
   /// The inner bands of the zoom.
   static func bands(_ scene: Scene, _ marks: RingMarks) -> [RingCircle.Band] {
-    if RingCaption.showsSides(scene) { return scene.keyAccess.map { .access($0) } }
+    if RingCaption.showsSides(scene) { return scene.shortages.map { .shortages($0) } }
     return marks.down.isEmpty ? [] : [marks.lostReplicas]
   }
 
@@ -71,12 +71,9 @@ struct RingFigure {
     return wordings
   }
 
-  static func bandColors(_ scene: Scene) -> Phrase {
-    let kinds: [(KeyAccess, String)] = [
-      (.fresh, "fresh"), (.stale, "can be stale"), (.unavailable, "fail"),
-    ]
-    return kinds.filter { kind in scene.keyAccess.contains { $0.contains(kind.0) } }
-      .reduce(Phrase()) { $0 + " " + Phrase("■", $1.0.style) + .soft(" " + $1.1) }
+  static func bandColors(_ glyphs: Glyphs) -> Phrase {
+    .soft(" \(glyphs.isASCII ? "-" : KeyMark.lostReplica.swatch(glyphs)) enough  ")
+      + KeyMark.tooFewReplicas.legend(glyphs) + .soft("too few")
   }
 
   var isGray: Bool { circle.isGray }

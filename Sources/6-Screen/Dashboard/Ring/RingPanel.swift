@@ -14,15 +14,6 @@ enum RingPanel: Panel {
   static func dials(_ simulation: Simulation) -> [Dial] { RingDials.all(simulation) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    guard !scene.showsLeaderPicture else {
-      let picture = LeaderPicture(scene, canvas.glyphs)
-      let title =
-        scene.lesson?.picturedReplay.map { "Replayed with " + $0.name }
-        ?? "Replication" + picture.subtitle
-      let caption = picture.caption(width: canvas.width - title.columns - 10)
-      drawTitle(title, note: caption, scene, &canvas)
-      return picture.draw(&canvas)
-    }
     let marks = RingMarks(scene)
     let size = canvas.bounds.size
     let previewed = scene.ringPreview == nil ? nil : scene.previewedSettings.ring.scheme

@@ -66,9 +66,9 @@ struct RingZoom {
           histogram.draw(&part)
         case .streaming: drawStreaming(&part)
         case .bands:
-          part.section("Keys as clients see them")
+          part.section("Replicas in reach")
           part.phrase(2, 1, .longest(RingFigure.bandNames(scene), within: part.width - 2))
-          part.phrase(1, 2, RingFigure.bandColors(scene))
+          part.phrase(1, 2, RingFigure.bandColors(part.glyphs))
         case .key where marks.model.current.form == .ring: KeyWalk.drawSection(scene, marks, &part)
         case .key:
           part.section("◆ " + scene.state.followedKey)

@@ -14,7 +14,7 @@ extension AppState {
       state.selectedHost = nil
     }
     state.closeMessagesOfUnknownHost(in: simulation)
-    if !exists(observer) { state.observer = nil }
+    state.observers.removeAll { !exists($0) }
     state.location = nearest(location, simulation.locationNames.count)
     state.stack.removeAll { entry in
       switch entry.dialog?.kind.detail {

@@ -13,8 +13,8 @@ public struct AppState: Equatable, Sendable {
 
   /// The host that the user last selected, in any panel. Read it through `target(in:)`.
   public var selectedHost: NodeID? { didSet { marksKey = false } }
-  /// The node whose membership table is shown; nil means the first running node.
-  public var observer: NodeID?
+  /// The nodes whose views of the membership the user chose, the latest last. Each data center has one at most.
+  public var observers: [NodeID] = []
   /// The database key whose replicas the dashboard shows.
   public var followedKey = "user:1" { didSet { marksKey = true } }
   /// Whether the ring marks the followed key or the selected node: whichever was chosen last.

@@ -81,7 +81,7 @@ extension PanelID {
     case .cache where OtherServerPanel.tier(simulation) != nil:
       OtherServerPanel.tier(simulation)!.name.capitalizedFirst
     case .cache where LeadershipView.isShown(simulation):
-      hasOneLeader ? "Who was " + settings.leaderWord : settings.leadersWord.capitalizedFirst
+      settings.leadersWord.capitalizedFirst
     case .reachability where settings.actsOnGossip: "Gossip matrix"
     default: rawValue.capitalizedFirst
     }

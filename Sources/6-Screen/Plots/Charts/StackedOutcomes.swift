@@ -18,9 +18,9 @@ public struct StackedOutcomes {
   private let stalled: [Double]
   private let height: Double
 
-  /// A request without an answer is hatched in the color of a warning. That also works without color.
+  /// A request without an answer is hatched, more quietly than one that failed. That also works without color.
   public static let hatch: (scalar: Unicode.Scalar, style: Style) = (
-    "╱", Style(.failed, on: .track)
+    "╱", Style(.failedArea, on: .track, shade: shade)
   )
 
   /// - Parameter columns: The heights of finished requests, as fractions of the chart's height.

@@ -12,8 +12,8 @@ public struct RingCircle {
 
   /// What a band inside the ring shows, or the ring itself in place of its owners.
   public enum Band: Equatable {
-    /// What one location's clients get from each key.
-    case access([KeyAccess])
+    /// For each key, whether one location reaches too few of its replicas.
+    case shortages([Bool])
     /// For each arc, whether a replica of its keys is down.
     case lostReplicas([Bool])
   }
@@ -159,18 +159,22 @@ public struct RingCircle {
 
   /// Returns a function that gives a band's ink at an angle.
   private func inks(of band: Band) -> (Double) -> PolarGrid.Ink? {
-    guard case .access(let access) = band else {
+    guard case .shortages(let isShort) = band else {
       let marks = keyMarks(of: band)
       return { marks($0).map { _ in PolarGrid.Ink(style: Style(.failed), ascii: "-") } }
     }
-    // A terminal without color draws a fill pattern in place of `█`.
-    return { self.access(access, at: $0).map { PolarGrid.Ink(style: $0.style, ascii: "█") } }
+    return { turns in
+      self.value(isShort, at: turns).map {
+        PolarGrid.Ink(style: $0 ? KeyMark.tooFewReplicas.style : .soft, ascii: $0 ? "x" : "-")
+      }
+    }
   }
 
   /// Returns a function that says how the keys at an angle are affected.
   private func keyMarks(of band: Band) -> (Double) -> KeyMark? {
     switch band {
-    case .access(let access): return { self.access(access, at: $0).flatMap(KeyMark.init) }
+    case .shortages(let isShort):
+      return { self.value(isShort, at: $0) == true ? .tooFewReplicas : nil }
     case .lostReplicas(let isLost):
       guard isDense else { return { isLost[model.index(at: $0)] ? .lostReplica : nil } }
       let ticks = RingTicks(
@@ -179,7 +183,7 @@ public struct RingCircle {
     }
   }
 
-  private func access(_ access: [KeyAccess], at turns: Double) -> KeyAccess? {
+  private func value(_ byKey: [Bool], at turns: Double) -> Bool? {
     let ranges = model.current.ranges
     // On a dense ring, one key stands for a few dots. A vote among them would hide the minority.
     let first = model.current.index(
@@ -187,7 +191,7 @@ public struct RingCircle {
     let keys = (first..<first + (isDense ? ranges.count : 1)).lazy.compactMap {
       ranges[$0 % ranges.count].key
     }
-    return keys.first.flatMap { $0 < access.count ? access[$0] : nil }
+    return keys.first.flatMap { $0 < byKey.count ? byKey[$0] : nil }
   }
 
   /// Finds room outside the circle for a label that touches an arc, and keeps a column away from
@@ -229,16 +233,5 @@ public struct RingCircle {
     return cells.flatMap { cell in
       offsets.map { Rect(x: cell.x + $0.0, y: cell.y + $0.1, width: width, height: 1) }
     }.sorted { (distance($0), $0.y, $0.x) < (distance($1), $1.y, $1.x) }
-  }
-}
-
-extension KeyAccess {
-  /// The color of these keys in a band.
-  public var style: Style {
-    switch self {
-    case .fresh: Style(.freshArea, shade: 15)
-    case .stale: Style(.staleArea, shade: 15)
-    case .unavailable: Style(.failedArea, shade: 15)
-    }
   }
 }

@@ -12,16 +12,16 @@ extension RingModel {
   ///
   /// - Parameters:
   ///   - onlyLeaders: Whether to count only the leader of each shard.
-  ///   - access: That of each key, by its number.
+  ///   - isMarked: For each key, by its number.
   public func counts(
-    on nodes: NodeSet, onlyLeaders: Bool, ofKeysThatAre kind: KeyAccess, in access: [KeyAccess]
+    on nodes: NodeSet, onlyLeaders: Bool, ofKeys isMarked: [Bool]
   ) -> ClosedRange<Int>? {
     var (marked, others) = (Set<Int>(), Set<Int>())
     for (index, range) in current.ranges.enumerated() {
-      guard let key = range.key, key < access.count else { continue }
+      guard let key = range.key, key < isMarked.count else { continue }
       let replicas = onlyLeaders ? arcs[index].owner.map { [$0] } ?? [] : range.replicas
       let count = replicas.count(where: nodes.contains)
-      if access[key] == kind { marked.insert(count) } else { others.insert(count) }
+      if isMarked[key] { marked.insert(count) } else { others.insert(count) }
     }
     guard let span = Self.span(marked), !span.contains(0), !others.contains(where: span.contains)
     else { return nil }
@@ -34,5 +34,10 @@ extension RingModel {
 }
 
 extension [KeyAccess] {
-  public func count(of kind: KeyAccess) -> Int { count { $0 == kind } }
+  /// For each key, whether too few of its replicas can be reached.
+  public var shortages: [Bool] { map { $0 == .unavailable } }
+}
+
+extension [Bool] {
+  public var trueCount: Int { count { $0 } }
 }

@@ -229,6 +229,10 @@ extension PlainSession {
           try printLines(OrdersPanel(timeline.simulation).sentences)
         }
       }
+      if runner.step?.design?.question != nil, let neighbors = DesignNeighbors(runner) {
+        let outcomes = try Work.untilStopped { try neighbors.outcomes($0) }
+        try printLines(outcomes.map { "With \($0.name): \($0.verdict ?? "The goals are met.")" })
+      }
       try printMessage()
       try send(.lesson(.next), meaning: .lessonContinue)
       if let step = activeLesson?.runner.step, step.cluster != nil || step.design != nil {

@@ -150,7 +150,7 @@ package final class PlainSession: Session {
 extension PlainSession {
   private func statusLines() -> [String] {
     // Nothing measures in the background here.
-    if activeLesson == nil, !Diagnosis(timeline.simulation).harms.isEmpty {
+    if activeLesson == nil, Diagnosis(timeline.simulation).experience.isHarmed {
       while StopSignal.pending == nil,
         timeline.advanceCounterfactuals() || timeline.advanceWhatIfs(isWatched: true)
       {}

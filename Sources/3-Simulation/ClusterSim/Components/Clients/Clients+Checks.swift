@@ -51,12 +51,15 @@ extension Clients {
 
   /// Records that a read which has just ended missed `versions` acknowledged writes, the first of
   /// them from the time `since`.
-  func observeStaleness(
+  mutating func observeStaleness(
     _ read: Operation, source: Metrics.StaleSource, since: Int64, versions: Int,
     _ world: inout World
   ) {
     let age = read.invoked - since
     world.traces.stale(read.trace, by: age, versions: versions)
+    if read.query != 0 {
+      queries.inFlight[read.query].staleness = max(age, queries.inFlight[read.query].staleness ?? 0)
+    }
     world.metrics.wasStale(read, source: source, by: age, versions: versions, at: world.now)
   }
 

@@ -242,8 +242,11 @@ extension Clients {
       operation, fromCache: operation.kind == .read && message.isCacheHit, at: world.now.nanoseconds
     )
     if operation.succeedsLate(at: world.now.nanoseconds) { world.report(.late, of: operation) }
-    if operation.query != 0 {
-      endSubquery(operation, ok: true, hops: Int(message.messageCount) + 1, &world)
+    defer {
+      // By then, the query knows whether this read was stale.
+      if operation.query != 0 {
+        endSubquery(operation, ok: true, hops: Int(message.messageCount) + 1, &world)
+      }
     }
     if operation.isGreedy { queries.greedy.count(ok: true, phase: operation.phase) }
     if world.settings.workload.families { countFamily(operation, ok: true, &world) }
@@ -313,7 +316,7 @@ extension Clients {
   /// Counts a read as stale if it missed a write that was waiting in the message queue. Returns
   /// true if the read was stale.
   @inline(never)
-  private func noteMissedQueuedWrites(
+  private mutating func noteMissedQueuedWrites(
     _ read: Operation, _ found: Versioned, _ world: inout World
   ) -> Bool {
     guard let (since, count) = world.queuedWrites.missed(by: read, found: found) else {
@@ -356,6 +359,7 @@ extension Clients {
         replicas: groups.servers.replicaNodes(of: operation.key, world))
     }
     let outcome = world.ledger.acknowledge(write, operation, at: world.now.nanoseconds)
+    if world.hasGroups { groups.noteAcknowledgment(ofKey: operation.key, by: NodeID(version.node), &world) }
     if world.hasGroups, groups.engine!.reportsLogs {
       groups.engine!.acknowledged(operation, write, &groups.servers, &world)
     } else {

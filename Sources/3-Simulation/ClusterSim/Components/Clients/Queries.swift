@@ -6,6 +6,9 @@ struct Query {
   var parts: ContiguousArray<UInt64> = []
   var waiting = 0
   var failed = 0
+  var isStalled = false
+  /// For how long the stalest value that it has read had been out of date, in nanoseconds.
+  var staleness: Int64?
   /// The number of network messages that the query has needed so far.
   var hops = 0
   /// The number of replica groups that the query reads from, or 0 with the leaderless engine.
@@ -26,8 +29,6 @@ struct Queries {
   var metrics = QueryMetrics()
   /// The finished queries of all locations, each as one read. Nil until the first has finished.
   var outcomes: OutcomeRecord?
-  /// One bit for each of the queries that finished last, which is set if it failed.
-  var latestFailures: UInt16 = 0
   var families = [FamilyMetrics](repeating: FamilyMetrics(), count: KeyFamily.allCases.count)
 
   var greedy = FamilyMetrics()
@@ -119,6 +120,7 @@ extension Clients {
     let coordinator = world.clients[location].chooseCoordinator()
     let handle = queries.inFlight.insert(query)
     queries.metrics.begun += 1
+    world.metrics.recordQuery { $0.began(location, at: query.invoked) }
     for key in keys {
       beginSubquery(of: handle, key: key, location: location, coordinator, &groups, &world)
     }
@@ -189,6 +191,15 @@ extension Clients {
     if world.settings.client.retries > 0 { scheduleAttemptTimeout(handle, &world) }
   }
 
+  /// Records that one read of a multi-key query has stalled. The query stalls with its first read.
+  mutating func stallSubquery(_ read: Operation, _ world: inout World) {
+    guard !queries.inFlight[read.query].isStalled else { return }
+    queries.inFlight[read.query].isStalled = true
+    world.metrics.recordQuery {
+      $0.countStall(1, Int(read.location), isRead: true, invoked: read.invoked)
+    }
+  }
+
   /// Records that one read of a multi-key query has ended. The query ends with its last read.
   @inline(never)
   mutating func endSubquery(_ operation: Operation, ok: Bool, hops: Int, _ world: inout World) {
@@ -204,9 +215,19 @@ extension Clients {
     queries.metrics.parts += 1
     guard queries.inFlight[handle].waiting == 0 else { return }
     let query = queries.inFlight.remove(handle)
-    queries.latestFailures = queries.latestFailures << 1 | (query.failed > 0 ? 1 : 0)
     let now = world.now.nanoseconds
     let isLate = now - query.invoked > Outcomes.stallAfter.nanoseconds
+    world.metrics.recordQuery { record in
+      let (location, invoked) = (Int(operation.location), query.invoked)
+      if query.isStalled { record.countStall(-1, location, isRead: true, invoked: invoked) }
+      guard query.failed == 0 else {
+        return record.failed(location, isRead: true, invoked: invoked, isLate: isLate, at: now)
+      }
+      record.succeeded(location, isRead: true, latency: now - invoked, isLate: isLate, at: now)
+      guard let age = query.staleness else { return }
+      record.markStale(
+        location, invoked: invoked, isBeyondGrace: age > Outcomes.grace.nanoseconds, isLate: isLate)
+    }
     if queries.outcomes == nil { queries.outcomes = OutcomeRecord(locations: 1) }
     if query.failed > 0 {
       queries.outcomes!.failed(0, isRead: true, invoked: query.invoked, isLate: isLate, at: now)

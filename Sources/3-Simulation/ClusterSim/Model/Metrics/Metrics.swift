@@ -33,8 +33,13 @@ public struct Metrics: Sendable {
   /// The operations that were already in flight at the last change to the settings, the hash ring
   /// or the faults.
   private(set) var startedEarlier = StartedEarlier()
-  /// Recent client outcomes, in fixed time slices.
+  /// Recent client outcomes, in fixed time slices. As in a history, each read of a multi-key query counts.
   public private(set) var outcomes: OutcomeRecord
+  /// The outcomes of what the clients sent, in which a multi-key query is one read. The screen shows
+  /// these. Only `outcomes` has the causes.
+  public var requests: OutcomeRecord { withWholeQueries ?? outcomes }
+  /// Nil until the first query begins.
+  private var withWholeQueries: OutcomeRecord?
   public internal(set) var caches = CacheRecord()
   var partitionWrites = PartitionWrites()
   /// The number of samples taken so far.
@@ -82,6 +87,7 @@ public struct Metrics: Sendable {
     windows.append(Window())
     recent.append(RecentSeries())
     outcomes.addLocation()
+    withWholeQueries?.addLocation()
     disruptions?.addLocation()
     current.addLocation()
     for index in closed.indices { closed[index].addLocation() }
@@ -177,10 +183,23 @@ public struct Metrics: Sendable {
     return index >= 0 ? index : nil
   }
 
+  /// Counts an operation in `outcomes`, and in `requests` unless it is a part of a query.
+  @inline(__always)
+  private mutating func record(_ operation: Operation, _ change: (inout OutcomeRecord) -> Void) {
+    change(&outcomes)
+    if withWholeQueries != nil, operation.query == 0 { change(&withWholeQueries!) }
+  }
+
+  /// Counts a multi-key query in `requests`. Call this for its beginning before any of its reads begins.
+  mutating func recordQuery(_ change: (inout OutcomeRecord) -> Void) {
+    if withWholeQueries == nil { withWholeQueries = outcomes }
+    change(&withWholeQueries!)
+  }
+
   mutating func began(_ operation: Operation, servable: Bool) {
     disruptions?.began(operation)
     partitionWrites.count(operation) { $0.sent += 1 }
-    outcomes.began(Int(operation.location), at: operation.invoked)
+    record(operation) { $0.began(Int(operation.location), at: operation.invoked) }
     count(operation) { metrics in
       metrics.begun += 1
       if servable { metrics.servable += 1 }
@@ -210,8 +229,10 @@ public struct Metrics: Sendable {
     }
     let location = Int(operation.location)
     windows[location].succeeded(operation.kind, latency)
-    outcomes.succeeded(
-      location, isRead: operation.kind == .read, latency: latency, isLate: isLate, at: now)
+    record(operation) {
+      $0.succeeded(
+        location, isRead: operation.kind == .read, latency: latency, isLate: isLate, at: now)
+    }
   }
 
   /// Records a successful database request's latency, and how long it waited for more replicas
@@ -248,8 +269,11 @@ public struct Metrics: Sendable {
     if !isRead { windows[Int(operation.location)].failedWrites += 1 }
     windows[Int(operation.location)].ended += 1
     disruptions?.attemptFailed(operation)
-    outcomes.failed(
-      Int(operation.location), isRead: isRead, invoked: operation.invoked, isLate: isLate, at: now)
+    record(operation) {
+      $0.failed(
+        Int(operation.location), isRead: isRead, invoked: operation.invoked, isLate: isLate, at: now
+      )
+    }
   }
 
   /// Counts an operation as stalled if `change` is 1, and no longer if it is -1.
@@ -260,7 +284,9 @@ public struct Metrics: Sendable {
       metrics.stalled += change
       if !isRead { metrics.stalledWrites += change }
     }
-    outcomes.countStall(change, Int(operation.location), isRead: isRead, invoked: operation.invoked)
+    record(operation) {
+      $0.countStall(change, Int(operation.location), isRead: isRead, invoked: operation.invoked)
+    }
     partitionWrites.count(operation) { $0.noAnswer += change }
     guard let cause = operation.stallCause else { return }
     outcomes.count(cause, change, location: operation.location, invoked: operation.invoked)
@@ -282,7 +308,7 @@ public struct Metrics: Sendable {
 
   mutating func retried(_ operation: Operation, at now: Int64) {
     count(operation) { $0.retries += 1 }
-    outcomes.retried(Int(operation.location), at: now)
+    record(operation) { $0.retried(Int(operation.location), at: now) }
   }
 
   /// Counts a retry that was denied because the retry budget was exhausted.
@@ -297,9 +323,11 @@ public struct Metrics: Sendable {
   ) {
     let isBeyondGrace = time > Outcomes.grace.nanoseconds
     let isLate = operation.succeedsLate(at: now.nanoseconds)
-    outcomes.markStale(
-      Int(operation.location), invoked: operation.invoked, isBeyondGrace: isBeyondGrace,
-      isLate: isLate)
+    record(operation) {
+      $0.markStale(
+        Int(operation.location), invoked: operation.invoked, isBeyondGrace: isBeyondGrace,
+        isLate: isLate)
+    }
     count(operation) { metrics in
       if isLate { metrics.lateStale += 1 }
       if isBeyondGrace { metrics.staleBeyondGrace += 1 }
@@ -336,13 +364,19 @@ public struct Metrics: Sendable {
   }
 
   /// Begins the time slice of `now`, even if no request has begun or ended in it.
-  mutating func advance(to now: Instant) { outcomes.advance(to: now.nanoseconds) }
+  mutating func advance(to now: Instant) {
+    outcomes.advance(to: now.nanoseconds)
+    withWholeQueries?.advance(to: now.nanoseconds)
+  }
 
   /// Ends a sampling interval, appending the counts since the previous sample to the time series.
   mutating func sample(at now: Instant) {
     samples += 1
-    outcomes.advance(to: now.nanoseconds)
-    if samples.isMultiple(of: 2) { outcomes.settle() }
+    advance(to: now)
+    if samples.isMultiple(of: 2) {
+      outcomes.settle()
+      withWholeQueries?.settle()
+    }
     var all = Window()
     for index in windows.indices {
       Self.append(windows[index], to: &recent[index])

@@ -94,7 +94,7 @@ struct Tally {
   /// Returns the sum until `end`, without the last second, in which some requests have neither
   /// finished nor stalled. Call this once a second.
   mutating func sum(until end: Instant?, in run: Simulation) -> Sum {
-    let record = run.metrics.outcomes
+    let record = run.metrics.requests
     let known = min(end ?? run.now, run.now - Outcomes.stallAfter)
     let first = closed.slices.upperBound
     let open = first..<max(first, OutcomeRecord.slices(from: .zero, to: known).upperBound)

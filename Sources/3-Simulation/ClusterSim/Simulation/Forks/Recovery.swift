@@ -84,7 +84,7 @@ public struct ChartBackfill {
       return !isDone
     }
     guard fork!.run(until: .zero + Self.span) else { return true }
-    (outcomes, caches) = (fork!.simulation.metrics.outcomes, fork!.simulation.metrics.caches)
+    (outcomes, caches) = (fork!.simulation.metrics.requests, fork!.simulation.metrics.caches)
     fork = nil
     isDone = true
     return true

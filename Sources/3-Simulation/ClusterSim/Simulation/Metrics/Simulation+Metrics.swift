@@ -5,10 +5,10 @@ extension Simulation {
   private static let lossesAndRepairs: [MetricDefinition<Simulation>] = [
     .count(
       "lost_writes", key: "lost_acknowledged_writes", metric: "lost_acknowledged_writes",
-      "acknowledged writes that were destroyed or overwritten, or are stranded on a deposed primary",
+      "acknowledged writes that were destroyed, replaced by another write, or are stranded on a deposed primary",
       \.lostWrites.count),
     .count(
-      "lost_writes.destroyed", "the lost writes that were not overwritten", \.lostWrites.destroyed),
+      "lost_writes.destroyed", "lost writes that no other write replaced", \.lostWrites.destroyed),
     .count(
       "lost_items", "acknowledged items of appends that no copy of their key holds", \.items.lost),
     .count(
@@ -93,7 +93,7 @@ extension Simulation {
     .count(
       "lost_writes.split_brain", "lost writes that a deposed primary had acknowledged"
     ) { $0.lostWrites.count(.splitBrain) },
-    .count("lost_writes.conflict", "writes overwritten by a write that did not know them") {
+    .count("lost_writes.conflict", "writes replaced by a write that did not know them") {
       $0.lostWrites.count(.conflict)
     },
     .count(

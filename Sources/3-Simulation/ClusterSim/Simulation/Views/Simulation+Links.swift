@@ -35,7 +35,18 @@ extension Simulation {
       latency: latency(from, to), added: added)
   }
 
-  private func nodes(in location: Int) -> [NodeID] {
+  /// The hosts with which one can't exchange messages, because a partition blocks either direction.
+  public func unreachable(from host: NodeID) -> NodeSet {
+    var hosts = NodeSet()
+    for rule in world.network.rules where rule.effect == .blocked {
+      if rule.from.contains(host) { hosts.formUnion(rule.to) }
+      if rule.to.contains(host) { hosts.formUnion(rule.from) }
+    }
+    return hosts.subtracting([host])
+  }
+
+  /// A location's nodes, without those that have left.
+  public func nodes(in location: Int) -> [NodeID] {
     world.storageNodes.filter {
       Int(world.hosts[$0.index].location) == location && world.hosts[$0.index].state != .left
     }

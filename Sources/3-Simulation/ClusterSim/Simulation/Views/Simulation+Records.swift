@@ -64,7 +64,7 @@ extension Simulation {
   public func outcomes(of pastAction: Int) -> Outcomes {
     let end =
       pastAction + 1 < injected.pastActions.count
-      ? injected.pastActions[pastAction + 1].before : world.metrics.outcomes.total
+      ? injected.pastActions[pastAction + 1].before : world.metrics.requests.total
     return end - injected.pastActions[pastAction].before
   }
 

@@ -155,12 +155,6 @@ extension Simulation {
     return record
   }
 
-  /// How many of the few multi-key queries that finished last have failed.
-  public var latestQueries: (failed: Int, total: Int) {
-    let (bits, metrics) = (clients.queries.latestFailures, queryMetrics)
-    return (bits.nonzeroBitCount, min(bits.bitWidth, metrics.ok + metrics.failed))
-  }
-
   /// Returns the metrics of one family of keys, such as users or orders. Returns nil if the
   /// workload has no families.
   public func familyMetrics(of family: KeyFamily) -> FamilyMetrics? {

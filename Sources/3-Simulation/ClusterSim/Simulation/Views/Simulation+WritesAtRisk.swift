@@ -68,7 +68,7 @@ extension Simulation.State {
     }
   }
 
-  fileprivate func writesAtRisk(inGroup group: GroupID) -> [LoggedWrite] {
+  func writesAtRisk(inGroup group: GroupID) -> [LoggedWrite] {
     guard let engine = groups.primaryReplica, world.settings.replication.failsOverByItself,
       !world.network.rules.isEmpty
     else { return [] }

@@ -2,6 +2,13 @@ import CellUI
 
 /// Lines of several colors, which get the glyph of a junction where they meet.
 struct JoinedLines {
+  /// The directions in which lines leave a cell, as bits.
+  enum Side {
+    static let (up, down, left, right): (UInt8, UInt8, UInt8, UInt8) = (1, 2, 4, 8)
+    /// The glyph for each combination.
+    static let glyphs = Array(" │││─╯╮┤─╰╭├─┴┬┼".unicodeScalars)
+  }
+
   private var cells: [Point: (sides: UInt8, style: Style)] = [:]
   private var ends: [Point: (glyph: Unicode.Scalar, style: Style)] = [:]
 
@@ -22,8 +29,8 @@ struct JoinedLines {
   private mutating func join(_ point: Point, toward other: Point, _ style: Style) {
     let side =
       other.y == point.y
-      ? (other.x < point.x ? FrameLines.left : FrameLines.right)
-      : (other.y < point.y ? FrameLines.up : FrameLines.down)
+      ? (other.x < point.x ? Side.left : Side.right)
+      : (other.y < point.y ? Side.up : Side.down)
     cells[point] = ((cells[point]?.sides ?? 0) | side, style)
   }
 
@@ -33,7 +40,7 @@ struct JoinedLines {
 
   func draw(_ canvas: inout Canvas) {
     for (point, cell) in cells {
-      canvas.put(point.x, point.y, FrameLines.glyphs[Int(cell.sides)], cell.style)
+      canvas.put(point.x, point.y, Side.glyphs[Int(cell.sides)], cell.style)
     }
     for (point, end) in ends { canvas.put(point.x, point.y, end.glyph, end.style) }
   }

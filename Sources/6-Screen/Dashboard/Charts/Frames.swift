@@ -2,20 +2,18 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The geography that all large pictures share: a frame for each data center, side by side and always in
+/// The geography that all pictures share: a frame for each data center, side by side and always in
 /// the same order, and between each two a link or a partition.
 ///
 /// A panel takes a band, which is some rows across all frames.
 struct Frames: Equatable {
   let boxes: [Rect]
 
-  private static let leastWidth = 32
-
   /// Returns nil if the frames would be too narrow.
-  init?(count: Int, in area: Rect) {
+  init?(count: Int, in area: Rect, leastWidth: Int = 32) {
     let gap = count == 2 || area.width >= count * 42 ? 5 : 3
     let width = (area.width - gap * (count - 1)) / max(1, count)
-    guard width >= Self.leastWidth else { return nil }
+    guard width >= leastWidth else { return nil }
     boxes = (0..<count).map {
       Rect(x: area.x + $0 * (width + gap), y: area.y, width: width, height: area.height)
     }
@@ -72,15 +70,15 @@ struct Frames: Equatable {
   func draw(_ scene: Scene, linkY: Int, _ canvas: inout Canvas) {
     for (location, box) in boxes.enumerated() {
       Self.drawBorder(of: location, box, scene.simulation, scene, &canvas)
-      guard location + 1 < boxes.count else { continue }
-      let isCut = scene.cuts.isCut(location, location + 1)
-      if isCut {
-        canvas.vline(line(after: location), box.y, box.height, Style(.failed))
-        canvas.put(line(after: location), linkY, "✂", Style(.failed, .bold))
-      }
-      let gap = Rect(
-        x: box.maxX, y: linkY, width: boxes[location + 1].x - box.maxX, height: isCut ? 1 : 2)
-      canvas.inside(gap) { NodesPanel.drawLink(scene, from: location, &$0) }
+    }
+    drawLinks(scene, from: boxes[0].y, linkY: linkY, &canvas)
+  }
+
+  /// - Parameter top: The row in which a partition's line begins.
+  func drawLinks(_ scene: Scene, from top: Int, linkY: Int, _ canvas: inout Canvas) {
+    for (location, (box, next)) in zip(boxes, boxes.dropFirst()).enumerated() {
+      let gap = Rect(x: box.maxX, y: top, width: next.x - box.maxX, height: box.maxY - top)
+      LinkLine.draw(after: location, in: gap, y: linkY, scene, &canvas)
     }
   }
 

@@ -42,12 +42,8 @@ enum SmallScreen {
       return draw(scene, &canvas, canvas.height - 1)
     }
     let y = 1 + chartRows
-    var note = scene.detection.notes(scene.settings).last ?? ""
-    if scene.settings.actsOnGossip, let observer = scene.observer {
-      note =
-        NodesPanel.deadObserver(scene, within: canvas.width - 15)
-        ?? .soft("seen by ") + scene.label(scene.nodes[observer])
-    }
+    let note =
+      NodesPanel.observerNote(scene.viewpoint) ?? scene.detection.notes(scene.settings).last ?? ""
     canvas.inside(Rect(x: 0, y: y, width: canvas.width, height: nodeRows + 1)) { part in
       part.hline(0, 0, part.width)
       part.title(3, PanelID.nodes.title(in: scene.simulation), note)
@@ -56,9 +52,10 @@ enum SmallScreen {
       for (position, index) in shown.enumerated() {
         let x = 1 + 30 * (position / nodeRows)
         let row = 1 + position % nodeRows
-        part.phrase(x, row, scene.label(scene.nodes[index]), end: x + name)
+        let node = scene.nodes[index]
+        part.phrase(x, row, scene.label(node) + NodeMark.scissors(node, scene), end: x + name)
         Heartbeats.draw(scene, &part, index, y: row, x: x + name, seconds: 8)
-        part.phrase(x + name + 9, row, NodeMark.phrase(scene, index))
+        part.phrase(x + name + 9, row, NodeMark.phrase(scene.viewpoint, index))
       }
     }
     canvas.inside(Rect(x: 0, y: canvas.height - 2, width: canvas.width, height: 2)) { part in
@@ -86,10 +83,9 @@ enum SmallScreen {
     let unanswered = Phrase.bold(
       NumberFormat.percent(share), share >= Diagnosis.failingThreshold ? .failed : .strong)
     let stale = NumberFormat.percent(outcomes.staleShare)
-    return [
-      ("available", .bold(available, diagnosis.isDisrupted ? .failed : .strong)),
-      ("stale", .bold(stale, diagnosis.isStale ? .stale : .strong)),
-    ] + (share > 0 ? [("no answer", unanswered)] : [])
+    return [("available", .bold(available, diagnosis.isDisrupted ? .failed : .strong))]
+      + (share > 0 ? [("no answer", unanswered)] : [])
+      + [("stale", .bold(stale, diagnosis.isStale ? .stale : .strong))]
   }
 
   /// Draws a row such as `n1● n2● n3✗`, with wider gaps on wider screens.
@@ -99,7 +95,12 @@ enum SmallScreen {
     for index in NodesPanel.order(scene) {
       let node = scene.nodes[index]
       guard x + node.name.columns + 1 < canvas.width else { break }
-      x = canvas.phrase(x, y, scene.label(node) + NodeMark.symbol(scene, index)) + gap
+      x =
+        canvas.phrase(
+          x, y,
+          scene.label(node) + NodeMark.symbol(scene.viewpoint, index)
+            + NodeMark.scissors(node, scene))
+        + gap
     }
   }
 
@@ -130,7 +131,8 @@ enum SmallScreen {
     guard canvas.height > 0 else { return }
     canvas.phrase(0, 0, numbers(scene).reduce("") { $0 + $1.value + .soft(" \($1.name) ") })
     for y in 1..<canvas.height where y - 1 < scene.nodes.count {
-      canvas.phrase(0, y, scene.label(scene.nodes[y - 1]) + " " + NodeMark.phrase(scene, y - 1))
+      canvas.phrase(
+        0, y, scene.label(scene.nodes[y - 1]) + " " + NodeMark.phrase(scene.viewpoint, y - 1))
     }
     canvas.placeCursor(0, 0)
   }

@@ -130,7 +130,7 @@ enum StatusLine {
   private static func extras(_ scene: Scene) -> [Phrase] {
     // Such a lesson is about a tier with traffic of its own, which the clients' rate leaves out.
     if SubjectHosts.isShown(scene.lesson, scene.simulation) { return [""] }
-    let unit = scene.countsSubqueries ? "subqueries" : "req"
+    let unit = scene.sendsOnlyQueries ? "queries" : "req"
     let rate = Phrase.soft(NumberFormat.rate(scene.diagnosis.rate, of: unit))
     let hasPrice = scene.state.focus == .path || scene.simulation.hasWebTier && scene.lesson == nil
     let load =

@@ -5,26 +5,23 @@ import CellUI
 struct FrameLines {
   private var masks: ContiguousArray<UInt8>
   private let area: Rect
+  private let closed: [Rect]
 
-  static let up: UInt8 = 1
-  static let down: UInt8 = 2
-  static let left: UInt8 = 4
-  static let right: UInt8 = 8
-  /// The glyph for each combination of those directions.
-  static let glyphs = Array(" │││─╯╮┤─╰╭├─┴┬┼".unicodeScalars)
+  private typealias Side = JoinedLines.Side
 
   init(_ layout: Layout) {
     area = layout.area
     masks = ContiguousArray(repeating: 0, count: area.width * area.height)
-    for frame in layout.visibleTiles.map(\.frame) {
+    closed = layout.visibleTiles.filter(\.isClosed).map(\.frame)
+    for frame in layout.visibleTiles.filter({ !$0.isClosed }).map(\.frame) {
       for x in frame.x..<frame.maxX {
-        join(x, frame.y, Self.right)
-        join(x + 1, frame.y, Self.left)
+        join(x, frame.y, Side.right)
+        join(x + 1, frame.y, Side.left)
       }
       guard frame.x > area.x else { continue }
       for y in frame.y..<frame.maxY {
-        join(frame.x, y, Self.down)
-        join(frame.x, y + 1, Self.up)
+        join(frame.x, y, Side.down)
+        join(frame.x, y + 1, Side.up)
       }
     }
   }
@@ -35,9 +32,10 @@ struct FrameLines {
   }
 
   func draw(_ canvas: inout Canvas) {
+    for frame in closed { canvas.inside(frame) { $0.frame(Style(.rule)) } }
     for y in 0..<area.height {
       for x in 0..<area.width where masks[y * area.width + x] != 0 {
-        let glyph = Self.glyphs[Int(masks[y * area.width + x])]
+        let glyph = Side.glyphs[Int(masks[y * area.width + x])]
         canvas.put(area.x + x, area.y + y, glyph, Style(.rule))
       }
     }
@@ -47,7 +45,7 @@ struct FrameLines {
   /// if all borders are intact.
   func firstGap(_ grid: CellGrid) -> Point? {
     for y in 0..<area.height {
-      for x in 0..<area.width where masks[y * area.width + x] == Self.up | Self.down {
+      for x in 0..<area.width where masks[y * area.width + x] == Side.up | Side.down {
         let point = Point(area.x + x, area.y + y)
         if grid[point.x, point.y].style.role != .rule { return point }
       }

@@ -9,7 +9,30 @@ struct Layout: Equatable {
     let panel: PanelID
     /// The panel's frame, including its top and left borders.
     let frame: Rect
+    let drawing: Drawing
+    /// Whether it is a closed frame, like those of the map beside it.
+    let isClosed: Bool
+
+    /// Where the panel draws, from the row of its title on.
+    var content: Rect { isClosed ? frame.inset(left: 1, right: 1, bottom: 1) : frame }
   }
+
+  /// What is drawn in a tile.
+  enum Drawing {
+    /// The panel's own picture.
+    case panel
+    /// Panel 1 without its chart, which the map has.
+    case clientFigures
+    /// The chart and the servers of what a lesson is about, such as a queue or a bank.
+    case subjectChart, subjectHosts
+    /// Panels 2 to 4 of a cluster with one leader.
+    case replication, failover, votes
+    /// Panel 5 with one line of who has led.
+    case leaders
+  }
+
+  /// What is drawn in the frames.
+  enum MapKind { case cluster, oneLeader, lesson }
 
   /// The facts about the cluster and the lesson that decide which panels to show.
   struct Content {
@@ -21,6 +44,10 @@ struct Layout: Equatable {
     /// Whether that panel shows hit ratios, which need only one row.
     var hasHitRatios = true
     var hasWebTier = false
+    /// Whether that panel shows who has been the leader.
+    var hasLeaderships = false
+    /// Whether one group has every key, so that there is no ring to draw beside the map.
+    var isOneShard = false
     /// Whether the lesson is about servers other than the storage nodes. If so, the screen shows
     /// those servers instead of the storage panels.
     var hasSubject = false
@@ -55,6 +82,7 @@ struct Layout: Equatable {
   let area: Rect
   /// The area of the map's frames, which hold the panels that have no tile. Empty if there is no map.
   private(set) var map = Rect.zero
+  private(set) var mapKind: MapKind?
   /// The area of the lesson panel. It is normally on the left. It is at the bottom on a narrow
   /// screen, or if the picture needs the full width.
   let lesson: Rect
@@ -70,6 +98,8 @@ struct Layout: Equatable {
         instrument: lesson?.instrument.map(PanelID.init),
         hasCachePanel: CachePanel.hasContent(simulation),
         hasHitRatios: CachePanel.showsHitRatios(simulation), hasWebTier: simulation.hasWebTier,
+        hasLeaderships: LeadershipView.isShown(simulation),
+        isOneShard: simulation.shardCounts.values.reduce(0, +) == 1,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
         hasSubjectChart: lesson?.trace.subject != nil,
         hasImprovements: state.showsImprovements,
@@ -98,7 +128,7 @@ struct Layout: Equatable {
     guard !content.hasImprovements else {
       let list = ImprovementList.rows(onScreenOfHeight: size.height)
       (area, lesson) = (rest.splitBottom(list).rest, .zero)
-      visibleTiles = Self.system(area).map(Tile.init)
+      visibleTiles = Self.system(area).map { tile($0, $1, content, isZoomed: false) }
       return
     }
     let hasRoom = rest.width >= 76 && rest.height >= 19
@@ -120,6 +150,8 @@ struct Layout: Equatable {
       tiles = Self.system(area)
     } else if focus != .path, let around = Self.aroundMap(area, content) {
       (map, tiles) = around
+      mapKind =
+        content.instrument == .cluster ? .lesson : content.nodeRows == nil ? .cluster : .oneLeader
     } else if focus == .path {
       tiles =
         area.height < 14 ? [(focus, area)] : Self.system(area, costRows: area.height >= 34 ? 6 : 3)
@@ -127,7 +159,23 @@ struct Layout: Equatable {
       tiles = withLesson ? Self.besideLesson(area, content) : Self.dashboard(area, content)
       tiles.removeAll { $0.frame.isEmpty }
     }
-    visibleTiles = tiles.map(Tile.init)
+    visibleTiles = tiles.map { tile($0, $1, content, isZoomed: isZoomed) }
+  }
+
+  private func tile(_ panel: PanelID, _ frame: Rect, _ content: Content, isZoomed: Bool) -> Tile {
+    let hasOneLeader = content.nodeRows != nil && !isZoomed
+    let drawing: Drawing =
+      switch panel {
+      case .clients where mapKind != nil: .clientFigures
+      case .clients where content.hasSubjectChart: .subjectChart
+      case .cache where content.hasSubject: .subjectHosts
+      case .ring where hasOneLeader: .replication
+      case .nodes where hasOneLeader: .failover
+      case .quorum where hasOneLeader: .votes
+      case .cache where content.isOneShard && mapKind != nil && content.hasLeaderships: .leaders
+      default: .panel
+      }
+    return Tile(panel: panel, frame: frame, drawing: drawing, isClosed: frame.maxX < map.x)
   }
 
   func tile(of panel: PanelID) -> Tile? { visibleTiles.first { $0.panel == panel } }
@@ -139,22 +187,32 @@ struct Layout: Equatable {
     // The cost panel grows once the quorum's picture has its long stems.
     let spare = area.height - ClusterMap.leastRows - (content.nodeRows == nil ? 2 : 0)
     let (upper, cost) = area.splitBottom(min(7, max(5, spare)))
+    // What takes the place of the cache is about the whole cluster.
+    let last: PanelID? =
+      content.hasHitRatios
+      ? nil : content.hasCachePanel ? .cache : content.hasWebTier ? .path : nil
     var (map, tiles): (Rect, Tiles)
     if content.nodeRows != nil {
       let (clients, rest) = upper.splitTop(3)
-      let (frames, below) = rest.splitBottom(min(10, 4 + max(0, rest.height - 27) / 8))
-      let (failover, last) = below.splitLeft(below.width / 2)
-      (map, tiles) = (frames, [(.clients, clients), (.nodes, failover), (.cache, last)])
+      let (upper, cache) = rest.splitBottom(content.hasCachePanel ? min(6, rest.height - 25) : 0)
+      let (frames, below) = upper.splitBottom(min(10, 5 + max(0, upper.height - 25) / 5))
+      let (failover, votes) = below.splitLeft(below.width / 2)
+      map = frames
+      tiles =
+        [(.clients, clients), (.nodes, failover), (.quorum, votes)]
+        + (cache.isEmpty ? [] : [(.cache, cache)])
+    } else if content.isOneShard {
+      // The frames have the one group's replicas, and panel 2 would only draw them again.
+      let (clients, rest) = upper.splitTop(3)
+      let rows = last == nil ? 0 : content.hasLeaderships ? 2 : min(8, rest.height - 25)
+      let (frames, below) = rest.splitBottom(rows)
+      (map, tiles) = (frames, [(.clients, clients)] + (last.map { [($0, below)] } ?? []))
     } else {
       // The ring gives up columns before a frame does.
       let widest = min(area.width / (count == 1 ? 2 : 3), upper.height * 2, 75)
       let width = max(34, min(widest, area.width - count * 35 + 2))
       let (left, right) = upper.splitLeft(width)
-      let (clients, ring) = left.splitTop(max(7, ClusterMap.clientRows(inFramesOf: upper.height)))
-      // What takes the place of the cache is about the whole cluster.
-      let last: PanelID? =
-        content.hasHitRatios
-        ? nil : content.hasCachePanel ? .cache : content.hasWebTier ? .path : nil
+      let (clients, ring) = left.splitTop(upper.height >= 36 ? 6 : 5)
       let (frames, below) = right.splitBottom(last == nil ? 0 : min(8, upper.height - 25))
       map = frames.inset(left: 1)
       tiles = [(.clients, clients), (.ring, ring)] + (last.map { [($0, below)] } ?? [])
@@ -220,9 +278,9 @@ struct Layout: Equatable {
   /// Places the picture across the screen, the failover and the votes below it, and then panel 5. That
   /// shrinks to its title before a box hides its third node.
   private static func oneLeader(_ area: Rect, nodeRows: Int, _ content: Content) -> Tiles {
-    let middleRows = min(7, max(3, area.height - 12))
+    let middleRows = min(8, max(4, area.height - 12))
     let spare = area.height - middleRows - LeaderPicture.frameRows - max(2, min(3, nodeRows))
-    let (upper, cache) = area.splitBottom(max(1, min(spare, content.hasHitRatios ? 4 : 2)))
+    let (upper, cache) = area.splitBottom(content.hasCachePanel ? max(1, min(spare, 4)) : 0)
     let (picture, middle) = upper.splitBottom(middleRows)
     let (failover, votes) = middle.splitLeft(middle.width / 2)
     return [(.ring, picture), (.nodes, failover), (.quorum, votes), (.cache, cache)]

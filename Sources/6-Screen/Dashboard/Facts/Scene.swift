@@ -29,33 +29,37 @@ public final class Scene {
   /// find them.
   var nodes: [HostView] { record.nodes }
   private(set) lazy var colors = NodeColors(nodes)
-  /// The dashboard shows cluster membership as one node sees it. This is that node's index in
-  /// `nodes`, or nil if there are no nodes.
-  private(set) lazy var observer: Int? = Scene.observer(state, nodes, simulation)
+  /// The index in `nodes` of the node as which a picture of the whole cluster sees its membership.
+  private(set) lazy var observer: Int? = observer(among: Array(nodes.indices))
   var detection: FailureDetection { FailureDetection(settings) }
   /// What Raft or the failover voters know about each host, by `NodeID.index`.
   private(set) lazy var contacts = simulation.contacts
-  /// How close the failure detector is to giving up on each host, by `NodeID.index`.
-  private lazy var silences = simulation.silences(seenBy: observer.map { nodes[$0].id })
+  private var silences: [NodeID?: [Silence?]] = [:]
   /// The latest threshold of any node, or nil if there is no failure detector.
   private(set) lazy var longestThreshold =
     settings.storage.engine == .raft
-    ? settings.raft.electionMax : silences.compactMap { $0?.thresholds.last }.max()
+    ? settings.raft.electionMax
+    : silences(seenBy: viewpoint.observerID).compactMap { $0?.thresholds.last }.max()
   private(set) lazy var raftGroups = simulation.raftGroups
-  private lazy var beliefs: [Belief?] = nodes.map { node in
-    switch detection {
-    case .gossip: observer.flatMap { simulation.belief(of: nodes[$0].id, about: node.id)?.belief }
-    case _ where node.state == .left: .left
-    case .heartbeats: contacts[node.id.index].flatMap { $0.isWatched ? $0.belief : nil }
-    case .none: node.state == .killed ? .dead : .alive
-    }
-  }
+  /// The latest fault on each host's own links, such as `lossy`, by the host's name.
+  private(set) lazy var linkFaults: [String: Verb] = {
+    let actions = hidesCause ? [] : simulation.activeFaultTimelines.map(\.action)
+    let own = actions.filter { $0.record.group == .network && !$0.isPartition }
+    return Dictionary(own.compactMap { action in action.host.map { ($0, action.verb) } }) { $1 }
+  }()
+  /// The replicas whose logs differ from the primary's, and that it won't take back until they are wiped.
+  private(set) lazy var divergedNodes: [NodeID] = {
+    let replication = settings.replication
+    guard !replication.rejoinsDiverged, replication.decider == .leaseStore else { return [] }
+    return simulation.replicaGroups.joined()
+      .filter { $0.isRunning && $0.isDivergent && $0.role == .replica }.map(\.host)
+  }()
+  private lazy var beliefs: [Belief?] = nodes.indices.map(viewpoint.belief)
   var up: Int { record.up }
   var present: Int { record.present }
-  /// `keyAccess[location][key]` says what a client in that location gets when it requests the key:
-  /// fresh data, stale data or no response. `usable[location]` is the share of keys that are
-  /// available in that location.
-  var keyAccess: [[KeyAccess]] { cache?.access ?? [] }
+  /// `shortages[location][key]` says whether that location reaches too few of the key's replicas.
+  /// `usable[location]` is the share of the other keys.
+  var shortages: [[Bool]] { cache?.shortages ?? [] }
   var usable: [Double] { cache?.usable ?? simulation.locationNames.map { _ in 1 } }
   let pictures: PictureCache
   let zooms: ZoomStudies
@@ -74,6 +78,8 @@ public final class Scene {
   /// reads. Beside a lesson's text, the outcomes are those that it quotes.
   public private(set) lazy var diagnosis: Diagnosis = Diagnosis(
     simulation, table: lesson?.quotedRequests(in: simulation))
+  /// What the clients of the whole cluster get.
+  private(set) lazy var experience = diagnosis.experience
   public private(set) lazy var explanation = Explanation(simulation, diagnosis, whatIfs: whatIfs)
   private let whatIfs: WhatIfs?
   private let measuredWrites: WriteComparison?
@@ -90,7 +96,11 @@ public final class Scene {
     ActionNames(of: simulation)
   }
   private(set) lazy var leaders = Leaders(simulation)
-  private(set) lazy var cuts = Cuts(simulation)
+  /// A lesson's learner may have to find out that a link is lossy.
+  private(set) lazy var links: Links = (cache?.memo ?? Memo()).value(for: [
+    simulation.activeFaultTimelines.map(\.action), simulation.placement, present, settings,
+    hidesCause,
+  ]) { Links(simulation, hidesLoss: hidesCause) }
   /// The actions that the charts' time axes mark, latest first.
   private(set) lazy var markedActions = ActionRows.rows(self, limit: 12)
   private(set) lazy var votes = GroupVotes(ofGroup: followedGroup, simulation)
@@ -163,40 +173,26 @@ public final class Scene {
     if cache != nil { pictures.update(keyInputs) }
   }
 
-  /// Returns the index of the node whose view of cluster membership is shown.
-  ///
-  /// This is the node that the user chose, if any. Otherwise it is the first running node,
-  /// preferring one that can reach most of the others and has not just restarted. (A restarted node
-  /// has missed heartbeats.) If no node is running, it is the first node.
-  private static func observer(
-    _ state: AppState, _ nodes: [HostView], _ simulation: Simulation
-  ) -> Int? {
-    if let chosen = nodes.firstIndex(where: { $0.id == state.observer }) { return chosen }
-    let recentlyRecovered = simulation.faults.filter {
-      $0.endedAt.map { simulation.now - $0 < .seconds(16) } ?? false
-    }.compactMap { fault -> String? in
-      if case .fault = fault.action { nil } else { fault.action.host }
-    }
-    func isCentral(_ node: HostView) -> Bool {
-      nodes.count { simulation.reachable(node.id, $0.id) } * 2 >= nodes.count
-    }
-    func isSettled(_ node: HostView) -> Bool {
-      node.state == .up && !recentlyRecovered.contains(node.name)
-    }
-    return nodes.firstIndex { isSettled($0) && isCentral($0) } ?? nodes.firstIndex(where: isSettled)
-      ?? nodes.firstIndex { $0.state == .up } ?? (nodes.isEmpty ? nil : 0)
-  }
-
   /// Returns whether the failure detector takes `nodes[index]` for alive, suspect or dead, or nil if
   /// it has no information about that node. With gossip, this is the observing node's belief.
   func belief(_ index: Int) -> Belief? { beliefs[index] }
 
-  /// Whether a node is down although the failure detector takes it for alive, and may be shown so.
-  func looksAlive(_ index: Int) -> Bool {
-    nodes[index].state != .up && belief(index) == .alive && !hidesCause
+  func belief(about node: HostView, of observer: NodeID?) -> Belief? {
+    switch detection {
+    case .gossip: observer.flatMap { simulation.belief(of: $0, about: node.id)?.belief }
+    case _ where node.state == .left: .left
+    case .heartbeats: contacts[node.id.index].flatMap { $0.isWatched ? $0.belief : nil }
+    case .none: node.state == .killed ? .dead : .alive
+    }
   }
 
-  func silence(_ index: Int) -> Silence? { silences[nodes[index].id.index] }
+  func silence(_ index: Int) -> Silence? { viewpoint.silence(index) }
+
+  /// How close the failure detector is to giving up on each host, by `NodeID.index`.
+  func silences(seenBy observer: NodeID?) -> [Silence?] {
+    if silences[observer] == nil { silences[observer] = simulation.silences(seenBy: observer) }
+    return silences[observer]!
+  }
 
   var now: Instant { simulation.now }
 

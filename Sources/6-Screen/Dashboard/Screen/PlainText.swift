@@ -40,7 +40,7 @@ public enum PlainText {
     return ([whatIfs.oppositeTradeoff].compactMap { $0 } + whatIfs.quoted).map { run in
       let isOpposite = run.variant == .oppositeTradeoff
       let name = isOpposite ? "with " + text.settings(of: run) : text.name(of: run).text
-      return "\(name.capitalizedFirst): \(text.figures(of: run).text)."
+      return "\(name.capitalizedFirst): \(text.figures(of: run)[0].text)."
     }
   }
 

@@ -12,9 +12,8 @@ public final class DrawCache {
   /// The app state when the previous frame was drawn.
   private var state: AppState?
   private var status = SessionStatus()
-  /// For each location and key number, whether that location's clients get fresh data, stale data
-  /// or no response.
-  private(set) var access: [[KeyAccess]] = []
+  /// For each location and key number, whether that location reaches too few replicas.
+  private(set) var shortages: [[Bool]] = []
   private(set) var usable: [Double] = []
   /// The snapshot of the storage nodes that the panels draw.
   private(set) var record = NodeRecord()
@@ -71,7 +70,7 @@ public final class DrawCache {
   /// nothing else would.
   public func forksAdvanced() { pictures.metricsChanged() }
 
-  /// Updates the cached values for the next frame. Computing `access` visits every key, so it is
+  /// Updates the cached values for the next frame. Computing `shortages` visits every key, so it is
   /// recomputed only when one of its inputs has changed.
   func update(
     _ simulation: Simulation, _ state: AppState, _ status: SessionStatus,
@@ -107,17 +106,17 @@ public final class DrawCache {
       simulation.availabilityInputs, simulation.settings, simulation.placement,
       simulation.primaryChanges, simulation.nodesUp, locations,
     ]
-    access = memo.value(for: inputs) {
-      let access = locations.map { simulation.keyAccess(location: $0) }
-      usable = access.map { keys in
+    shortages = memo.value(for: inputs) {
+      let shortages = locations.map { simulation.keyAccess(location: $0).shortages }
+      usable = shortages.map { keys in
         guard !keys.isEmpty else { return 1 }
-        let percent = Double(100 * keys.count { $0 != .unavailable }) / Double(keys.count)
+        let percent = Double(100 * (keys.count - keys.trueCount)) / Double(keys.count)
         // Otherwise 37.5% and the other 62.5% would be printed as 38% and 63%.
         return ((1...99).contains(percent) ? percent.rounded(.toNearestOrEven) : percent) / 100
       }
       pictures.update(nil)
       metricsChanged(simulation)
-      return access
+      return shortages
     }
   }
 

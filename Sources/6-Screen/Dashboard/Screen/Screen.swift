@@ -66,26 +66,33 @@ public enum Screen {
 
   private static func drawPanels(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
     scene.pictures.draw(.borders, [layout], &canvas) { FrameLines(layout).draw(&$0) }
+    // The cost panel compares the learner's run with its replay.
+    let pictured = scene.replayed ?? scene
     for tile in layout.visibleTiles {
-      // If the lesson is about another system, such as a queue or a bank, show that system's panels
-      // in place of the idle database's.
-      let panel: any Panel.Type =
-        switch tile.panel {
-        case .clients where scene.lesson?.trace.subject != nil: SubjectPanel.self
-        case .cache where SubjectHosts.isShown(scene.lesson, scene.simulation): SubjectHosts.self
-        default: PanelCatalog.panel(tile.panel)
-        }
       canvas.clickable(tile.frame, .panel(tile.panel))
-      // The cost panel compares the learner's run with its replay.
-      let shown = tile.panel == .cost ? scene : scene.replayed ?? scene
-      let draw =
-        tile.panel == .clients && !layout.map.isEmpty ? ClientsPanel.drawBesideMap : panel.draw
-      shown.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { draw(shown, &$0) }
+      let shown = tile.panel == .cost ? scene : pictured
+      shown.pictures.draw(.panel(tile.panel), at: tile.content, &canvas) { draw(tile, shown, &$0) }
     }
-    if !layout.map.isEmpty {
-      let shown = scene.replayed ?? scene
-      let draw = scene.lesson?.instrument == .cluster ? LessonMap.draw : ClusterMap.draw
-      shown.pictures.draw(.map, at: layout.map, &canvas) { draw(shown, &$0) }
+    guard let kind = layout.mapKind else { return }
+    pictured.pictures.draw(.map, at: layout.map, &canvas) { map in
+      switch kind {
+      case .cluster: ClusterMap.draw(pictured, &map)
+      case .oneLeader: LeaderMap.draw(pictured, &map)
+      case .lesson: LessonMap.draw(pictured, &map)
+      }
+    }
+  }
+
+  private static func draw(_ tile: Layout.Tile, _ scene: Scene, _ canvas: inout Canvas) {
+    switch tile.drawing {
+    case .panel: PanelCatalog.panel(tile.panel).draw(scene, &canvas)
+    case .clientFigures: ClientsPanel.drawBesideMap(scene, &canvas)
+    case .subjectChart: SubjectPanel.draw(scene, &canvas)
+    case .subjectHosts: SubjectHosts.draw(scene, &canvas)
+    case .replication: LeaderPicture(scene, canvas.glyphs).draw(&canvas)
+    case .failover: FailoverPanel.draw(scene, &canvas)
+    case .votes: VotesPanel.draw(scene, &canvas)
+    case .leaders: LeadershipView.drawRow(scene, &canvas)
     }
   }
 
@@ -94,7 +101,8 @@ public enum Screen {
     guard scene.state.line == nil, let message = scene.state.message else { return }
     let (cost, area) = (layout.tile(of: .cost), layout.area)
     // Above a lesson, a database's last row is the countdown to its failover.
-    let isRowTaken = cost == nil && scene.lesson != nil && scene.showsLeaderPicture
+    let isRowTaken =
+      cost == nil && scene.lesson != nil && layout.tile(of: .nodes)?.drawing == .failover
     guard !isRowTaken, message.text.columns + 2 <= (cost?.frame ?? area).width,
       CostPanel.message(scene, height: cost?.frame.height ?? .max) != nil
     else {
