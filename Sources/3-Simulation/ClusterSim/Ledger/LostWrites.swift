@@ -122,7 +122,9 @@ public struct LostWrites: Sendable {
   func acknowledgments(inGroup group: GroupID) -> [(at: Instant, by: NodeID)] {
     let gone = count(ofGroup: group) == 0 ? [] : counted.values.compactMap { counted[$0] }
     return stranded.filter { $0.group == group }.map { ($0.acknowledged, $0.coordinator) }
-      + gone.filter { $0.groupIndex.map(Int.init) == group.index }.map { ($0.acknowledged, $0.coordinator) }
+      + gone.filter { $0.groupIndex.map(Int.init) == group.index }.map {
+        ($0.acknowledged, $0.coordinator)
+      }
   }
 
   func isPermanent(_ value: UInt64) -> Bool { counted[value] != nil }

@@ -26,7 +26,10 @@ enum FailoverPanel {
       x += max(0, bar) + 1
     }
     canvas.phrase(x, 2, .longest(outlook(watch, noun, scene), within: canvas.width - x - 1))
-    if hasLine { LeadershipView.drawLine(scene, &canvas, left: 1, y: 3, width: width - 1) }
+    if hasLine {
+      let left = width < 50 ? 1 : canvas.phrase(1, 3, .soft("who led  "))
+      LeadershipView.drawLine(scene, &canvas, left: left, y: 3, width: width - left)
+    }
     let below = canvas.bounds.inset(left: 1, top: canvas.height >= 8 ? 5 : 4, right: 1)
     guard below.height > 0 else { return }
     canvas.lines(

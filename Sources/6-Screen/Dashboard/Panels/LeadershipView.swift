@@ -95,7 +95,7 @@ enum LeadershipView {
     let gaps =
       currentGap(scene)?.map { Phrase.bold($0, .failed) }
       ?? longestGap(own, scene)?.map(Phrase.soft)
-    return gaps ?? [.soft("\(scene.leaders.word) in the last 30s"), .soft("last 30s")]
+    return gaps ?? [.soft("last 30s")]
   }
 
   /// Draws one line for the followed key's group, on which each leader has its name.

@@ -136,8 +136,8 @@ struct RingCaption {
     guard shares.isEmpty else { return shares }
     guard marks.model.current.form == .shards else {
       let walks = "A key walks clockwise"
-      return [walks + " to \(counted(scene.replicas.count, "node")).", walks + "."]
-        .map(Phrase.strong)
+      return Self.replicasByLocation(scene)
+        + [walks + " to \(counted(scene.replicas.count, "node")).", walks + "."].map(Phrase.strong)
     }
     let shard = scene.settings.shardWord
     let rule =
@@ -147,6 +147,24 @@ struct RingCaption {
       case .function: "A key's family picks its \(shard)."
       }
     return [.strong(rule), .strong("A key is in one \(shard).")]
+  }
+
+  /// Such as `Each key has 2 replicas in east, and 1 in west.`, from long to short. Empty unless the replicas are
+  /// counted for each data center, and each has the nodes for them.
+  private static func replicasByLocation(_ scene: Scene) -> [Phrase] {
+    let (simulation, wanted) = (scene.simulation, scene.settings.storage.replicasPerLocation)
+    let counts = simulation.locationNames.indices.map { location in
+      (location: location, count: scene.replicas.count { simulation.host($0).location == location })
+    }.filter { $0.count > 0 }
+    guard counts.count > 1, counts.map(\.count).sorted() == wanted.map(\.value).sorted(), simulation.movement == nil
+    else { return [] }
+    let places: [Phrase] = counts.map { Phrase.strong(" in ") + .bold(simulation.shortLocationNames[$0.location], .location($0.location)) }
+    let parts: [Phrase] = zip(counts, places).map { Phrase.strong("\($0.count)") + $1 }
+    var long = parts
+    long[0] = .strong("Each key has " + counted(counts[0].count, "replica")) + places[0]
+    long[long.count - 1] = .strong("and ") + long[long.count - 1]
+    let comma = Phrase.strong(", ")
+    return [long.joined(comma), .strong("Replicas: ") + parts.joined(comma)].map { $0 + .strong(".") }
   }
 
   /// How a leaderless cluster finds a key's replicas.

@@ -196,7 +196,7 @@ struct Layout: Equatable {
       let (clients, rest) = upper.splitTop(3)
       let (upper, cache) = rest.splitBottom(content.hasCachePanel ? min(6, rest.height - 25) : 0)
       let (frames, below) = upper.splitBottom(min(10, 5 + max(0, upper.height - 25) / 5))
-      let (failover, votes) = below.splitLeft(below.width / 2)
+      let (failover, votes) = below.splitLeft(min(below.width * 3 / 5, below.width - 38))
       map = frames
       tiles =
         [(.clients, clients), (.nodes, failover), (.quorum, votes)]

@@ -359,7 +359,9 @@ extension Clients {
         replicas: groups.servers.replicaNodes(of: operation.key, world))
     }
     let outcome = world.ledger.acknowledge(write, operation, at: world.now.nanoseconds)
-    if world.hasGroups { groups.noteAcknowledgment(ofKey: operation.key, by: NodeID(version.node), &world) }
+    if world.hasGroups {
+      groups.noteAcknowledgment(ofKey: operation.key, by: NodeID(version.node), &world)
+    }
     if world.hasGroups, groups.engine!.reportsLogs {
       groups.engine!.acknowledged(operation, write, &groups.servers, &world)
     } else {

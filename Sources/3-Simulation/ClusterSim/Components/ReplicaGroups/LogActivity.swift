@@ -10,14 +10,18 @@ extension ReplicaGroups {
   /// A client has heard that a write succeeded, which the server on `host` had taken.
   @inline(never)
   mutating func noteAcknowledgment(ofKey key: UInt32, by host: NodeID, _ world: inout World) {
-    guard let group = world.sharded?.group(of: key), let server = servers.server(of: group, on: host) else { return }
+    guard let group = world.sharded?.group(of: key),
+      let server = servers.server(of: group, on: host)
+    else { return }
     while activity.count <= server { activity.append(LogActivity()) }
-    activity[server].acknowledged.mark(Int(world.now.nanoseconds / Metrics.samplePeriod.nanoseconds))
+    activity[server].acknowledged.mark(
+      Int(world.now.nanoseconds / Metrics.samplePeriod.nanoseconds))
   }
 
   /// Notes which logs have grown in the slot that ends now.
   mutating func sampleLogs(at now: Instant) {
-    guard let lengths = raft?.nodes.map(\.disk.log.lastIndex) ?? primaryReplica?.nodes.map(\.last) else { return }
+    guard let lengths = raft?.nodes.map(\.disk.log.lastIndex) ?? primaryReplica?.nodes.map(\.last)
+    else { return }
     while activity.count < lengths.count { activity.append(LogActivity()) }
     for (server, length) in lengths.enumerated() {
       if length > activity[server].length {

@@ -106,7 +106,9 @@ package struct Member {
     let slot = Silence.resolution.nanoseconds
     for rise in risen where keepsArrivals {
       while arrivals.count <= rise.node.index { arrivals.append(Moments()) }
-      if arrivals[rise.node.index].isEmpty { arrivals[rise.node.index].mark(Int(max(0, rise.before) / slot)) }
+      if arrivals[rise.node.index].isEmpty {
+        arrivals[rise.node.index].mark(Int(max(0, rise.before) / slot))
+      }
       arrivals[rise.node.index].mark(Int(now / slot))
     }
     guard settings.detector == .phi else { return }

@@ -58,7 +58,9 @@ extension Simulation {
   /// When `observer` heard of a new heartbeat of `node`, over at least the last 32s and oldest first. Each time is the
   /// middle of a slot of `Silence.resolution`. Empty under SWIM, and for more than `HeartbeatRecord.maxNodes`.
   public func arrivals(of node: NodeID, at observer: NodeID) -> [Instant] {
-    guard let all = world.members[observer.index]?.arrivals, node.index < all.count else { return [] }
+    guard let all = world.members[observer.index]?.arrivals, node.index < all.count else {
+      return []
+    }
     let slot = Silence.resolution.nanoseconds
     return all[node.index].slots.map { Instant(nanoseconds: Int64($0) * slot + slot / 2) }
   }
