@@ -2,7 +2,7 @@ name: federation
 about: >
   Users, orders and products have three nodes each, and the orders fail. From 15s to 30s two
   of the orders' nodes are dead. Users and products are served as before. But an order page
-  needs all three, so it fails. M shows the groups.
+  needs all three, so it fails. The command :shards shows the groups.
 for: 45s
 cluster:
   nodes: {east: 9}

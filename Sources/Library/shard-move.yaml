@@ -2,7 +2,7 @@ name: shard-move
 about: >
   Shards move between nodes, and a primary dies in the middle of a move. Shard 3 moves at 8s,
   shard 2 at 18s. A second later its primary n2 dies. A replica takes over, and the move
-  continues. No write is lost. M shows the moves.
+  continues. No write is lost. The command :shards shows the moves.
 for: 60s
 cluster:
   nodes: {east: 5}

@@ -1,7 +1,7 @@
 name: shard-split
 about: >
   A hot shard is split in two, and one half moves to other nodes. Clients read and write the whole
-  time. At 20s a leader dies in the middle of another move. No write is lost. M shows the shards.
+  time. At 20s a leader dies in the middle of another move. No write is lost. The command :shards lists the shards.
 for: 45s
 cluster:
   nodes: {east: 5}

@@ -1,6 +1,6 @@
 name: wars
 about: >
-  A formula predicts how many reads are stale. Press p to compare it with what really happens.
+  A formula predicts how many reads are stale. Type :predictions to compare it with what really happens.
   The delays are those that LinkedIn measured on its disks, and the formula is WARS (Bailis et
   al., VLDB 2012). Set storage.r to 2, or network.replica_delays to ymmr, and compare again.
 seed: 1

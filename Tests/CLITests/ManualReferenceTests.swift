@@ -294,7 +294,8 @@ struct ManualReferenceTests {
   private static func rows(of bindings: [KeyBinding]) -> [(String, String)] {
     bindings.compactMap { binding in
       guard case .panel = binding.intent else {
-        return (code(binding.shown), binding.help + (binding.word.map { " `:\($0)`" } ?? ""))
+        let word = binding.keys.isEmpty ? nil : binding.word
+        return (code(binding.shown), binding.help + (word.map { " `:\($0)`" } ?? ""))
       }
       return binding.shown == "1" ? ("`1` to `9`", Keymap.digitsHelp) : nil
     }

@@ -249,6 +249,30 @@ import Testing
     try Self.check("cassandra", ["R=1": .did("set storage.r 1", "set storage.read_level count")])
   }
 
+  @Test func phrasesThatMatchOnlyInPart_doNothing() throws {
+    let vague = [
+      "kill two nodes", "cut n1 n2", "cut link between n1 and n2", "turn off hinted handoff", "run repair",
+      "restart all nodes", "slow disk on n2", "save as prod", "kill a datacenter",
+    ]
+    let start = try Self.start("default")
+    for phrase in vague {
+      var live = start
+      live.play("? '\(phrase)' Enter")
+      #expect(live.simulation.pastActions.isEmpty && live.state.profile.isMouseOn, "\(phrase)")
+      #expect(live.state.focus == .clients && live.state.message == nil, "\(phrase)")
+    }
+    #expect(Self.outcome(ofPhrase: "where is key user:42", from: start) == .follows("user:42"))
+  }
+
+  @Test(arguments: [("p", ":predictions"), ("Q", ":queries"), ("M", ":shards"), ("c", ":topology")])
+  func letterWithoutAKey_namesACommandThatOpensAPage(letter: String, command: String) throws {
+    var live = try Self.start("shard-move")
+    live.play(letter)
+    #expect(live.state.top == nil && live.text.contains(command))
+    live.command(String(command.dropFirst()))
+    #expect(live.state.top != nil)
+  }
+
   @Test func nounOfADescription_changesNothing() throws {
     let live = try Self.start("default")
     for noun in ["disk", "process", "node", "server", "data", "keys", "clients", "hosts", "share"] {

@@ -22,6 +22,7 @@ extension Session {
   private func perform(_ command: AppCommand) {
     switch command {
     case .inject(let action): inject(action)
+    case .end(let verb, let length): timeline.planEnd(of: verb, after: length)
     case .revert(let record): undoByRewinding(record)
     case .switchFork:
       workspace.awaitedJob = timeline.startSeekingOtherFork() ? ForkSwitchJob() : nil

@@ -31,6 +31,8 @@ struct Timeline {
   private(set) var log: [Recording.Entry] = []
   /// The number of entries in the action log that have been applied so far.
   private(set) var position = 0
+  /// The faults that are to end by themselves, the earliest first. Each end is logged like any action when it comes.
+  private var endings: [(fault: Int, position: Int, planned: TimedAction)] = []
   /// The furthest point that the run has reached. Rewinding does not change it.
   private var edge: (now: Instant, events: Int)
   /// The checkpoints in time order. The first is the start of the run and is never dropped.
@@ -152,11 +154,27 @@ struct Timeline {
     return original != nil
   }
 
+  /// Plans the end of the fault that the latest action began, unless that was rejected.
+  mutating func planEnd(of verb: Verb, after length: SimDuration) {
+    guard let fault = simulation.faults.last, fault.at == simulation.now, fault.action.verb == verb,
+      var ending = fault.action.ending
+    else { return }
+    if case .heal = ending { ending = .heal(fault: fault.number) }
+    endings.append((fault.number, position, TimedAction(at: fault.at + length, action: ending)))
+    endings.sort { $0.planned.at < $1.planned.at }
+  }
+
+  /// The earliest planned end of a fault that is active.
+  private var nextEnding: TimedAction? {
+    endings.first { ending in simulation.activeFaultTimelines.contains { $0.number == ending.fault } }?.planned
+  }
+
   /// Discards the logged actions and the checkpoints that lie after the current moment.
   private mutating func truncate() {
     seekTarget = nil
     replay = nil
     log.removeSubrange(position...)
+    endings.removeAll { [position] in $0.position > position }
     let events = simulation.eventsProcessed
     checkpoints.removeAll { $0.simulation.eventsProcessed > events || $0.position > position }
     edge = (simulation.now, events)
@@ -177,10 +195,20 @@ struct Timeline {
     }
     while true {
       let remaining = max(0, events - simulation.eventsProcessed)
-      if run(until: target, maxEvents: min(remaining, Pacer.chunk)) || remaining <= Pacer.chunk {
+      let ending = position == log.count ? nextEnding.flatMap { $0.at <= target ? $0 : nil } : nil
+      let stop = ending.map { max($0.at, simulation.now) } ?? target
+      let hasArrived = run(until: stop, maxEvents: min(remaining, Pacer.chunk))
+      if hasArrived, let ending {
+        // A seek goes on across the end.
+        let seek = seekTarget
+        edge = (simulation.now, simulation.eventsProcessed)
+        if (try? inject(ending.action)) == nil { endings.removeAll { $0.planned == ending } }
+        seekTarget = seek
+      } else if hasArrived || remaining <= Pacer.chunk {
         return true
+      } else if !mayContinue() {
+        return false
       }
-      guard mayContinue() else { return false }
     }
   }
 

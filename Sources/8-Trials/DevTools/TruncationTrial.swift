@@ -33,13 +33,13 @@ private struct TruncationSearch {
   /// The keys that open each panel and its details, and each dialog about the cluster.
   static let screens =
     [""] + (1...9).flatMap { ["\($0)", "\($0) d"] } + [
-      "9 z", "P", "x", "x Tab", "w", "w Tab", "w Enter", "M", "V", ".",
+      "9 z", "P", "x", "x Tab", "w", "w Tab", "w Enter", "':shards' Enter", "V", ".",
     ]
   /// The keys that open the dialogs that look alike on every cluster.
   static let menus = [
     "?", "? PgDn", "? PgDn PgDn", "? PgDn PgDn PgDn", "? End", "O", "O End", "O Enter", "t",
     ",",
-    "p", "I", ":",
+    "':predictions' Enter", "I", ":",
   ]
   /// The clusters on which menus are also read with their measurements, which take long.
   static let measuredMenus = ["default", "web-shop", "failover-async", "raft-dc-outage"]

@@ -31,7 +31,7 @@ lesson:
       conclude: >
         One post in 100 is by an author whom the reader follows, so finding 20 takes about 2,000 rows: here
         {feed.rows_scanned}. The database can't keep up, so requests queue.
-        Q shows the plan, as EXPLAIN would.
+        The command :queries shows the plan, as EXPLAIN would.
       act: [{set: path.feed.index false}]
     - say: >
         The same readers keep coming, and {feed.waiting} requests are queued. With the index, the database was

@@ -117,22 +117,14 @@ struct ActionListReader {
   ) throws(ScenarioError) -> [TimedAction] {
     guard let node else { return [TimedAction(at: at, action: action)] }
     let length = try node.span(in: .milliseconds(1)...Scenario.maxDuration)
-    switch action {
-    case .burst(let factor, _):
-      return [TimedAction(at: at, action: .burst(factor: factor, length: length))]
-    case .hotKey(let share, _):
-      return [TimedAction(at: at, action: .hotKey(share: share, length: length))]
-    default:
-      guard let ending = action.ending else {
-        throw node.fail(
-          "`for` ends a fault, such as `kill` or `partition`, but can't undo `\(action.verb)`; "
-            + "plan a second action instead")
-      }
-      return [
-        TimedAction(at: at, action: action, timing: .lasts(length)),
-        TimedAction(at: at + length, action: ending, timing: .ends),
-      ]
+    guard let (begun, ending) = action.lasting(length) else {
+      throw node.fail(action.whyItCannotLast + "; plan a second action instead")
     }
+    guard let ending else { return [TimedAction(at: at, action: begun)] }
+    return [
+      TimedAction(at: at, action: begun, timing: .lasts(length)),
+      TimedAction(at: at + length, action: ending, timing: .ends),
+    ]
   }
 
   /// Returns `names` plus the names of the hosts and locations that `actions` create.

@@ -90,10 +90,20 @@ struct Frames: Equatable {
     of panel: any Panel.Type, _ title: String, in band: Rect, _ scene: Scene,
     _ canvas: inout Canvas, note: (Int) -> Phrase
   ) {
-    canvas.clickable(band, .panel(panel.id))
+    claim(band, for: panel.id, &canvas)
     for box in boxes { canvas.hline(box.x + 1, band.y, box.width - 2) }
     canvas.inside(part(0, of: band).inset(x: -1, y: 0)) { panel.drawTitle(title, scene, &$0) }
     let note = note(width - 1 - (boxes.count == 1 ? title.columns + 5 : 0))
-    if !note.isEmpty { canvas.phraseRight(boxes.last!.maxX - 2, band.y, " " + note + " ") }
+    guard !note.isEmpty else { return }
+    let end = boxes.last!.maxX - 2
+    canvas.clickable(Rect(x: end - 1 - note.columns, y: band.y, width: note.columns, height: 1), .title(panel.id))
+    canvas.phraseRight(end, band.y, " " + note + " ")
+  }
+
+  /// Makes a band a panel's for the mouse. The gaps between the frames stay the links'.
+  func claim(_ band: Rect, for panel: PanelID, _ canvas: inout Canvas) {
+    for box in boxes {
+      canvas.clickable(Rect(x: box.x, y: band.y, width: box.width, height: band.height), .panel(panel))
+    }
   }
 }

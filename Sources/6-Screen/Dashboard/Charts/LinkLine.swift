@@ -16,9 +16,11 @@ enum LinkLine {
       let x = gap.x + gap.width / 2
       canvas.vline(x, gap.y, gap.height, Style(.failed), link == .cut ? "│" : "┊")
       canvas.phrase(x, y, link.mark)
+      canvas.clickable(gap, .toggle(.healAll))
       return
     }
     guard gap.width >= 3 else { return }
+    canvas.clickable(gap, .gap(after: location))
     canvas.hline(gap.x, y, gap.width, .soft, "━")
     var label = scene.links.latencies[location].map { Phrase.soft(duration($0)) } ?? ""
     if case .degraded(let delay) = link {

@@ -44,6 +44,7 @@ enum HelpRows {
     var row = ListRow(
       group: group(of: record).rawValue, key: record.shown, name: "", text: record.help,
       id: record.word ?? "")
+    if record.keys.isEmpty { (row.key, row.text) = (":", "\(row.id): \(row.text)") }
     if case .panel(let panel) = record.context, panel != focus {
       (row.group, row.isHiddenUntilSearch) = ("In panel \(PanelCatalog.digit(panel) ?? 0)", true)
     }
@@ -119,7 +120,7 @@ enum HelpRows {
     case .observer: "beliefs; view"
     case .lessons: "learn, tutorial, course, cap theorem; open start"
     case .open: "databases, scenarios, switch database, import; load example my own cluster change"
-    case .nextTheme: "colors, colours; dark light mode change"
+    case .nextTheme: "colors, colours; change"
     case .copyScreen: "screenshot, export, picture; take save screen"
     case .saveRecording: "save"
     default: ""

@@ -133,7 +133,7 @@ enum PathText {
     guard let line = scene.simulation.queueStats(ofWeb: index) else { return }
     writer.pair(
       "M/M/c",
-      "press p on the dashboard for the queueing model's prediction "
+      "type :predictions on the dashboard for the queueing model's prediction "
         + "at \(NumberFormat.fixed(line.rate, 1)) req/s with \(line.servers) workers")
   }
 

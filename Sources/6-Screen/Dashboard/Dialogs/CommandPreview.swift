@@ -26,7 +26,7 @@ struct CommandPreview {
     case .text(let text):
       let parts = text.split(separator: " ", maxSplits: 1).map(\.trimmed)
       guard parts.count == 2, AppReducer.knownWords.contains(parts[0]) else { return nil }
-      actions = (try? ActionGrammar.parseList(text, names: trial.names)) ?? []
+      actions = (try? TypedActions(text, names: trial.names))?.steps.map(\.action) ?? []
       let isPlain = text.allSatisfy { $0.isLetter || $0 == " " }
       // `write ratio` and `split brain` are valid actions, but hardly meant as such.
       if isPlain, [.key, .newNode].contains(actions.first?.record.target),

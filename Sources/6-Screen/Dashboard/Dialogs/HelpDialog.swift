@@ -11,6 +11,8 @@ enum HelpDialog {
     var intent: Intent?
     /// Whether the covered screen offers the key in its footer, given room.
     var isSuggested = false
+    /// Whether it only stands above partial matches, to take the selection from them.
+    var isCaution = false
     /// What Enter does. A definition has nothing to run.
     var run: ((inout AppReducer) -> Void)?
   }
@@ -66,7 +68,9 @@ enum HelpDialog {
       index, reducer in
       if let run = page.entries[index].run { reducer.logging(under: "?", run) }
     }
-    if let index = dialog.chosenIndex, page.entries[index].run == nil { dialog.enterLabel = "" }
+    if let entry = dialog.chosenIndex.map({ page.entries[$0] }), entry.run == nil {
+      if entry.isCaution { dialog.enterRefusal = "" } else { dialog.enterLabel = "" }
+    }
     dialog.prompt = filter.isEmpty ? examples(scene) : .soft("find or do: ")
     guard !filter.isEmpty else { return dialog }
     // The longest meanings of settings are wrapped instead.
@@ -99,6 +103,9 @@ enum HelpDialog {
     // A text with a number was meant as a command, and the parser says what is wrong with it.
     if found.isEmpty, !isCommand, !text.contains(where: \.isNumber) {
       found = index.entries(forAnyWordOf: text)
+      // The first row is selected, and Enter must not act on a guess.
+      let caution = "Nothing matches all of that. ↓ selects a partial match."
+      if !found.isEmpty { found.insert(Entry(row: ListRow(group: "", name: "", text: caution), isCaution: true), at: 0) }
     }
     guard let preview, isCommand || found.isEmpty else { return found }
     let row = ListRow(

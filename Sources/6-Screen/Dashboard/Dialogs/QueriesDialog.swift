@@ -9,13 +9,6 @@ struct QueriesDialog: Dialog {
   let additions: QueryAdditions
   private var measured: Measured { .of(additions) }
 
-  /// Whether the cluster has a tier that runs SQL queries.
-  static func applies(_ simulation: Simulation) -> Bool {
-    TierCatalog.all.contains {
-      ["bank", "feed", "tickets", "posts"].contains($0.name) && $0.flow(simulation) != nil
-    }
-  }
-
   var title: String { "Query costs" }
   var note: Phrase { .soft("SQLite on disk, 10,000 posts by 1,000 users") }
   var width: Int { 108 }

@@ -19,8 +19,7 @@ struct WhatIfTable {
     let period = RunText.period(past == nil ? whatIfs.period : whatIfs.record)
     let heading =
       Phrase.strong("Runs") + .soft(whatIfs.isNoisy ? " (noisy)" : "") + .soft(", sent " + period)
-    // The opposite trade-off began with the latest action, so it says nothing about the past.
-    let runs = whatIfs.runs.filter { past == nil || $0.variant != .oppositeTradeoff }
+    let runs = text.runsBesidesTradeoff
     let names =
       [heading] + runs.map { "  " + ($0.variant == .real ? "the real run" : text.name(of: $0)) }
     let columns = past.map { [column(of: $0, runs)] } ?? harmColumns(runs)

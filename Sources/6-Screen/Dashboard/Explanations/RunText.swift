@@ -27,6 +27,14 @@ struct RunText {
     scene.counterfactuals.costs.last.flatMap { choice.option(madeBy: $0.actions) } != nil
   }
 
+  /// The runs without those that have the other option of `a`, which is panel 6's comparison.
+  var runsBesidesTradeoff: [WhatIfs.Run] {
+    whatIfs.runs.filter { run in
+      guard case .without(let subject) = run.variant else { return run.variant != .oppositeTradeoff }
+      return whatIfs.oppositeTradeoff == nil || choice.option(madeBy: subject.actions.uniqued) == nil
+    }
+  }
+
   /// Names one of the two runs of `a` by its settings, such as `R=1 W=1`.
   func settings(of run: WhatIfs.Run) -> String {
     let other = run.variant == .real ? nil : choice.opposite(of: scene.settings)

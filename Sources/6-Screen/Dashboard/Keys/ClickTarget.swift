@@ -19,8 +19,16 @@ enum ClickTarget: Equatable, Sendable {
   case dial(String)
   /// Previews a value of the open dial. A second click chooses it.
   case dialValue(Int)
-  /// Selects a row of the open dialog. A double click also presses Enter.
+  /// Partitions the data centers on the two sides of the gap after this one.
+  case gap(after: Int)
+  /// Does what a key does, but only once for a double click, whose second half would take it back.
+  case toggle(Intent)
+  /// Selects a row of the open dialog or of the message view. A second click presses Enter, here and below.
   case row(Int)
+  /// Selects an answer to a lesson's question, or a part of its design.
+  case answer(Int)
+  /// Selects where the message view's reads and writes start.
+  case side(NodeID)
   /// Closes the open dialog.
   case outsideDialog
   /// Hides everything that was drawn here before.

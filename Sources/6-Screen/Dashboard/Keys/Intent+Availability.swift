@@ -5,8 +5,6 @@ extension Intent {
   /// nil if there is something to show.
   func emptyNote(_ simulation: Simulation) -> String? {
     switch self {
-    case .show(let kind) where kind == .queries() && !QueriesDialog.applies(simulation):
-      "This cluster has no SQL database. Type :queries to see an example."
     case .show(.details(.shards)) where !ShardText.hasContent(simulation):
       "This cluster has a hash ring, not shards. Press 2 to see it."
     case .fault(.partition)

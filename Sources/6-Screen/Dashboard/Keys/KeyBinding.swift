@@ -34,4 +34,13 @@ public struct KeyBinding: Sendable {
     self.context = context
     self.intent = intent
   }
+
+  /// Creates the binding of a command that has no key.
+  init(command word: String, _ intent: Intent, _ help: String) {
+    (keys, shown, self.word, self.help) = ([], ":" + word, word, help)
+    (context, self.intent) = (.everywhere, intent)
+  }
+
+  /// The first key, or else the command.
+  var name: String { keys.first?.description ?? shown }
 }

@@ -85,6 +85,9 @@ extension KeyTable {
         rows: PanelKeys.rows(scene), contexts: contexts)
     }
     rows.insert(contentsOf: StoryHeader(scene)?.keys ?? [], at: 0)
+    guard [.concluding, .done].contains(scene.lesson?.stage) else { return }
+    let clicker = ScreenKey("PgDn", "continue, as Enter does", .helpOnly) { $1.perform(.lessonContinue) }
+    rows.insert(clicker, at: 0)
   }
 
   /// The dialog's own keys, followed by those that every dialog has.
@@ -104,8 +107,8 @@ extension KeyTable {
       common.append(.rows("", name: "g G", help: ends))
       common += [Intent.quit, .pause, .copyScreen, .nextTheme].map { ScreenKey($0, "") }
       // The key that opened a dialog closes it.
-      if let opener = Keymap.record(doing: .show(overlay.kind)) {
-        common.append(ScreenKey(opener.keys[0].description, "close") { $1.state.pop() })
+      if let opener = Keymap.record(doing: .show(overlay.kind))?.keys.first {
+        common.append(ScreenKey(opener.description, "close") { $1.state.pop() })
       }
     }
     self.init(title: "In this dialog", rows: dialog.keys + common.map { $0.with(.helpOnly) })

@@ -80,7 +80,7 @@ struct ScreenKey {
     // The letters that stand for arrows follow the arrows, whichever row has those.
     let keys = bindings.flatMap { $0.keys }.filter { Keymap.arrows[$0] == nil }
     self.init(
-      name: name ?? bindings.map { $0.keys[0].description }.joined(separator: " "), label, priority,
+      name: name ?? bindings.map(\.name).joined(separator: " "), label, priority,
       help: help, keys: keys, .bindings(bindings))
   }
 

@@ -45,11 +45,12 @@ struct LessonEnd: PageDialog {
 
   var keys: [ScreenKey] {
     // A key that injects or heals a fault closes the page, so that the user can see the effect.
-    let others: [Intent] = [.cap, .recover, .undo, .show(.faults), .show(.queries())]
+    let others: [Intent] = [.cap, .recover, .undo, .show(.faults)]
     let intents = FaultCatalog.all.map { Intent.fault($0.verb) } + others
     let actions: [Key] = intents.compactMap(Keymap.record(doing:)).flatMap(\.keys)
     let offers: [ScreenKey?] = [
       .enter(next == nil ? "all lessons" : "continue") { $0.commands.append(.lesson(.next)) },
+      ScreenKey("PgDn", "continue, as Enter does", .helpOnly) { $1.handle(.enter) },
       tryNow.map { ScreenKey($0.key, "try it", action: tryOnDashboard) },
       dialedSetting.map { _ in ScreenKey("z", "turn the dial", .helpOnly, action: tryOnDashboard) },
       zoom.map { ScreenKey($0.key, "zoom", action: tryOnDashboard) },

@@ -10,6 +10,8 @@ struct LessonLines {
   struct Line: Equatable {
     var text: Phrase
     var mark: Unicode.Scalar?
+    /// The index of the answer of which the line is a part.
+    var answer: Int?
 
     /// The mark has the color of the text.
     var markPhrase: Phrase { Phrase(mark.map { "\($0)" } ?? "", text.parts.first?.style ?? .text) }
@@ -40,9 +42,9 @@ struct LessonLines {
     }
   }
 
-  func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil) -> [Line] {
+  func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil, answer: Int? = nil) -> [Line] {
     TextWrap.lines(text, width: width).enumerated().map {
-      Line(text: Phrase($1, style), mark: $0 == 0 ? mark : nil)
+      Line(text: Phrase($1, style), mark: $0 == 0 ? mark : nil, answer: answer)
     }
   }
 
@@ -105,7 +107,7 @@ struct LessonLines {
       return choices.enumerated().flatMap { index, choice in
         lines(
           "\(index + 1)  \(choice.text)", index == chosen ? .strong : .text,
-          mark: index == chosen ? "▸" : nil)
+          mark: index == chosen ? "▸" : nil, answer: index)
       } + keys([("↑ ↓", "choose"), ("Enter", "predict")])
     case .number(let metric, _, let maxValue):
       let guess = PredictionInput.value(scene.state, predict)
@@ -140,7 +142,7 @@ struct LessonLines {
       let text =
         Phrase(label, isChosen ? .strong : .text) + .strong(value)
         + .soft(price.rightAligned(priceWidth))
-      second.append(Line(text: text, mark: isChosen ? "▸" : nil))
+      second.append(Line(text: text, mark: isChosen ? "▸" : nil, answer: index))
       // Names have no order from which to guess the others.
       if case .setups? = part.targets.first {
         second += lines(part.values.listed(with: "or"), .soft)
@@ -295,7 +297,7 @@ struct LessonLines {
   /// Lines that list the keyboard shortcuts for finding the fault.
   private var clues: [Line] {
     if lesson.trace.subject != nil {
-      return keys([("Q", "show query costs")]) + keys([(",", "all settings")]).dropFirst()
+      return keys([(":queries", "show query costs")]) + keys([(",", "all settings")]).dropFirst()
     }
     return keys([("w", "show failures")]) + keys([("9 z", "compare servers")]).dropFirst()
   }

@@ -81,7 +81,7 @@ extension LessonLines {
         return lines(
           "\(index + 1) \(question.text)",
           isAsked ? .soft : index == chosen ? .strong : .text,
-          mark: index == chosen ? "▸" : isAsked ? "·" : nil)
+          mark: index == chosen ? "▸" : isAsked ? "·" : nil, answer: index)
       } + keys([("↑ ↓", "choose"), ("Enter", "ask")])
   }
 }

@@ -19,6 +19,10 @@ struct DiagramPainter {
       }
       canvas.text(x, y, column.name, column.style.with(isMarked ? [.bold, .underline] : .bold))
       if isMarked { canvas.put(x - 1, y, "▸", .strong) }
+      guard let host = column.party?.host else { continue }
+      // In a frame, the three rows of the host's box stand here.
+      let (width, height) = (columns.pitch - 1, columns.frames.isEmpty ? 1 : 3)
+      canvas.clickable(Rect(x: column.x - width / 2, y: y, width: width, height: height), .side(host))
     }
   }
 

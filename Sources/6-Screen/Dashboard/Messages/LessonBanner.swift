@@ -18,7 +18,7 @@ struct LessonBanner {
       if step.design != nil { lines += text.second.dropFirst().dropLast() }
       if let predict = step.predict {
         lines += text.lines(lesson.text(predict.ask, in: lesson.start), .strong)
-        lines += text.answers(predict).dropLast().map { .init(text: $0.text, mark: $0.mark ?? " ") }
+        lines += text.answers(predict).dropLast().map { .init(text: $0.text, mark: $0.mark ?? " ", answer: $0.answer) }
       }
     case .watching, .acting:
       lines = text.task + (step.control.map(text.controlLines) ?? [])
@@ -59,6 +59,7 @@ struct LessonBanner {
   func draw(_ canvas: inout Canvas) {
     canvas.phrase(1, 0, title)
     for (row, line) in lines.enumerated() {
+      if let answer = line.answer { canvas.clickable(y: row + 1, .answer(answer)) }
       canvas.phrase(1, row + 1, line.markPhrase)
       canvas.phrase(line.mark == nil ? 1 : 3, row + 1, line.text)
     }

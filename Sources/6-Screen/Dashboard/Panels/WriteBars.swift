@@ -127,6 +127,7 @@ struct WriteBars {
     let start = x + (bar > 0 ? bar + 1 : 0)
     if hasHeading { canvas.text(x, y - 1, "what became of the writes", .soft) }
     for (y, (row, figure)) in zip(y..., zip(rows, figures)) {
+      if row.mark.parts.contains(where: \.isKey) { canvas.clickable(y: y, .toggle(.cap)) }
       canvas.text(1, y, row.name, .text)
       if let totals = row.totals { OutcomeBar.fill(totals, &canvas, x, y, width: bar) }
       canvas.phrase(row.totals == nil ? x : start, y, figure)

@@ -162,7 +162,7 @@ extension AppReducer {
   private func isCompleteCommand(_ text: String) -> Bool {
     if Keymap.intent(named: text) != nil { return true }
     if case .changes? = try? read(text) { return true }
-    return (try? ActionGrammar.parseList(text, names: names)) != nil
+    return (try? TypedActions(text, names: names)) != nil
   }
 
   func read(_ typed: String) throws(SettingError) -> TypedCommand {
@@ -230,13 +230,18 @@ extension AppReducer {
 
   /// Injects all of the actions, or returns what is wrong with one.
   private mutating func inject(_ texts: [String]) -> String? {
-    var actions: [Action] = []
+    var steps: [TypedActions.Step] = []
     for text in texts {
-      do { actions += try ActionGrammar.parseList(text, names: names) } catch {
-        return error.message
-      }
+      do { steps += try TypedActions(text, names: names).steps } catch { return error.message }
     }
-    inject(actions)
+    guard steps.contains(where: { $0.length != nil }) else {
+      inject(steps.map(\.action))
+      return nil
+    }
+    for (action, length) in steps {
+      inject(action)
+      if let length, commands.last == .inject(action) { commands.append(.end(action.verb, after: length)) }
+    }
     return nil
   }
 

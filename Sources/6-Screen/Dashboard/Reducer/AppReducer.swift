@@ -81,11 +81,12 @@ public struct AppReducer {
     }
     let operation = state.message?.operation
     state.message = nil
+    let clicked = state.clicked.take()
     switch key {
     case .control("c"), .function(10): commands.append(.quit)
     case .control("l"): commands.append(.redraw)
     case .control("z"): commands.append(.suspend)
-    case .mouse(let event): mouse(event)
+    case .mouse(let event): mouse(event, after: clicked)
     default:
       if let operation, key == .enter, state.line == nil, state.top == nil,
         context.lesson?.stage != .concluding
@@ -137,6 +138,10 @@ public struct AppReducer {
     case .character("N") where simulation.settings.storage.usesNumericQuorum,
       .character("W") where simulation.settings.storage.usesNumericQuorum:
       say(.note, "\(key) does nothing here. Press 4 to set N, R and W.")
+    case .character("p"): say(.note, "p does nothing here. P partitions, and :predictions shows formulas.")
+    case .character("c"): say(.note, "c does nothing here. P cuts the network, and :topology shows it.")
+    case .character("Q"): say(.note, "Q does nothing here. q quits, and :queries shows SQL costs.")
+    case .character("M"): say(.note, "M does nothing here. m turns off the mouse, and :shards shows shards.")
     case .character: say(.error, "\(key) does nothing here; press ? for shortcuts")
     default: break
     }
@@ -144,7 +149,7 @@ public struct AppReducer {
 
   mutating func press(_ binding: KeyBinding) {
     if let note = binding.intent.emptyNote(simulation) { return say(.note, note) }
-    logging(under: binding.keys[0].description) { $0.perform(binding.intent) }
+    logging(under: binding.name) { $0.perform(binding.intent) }
   }
 
   /// Notes the key under which the log shows the actions that `body` injects.

@@ -31,10 +31,23 @@ enum TypedCommand {
     throws(SettingError)
   {
     func isAction(_ text: String) -> Bool {
-      !text.hasPrefix("set ") && (try? ActionGrammar.parseList(text, names: names)) != nil
+      !text.hasPrefix("set ") && (try? TypedActions(text, names: names)) != nil
     }
     self = .text(typed)
     let all = typed.split(separator: " ").map(String.init)
+    // A key's name has no blank, so any word before the last only says that it is a key.
+    if let match = typed.wholeMatch(of: /(?i)(?:follow|search|find|where(?: is)?) (?:the )?key (\S+)/) {
+      self = .text("follow " + match.1)
+      return
+    }
+    if let match = typed.wholeMatch(of: /(?i)(dark|light) (?:mode|theme)/) {
+      self = .text("theme " + match.1.lowercased())
+      return
+    }
+    if all.first == "cut", all.count(where: names.hosts.contains) > 1 {
+      let nodes = all.filter(names.hosts.contains).joined(separator: " ")
+      throw SettingError("one link alone can't be cut; `partition \(nodes)` separates them from the rest")
+    }
     guard let first = all.first, !isAction(typed), !Self.takingAnyWord.contains(first),
       first != "messages",
       all.count > 1 || !AppReducer.knownWords.contains(first)

@@ -31,6 +31,10 @@ extension Panel {
   static func drawTitle(
     _ title: String, note: Phrase = "", _ scene: Scene, _ canvas: inout Canvas
   ) {
+    // A note such as `N=3 R=2 W=2` opens the zoom, which has its dial.
+    if PanelCatalog.digit(id) != nil {
+      canvas.clickable(Rect(x: canvas.width - 2 - note.columns, y: 0, width: note.columns, height: 1), .title(id))
+    }
     canvas.title(PanelCatalog.digit(id), title, note)
     let frame = Rect(x: 1, y: 0, width: title.columns + 4, height: 1)
     canvas.clickable(frame, .title(id))

@@ -9,6 +9,8 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// Inject the action at the current virtual time. If that throws, the main loop calls
   /// `AppReducer.refused`.
   case inject(Action)
+  /// End the fault that was just injected, once it has lasted this long.
+  case end(Verb, after: SimDuration)
   /// Run the simulation up to the next event that the dashboard can show.
   case step
   /// Run the simulation until the message view has a row after the one with this ID, if one comes.
@@ -92,7 +94,7 @@ public indirect enum AppCommand: Equatable, Sendable {
   /// time) that is in progress must finish before the command runs.
   public var dependsOnCurrentTime: Bool {
     switch self {
-    case .inject, .revert, .switchFork, .replayPartition, .compareForks, .preview, .step,
+    case .inject, .end, .revert, .switchFork, .replayPartition, .compareForks, .preview, .step,
       .runToMessage,
       .runToResponse, .finishRequest, .lesson:
       true

@@ -42,6 +42,8 @@ public struct AppState: Equatable, Sendable {
 
   /// Whether `q` was pressed once during a lesson. A second press quits.
   public var isQuitting = false
+  /// What the last input selected, if that was a click.
+  var clicked: ClickTarget?
 
   public init(home panel: PanelID = .clients) { stack = [.panel(PanelScreen(panel: panel))] }
 

@@ -20,7 +20,7 @@ extension Bench {
     let size = Size(width: 3 * height, height: height)
     // Skip these keyboard shortcuts, because they write files or leave the dashboard.
     let skipped: [Intent] = [.quit, .suspend, .nextTheme, .copyScreen, .saveRecording]
-    let everyKey = Keymap.records.filter { !skipped.contains($0.intent) }.map {
+    let everyKey = Keymap.records.filter { !skipped.contains($0.intent) && !$0.keys.isEmpty }.map {
       [$0.keys[0], .enter]
     }
     let searches = ["kubernetes", "cache", "split brain", "replication"].map { word in

@@ -21,8 +21,8 @@ extension PlainSession {
         line.split(whereSeparator: \.isWhitespace).joined(separator: " "), in: timeline.simulation,
         product: timeline.product.flatMap(Product.find))
     } catch { return try printLines([PlainText.sentence(error.message)]) }
-    var actions: [Action] = []
-    for text in texts {
+    var steps: [TypedActions.Step] = []
+for text in texts {
       guard FaultCatalog.find(String(text.prefix { $0 != " " })) != nil else {
         let known = PlainCommand.allCases.map(\.rawValue) + FaultCatalog.words
         let verb = Sanitized.line(
@@ -31,11 +31,15 @@ extension PlainSession {
           PlainText.sentence(Nearest.message("command", verb, among: known)) + " Type help."
         ])
       }
-      do { actions += try ActionGrammar.parseList(text, names: names) } catch {
+      do { steps += try TypedActions(text, names: names).steps } catch {
         return try printLines([PlainText.sentence(error.message)])
       }
     }
-    for action in actions { try act(action, waits: actions.count > 1) }
+    for (action, length) in steps {
+      let before = timeline.moment
+      try act(action, waits: steps.count > 1)
+      if let length, timeline.moment != before { perform([.end(action.verb, after: length)]) }
+    }
   }
 
   /// - Parameter waits: Whether to let a request end before anything else happens.
