@@ -251,7 +251,8 @@ import Testing
 
   @Test func phrasesThatMatchOnlyInPart_doNothing() throws {
     let vague = [
-      "kill two nodes", "cut n1 n2", "cut link between n1 and n2", "turn off hinted handoff", "run repair",
+      "kill two nodes", "cut n1 n2", "cut link between n1 and n2", "turn off hinted handoff",
+      "run repair",
       "restart all nodes", "slow disk on n2", "save as prod", "kill a datacenter",
     ]
     let start = try Self.start("default")

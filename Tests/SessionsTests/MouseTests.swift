@@ -27,7 +27,9 @@ import Testing
       let state = live.state
       actions = live.simulation.pastActions.map(\.action)
       location = state.location(in: live.simulation, after: [])
-      (selected, row, isPaused) = (state.target(in: live.simulation)?.id, state.top?.row, state.isPaused)
+      (selected, row, isPaused) = (
+        state.target(in: live.simulation)?.id, state.top?.row, state.isPaused
+      )
       (preview, side) = (state.dial.preview, state.messageView?.side)
       stage = live.session.activeLesson?.runner.stage
       answer = stage == .asking ? state.lessonStep.prediction ?? 0 : nil
@@ -39,10 +41,14 @@ import Testing
     var found: [(target: ClickTarget, click: Key)] = []
     let regions = live.session.regions
     for region in regions {
-      guard let target = region.meaning as? ClickTarget, !found.contains(where: { $0.target == target }) else { continue }
+      guard let target = region.meaning as? ClickTarget,
+        !found.contains(where: { $0.target == target })
+      else { continue }
       let frame = region.frame
       let points = [Point(frame.x, frame.y), Point(frame.middle, frame.y + frame.height / 2)]
-      guard let point = points.first(where: { regions.targets(at: $0).first == target }) else { continue }
+      guard let point = points.first(where: { regions.targets(at: $0).first == target }) else {
+        continue
+      }
       found.append((target, .mouse(MouseEvent(.click, x: point.x, y: point.y))))
     }
     return found
@@ -64,9 +70,12 @@ import Testing
       guard let top = live.state.top, top.kind == .settings, row != top.row else { return nil }
       return String(repeating: row > top.row ? "Down " : "Up ", count: abs(row - top.row))
     case .dialValue(let value):
-      guard let open = OpenDial(live.state, live.simulation, product: nil), value != open.cursor else { return nil }
+      guard let open = OpenDial(live.state, live.simulation, product: nil), value != open.cursor
+      else { return nil }
       let columns = open.dial.grid?.columns.count ?? .max
-      let (down, right) = (value / columns - open.cursor / columns, value % columns - open.cursor % columns)
+      let (down, right) = (
+        value / columns - open.cursor / columns, value % columns - open.cursor % columns
+      )
       return String(repeating: down > 0 ? "Down " : "Up ", count: abs(down))
         + String(repeating: right > 0 ? "Right " : "Left ", count: abs(right))
     default: return nil
@@ -74,9 +83,12 @@ import Testing
   }
 
   @Test(
-    arguments: ["+1", "+1 P Enter +7", "+1 2", "+1 3", "+1 4", "+1 5", ",", "P", "':lesson two-coasts' Enter"], sizes)
+    arguments: [
+      "+1", "+1 P Enter +7", "+1 2", "+1 3", "+1 4", "+1 5", ",", "P", "':lesson two-coasts' Enter",
+    ], sizes)
   func everyTarget_doesWhatItsKeyDoes(script: String, size: Size) throws {
-    var start = try LiveDashboard("default", ["workload.rate=60"], width: size.width, height: size.height)
+    var start = try LiveDashboard(
+      "default", ["workload.rate=60"], width: size.width, height: size.height)
     start.play(script)
     if script.contains("P Enter") { start.settle() }
     var compared = 0

@@ -17,7 +17,9 @@ import Testing
     return live
   }
 
-  @Test(arguments: [("freeze", "n2"), ("kill", "n7"), ("partition", "halves"), ("lossy", "n1")], [":", "?"])
+  @Test(
+    arguments: [("freeze", "n2"), ("kill", "n7"), ("partition", "halves"), ("lossy", "n1")],
+    [":", "?"])
   func fault_endsWhenTheFilesDoes(fault: (verb: String, target: String), key: String) throws {
     var live = try Self.start()
     live.play("\(key) '\(fault.verb) \(fault.target) for 3s' Enter +1 ':slow n4' Enter +4")
@@ -43,10 +45,13 @@ import Testing
     #expect(live.simulation.faults.map(\.endedAt?.seconds) == [2, nil])
   }
 
-  @Test(arguments: [("freeze n2 for ever", "invalid time 'ever'"), ("remove n2 for 3s", "can't undo")])
+  @Test(arguments: [
+    ("freeze n2 for ever", "invalid time 'ever'"), ("remove n2 for 3s", "can't undo"),
+  ])
   func mistake_isNamed(text: String, message: String) throws {
     var live = try Self.start()
     live.command(text)
-    #expect(live.state.line?.error?.contains(message) == true && live.simulation.pastActions.isEmpty)
+    #expect(
+      live.state.line?.error?.contains(message) == true && live.simulation.pastActions.isEmpty)
   }
 }

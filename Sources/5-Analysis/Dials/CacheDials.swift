@@ -21,8 +21,14 @@ public struct CacheDials: Sendable {
     guard simulation.settings.cache.enabled else {
       return simulation.isStartingCache ? [] : [dials.firstCache]
     }
-    // The first dial opens first. Those of invalidation and size show a gain and a cost at a glance.
-    return [dials.invalidation, dials.size, dials.ttl, dials.mode, dials.policy, dials.coalescing]
+    // The first dial opens first, so it must be able to move both ways from where the cluster began.
+    let (ttl, size) = (dials.ttl, dials.size)
+    let isInner = ttl.values.dropFirst().dropLast().contains {
+      $0.holds(in: simulation.configuration.settings)
+    }
+    return (isInner ? [ttl, size] : [size, ttl]) + [
+      dials.invalidation, dials.mode, dials.policy, dials.coalescing,
+    ]
   }
 
   private var hasWrites: Bool { simulation.settings.workload.readShare < 1 }
@@ -272,7 +278,7 @@ public struct CacheDials: Sendable {
   }
 
   /// After one TTL, no object from before the change is left.
-  private static func settleTime(_ settings: Settings) -> SimDuration {
+  static func settleTime(_ settings: Settings) -> SimDuration {
     min(settings.cache.ttl, maxWait) + .seconds(2)
   }
 

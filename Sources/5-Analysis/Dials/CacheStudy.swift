@@ -1,7 +1,8 @@
 import ClusterSim
 import Studies
 
-/// Finds the hit ratio in the long run for the cache's zoom, while the cache is still filling.
+/// Finds for the cache's zoom what the previewed value would cache, and the hit ratio in the long run while the cache
+/// is still filling.
 public struct CacheStudy {
   /// What the forecast depends on.
   private struct Inputs: Equatable {
@@ -18,6 +19,39 @@ public struct CacheStudy {
 
   public func longRunHitRatio(in simulation: Simulation) -> Double? {
     hitRatio.isAnswering(Inputs(simulation)) && simulation.canForecastCache ? hitRatio.answer : nil
+  }
+
+  private struct Preview: Equatable {
+    let actions: [Action]
+    let settings: Settings
+    let actionCount: Int
+
+    init(_ value: Dial.Value, _ simulation: Simulation) {
+      (actions, settings, actionCount) = (
+        value.actions, simulation.settings, simulation.pastActions.count
+      )
+    }
+  }
+
+  private var previewed = Measurement<Simulation>()
+
+  /// The cluster in a what-if run with this value, once nothing from before the change is cached.
+  public func run(with value: Dial.Value, of simulation: Simulation) -> Simulation? {
+    previewed.isAnswering(Preview(value, simulation)) ? previewed.answer : nil
+  }
+
+  mutating func update(previewing value: Dial.Value?, in simulation: Simulation) -> StudyProgress {
+    guard let value, simulation.hasRoom(forForks: 1, isRequested: true) else {
+      previewed = Measurement()
+      return .idle
+    }
+    previewed.ask(Preview(value, simulation)) { work, show in
+      guard var fork = value.fork(of: simulation) else { return }
+      fork.holdLoad()
+      try work.run(&fork, until: fork.start.now + CacheDials.settleTime(fork.simulation.settings))
+      show(fork.simulation)
+    }
+    return previewed.update()
   }
 
   mutating func update(isShown: Bool, in simulation: Simulation) -> StudyProgress {

@@ -29,6 +29,7 @@ public struct ZoomStudies {
     }
     return max(
       ofQuorum ?? .idle, cache.update(isShown: questions.showsCache, in: simulation),
+      cache.update(previewing: questions.showsCache ? questions.preview : nil, in: simulation),
       dial.update(questions.dial, in: simulation))
   }
 }

@@ -166,7 +166,8 @@ struct Timeline {
 
   /// The earliest planned end of a fault that is active.
   private var nextEnding: TimedAction? {
-    endings.first { ending in simulation.activeFaultTimelines.contains { $0.number == ending.fault } }?.planned
+    endings.first { ending in simulation.activeFaultTimelines.contains { $0.number == ending.fault }
+    }?.planned
   }
 
   /// Discards the logged actions and the checkpoints that lie after the current moment.

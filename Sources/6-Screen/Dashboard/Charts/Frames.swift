@@ -96,14 +96,16 @@ struct Frames: Equatable {
     let note = note(width - 1 - (boxes.count == 1 ? title.columns + 5 : 0))
     guard !note.isEmpty else { return }
     let end = boxes.last!.maxX - 2
-    canvas.clickable(Rect(x: end - 1 - note.columns, y: band.y, width: note.columns, height: 1), .title(panel.id))
+    canvas.clickable(
+      Rect(x: end - 1 - note.columns, y: band.y, width: note.columns, height: 1), .title(panel.id))
     canvas.phraseRight(end, band.y, " " + note + " ")
   }
 
   /// Makes a band a panel's for the mouse. The gaps between the frames stay the links'.
   func claim(_ band: Rect, for panel: PanelID, _ canvas: inout Canvas) {
     for box in boxes {
-      canvas.clickable(Rect(x: box.x, y: band.y, width: box.width, height: band.height), .panel(panel))
+      canvas.clickable(
+        Rect(x: box.x, y: band.y, width: box.width, height: band.height), .panel(panel))
     }
   }
 }

@@ -105,7 +105,10 @@ enum HelpDialog {
       found = index.entries(forAnyWordOf: text)
       // The first row is selected, and Enter must not act on a guess.
       let caution = "Nothing matches all of that. ↓ selects a partial match."
-      if !found.isEmpty { found.insert(Entry(row: ListRow(group: "", name: "", text: caution), isCaution: true), at: 0) }
+      if !found.isEmpty {
+        found.insert(
+          Entry(row: ListRow(group: "", name: "", text: caution), isCaution: true), at: 0)
+      }
     }
     guard let preview, isCommand || found.isEmpty else { return found }
     let row = ListRow(

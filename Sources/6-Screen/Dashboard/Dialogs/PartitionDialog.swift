@@ -39,7 +39,9 @@ struct PartitionDialog: Dialog {
   /// The partition of the link after a data center. Between two, it is the dialog's first choice if that parts them.
   static func shape(after location: Int, _ scene: Scene) -> PartitionShape {
     let names = scene.simulation.locationNames
-    if names.count == 2, let usual = all(scene).first?.shape, usual.separatesLocations(of: scene.simulation) {
+    if names.count == 2, let usual = all(scene).first?.shape,
+      usual.separatesLocations(of: scene.simulation)
+    {
       return usual
     }
     return .dataCenter(location: names[location == 0 && names.count > 2 ? 0 : location + 1])

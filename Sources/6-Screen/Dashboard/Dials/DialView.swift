@@ -24,10 +24,14 @@ struct DialView {
       scene.hidesFigures ? "?" : DialStudy.canMeasure(open.dial, scene.simulation) ? "…" : "-"
   }
 
+  private func tiles(in size: Size) -> QuorumTiles? {
+    isRoomy ? QuorumTiles(self, scene, in: size) : nil
+  }
+
   private var margin: Int { isRoomy ? 1 : 0 }
 
   /// The rows that the dial takes. It takes more than `available` only if it can't be smaller.
-  func height(within available: Int) -> Int {
+  func height(within available: Int, width: Int) -> Int {
     let frame = 2 + 3 * margin
     guard let grid = open.dial.grid else {
       // All tables of a panel are equally high, so that Tab doesn't move the picture.
@@ -35,7 +39,9 @@ struct DialView {
       let rows = tables.map { min($0.rows.count, isRoomy ? .max : $0.mainRows) }
       return frame + 1 + max(tableRows.count, rows.max() ?? 0)
     }
-    return frame + DialGrid(self, grid).height(within: available - frame)
+    // Tiles need no blank row above or below them.
+    return tiles(in: Size(width: width - 2, height: available - 2)).map { $0.rows + 2 }
+      ?? frame + DialGrid(self, grid).height(within: available - frame)
   }
 
   /// The indices of the rows that a table shows.
@@ -58,6 +64,13 @@ struct DialView {
 
   func draw(_ canvas: inout Canvas) {
     drawTabs(&canvas)
+    let inner = canvas.bounds.inset(left: 1, top: 1, right: 1, bottom: 1)
+    if let tiles = tiles(in: inner.size) {
+      canvas.inside(inner) { tiles.draw(&$0) }
+      canvas.phrase(
+        1, canvas.height - 1, .longest(help(Array(figures.indices)), within: canvas.width - 2))
+      return
+    }
     let area = canvas.bounds.inset(left: 1, top: 1 + margin, right: 1, bottom: 1 + 2 * margin)
     let shown = canvas.inside(area) { part in
       open.dial.grid.map { DialGrid(self, $0).draw(&part) } ?? DialTable(self).draw(&part)

@@ -92,6 +92,16 @@ extension Scene {
   /// The cluster's settings with the value that the dial previews.
   var previewedSettings: Settings { dial?.previewed?.applied(to: settings) ?? settings }
 
+  /// This moment with the previewed value, for what follows from the settings alone. Nil without a preview.
+  var previewed: Scene? {
+    guard let value = dial?.previewed, !hidesFigures, !value.needsNewCluster(from: settings) else {
+      return nil
+    }
+    var changed = simulation
+    for action in value.actions(from: settings) { try? changed.inject(action) }
+    return Scene(changed, state, status: status)
+  }
+
   /// Whether the dial's figures would give away the answer to a lesson's question.
   var hidesFigures: Bool { lesson?.stage == .asking }
 }

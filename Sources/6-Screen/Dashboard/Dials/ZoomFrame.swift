@@ -19,7 +19,8 @@ enum ZoomFrame {
     body = body.inset(top: rows + (isRoomy ? 1 : 0))
     if let open = scene.dial {
       let view = DialView(open, scene, isRoomy: isRoomy)
-      let (rest, area) = body.splitBottom(view.height(within: body.height - pictureRows))
+      let (rest, area) = body.splitBottom(
+        view.height(within: body.height - pictureRows, width: body.width))
       canvas.inside(area) { view.draw(&$0) }
       body = rest
     }

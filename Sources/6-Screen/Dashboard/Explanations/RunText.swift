@@ -30,8 +30,11 @@ struct RunText {
   /// The runs without those that have the other option of `a`, which is panel 6's comparison.
   var runsBesidesTradeoff: [WhatIfs.Run] {
     whatIfs.runs.filter { run in
-      guard case .without(let subject) = run.variant else { return run.variant != .oppositeTradeoff }
-      return whatIfs.oppositeTradeoff == nil || choice.option(madeBy: subject.actions.uniqued) == nil
+      guard case .without(let subject) = run.variant else {
+        return run.variant != .oppositeTradeoff
+      }
+      return whatIfs.oppositeTradeoff == nil
+        || choice.option(madeBy: subject.actions.uniqued) == nil
     }
   }
 

@@ -59,11 +59,6 @@ extension Scene {
     return simulation.probeTarget(of: nodes[observer].id).flatMap(index)
   }
 
-  /// The Raft server whose election timer stands for a node.
-  func raftServer(_ index: Int) -> RaftServerView? {
-    silence(index)?.group.flatMap { raftGroups[$0].servers.first { $0.host == nodes[index].id } }
-  }
-
   /// Whether no node at all reaches a majority of the failover voters. A running node's silence then
   /// says nothing about that node.
   var votersLackMajority: Bool {

@@ -83,6 +83,8 @@ public final class Scene {
   public private(set) lazy var explanation = Explanation(simulation, diagnosis, whatIfs: whatIfs)
   private let whatIfs: WhatIfs?
   private let measuredWrites: WriteComparison?
+  /// The run with the other option of a choice about writes, from which `writeComparison` has its other totals.
+  let replay: Simulation?
   /// The scene of a lesson's `picturedReplay`.
   private(set) lazy var replayed: Scene? = {
     lesson?.picturedReplay?.counterpart.map { Scene($0, state, status: status, lesson: lesson) }
@@ -155,7 +157,8 @@ public final class Scene {
   public init(
     _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
     lesson: LessonRunner? = nil, counterfactuals: Counterfactuals = Counterfactuals(),
-    whatIfs: WhatIfs? = nil, writes: WriteComparison? = nil, objectives: [Condition] = [],
+    whatIfs: WhatIfs? = nil, writes: WriteComparison? = nil, replay: Simulation? = nil,
+    objectives: [Condition] = [],
     zooms: ZoomStudies = ZoomStudies(), cache: DrawCache? = nil
   ) {
     cache?.update(simulation, state, status, inLesson: lesson != nil)
@@ -165,7 +168,7 @@ public final class Scene {
     self.lesson = lesson
     self.counterfactuals = counterfactuals
     self.whatIfs = whatIfs
-    measuredWrites = writes
+    (measuredWrites, self.replay) = (writes, replay)
     self.objectives = objectives
     self.zooms = zooms
     self.cache = cache

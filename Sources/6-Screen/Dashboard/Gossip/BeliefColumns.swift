@@ -2,15 +2,13 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The right part of `SilenceTable`, which shows who believes what about each node.
+/// Columns that show who believes what about each node.
 struct BeliefColumns {
   private enum Form {
-    /// A column for each node that gossips, or for each failover voter.
+    /// A column for each node.
     case matrix(watchers: [HostView], step: Int)
     /// The same as counts, where the columns don't fit.
     case counts
-    /// The leader that each Raft server follows.
-    case leaders
     case none
   }
 
@@ -21,21 +19,11 @@ struct BeliefColumns {
   /// - Parameter room: The most columns to take.
   init(_ scene: Scene, _ order: [Int], width room: Int) {
     self.scene = scene
-    guard room >= 12, scene.detection.exists else {
-      (form, width) = (.none, 0)
-      return
-    }
-    guard scene.settings.storage.engine != .raft else {
-      (form, width) = (.leaders, min(room, 26))
-      return
-    }
-    var watchers = order.map { scene.nodes[$0] }
-    if !scene.settings.actsOnGossip, order.count <= HeartbeatRecord.maxNodes {
-      let voters = watchers.flatMap { scene.simulation.voters(watching: $0.id).map(\.voter) }
-      watchers = NodeSet(voters).map(scene.simulation.host)
-    }
+    let watchers = order.map { scene.nodes[$0] }
     let named = 1 + (watchers.map(\.name.columns).max() ?? 1)
-    if let step = [named, 2].first(where: { $0 * watchers.count <= room + 1 }) {
+    if room < 12 {
+      (form, width) = (.none, 0)
+    } else if let step = [named, 2].first(where: { $0 * watchers.count <= room + 1 }) {
       (form, width) = (.matrix(watchers: watchers, step: step), max(9, step * watchers.count - 1))
     } else {
       (form, width) = (.counts, min(room, 20))
@@ -43,17 +31,18 @@ struct BeliefColumns {
   }
 
   func drawHeader(_ canvas: inout Canvas, x: Int) {
-    let title = scene.settings.actsOnGossip ? "seen by" : "heard by"
+    if case .matrix = form { canvas.text(x, 0, "seen by", .soft) }
+    drawNames(&canvas, x: x, y: 1)
+  }
+
+  func drawNames(_ canvas: inout Canvas, x: Int, y: Int) {
     switch form {
     case .matrix(let watchers, let step):
-      canvas.text(x, 0, title, .soft)
       for (column, host) in watchers.enumerated() {
         canvas.text(
-          x + column * step, 1, String(host.name.suffix(step - 1)),
-          scene.colors[host].with(.bold))
+          x + column * step, y, String(host.name.suffix(step - 1)), scene.colors[host].with(.bold))
       }
-    case .counts: canvas.text(x, 1, title, .soft)
-    case .leaders: canvas.text(x, 1, "its leader", .soft)
+    case .counts: canvas.text(x, y, "seen by", .soft)
     case .none: break
     }
   }
@@ -62,17 +51,12 @@ struct BeliefColumns {
     let node = scene.nodes[index]
     switch form {
     case .matrix(let watchers, let step):
-      let voters = scene.simulation.voters(watching: node.id)
       for (column, watcher) in watchers.enumerated() {
-        let belief =
-          scene.settings.actsOnGossip
-          ? scene.simulation.belief(of: watcher.id, about: node.id)?.belief
-          : voters.first { $0.voter == watcher.id }.map { $0.isInContact ? .alive : .dead }
+        let belief = scene.simulation.belief(of: watcher.id, about: node.id)?.belief
         canvas.phrase(
           x + column * step + (step - 2) / 2, y, symbol(watcher.state == .up ? belief : nil, node))
       }
     case .counts: canvas.phrase(x, y, counts(node))
-    case .leaders: canvas.phrase(x, y, leader(index))
     case .none: break
     }
   }
@@ -87,11 +71,7 @@ struct BeliefColumns {
   }
 
   private func counts(_ node: HostView) -> Phrase {
-    var census = scene.simulation.census(of: node.id)
-    if !scene.settings.actsOnGossip {
-      let voters = scene.simulation.voters(watching: node.id)
-      census = (voters.count(where: \.isInContact), 0, voters.count { !$0.isInContact })
-    }
+    let census = scene.simulation.census(of: node.id)
     let counts = [(Belief.alive, census.alive), (.suspect, census.suspect), (.dead, census.dead)]
     let parts = counts.filter { $0.1 > 0 }.map { (symbol($0, node), NumberFormat.count($1)) }
     let wordings = [(" ", "  "), ("", " ")].map { inner, outer in
@@ -100,14 +80,4 @@ struct BeliefColumns {
     return .longest(wordings, within: width)
   }
 
-  private func leader(_ index: Int) -> Phrase {
-    guard let server = scene.raftServer(index), let group = scene.silence(index)?.group else {
-      return ""
-    }
-    let leader = server.leader.map { scene.label($0) } ?? .soft("none")
-    let term = Phrase.soft(", term \(server.term)")
-    guard scene.leaders.groups > 1 else { return .longest([leader + term, leader], within: width) }
-    let place = leader + .soft(" in " + scene.settings.name(ofGroup: group))
-    return .longest([place + term, place, leader], within: width)
-  }
 }

@@ -123,15 +123,6 @@ struct DetectorText {
 
   // MARK: What it sees now
 
-  /// Sentences, most important first.
-  var sentences: [Phrase] {
-    switch scene.detection {
-    case .gossip: gossip
-    case .heartbeats: scene.settings.storage.engine == .raft ? election : lease
-    case .none: [.strong("Failover is manual, so there is no timer."), "Somebody has to notice."]
-    }
-  }
-
   private func name(_ index: Int) -> String { scene.nodes[index].name }
 
   private func names(_ indices: [Int]) -> String {
@@ -143,14 +134,11 @@ struct DetectorText {
     return duration < .milliseconds(300) ? Self.time(duration) : NumberFormat.age(duration)
   }
 
-  private var gossip: [Phrase] {
-    guard let observer = scene.observer, scene.present > 1 else {
-      return [.strong("A single node has nobody to watch.")]
-    }
+  /// What gossip sees, the most important sentence first.
+  var sentences: [Phrase] {
+    guard let observer = scene.observer else { return [.strong("No node is running.")] }
+    guard scene.present > 1 else { return [.strong("A single node has nobody to watch.")] }
     let who = name(observer)
-    guard scene.nodes[observer].state == .up else {
-      return [.strong("\(who) is down, and hears nothing.")]
-    }
     let suspects = overdue.filter { scene.belief($0) == .suspect }
     if let subject, !suspects.isEmpty {
       let detail =
@@ -195,103 +183,7 @@ struct DetectorText {
     return [calm, Phrase("The longest silence is \(NumberFormat.age(silence)).")]
   }
 
-  /// Says what the other nodes make of the observer, or else of the node that they doubt most.
-  var agreement: Phrase {
-    let censuses = scene.nodes.indices.filter { scene.nodes[$0].state != .left }
-      .map { (node: $0, census: scene.simulation.census(of: scene.nodes[$0].id)) }
-      .filter { $0.census.suspect + $0.census.dead > 0 }
-    let most = censuses.min { $0.census.alive < $1.census.alive }
-    guard let (node, census) = censuses.first(where: { $0.node == scene.observer }) ?? most else {
-      return scene.up > 1 ? .soft("All \(scene.up) running nodes agree.") : ""
-    }
-    let (isDead, all) = (census.dead >= census.suspect, census.alive + census.suspect + census.dead)
-    let verdict = isDead ? "looks dead to \(census.dead)" : "is suspected by \(census.suspect)"
-    return Phrase(
-      "\(name(node)) \(verdict) of \(counted(all, "other")).", Style(isDead ? .failed : .stale))
-  }
-
-  private var election: [Phrase] {
-    guard overdue.isEmpty else {
-      let verb = overdue.count == 1 ? "asks" : "ask"
-      return [
-        .bold("\(names(overdue)) timed out, and \(verb) for votes.", .failed),
-        "It takes a majority to win.",
-      ]
-    }
-    let silences = scene.nodes.indices.compactMap { index in
-      scene.silence(index).map { (node: index, seconds: $0.duration?.seconds ?? .infinity) }
-    }
-    guard let longest = silences.max(by: { $0.seconds < $1.seconds }) else {
-      return [.strong("No follower is running, so no election timer is.")]
-    }
-    guard longest.seconds.isFinite else {
-      return [.strong("\(name(longest.node)) has not heard from a leader yet.")]
-    }
-    guard longest.seconds > 1.5 * scene.settings.raft.heartbeat.seconds else {
-      return [
-        .strong("Every follower hears its leader."), "Each heartbeat resets its election timer.",
-      ]
-    }
-    return [
-      .bold("\(name(longest.node)) has not heard its leader for \(age(longest.node)).", .stale),
-      "The first to time out asks for votes.",
-    ]
-  }
-
-  private var lease: [Phrase] {
-    if scene.votersLackMajority {
-      return [
-        .bold("No node reaches a majority of the voters.", .failed), "Nobody can order a failover.",
-      ]
-    }
-    let lease = scene.settings.replication.lease
-    if let subject, scene.belief(subject) == .suspect || overdue.contains(subject),
-      let silence = scene.silence(subject)?.duration
-    {
-      return [
-        .bold("\(name(subject)) has been silent for \(age(subject)).", .stale),
-        Phrase("In \(Self.time(lease - silence)) it counts as failed."), "Dead, or only slow?",
-      ]
-    }
-    guard overdue.isEmpty else {
-      let verb = overdue.count == 1 ? "counts" : "count"
-      return [
-        .bold("\(names(overdue)) \(verb) as failed,", .failed),
-        Phrase("after \(Self.time(lease)) of silence."),
-      ]
-    }
-    return [
-      .strong("A majority of the voters hears every node."),
-      Phrase("They wait \(Self.time(lease)) for a silent one."),
-    ]
-  }
-
   // MARK: The rule
-
-  var rule: String {
-    let (raft, replication) = (scene.settings.raft, scene.settings.replication)
-    let isManual =
-      scene.settings.storage.engine == .primaryReplica && !replication.failsOverByItself
-    let manual = isManual ? " Failover is manual: no timer promotes a replica." : ""
-    switch scene.detection {
-    case .none:
-      return "Nothing watches the primary. If it dies, writes fail until it returns or an operator "
-        + "promotes a replica (x, then promote). In exchange, a pause never causes a failover."
-    case .heartbeats where scene.settings.storage.engine == .raft:
-      return
-        "A leader sends heartbeats every \(Self.time(raft.heartbeat)). Each follower draws its "
-        + "own timeout (┊) at random, so that two seldom start an election at once."
-    case .heartbeats:
-      let fence =
-        replication.fencing
-        ? "It stops serving after \(Self.time(replication.stepDown)) without a majority."
-        : "Nothing fences it: if it is only unreachable, it keeps taking writes."
-      let timer = meanTimer.map { " (the mean for \($0.name) \($0.value))" }
-      return
-        "A primary fails after \(Self.time(replication.lease)) of silence\(timer ?? ""). \(fence)\(manual)"
-    case .gossip: return gossipRule + manual
-    }
-  }
 
   /// The rule of a gossip round for a title, in wordings from long to short.
   var roundNotes: [Phrase] {
@@ -300,7 +192,7 @@ struct DetectorText {
     return [round + whom + " what it knows", round + whom].map(Phrase.soft)
   }
 
-  private var gossipRule: String {
+  var rule: String {
     let round =
       "Every \(Self.time(membership.gossipInterval)), each node raises its heartbeat, gossips all "
       + "that it knows to \(counted(membership.fanout, "peer")), and checks the silences."

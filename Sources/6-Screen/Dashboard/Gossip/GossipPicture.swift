@@ -1,17 +1,9 @@
 import CellUI
 import ClusterSim
 
-/// The picture in the failure detector's zoom: the table of silences and, as far as there is room, how
-/// one heartbeat spread or else the detector's rule, the recent heartbeats and the recent events.
+/// The picture in gossip's zoom: the silences over time and, where there is room, who believes what and how one
+/// heartbeat spread. Under SWIM and in a large cluster, it is a table of the silences with their past.
 enum GossipPicture {
-  /// Whether a zoom of this size has the tree of a heartbeat. Its dial takes up to nine rows.
-  static func hasTree(_ scene: Scene, in size: Size) -> Bool {
-    let dial = scene.dial == nil ? 0 : ZoomFrame.isRoomy(size) ? 12 : 7
-    return size.width - HeartbeatTree.width(scene, within: size.width) >= scene.nameWidth + 42
-      && size.height - 2 - dial >= SilenceTable.headerRows + scene.nodes.count + 1
-      && HeartbeatChoice(scene.state, scene.simulation, lesson: scene.lesson) != nil
-  }
-
   /// Whether the narrow panel beside a lesson has the tree instead of the nodes' rows. It does if a node
   /// can't tell all others itself, so that they have to pass its heartbeat on.
   static func isOnlyTree(_ scene: Scene, in size: Size) -> Bool {
@@ -20,35 +12,33 @@ enum GossipPicture {
       && HeartbeatChoice(scene.state, scene.simulation, lesson: scene.lesson) != nil
   }
 
-  /// Draws the silences on the left, and the tree on the right.
-  static func drawWithTree(_ scene: Scene, _ canvas: inout Canvas) {
-    let order = NodesPanel.order(scene)
-    let width = HeartbeatTree.width(scene, within: canvas.width)
-    // The rows are spread out as far as the history lets them, or instead of it.
-    let withPast = [3, 2, 1].first { ($0 + 1) * order.count + 7 <= canvas.height }
-    let rowHeight = withPast ?? (2 * order.count + 3 <= canvas.height ? 2 : 1)
-    let table = SilenceTable(
-      scene, order, rows: order.count, rowHeight: rowHeight, width: canvas.width - width - 1)
-    let rows = min(canvas.height, max(table.height + 2, 10))
-    let top = withPast == nil && canvas.height > rows ? 1 : 0
-    let (left, right) = Rect(x: 0, y: top, width: canvas.width, height: rows).splitRight(width)
-    canvas.inside(left) { part in
-      let observer = scene.observer.map { scene.short(scene.nodes[$0].name, scene.nameWidth) }
-      part.phrase(1, 0, .strong(observer.map { "Heard by \($0)" } ?? ""))
-      table.draw(&part)
-      part.phrase(1, rows - 1, DetectorText(scene).agreement, end: part.width - 1)
+  static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    guard let chart = SilenceChart(scene) else { return drawTable(scene, &canvas) }
+    let rows = scene.present + 3
+    guard canvas.height - rows >= SilenceChart.leastRows + 2 else {
+      return canvas.inside(canvas.bounds.inset(left: 1, right: 1)) {
+        isOnlyTree(scene, in: $0.bounds.size) ? HeartbeatTree(scene)?.draw(&$0) : chart.draw(&$0)
+      }
     }
-    canvas.vline(right.x - 1, top, rows)
+    let (upper, below) = canvas.bounds.splitBottom(rows)
+    let gap = upper.height >= 14 ? 1 : 0
+    canvas.inside(upper.inset(left: 1, right: 1, bottom: gap)) { chart.draw(&$0) }
+    let hasTree = HeartbeatChoice(scene.state, scene.simulation, lesson: scene.lesson) != nil
+    let tree = hasTree ? HeartbeatTree.width(scene, within: canvas.width) : 0
+    let matrix = BeliefMatrix(scene, width: canvas.width - tree)
+    let (left, right) = below.splitLeft(!hasTree ? canvas.width : matrix?.width ?? 0)
+    canvas.inside(left) { matrix?.draw(&$0) }
+    guard hasTree else { return }
+    canvas.hline(right.x, right.y, right.width)
     canvas.inside(right.inset(left: 1, right: 1)) { part in
       scene.pictures.draw(.panel(.nodes), [scene.heartbeat, scene.up], &part) {
+        $0.hline(0, 0, $0.width)
         HeartbeatTree(scene)?.draw(&$0)
       }
     }
-    guard withPast != nil else { return }
-    canvas.inside(canvas.bounds.inset(top: rows + 1)) { drawPast(order, scene, &$0) }
   }
 
-  static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+  private static func drawTable(_ scene: Scene, _ canvas: inout Canvas) {
     let order = NodesPanel.order(scene)
     guard !order.isEmpty else { return }
     let rule = Phrase.wrapped(DetectorText(scene).rule, .soft, width: canvas.width - 2)
@@ -56,8 +46,7 @@ enum GossipPicture {
     guard order.count + rule.count <= room else { return drawMany(order, rule, scene, &canvas) }
     // Rows are spread out only if the history still fits below them.
     let spare = room - rule.count - 1
-    let heights = scene.detection.exists ? [3, 2] : [2]
-    let rowHeight = heights.first { $0 * order.count + order.count + 1 <= spare } ?? 1
+    let rowHeight = [3, 2].first { $0 * order.count + order.count + 1 <= spare } ?? 1
     let table = SilenceTable(scene, order, rows: room, rowHeight: rowHeight, width: canvas.width)
     table.draw(&canvas)
     var y = table.height + (table.height + rule.count < canvas.height ? 1 : 0)
@@ -92,23 +81,11 @@ enum GossipPicture {
     }
   }
 
-  /// Draws the last 30s of each node's heartbeats, and the events beside them. Without a detector,
-  /// the clients are the first to notice a failure, so their chart takes the place of the heartbeats.
+  /// Draws the last 30s of each node's heartbeats, and the events beside them.
   private static func drawPast(_ order: [Int], _ scene: Scene, _ canvas: inout Canvas) {
     let name = scene.nameWidth
-    let hasHistory = scene.detection.exists && canvas.height > order.count && canvas.width >= 76
-    let hasChart = !scene.detection.exists && scene.state.isZoomed && canvas.height >= 6
-    let (history, events) = canvas.bounds.splitLeft(
-      hasChart ? canvas.width * 3 / 5 : hasHistory ? name + 35 : 0)
-    if hasChart {
-      canvas.inside(history) { part in
-        part.section(
-          "What clients get", .longest([ClientsPanel.legend(scene)], within: part.width - 22))
-        part.inside(part.bounds.inset(left: 2, top: 1, right: 1)) {
-          ClientsPanel.drawChart(scene, &$0)
-        }
-      }
-    }
+    let hasHistory = canvas.height > order.count && canvas.width >= 76
+    let (history, events) = canvas.bounds.splitLeft(hasHistory ? name + 35 : 0)
     if hasHistory {
       canvas.inside(history) { part in
         part.section("Last 30s", .soft("▪ heard  · silent"))

@@ -22,7 +22,7 @@ public struct HeartbeatChoice: Equatable {
     membership = simulation.settings.membership
     // The tree would show a learner which node is at fault.
     guard state.isInSpotlight(.nodes, lesson), lesson?.isUnguided != true,
-      simulation.settings.actsOnGossip, membership.detector != .swim,
+      !FailoverZoom.isShown(simulation), membership.detector != .swim,
       (2...Self.maxNodes).contains(nodes.count)
     else { return nil }
     faults = simulation.activeFaultTimelines.map(\.number)
@@ -42,14 +42,5 @@ public struct HeartbeatChoice: Equatable {
     let running = nodes.filter { simulation.host($0).state == .up }
     guard let node = running.first(where: { $0 == selected }) ?? running.first else { return nil }
     (origin, stoppedAt) = (node, nil)
-  }
-}
-
-extension Action {
-  fileprivate var stopsHost: Bool {
-    switch self {
-    case .kill, .freeze: true
-    default: false
-    }
   }
 }

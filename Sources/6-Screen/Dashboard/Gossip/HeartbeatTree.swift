@@ -32,7 +32,7 @@ struct HeartbeatTree {
     let origin = scene.short(scene.name(spread.origin), 8)
     let beat = spread.isLast ? "last heartbeat" : "heartbeat"
     let titles = ["How \(origin)'s \(beat) spread", "\(origin)'s \(beat)"].map(Phrase.strong)
-    canvas.phrase(0, 0, .longest(titles, within: canvas.width))
+    canvas.phrase(0, 0, .longest(titles.map { " " + $0 + " " }, within: canvas.width))
     let end = draw(spread.origin, at: .zero, x: 0, y: 1, scale(width: canvas.width), &canvas)
 
     var lines = [result, .soft("Repeated messages aren't drawn.")]

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The failure detector's picture: a row for each node with its silence against the thresholds, the
+/// Gossip's picture where `SilenceChart` has none: a row for each node with its silence against the thresholds, the
 /// detector's verdict, and who believes what.
 struct SilenceTable {
   private let scene: Scene
@@ -24,7 +24,7 @@ struct SilenceTable {
     (self.scene, self.rowHeight) = (scene, rowHeight)
     nodes = Self.shown(order, rows: rows, scene)
     hasCounters =
-      scene.settings.actsOnGossip && scene.settings.membership.detector != .swim && width >= 76
+      scene.settings.membership.detector != .swim && width >= 76
     barX = scene.nameWidth + (hasCounters ? 20 : 11)
     let room = width - barX - Self.verdictWidth - 2
     beliefs = BeliefColumns(scene, order, width: room - max(20, room * 55 / 100))
@@ -47,10 +47,10 @@ struct SilenceTable {
   func draw(_ canvas: inout Canvas) {
     let verdictX = barX + bar.width + 1
     let beliefsX = verdictX + Self.verdictWidth
-    let isSwim = scene.settings.actsOnGossip && scene.settings.membership.detector == .swim
+    let isSwim = scene.settings.membership.detector == .swim
     if hasCounters { canvas.textRight(barX - 10, 1, "heartbeat", .soft) }
     canvas.textRight(
-      barX - 1, 1, !scene.detection.exists ? "down for" : isSwim ? "waited" : "silence", .soft)
+      barX - 1, 1, isSwim ? "waited" : "silence", .soft)
     drawThresholds(&canvas)
     beliefs.drawHeader(&canvas, x: beliefsX)
     for (row, index) in nodes.enumerated() {
@@ -69,7 +69,7 @@ struct SilenceTable {
           silence, scene.colors[node], &canvas, x: barX, y: y,
           rows: row + 1 < nodes.count ? rowHeight : 1)
       } else {
-        canvas.text(barX, y, whyNoBar(index), .soft, width: bar.width)
+        canvas.text(barX, y, index == scene.observer ? "itself" : "", .soft, width: bar.width)
       }
       canvas.phrase(verdictX, y, verdict(index), end: beliefsX - 1)
       beliefs.drawRow(index, &canvas, x: beliefsX, y: y)
@@ -97,25 +97,7 @@ struct SilenceTable {
     }
   }
 
-  private func whyNoBar(_ index: Int) -> String {
-    let node = scene.nodes[index]
-    if scene.settings.actsOnGossip { return index == scene.observer ? "itself" : "" }
-    guard scene.detection.exists else { return "" }
-    if scene.contacts[node.id.index] == nil { return "has no replica" }
-    return scene.leaders.leads[node.id] != nil && node.state == .up ? "sends heartbeats" : ""
-  }
-
   private func verdict(_ index: Int) -> Phrase {
-    let node = scene.nodes[index]
-    if scene.settings.storage.engine == .raft {
-      guard node.state == .up else { return .bold("✗ down", .failed) }
-      if let server = scene.raftServer(index), server.state != .follower {
-        return Words.server(server, .braille).phrase
-      }
-      return scene.leaders.mark(node.id)
-        ?? (scene.silence(index) == nil ? "" : Phrase("●", scene.colors[node]) + " follower")
-    }
-    guard scene.settings.actsOnGossip else { return NodeMark.phrase(scene.viewpoint, index) }
     switch scene.belief(index) {
     case .suspect?: return .bold("? suspected", .stale)
     case .alive? where index == scene.probed:

@@ -86,7 +86,9 @@ extension KeyTable {
     }
     rows.insert(contentsOf: StoryHeader(scene)?.keys ?? [], at: 0)
     guard [.concluding, .done].contains(scene.lesson?.stage) else { return }
-    let clicker = ScreenKey("PgDn", "continue, as Enter does", .helpOnly) { $1.perform(.lessonContinue) }
+    let clicker = ScreenKey("PgDn", "continue, as Enter does", .helpOnly) {
+      $1.perform(.lessonContinue)
+    }
     rows.insert(clicker, at: 0)
   }
 

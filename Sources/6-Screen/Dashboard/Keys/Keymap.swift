@@ -65,10 +65,18 @@ public enum Keymap {
   private static let program: [KeyBinding] = [
     KeyBinding(
       "w", .show(.why), word: "why", "Show why requests failed. Tab shows which guarantees hold."),
-    KeyBinding(command: "predictions", .show(.predictions), "Compare what formulas predict with what was measured."),
-    KeyBinding(command: "queries", .show(.queries()), "Show what SQL queries cost. Try an index or a materialized view."),
-    KeyBinding(command: "shards", .show(.details(.shards)), "Show shard load and moves, key families and multi-key queries."),
-    KeyBinding(command: "topology", .show(.details(.topology)), "Show the data centers and the links between them."),
+    KeyBinding(
+      command: "predictions", .show(.predictions),
+      "Compare what formulas predict with what was measured."),
+    KeyBinding(
+      command: "queries", .show(.queries()),
+      "Show what SQL queries cost. Try an index or a materialized view."),
+    KeyBinding(
+      command: "shards", .show(.details(.shards)),
+      "Show shard load and moves, key families and multi-key queries."),
+    KeyBinding(
+      command: "topology", .show(.details(.topology)),
+      "Show the data centers and the links between them."),
     KeyBinding(
       ": ^P", .command, "Type a command, such as kill n3 or set storage.r 1. Tab completes it."),
     KeyBinding(

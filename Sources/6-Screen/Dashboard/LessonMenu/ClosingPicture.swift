@@ -202,7 +202,7 @@ struct ClosingPicture {
     }
     let length = (interval.upperBound - interval.lowerBound).seconds
     let last = Double(part.width - 1)
-    ClientsPanel.drawMarks(
+    TimeAxis.draw(
       scene, &part, from: MetricUnit.seconds.words(length) + " ago", to: "end"
     ) { at in
       interval.contains(at) ? Int((at - interval.lowerBound).seconds / length * last) : nil

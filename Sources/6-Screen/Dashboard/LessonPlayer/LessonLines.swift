@@ -42,7 +42,9 @@ struct LessonLines {
     }
   }
 
-  func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil, answer: Int? = nil) -> [Line] {
+  func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil, answer: Int? = nil)
+    -> [Line]
+  {
     TextWrap.lines(text, width: width).enumerated().map {
       Line(text: Phrase($1, style), mark: $0 == 0 ? mark : nil, answer: answer)
     }

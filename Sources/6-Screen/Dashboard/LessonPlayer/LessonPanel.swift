@@ -74,7 +74,9 @@ enum LessonPanel: Panel {
       }
       let skip = max(0, lines.count - canvas.height)
       for (y, line) in lines.dropFirst(skip).enumerated() {
-        if let answer = line.answer { canvas.clickable(Rect(x: x, y: y, width: width + 2, height: 1), .answer(answer)) }
+        if let answer = line.answer {
+          canvas.clickable(Rect(x: x, y: y, width: width + 2, height: 1), .answer(answer))
+        }
         canvas.phrase(x, y, line.markPhrase)
         canvas.phrase(x + 2, y, line.text, end: x + 2 + width)
       }

@@ -22,7 +22,8 @@ struct DiagramPainter {
       guard let host = column.party?.host else { continue }
       // In a frame, the three rows of the host's box stand here.
       let (width, height) = (columns.pitch - 1, columns.frames.isEmpty ? 1 : 3)
-      canvas.clickable(Rect(x: column.x - width / 2, y: y, width: width, height: height), .side(host))
+      canvas.clickable(
+        Rect(x: column.x - width / 2, y: y, width: width, height: height), .side(host))
     }
   }
 

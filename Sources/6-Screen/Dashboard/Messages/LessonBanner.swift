@@ -18,7 +18,9 @@ struct LessonBanner {
       if step.design != nil { lines += text.second.dropFirst().dropLast() }
       if let predict = step.predict {
         lines += text.lines(lesson.text(predict.ask, in: lesson.start), .strong)
-        lines += text.answers(predict).dropLast().map { .init(text: $0.text, mark: $0.mark ?? " ", answer: $0.answer) }
+        lines += text.answers(predict).dropLast().map {
+          .init(text: $0.text, mark: $0.mark ?? " ", answer: $0.answer)
+        }
       }
     case .watching, .acting:
       lines = text.task + (step.control.map(text.controlLines) ?? [])

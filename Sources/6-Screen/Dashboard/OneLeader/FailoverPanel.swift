@@ -8,7 +8,6 @@ enum FailoverPanel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let watch = FailoverWatch(ofGroup: scene.followedGroup, scene.simulation)
     let isRaft = scene.settings.storage.engine == .raft
-    let noun = isRaft ? "election" : "failover"
     let term = scene.simulation.latestLeadership(ofGroup: scene.followedGroup)?.term
     let (title, hasLine) = (PanelID.nodes.title(in: scene.simulation), canvas.height >= 4)
     let own = Phrase.soft(isRaft ? term.map { "term \($0)" } ?? "" : "")
@@ -25,7 +24,7 @@ enum FailoverPanel {
         silence.seconds / (silence + left).seconds, .staleArea, &canvas, 1, 2, width: bar)
       x += max(0, bar) + 1
     }
-    canvas.phrase(x, 2, .longest(outlook(watch, noun, scene), within: canvas.width - x - 1))
+    canvas.phrase(x, 2, .longest(outlook(watch, scene), within: canvas.width - x - 1))
     if hasLine {
       let left = width < 50 ? 1 : canvas.phrase(1, 3, .soft("who led  "))
       LeadershipView.drawLine(scene, &canvas, left: left, y: 3, width: width - left)
@@ -36,7 +35,7 @@ enum FailoverPanel {
       1, below.y, RecentEvents.lines(scene, width: below.width, rows: below.height))
   }
 
-  private static func state(_ watch: FailoverWatch, _ scene: Scene) -> [Phrase] {
+  static func state(_ watch: FailoverWatch, _ scene: Scene) -> [Phrase] {
     let word = scene.leaders.word
     guard let leader = watch.leader else { return [Phrase("There is no \(word) yet.")] }
     let name = scene.label(scene.simulation.host(leader), width: 8)
@@ -55,7 +54,8 @@ enum FailoverPanel {
     return [name + ", silent for " + time + Phrase(", " + fate), name + Phrase(" " + fate)]
   }
 
-  private static func outlook(_ watch: FailoverWatch, _ noun: String, _ scene: Scene) -> [Phrase] {
+  static func outlook(_ watch: FailoverWatch, _ scene: Scene) -> [Phrase] {
+    let noun = scene.settings.storage.engine == .raft ? "election" : "failover"
     switch watch.outlook {
     case .ifSilent(let range):
       let time = [range.lowerBound, range.upperBound].map {

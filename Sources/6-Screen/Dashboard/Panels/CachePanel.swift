@@ -19,8 +19,9 @@ enum CachePanel: Panel {
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let hosts = hosts(scene.simulation)
-    guard let row = hosts.firstIndex(where: { $0 == scene.selectedHost?.id }) else { return }
-    state.selectedHost = hosts[moved(row, move, count: hosts.count)]
+    guard !hosts.isEmpty else { return }
+    let row = hosts.firstIndex { $0 == scene.selectedHost?.id }
+    state.selectedHost = hosts[row.map { moved($0, move, count: hosts.count) } ?? 0]
   }
 
   /// The hosts that can be selected in this panel, which depend on what it shows.

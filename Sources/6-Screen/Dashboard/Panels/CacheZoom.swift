@@ -45,7 +45,7 @@ struct CacheZoom {
       // Keys such as K act on the selected server.
       let server =
         scene.selectedHost.map { .strong("▸") + scene.coloredName($0.id, width: 16) } ?? ""
-      let shown = scene.state.isZoomed && scene.simulation.cacheServers.count > 1 ? server : ""
+      let shown = scene.state.isZoomed && CachePanel.selectedServer(scene) != nil ? server : ""
       canvas.phrase(
         0, area.maxY - 1, .longest(text.reasons, within: canvas.width - shown.columns - 1))
       canvas.phraseRight(canvas.width, area.maxY - 1, shown)
@@ -75,7 +75,7 @@ struct CacheZoom {
     canvas.inside(axis.inset(left: Self.margin)) {
       let marks = scene.markedActions.compactMap { chart.axis.column(of: $0.at) }
       if marks.allSatisfy({ $0 > 8 }) { $0.text(0, 0, chart.axis.start, .soft) }
-      ClientsPanel.drawMarks(scene, chart.axis, &$0)
+      TimeAxis.draw(scene, chart.axis, &$0)
     }
     guard !latency.isEmpty else { return }
     canvas.phraseRight(

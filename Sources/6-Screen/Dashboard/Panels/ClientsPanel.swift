@@ -110,8 +110,8 @@ enum ClientsPanel: Panel {
       guard let instant = chart.instant(of: x) else { continue }
       canvas.clickable(Rect(x: x, y: 0, width: 1, height: canvas.height), .time(instant))
     }
-    if hasAxis { return drawMarks(scene, chart, &canvas) }
-    let marks = drawEvents(scene, &canvas, isOverChart: true, chart.column(of:))
+    if hasAxis { return TimeAxis.draw(scene, chart, &canvas) }
+    let marks = TimeAxis.drawActions(scene, &canvas, isOverChart: true, chart.column(of:))
     // Until something happens, nothing else says what the green is.
     let shown = record.recent(.seconds(seconds)).afterOneSecond
     guard marks == nil, past(scene) != nil, shown.total > 0, shown.share(\.fresh) > 0.9 else {
@@ -121,61 +121,9 @@ enum ClientsPanel: Panel {
     canvas.phrase(1, canvas.height - 1, .longest([.pressed(label)], within: canvas.width - 2))
   }
 
-  /// Marks each action in the last row, with its name if that fits before the next mark, or else after
-  /// the one before. Returns the columns from the first mark to
-  /// the last.
-  @discardableResult
-  private static func drawEvents(
-    _ scene: Scene, _ canvas: inout Canvas, isOverChart: Bool, _ column: (Instant) -> Int?
-  ) -> Range<Int>? {
-    let events = scene.markedActions.compactMap { row in
-      column(row.at).map { (x: $0, row: row) }
-    }
-    var used: Range<Int>?
-    for (index, (x, row)) in events.enumerated() {
-      let end = used.map { $0.lowerBound - 1 } ?? canvas.width
-      let earlier = events.dropFirst(index + 1).first?.x ?? -3
-      let names = (isOverChart ? [] : [row.label.text]) + [row.short]
-      let onLeft = x - row.short.columns > earlier + 2
-      let places =
-        names.map { (x, "↑" + $0) } + (onLeft ? [(x - row.short.columns, row.short + "↑")] : [])
-        + (row.key.allSatisfy(\.isLetter) ? [(x, "↑" + row.key)] : []) + [(x, "↑")]
-      guard let (start, text) = places.first(where: { $0 + $1.columns <= end }) else { continue }
-      canvas.phrase(start, canvas.height - 1, isOverChart ? .pressed(text) : Phrase(text))
-      used = start..<(used?.upperBound ?? start + text.columns)
-    }
-    return used
-  }
-
   /// Returns the outcomes to draw before time 0, so that the chart is full from the start. Returns
   /// nil in a lesson, where the chart starts empty.
   static func past(_ scene: Scene) -> OutcomeRecord? {
     scene.lesson == nil ? scene.counterfactuals.past.outcomes : nil
-  }
-
-  static func drawMarks(_ scene: Scene, _ chart: OutcomeChart, _ canvas: inout Canvas) {
-    drawMarks(scene, &canvas, from: chart.start, to: "now", chart.column(of:))
-  }
-
-  /// Draws the time axis, with a label at each end and a marker for each action.
-  static func drawMarks(
-    _ scene: Scene, _ canvas: inout Canvas, from: String, to: String,
-    _ column: (Instant) -> Int?
-  ) {
-    let y = canvas.height - 1
-    let used = drawEvents(scene, &canvas, isOverChart: false, column)
-    let end = used.map { $0.lowerBound - 1 } ?? canvas.width
-    if used.map({ $0.upperBound + to.columns < canvas.width }) ?? true {
-      canvas.textRight(canvas.width, y, to, .soft)
-    }
-    // Label the gap at the start of the chart. No requests are served there, because Raft has not
-    // yet elected its first leader.
-    let words = "first election"
-    if scene.settings.storage.engine == .raft, let x = column(.zero), x > 12,
-      x + words.columns + 6 < end
-    {
-      canvas.text(x, y, words, .soft)
-    }
-    if end > 12 { canvas.text(0, y, from, .soft) }
   }
 }

@@ -10,6 +10,8 @@ struct KeyBars {
   private let location: Int
   private let keys: [PopularKey]
   private let values: [CachedValue?]
+  /// The dial's value, if the colors are those of a what-if run with it.
+  private let previewed: String?
 
   private static let kinds: [(value: CachedValue?, name: String, style: Style)] = [
     (.fresh, "cached", Style(.freshArea, shade: StackedOutcomes.shade)),
@@ -23,7 +25,10 @@ struct KeyBars {
   }
 
   init(_ scene: Scene, width: Int) {
-    let (simulation, memo) = (scene.simulation, scene.pictures.keys)
+    let preview = scene.hidesFigures ? nil : scene.dial?.previewed
+    let whatIf = preview.flatMap { scene.zooms.cache.run(with: $0, of: scene.simulation) }
+    previewed = whatIf == nil ? nil : preview?.label
+    let (simulation, memo) = (whatIf ?? scene.simulation, scene.pictures.keys)
     let location = scene.selectedHost?.location ?? 0
     let workload: [any Equatable] = [
       width, scene.settings.workload, simulation.workloadKeys,
@@ -31,8 +36,8 @@ struct KeyBars {
     ]
     let keys = memo.value(for: workload) { simulation.hottestKeys(width) }
     // The colors hold still for a second, unless the user acts.
-    let second = Int(scene.now.seconds / (scene.isStill ? 0.001 : scene.state.speed))
-    values = memo.value(for: workload + [location, second, simulation.actionLog.count]) {
+    let second = Int(simulation.now.seconds / (scene.isStill ? 0.001 : scene.state.speed))
+    values = memo.value(for: workload + [location, second, simulation.actionLog.count, previewed]) {
       keys.map { simulation.cachedValue(of: $0.number, in: location) }
     }
     (self.scene, self.location, self.keys) = (scene, location, keys)
@@ -54,8 +59,11 @@ struct KeyBars {
       "reads of each key, on a square root scale", "reads of each key, root scale",
       "reads, root scale",
     ]
+    let titles = previewed.map {
+      ["in a what-if run with \($0)", "what if: " + $0].map(Phrase.strong)
+    }
     canvas.phrase(
-      0, 0, .longest(scales.map(Phrase.soft), within: canvas.width - legend.columns - 2))
+      0, 0, .longest(titles ?? scales.map(Phrase.soft), within: canvas.width - legend.columns - 2))
     let step = min(8, canvas.width / keys.count)
     canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { plot in
       for (index, (key, value)) in zip(keys, values).enumerated() {

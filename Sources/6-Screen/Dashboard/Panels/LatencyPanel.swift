@@ -24,7 +24,7 @@ enum LatencyPanel: Panel {
       }
     }
     canvas.inside(canvas.bounds.inset(left: 1 + labelWidth, right: 1)) {
-      ClientsPanel.drawMarks(scene, chart, &$0)
+      TimeAxis.draw(scene, chart, &$0)
     }
   }
 

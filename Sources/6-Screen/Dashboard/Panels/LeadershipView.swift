@@ -159,7 +159,7 @@ enum LeadershipView {
   }
 
   /// When the leader stopped serving. A frozen one has, although it doesn't know that yet.
-  private static func end(of leadership: Leadership, _ scene: Scene) -> Instant? {
+  static func end(of leadership: Leadership, _ scene: Scene) -> Instant? {
     let freeze = Action.freeze(host: scene.name(leadership.host))
     return leadership.servedUntil
       ?? scene.simulation.activeFaultTimelines.first { $0.action == freeze }?.at

@@ -68,14 +68,17 @@ enum NodesPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
+      guard !FailoverZoom.isShown(scene.simulation) else {
+        return FailoverZoom.draw(scene, &canvas)
+      }
       let text = DetectorText(scene)
-      let hasTree = GossipPicture.hasTree(scene, in: canvas.bounds.size)
-      let rule = Phrase.longest(text.roundNotes, within: canvas.width - 16)
+      let rule =
+        SilenceChart(scene) == nil ? "" : Phrase.longest(text.roundNotes, within: canvas.width - 16)
       drawTitle(
-        id.title(in: scene.simulation), note: hasTree ? rule : note(scene, canvas.width), scene,
-        &canvas)
+        id.title(in: scene.simulation), note: rule.isEmpty ? note(scene, canvas.width) : rule,
+        scene, &canvas)
       return ZoomFrame.draw(scene, sentences: text.sentences, &canvas) {
-        hasTree ? GossipPicture.drawWithTree(scene, &$0) : GossipPicture.draw(scene, &$0)
+        GossipPicture.draw(scene, &$0)
       }
     }
     if GossipPicture.isOnlyTree(scene, in: canvas.bounds.size) {

@@ -13,10 +13,10 @@ enum QuorumPanel: Panel {
   }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
-    guard let row = scene.replicas.firstIndex(where: { $0 == scene.selectedHost?.id }) else {
-      return
-    }
-    state.selectedHost = scene.replicas[moved(row, move, count: scene.replicas.count)]
+    guard !scene.replicas.isEmpty else { return }
+    let row = scene.replicas.firstIndex { $0 == scene.selectedHost?.id }
+    state.selectedHost =
+      scene.replicas[row.map { moved($0, move, count: scene.replicas.count) } ?? 0]
   }
 
   /// Returns the replica group for the database key that the user is tracking, or nil if the engine

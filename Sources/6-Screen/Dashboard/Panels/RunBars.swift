@@ -49,7 +49,9 @@ enum RunBars {
     let x = 1 + min(column(names, least: 12), canvas.width / 2)
     let room = canvas.width - 1 - x - notes.map(\.columns).max()!
     canvas.lines(1, y, names, end: x - 1)
-    for (y, run) in zip(y..., runs) where run.variant == .oppositeTradeoff { canvas.clickable(y: y, .toggle(.cap)) }
+    for (y, run) in zip(y..., runs) where run.variant == .oppositeTradeoff {
+      canvas.clickable(y: y, .toggle(.cap))
+    }
     if byKind {
       let end = drawByKind(runs, text, &canvas, Rect(x: x, y: y, width: room, height: runs.count))
       canvas.lines(end, y, notes)

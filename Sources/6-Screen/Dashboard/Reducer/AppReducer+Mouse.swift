@@ -41,7 +41,8 @@ extension AppReducer {
   /// Returns false unless the target is one of a list, on which Enter acts.
   private mutating func select(_ target: ClickTarget) -> Bool {
     switch (target, dialog) {
-    case (.row(let row), let dialog?): select(row: row, in: dialog, dialog.inside(dialog.area(context.size)).size)
+    case (.row(let row), let dialog?):
+      select(row: row, in: dialog, dialog.inside(dialog.area(context.size)).size)
     case (.row(let line), nil): selectMessage(line: line)
     case (.answer(let index), nil): state.lessonStep.choose(index)
     case (.side(let host), nil):

@@ -240,7 +240,9 @@ extension AppReducer {
     }
     for (action, length) in steps {
       inject(action)
-      if let length, commands.last == .inject(action) { commands.append(.end(action.verb, after: length)) }
+      if let length, commands.last == .inject(action) {
+        commands.append(.end(action.verb, after: length))
+      }
     }
     return nil
   }

@@ -138,10 +138,13 @@ public struct AppReducer {
     case .character("N") where simulation.settings.storage.usesNumericQuorum,
       .character("W") where simulation.settings.storage.usesNumericQuorum:
       say(.note, "\(key) does nothing here. Press 4 to set N, R and W.")
-    case .character("p"): say(.note, "p does nothing here. P partitions, and :predictions shows formulas.")
-    case .character("c"): say(.note, "c does nothing here. P cuts the network, and :topology shows it.")
+    case .character("p"):
+      say(.note, "p does nothing here. P partitions, and :predictions shows formulas.")
+    case .character("c"):
+      say(.note, "c does nothing here. P cuts the network, and :topology shows it.")
     case .character("Q"): say(.note, "Q does nothing here. q quits, and :queries shows SQL costs.")
-    case .character("M"): say(.note, "M does nothing here. m turns off the mouse, and :shards shows shards.")
+    case .character("M"):
+      say(.note, "M does nothing here. m turns off the mouse, and :shards shows shards.")
     case .character: say(.error, "\(key) does nothing here; press ? for shortcuts")
     default: break
     }

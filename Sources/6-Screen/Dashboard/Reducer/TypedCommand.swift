@@ -36,7 +36,9 @@ enum TypedCommand {
     self = .text(typed)
     let all = typed.split(separator: " ").map(String.init)
     // A key's name has no blank, so any word before the last only says that it is a key.
-    if let match = typed.wholeMatch(of: /(?i)(?:follow|search|find|where(?: is)?) (?:the )?key (\S+)/) {
+    if let match = typed.wholeMatch(
+      of: /(?i)(?:follow|search|find|where(?: is)?) (?:the )?key (\S+)/)
+    {
       self = .text("follow " + match.1)
       return
     }
@@ -46,7 +48,8 @@ enum TypedCommand {
     }
     if all.first == "cut", all.count(where: names.hosts.contains) > 1 {
       let nodes = all.filter(names.hosts.contains).joined(separator: " ")
-      throw SettingError("one link alone can't be cut; `partition \(nodes)` separates them from the rest")
+      throw SettingError(
+        "one link alone can't be cut; `partition \(nodes)` separates them from the rest")
     }
     guard let first = all.first, !isAction(typed), !Self.takingAnyWord.contains(first),
       first != "messages",

@@ -156,15 +156,21 @@ struct RingCaption {
     let counts = simulation.locationNames.indices.map { location in
       (location: location, count: scene.replicas.count { simulation.host($0).location == location })
     }.filter { $0.count > 0 }
-    guard counts.count > 1, counts.map(\.count).sorted() == wanted.map(\.value).sorted(), simulation.movement == nil
+    guard counts.count > 1, counts.map(\.count).sorted() == wanted.map(\.value).sorted(),
+      simulation.movement == nil
     else { return [] }
-    let places: [Phrase] = counts.map { Phrase.strong(" in ") + .bold(simulation.shortLocationNames[$0.location], .location($0.location)) }
+    let places: [Phrase] = counts.map {
+      Phrase.strong(" in ")
+        + .bold(simulation.shortLocationNames[$0.location], .location($0.location))
+    }
     let parts: [Phrase] = zip(counts, places).map { Phrase.strong("\($0.count)") + $1 }
     var long = parts
     long[0] = .strong("Each key has " + counted(counts[0].count, "replica")) + places[0]
     long[long.count - 1] = .strong("and ") + long[long.count - 1]
     let comma = Phrase.strong(", ")
-    return [long.joined(comma), .strong("Replicas: ") + parts.joined(comma)].map { $0 + .strong(".") }
+    return [long.joined(comma), .strong("Replicas: ") + parts.joined(comma)].map {
+      $0 + .strong(".")
+    }
   }
 
   /// How a leaderless cluster finds a key's replicas.

@@ -33,7 +33,8 @@ extension Panel {
   ) {
     // A note such as `N=3 R=2 W=2` opens the zoom, which has its dial.
     if PanelCatalog.digit(id) != nil {
-      canvas.clickable(Rect(x: canvas.width - 2 - note.columns, y: 0, width: note.columns, height: 1), .title(id))
+      canvas.clickable(
+        Rect(x: canvas.width - 2 - note.columns, y: 0, width: note.columns, height: 1), .title(id))
     }
     canvas.title(PanelCatalog.digit(id), title, note)
     let frame = Rect(x: 1, y: 0, width: title.columns + 4, height: 1)

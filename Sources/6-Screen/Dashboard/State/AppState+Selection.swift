@@ -30,7 +30,9 @@ extension AppState {
   }
 
   private func listedHosts(_ simulation: Simulation) -> [NodeID] {
-    switch focus {
+    // A zoom keeps the selection of the screen below it.
+    let below = if case .panel(let screen) = stack[0] { screen.panel } else { PanelID.clients }
+    switch focus == .path ? focus : below == .path ? .clients : below {
     case .path:
       let outline = DiagramOutline(simulation)
       return outline.hosts(in: outline.resolve(diagram).box)

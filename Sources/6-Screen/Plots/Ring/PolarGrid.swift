@@ -55,7 +55,7 @@ struct PolarGrid {
   }
 
   /// The bit that represents each dot of a braille character. The dots are listed row by row.
-  private static let bits: [UInt32] = [1, 8, 2, 16, 4, 32, 64, 128]
+  static let bits: [UInt32] = [1, 8, 2, 16, 4, 32, 64, 128]
 
   /// Draws the braille dots that lie between two radii, and returns the ink of each cell that was
   /// drawn.

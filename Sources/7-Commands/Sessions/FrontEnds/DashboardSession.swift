@@ -314,7 +314,8 @@ package final class DashboardSession: Session {
       let scene = Scene(
         timeline.simulation, state, status: status, lesson: activeLesson?.runner,
         counterfactuals: timeline.counterfactuals, whatIfs: timeline.whatIfStudy.whatIfs,
-        writes: workspace.replay?.comparison, objectives: timeline.objectives,
+        writes: workspace.replay?.comparison, replay: workspace.replay?.timeline.simulation,
+        objectives: timeline.objectives,
         zooms: workspace.zooms, cache: workspace.drawCache)
       Screen.draw(scene, lessons: menu.entries(progress), &canvas)
     }

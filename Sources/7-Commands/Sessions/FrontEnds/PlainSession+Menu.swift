@@ -22,7 +22,7 @@ extension PlainSession {
         product: timeline.product.flatMap(Product.find))
     } catch { return try printLines([PlainText.sentence(error.message)]) }
     var steps: [TypedActions.Step] = []
-for text in texts {
+    for text in texts {
       guard FaultCatalog.find(String(text.prefix { $0 != " " })) != nil else {
         let known = PlainCommand.allCases.map(\.rawValue) + FaultCatalog.words
         let verb = Sanitized.line(
