@@ -1,7 +1,8 @@
 name: scatter-gather
 about: >
   One read in a hundred is slow, so most big queries are slow. A query reads 100 keys and waits
-  for the last response. So the median query is slower than the p99 of a single read. Type :predictions to
+  for the last response. So the median query is slower than the p99 of a single read.
+  Type :predictions to
   compare this with the formula.
 for: 60s
 cluster:

@@ -60,7 +60,7 @@ import Testing
     let cluster = try Fixture.cluster(
       seconds: 28, actions: [(10, .partition(.halves))] + quick + [(25.4, .heal(fault: nil))])
     let grid = Fixture.draw(cluster, AppState(), width: 103, height: 40).grid
-    #expect(grid.text.contains("% failed ─"))
+    #expect(grid.text.contains("% fail ─"))
   }
 
   /// No column before an action shows any of the action's effect.

@@ -49,7 +49,7 @@ import Testing
 
   @Test func valueOfADial_firstClickPreviews_secondChooses() throws {
     var bench = ReducerBench()
-    bench.press("5", .tab, .tab)
+    bench.press("5")
     try Self.click(&bench, "60s")
     #expect(bench.commands.isEmpty && bench.state.dial.preview != nil)
     try Self.click(&bench, "60s")

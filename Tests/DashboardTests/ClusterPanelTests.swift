@@ -32,7 +32,7 @@ import Testing
     try cluster.inject(.partition(.halves))
     cluster.run(until: cluster.now + .seconds(6))
     let text = Self.text(cluster, lesson, width, height)
-    let places = width < 120 ? ["east clients", "west clients", "┊"] : ["╭─ east", "╭─ west"]
+    let places = width < 120 ? ["east clients", "west clients"] : ["╭─ east", "╭─ west"]
     for words in places + ["▸n1", " n3", "✂", "100% fresh", "100% fail"] {
       #expect(text.contains(words), "\(words)\n\(text)")
     }

@@ -47,7 +47,7 @@ import Testing
     let scene = try Self.scene(until: 8)
     #expect(scene.diagnosis.outcomes.stale > 0 && !scene.diagnosis.affectsClients)
     #expect(scene.diagnosis.staleReads.first?.kind.source == "cache")
-    #expect(Headline(scene).phrase().text == "Healthy. No requests are failing.")
+    #expect(Headline(scene).phrase().text == "Healthy. east and west are served.")
   }
 
   @Test func partitionWithQuorums_isCP_andItsStaleReadsComeFromTheCache() throws {
@@ -157,7 +157,7 @@ import Testing
       headline.phrase().text.hasPrefix(
         "n1 has a gray failure, n2 loses 20% of its messages, and west is down. "))
     #expect(headline.phrase(width: 64).text.hasPrefix("Outage, n1 gray, n2 lossy. "))
-    #expect(headline.phrase(width: 44).text.hasPrefix("3 faults. "))
+    #expect(headline.phrase(width: 30).text.hasPrefix("3 faults. "))
   }
 
   @Test func coldCachesDuringAPartition_helpLessThanItsAbsence() throws {
@@ -182,7 +182,7 @@ import Testing
     let later = try Self.scene("failover-async", [], failover + [burst], until: 16)
     #expect(!later.hasLostWork)
     #expect(later.simulation.lostWrites.count(.failover) > 0 && !Self.why(later).contains("writes"))
-    #expect(Headline(later).phrase().text == "Traffic is 2x normal. No requests are failing.")
+    #expect(Headline(later).phrase().text == "Traffic is 2x normal. east and west are served.")
   }
 
   @Test func restartForAResize_isNamed_whetherOrNotRequestsFail() throws {

@@ -217,7 +217,7 @@ import Testing
 
   @Test func keys_previewThenChoose_andOneUndoTakesItBack() throws {
     var bench = ReducerBench(try Self.cluster())
-    #expect(bench.press("5", .tab, .tab, .right).isEmpty)
+    #expect(bench.press("5", .right).isEmpty)
     #expect(bench.press(.enter) == [.inject(.set(path: "cache.ttl", value: "10s"))])
     bench.press("u")
     #expect(bench.simulation.settings.cache.ttl == .seconds(3))
@@ -233,7 +233,7 @@ import Testing
       bench.press(.tab)
       return bench.state.dial.title
     }
-    #expect(titles == ["Size", "TTL", "Mode", "Invalidation"])
+    #expect(titles == ["Size", "Invalidation", "Mode", "TTL"])
   }
 
   @Test func prompt_opensTheDialOfASetting_orSaysWhichThereAre() throws {

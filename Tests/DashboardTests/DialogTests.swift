@@ -162,7 +162,7 @@ import Testing
     bench.press(.escape, .escape)
     // During a partition, formulas that assume a healthy network are hidden until the user
     // searches.
-    bench.press("p")
+    bench.press(":", .paste("predictions"), .enter)
     bench.type("read availability")
     bench.press(.enter)
     #expect(bench.state.top?.kind == .details(.prediction("available_reads")))

@@ -38,11 +38,13 @@ import Testing
     let text = Self.text(Fixture.running, AppState(), width, height)
     let words = [
       "2 Hash ring", "3 Gossip", "4 Quorum", "5 Cache hit ratio", "N=3", "R=2", "W=2",
-      "failed", "lost", "stale", "p99", "kill n1", "P partition", "t  learn CAP",
+      "fail", "lost", "p99", "kill n1", "P partition", "t  learn CAP",
       width >= 120 && height >= 40 ? "Quorum test" : "✓ quorum",
     ]
     for word in words { #expect(text.contains(word), "\(word)") }
-    #expect(text.ranges(of: "┴─┴ alive").count == 7 && text.contains(/n1[ ◆]+observer/))
+    // On the map, each frame has an observer, and a row for the other.
+    let rows = text.contains("Quorum test") ? 8 : 7
+    #expect(text.ranges(of: "┴─┴ alive").count == rows && text.contains(/n1[ ◆]+itself/))
   }
 
   @Test func gossip_eightNodesInOneLocation_keepHeartbeatsAndLoad() throws {

@@ -68,6 +68,8 @@ import Testing
             ]
             if key == .enter {
               #expect(lesson.stage != .acting, "Enter does nothing before the goal")
+            } else if key == .pageDown {
+              #expect([.concluding, .done].contains(lesson.stage), "PgDn submits no answer")
             } else {
               #expect(expected[key] == command, "\(key) in \(lesson.stage)")
             }

@@ -184,9 +184,9 @@ import Testing
     #expect(bench.host("n1")?.state == .up)
   }
 
-  @Test func cacheZoom_faultsAimAtTheCacheServer() {
+  @Test func cacheZoom_arrowsSelectTheCacheServers() {
     var bench = ReducerBench()
-    bench.press("5", "j")
+    bench.press("5", "j", "j")
     #expect(bench.press("K") == [.inject(.kill(host: "c-west"))])
     #expect(bench.press("K") == [.inject(.restart(host: "c-west"))])
   }

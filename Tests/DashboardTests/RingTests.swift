@@ -405,7 +405,7 @@ import Testing
 
   /// Each key's replicas are counted one by one, without the ring's ranges.
   @Test(arguments: [(3, 2), (3, 1), (3, 3), (5, 3), (4, 2), (1, 1)], ["n1", "n6"])
-  func partition_saysHowManyKeysFail_andWhatTheyHaveInCommon(
+  func partition_saysHowManyKeysLackReplicas_andWhatTheyHaveInCommon(
     replication: (n: Int, quorum: Int), selected: String
   ) throws {
     let (n, quorum) = replication
@@ -417,12 +417,11 @@ import Testing
       cluster.replicas(ofKey: cluster.keyName(key)).count { cluster.host($0).location == other }
     }
     let failing = beyond.filter { n - $0 < quorum }
-    let stale = beyond.filter { n - $0 >= quorum && $0 >= quorum }
     let text = Self.words(cluster, selecting: selected)
     let said = text.matches(of: /(\d+)(?: (?:or|to) (\d+))? replicas?/).map {
       Int($0.1)!...Int($0.2 ?? $0.1)!
     }
-    let kinds = [stale, failing].filter { !$0.isEmpty }
+    let kinds = [failing].filter { !$0.isEmpty }
     #expect(said == kinds.map { $0.min()!...$0.max()! }, "\(text)")
     let names = cluster.locationNames
     #expect(
@@ -441,12 +440,12 @@ import Testing
     #expect(text.contains("2 or 3 replicas") && text.contains("are unreachable"), "\(text)")
   }
 
-  @Test func partition_whoseKeysHaveNothingInCommon_saysWhatHappensToThem() throws {
+  @Test func partition_withASloppyQuorum_marksNoKey() throws {
     let cluster = try Self.cluster(.ring, [(0.5, .partition(.dataCenter(location: "west")))]) {
       $0.storage.quorum = .sloppy
     }
     let text = Self.words(cluster)
-    #expect(text.contains("clients get:") && !text.contains("replica"), "\(text)")
+    #expect(text.contains("keys with a sloppy quorum:") && !text.contains("replica"), "\(text)")
   }
 
   @Test(arguments: [["n4"], ["n1", "n7"], ["n1", "n7", "n8"]])
@@ -507,10 +506,10 @@ import Testing
     let replica = try #require(cluster.replicaGroups[0].last).host
     try cluster.inject(.kill(host: cluster.host(replica).name))
     cluster.run(until: .zero + .seconds(6))
-    let lag = try #require(cluster.replicaGroups[0].first { $0.host == replica }?.lag)
+
     let text = Self.screen(cluster, AppState(), 80, 24).text
     #expect(text.contains("n1 ★ primary") && text.contains("✗ down"))
-    #expect(text.contains("lag " + NumberFormat.duration(seconds: lag.seconds)))
+    #expect(text.contains("caught up") && !text.contains(/lag \d/))
   }
 
   @Test(arguments: [(80, 24), (120, 40)], [false, true])
@@ -519,9 +518,9 @@ import Testing
     var state = AppState()
     state.focus = isZoomed ? .ring : .clients
     let grid = Self.screen(cluster, state, size.0, size.1)
-    let hasBands = grid.cells.contains {
-      (0x2801...0x28FF).contains($0.code) && $0.style.role == .failedArea
-    }
+    // Without bands, the ring itself has the marks, and no arc has its owner's color.
+    let roles = Set(grid.cells.filter { (0x2801...0x28FF).contains($0.code) }.map(\.style.role))
+    let hasBands = roles.isSuperset(of: [.failed, .location1])
     #expect(hasBands == isZoomed && grid.text.contains("band") == isZoomed, "\(grid.text)")
   }
 

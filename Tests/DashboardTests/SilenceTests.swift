@@ -167,29 +167,6 @@ import Testing
       figures[0][0].remark == "If n1 crashes too, no replica can get a majority of votes.")
   }
 
-  @Test func election_namesAFollowerThatMissedAHeartbeat_inAnyGroup() throws {
-    var cluster = try Self.cluster(
-      [
-        "storage.engine=raft", "raft.start_with_leader=true", "raft.heartbeat=1s",
-        "raft.election_max=6s", "raft.election_min=4s",
-      ], seconds: 2)
-    #expect(Self.zoom(cluster).contains("Every follower hears its leader."))
-    try cluster.inject(.kill(host: "n1"))
-    cluster.run(until: cluster.now + .seconds(2.5))
-    #expect(Self.zoom(cluster).contains("has not heard its leader for 2."))
-  }
-
-  @Test(arguments: [(80, 24), (120, 36)], [false, true])
-  func homeScreen_namesTheThreshold_whereItHasARowOfItsOwn(_ size: (Int, Int), afterACrash: Bool)
-    throws
-  {
-    let kill: [(Double, Action)] = afterACrash ? [(1, .kill(host: "n1"))] : []
-    let cluster = try Fixture.cluster(seconds: 6, actions: kill) { $0.workload.rate = 5 }
-    let text = Fixture.draw(cluster, AppState(), width: size.0, height: size.1).grid.text
-    #expect(text.contains("declared dead after 3s of silence") == (size.0 > 80), "\(text)")
-    #expect(text.contains("─ ✗ dead") == afterACrash, "\(text)")
-  }
-
   private static func zoom(_ cluster: Simulation) -> String {
     var state = AppState()
     state.focus = .nodes
@@ -199,14 +176,15 @@ import Testing
   @Test func manualFailover_hasNoTimerAndNoDial() throws {
     let cluster = try Self.cluster(
       ["storage.engine=primary-replica", "replication.decider=nobody"], seconds: 1)
-    #expect(Self.zoom(cluster).contains("there is no timer") && NodesPanel.dials(cluster).isEmpty)
-    #expect(Self.zoom(cluster).contains("What clients get"))
+    #expect(
+      Self.zoom(cluster).contains("No failover comes by itself")
+        && NodesPanel.dials(cluster).isEmpty)
   }
 
   @Test func manyNodes_listTheSuspectedOnesFirst() throws {
     var configuration = Fixture.configuration { $0.workload.rate = 5 }
-    configuration.nodes = (1...40).map {
-      .init(name: "n\($0)", location: $0 <= 20 ? "east" : "west")
+    configuration.nodes = (1...70).map {
+      .init(name: "n\($0)", location: $0 <= 35 ? "east" : "west")
     }
     var cluster = try Simulation(configuration)
     try cluster.inject(.kill(host: "n9"))

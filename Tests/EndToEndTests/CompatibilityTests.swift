@@ -524,7 +524,7 @@ struct CompatibilityTests {
 
   @Test func traces_ofFormat14_areWhole() {
     let outcome = Self.shell("7a0f1e2", "\"$CT\" cache trace.txt; \"$CT\" cache trace.jsonl")
-    #expect(outcome.output.ranges(of: "34 requests for 24 keys").count == 2, "\(outcome)")
+    #expect(outcome.output.ranges(of: /34 (requests|reads) for 24 keys/).count == 2, "\(outcome)")
   }
 
   /// The stored predictions of the built-in lessons say which were wrong, and `cleared` which of those

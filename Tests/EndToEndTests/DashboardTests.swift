@@ -157,7 +157,7 @@ struct DashboardTests {
     screen.wait("▮▮ paused")
     screen.type("]]]P\n]]]")
     screen.wait("00:06.0")
-    screen.wait("of writes fail")
+    screen.wait("reads fail")
     let shown = screen.settledLines()
     screen.type("y")
     screen.wait("screenshot saved as")

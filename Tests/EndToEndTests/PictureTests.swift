@@ -91,7 +91,7 @@ import Testing
   }
 
   /// The cases are played inside their test, so one with each kind of scenario is run by a shell too.
-  @Test(arguments: ["$ clustertop picture default", "$ clustertop new", "<<END"])
+  @Test(arguments: ["$ clustertop picture one-ring", "$ clustertop new", "<<END"])
   func screenCase_showsTheSameRowsInAShell(kind: String) throws {
     let cases = RecordedFile("Tests/ScreenCaseTests/Cases/why.txt").text
     let shot = try #require(cases.split(separator: "\n$ ").first { ("$ " + $0).contains(kind) })

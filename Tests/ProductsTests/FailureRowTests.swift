@@ -112,7 +112,7 @@ import Testing
   }
 
   @Test func faultThatEndsByItself_recoversFromItsEnd() throws {
-    let scenario = try Catalog.find("default", folder: nil)
+    let scenario = try Catalog.find("one-ring", folder: nil)
     let risk = try ProductFailure.study(scenario, of: "burst x5 10s").results.risks[0]
     let until = try #require(risk.cost?.worstHarm?.until)
     guard case .after(let time)? = risk.recovery else {

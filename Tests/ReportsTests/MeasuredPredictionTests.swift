@@ -111,7 +111,7 @@ extension Prediction {
       "workload.rate=1200", "cache.enabled=false", "host.workers=1",
       "host.read_service=exponential 1ms", "host.write_service=exponential 1ms", "ring.vnodes=64",
     ]
-    var simulation = try built("default", seconds: 3, overrides)
+    var simulation = try built("one-ring", seconds: 3, overrides)
     #expect(try prediction("queue_wait", simulation).violatedAssumptions.isEmpty)
     try simulation.inject(.burst(factor: 6, length: .seconds(1)))
     simulation.run(until: .zero + .seconds(6))

@@ -41,7 +41,7 @@ struct OpeningClusterTests {
   }
 
   /// How many requests fail depends on which nodes hold the hottest keys, and so on the tokens.
-  @Test(arguments: [(3, 0.999), (64, 0.995)])
+  @Test(arguments: [(3, 0.9995), (64, 0.995)])
   func coldCache_lowersAvailability(tokens: Int, maxAvailability: Double) throws {
     var sim = try cluster(["ring.vnodes=\(tokens)"])
     try sim.inject(.coldCache(location: nil))

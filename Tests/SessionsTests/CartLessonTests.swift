@@ -60,11 +60,23 @@ import Testing
     }
   }
 
+  /// The last step's primary is on the small side, so only a majority sells the ticket once.
+  @Test(arguments: 0..<4) func shop_acceptsOnlyRaftForTheLastTicket(choice: Int) throws {
+    var screen = try ScriptedScreen(lesson: "run-the-shop")
+    let text = screen.text(
+      after: "n Enter n Enter " + String(repeating: "Right ", count: choice) + "Enter +21")
+    #expect(text.contains("Only bob's purchase") == (choice == 1), "\(text)")
+    #expect(
+      text.contains(/✗ read-replicas +The ticket was sold twice/) && text.contains("✓ Raft"),
+      "\(text)")
+  }
+
   @Test(arguments: [80, 160])
   func shop_showsAWrongChoicesHarm_andLetsOneChooseAgain(width: Int) throws {
     var screen = try ScriptedScreen(lesson: "run-the-shop", width: width)
     screen.expect("n Enter", says: ["last-write-wins"], not: ["lost: milk"])
-    screen.expect("Enter +21", says: ["no item is lost", "lost: milk", "change the design"])
+    screen.expect(
+      "Enter +21", says: ["An added item was lost.", "✓ merged-versions", "change the design"])
     screen.expect("Enter Right Right Right Enter +21", says: ["Both adds worked"])
   }
 }

@@ -28,14 +28,14 @@ import Testing
     let screen = dashboard.draw().text
     let panel = screen.split(separator: "\n").drop { !$0.contains("─ 6 ") }.dropLast()
     let text = panel.joined(separator: "\n")
-    let headline = try #require(screen.firstMatch(of: /(\d+)% of reads/), "\(screen)").1
+    let headline = try #require(screen.firstMatch(of: /(\d+)% (?:of reads|stale)/), "\(screen)").1
     #expect(text.matches(of: /(\d+)% stale/).map(\.1) == [headline], "\(screen)")
     #expect(!text.contains(/stale \S+ →|U heal/), "\(text)")
     #expect(screen.contains(/─ 6 CAP trade-off .* V both runs/), "\(screen)")
     #expect(text.contains("toward CP") == (width >= 100), "\(text)")
   }
 
-  @Test(arguments: [(80, 3, "PK"), (80, 5, "PKxt"), (120, 3, "PxKt"), (120, 5, "PCKxAt")])
+  @Test(arguments: [(80, 3, "PK"), (80, 5, "PKt"), (120, 3, "PtK"), (120, 5, "PKt")])
   func suggestions_keepTheMostUsefulThatFit(width: Int, height: Int, keys: String) throws {
     let scene = Scene(try ScriptedScreen(builtIn: "default").simulation, AppState())
     var canvas = Canvas(width: width, height: height)
@@ -155,10 +155,10 @@ import Testing
   @Test func repeatedFault_goesOnBeingMeasured() throws {
     var screen = try ScriptedScreen(small: "cache-loss")
     let text = screen.text(after: "+3 L +3 L +6 6")
-    let pair = try #require(text.firstMatch(of: /first 8s: writes failed 0% → (\d+)%/), "\(text)")
+    let pair = try #require(text.firstMatch(of: /first 8s: failed 0% → (\d+)%/), "\(text)")
     let run = screen.simulation
     let history = try ExportedHistory(run.configuration, run.actionLog, until: run.now)
-    #expect(abs(Double(pair.1)! - history.percent("failed", of: "writes", in: 3..<11)) <= 0.5)
+    #expect(abs(Double(pair.1)! - history.percent("failed", of: "requests", in: 3..<11)) <= 0.5)
   }
 
   @Test func itemsThatAHealthyClusterLost_areNoCostOfAFault() throws {

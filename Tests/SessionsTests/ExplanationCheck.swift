@@ -100,14 +100,16 @@ final class ExplanationCheck {
     let outcomes = simulation.locationNames.indices.reduce(Outcomes()) {
       $0 + simulation.metrics.outcomes.outcomes(in: diagnosis.window, of: $1).afterOneSecond
     }
+    // Causes are counted for each key of a query, and shares for the whole query.
+    let shown = simulation.metrics.requests.outcomes(in: diagnosis.window).afterOneSecond
     for (kind, requests) in [(Harm.Kind.failedOrWaited, nil), (.stale, RequestKind.read)] {
       let reasons = explanation.reasons.filter { $0.finding.kind.isStale == (kind == .stale) }
       #expect(reasons.map(\.finding.count).reduce(0, +) == outcomes[keyPath: kind.count], note)
       let share = reasons.map(\.share).reduce(0, +)
-      #expect(abs(share - outcomes.of(requests).share(kind.count)) < 1e-9, note)
+      #expect(abs(share - shown.of(requests).share(kind.count)) < 1e-9, note)
     }
     guard let bars = explanation.comparison else { return }
-    #expect(bars.period == diagnosis.window && bars.real.outcomes == outcomes, note)
+    #expect(bars.period == diagnosis.window && bars.real.outcomes == shown, note)
   }
 
   /// Panel 6 has its four rows, no two of them equal, and the first has the mechanism of the largest harm.

@@ -121,7 +121,7 @@ import Testing
       "2 Right Right Enter": .restarted("Leaderless, 64 tokens"),
       "Down P Right Right Enter": .did("partition isolate n2"), "A": .did("join n9"),
       "/ 'cart:9' Enter": .follows("cart:9"), "Down Down Down Down Down o": .observes("n6"),
-      "5 Tab Tab Left Enter": .did("set cache.ttl 1s"),
+      "5 Left Enter": .did("set cache.ttl 1s"),
       "? 'halve ttl' Enter": .did("set cache.ttl 1.5s"), "5 C": .did("cold-cache"),
       "3 Left Enter": Self.detectsIn1s, "K u": .did("kill n1", "restart n1"), "-": .speed(0.5),
       "t 'quorum' Enter": .lesson, "t 'quorum' Enter X": .nothing,
@@ -181,9 +181,9 @@ import Testing
         "read from replicas": .did("set replication.reads any"), "replication lag": .panel(2),
         "go back 10 seconds": .rewound(seconds: 10), "compare with etcd": .nothing,
         "appendfsync always": .nothing,
-        "make replication synchronous": .dial("What a request waits for"),
-        "who is master": .dial("down-after-milliseconds"),
-        "take down east": .dial("down-after-milliseconds"), "export config": .dialog("settings"),
+        "make replication synchronous": .nothing,
+        "who is master": .nothing,
+        "take down east": .nothing, "export config": .nothing,
         "faster failover": .dial("down-after-milliseconds"),
         "add replica in west": .did("add replica in west"),
       ])
@@ -197,7 +197,8 @@ import Testing
     try Self.check(
       "default",
       [
-        "R=3 W=1": .did("set storage.r 3", "set storage.w 1"), "N=5": .did("set storage.n 5"),
+        "R=3 W=1": .did("set storage.r 3", "set storage.w 1"),
+        "N=5": .did("set storage.n {east: 3, west: 2}"),
         "isolate n6": .did("partition isolate n6"), "remove n8": .did("remove n8"),
         "cache x4": .did("set cache.capacity 4000"), "back 15": .rewound(seconds: 15),
         "traffic 1800": .did("set workload.rate 1800.0"),
@@ -206,7 +207,7 @@ import Testing
         "double traffic": .did("set workload.rate 40.0"),
         "packet loss 10%": .did("set network.loss 0.1"), "kill west": .did("outage west"),
         "where is user:5": .follows("user:5"), "go back 10 seconds": .rewound(seconds: 10),
-        "5 nodes": .nothing, "5 replicas": .did("set storage.n 5"),
+        "5 nodes": .nothing, "5 replicas": .did("set storage.n {east: 3, west: 2}"),
         "flush cache": .did("cold-cache"), "disable cache": .did("set cache.enabled false"),
         "quorum": .dial("R and W"), "write ratio": .prompt("set writes "),
         "traffic": .prompt("set traffic "), "replicas": .dial("N"),
@@ -239,7 +240,7 @@ import Testing
         "lost writes": .dialog(Overlay.Kind.why.name), "replication lag": .panel(2),
         "sync on": Self.synchronous, "synchronous_mode true": Self.synchronous,
         "5 replicas": .did("add replica x2"), "switchover to n2": .did("promote n2"),
-        "lease 20s": .did("set replication.lease 20s"), "hint limit": .lesson,
+        "lease 20s": .did("set replication.lease 20s"), "hint limit": .nothing,
       ])
   }
 

@@ -177,7 +177,7 @@ import Testing
 
   /// The marked part of the ring is compared with the keys that a location can't read or write.
   @Test(arguments: [(3, "n1"), (3, "n6"), (256, "n1")])
-  func ring_underAPartition_marksTheKeysThatAreNotServed(tokens: Int, selected: String) throws {
+  func ring_underAPartition_marksTheKeysWithTooFewReplicas(tokens: Int, selected: String) throws {
     let yaml = """
       cluster: {nodes: {east: 5, west: 3}}
       ring: {vnodes: \(tokens)}
@@ -194,8 +194,8 @@ import Testing
     let ring = try #require(canvas.regions.first { $0.meaning as? ClickTarget == .panel(.ring) })
     let picture = canvas.picture(of: ring.frame)
     let location = simulation.host(state.selectedHost!).location
-    #expect(picture.text.contains(" not served") && !picture.text.contains("stale"))
-    #expect(picture.text.contains("not served in \(simulation.locationNames[location])"))
+    #expect(!picture.text.contains(/served|stale|fresh/))
+    #expect(picture.text.contains("\(simulation.locationNames[location]) lacks replicas of"))
     func dots(_ role: Role) -> Double {
       let cells = picture.cells.filter {
         $0.style.role == role && (0x2801...0x28FF).contains($0.code)

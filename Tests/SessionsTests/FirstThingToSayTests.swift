@@ -27,7 +27,7 @@ import Testing
       Self.slowDisks, "workload: {rate: 40, read_share: 10%}",
       "host: {workers: 4, sync_service: exponential 50ms}")
     screen.expect(
-      "+20", says: ["failed 0% of requests", "stale 0% of reads"],
+      "+20", says: [" 0% fail"],
       not: ["are failing", "no answer", "waiting"])
     let shipping = try #require(screen.simulation.replicationMetrics)
     #expect(shipping.entriesShipped <= screen.simulation.metrics.total.begun)
@@ -67,7 +67,7 @@ import Testing
 
   @Test func replicasMoved_areKeyReplicas_andAreCountedPastTheNextAction() throws {
     var screen = try ScriptedScreen(builtIn: "add-replica")
-    screen.expect("+7 B +6", says: ["400 key replicas moved"])
+    screen.expect("+7 B +6 6", says: ["400 key replicas moved"])
     #expect(screen.simulation.keysMoved == 400)
   }
 

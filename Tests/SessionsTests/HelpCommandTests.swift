@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("N=5", "set storage.n 5", "Set N to 5 (now 3)."),
+    ("N=5", "set storage.n {east: 3, west: 2}", "Set N to 5 (now 3)."),
     ("r 1", "set storage.r 1", "Set R to 1 (now 2)."),
     ("set W = 3", "set storage.w 3", "Set W to 3 (now 2)."),
     ("cache size 500", "set cache.capacity 500", "Set the cache size to 500 keys (now 1,000)."),
@@ -72,7 +72,9 @@ import Testing
     prompt.command(typed)
     let error = try #require(prompt.state.line?.error)
     let row = Self.ask(typed, &help)
-    #expect(row.contains(found) && !error.hasPrefix(row), "\(help.text)")
+    let listed = help.text.split(separator: "\n").drop { !$0.contains("▶") || $0.contains("00:") }
+      .prefix(4).joined()
+    #expect(listed.contains(found) && !error.hasPrefix(row), "\(help.text)")
     help.play("Enter")
     #expect(help.simulation.actionLog.isEmpty)
   }

@@ -27,15 +27,13 @@ import Testing
     }
     let (with, limit) = (try history(run.actionLog), (run.now - Instant.zero).seconds - 1)
     let window = Diagnosis.window(run)
-    for (name, quantile) in [("p99", 0.99), ("p50", 0.5)] {
-      guard let shown = text.matches(of: /(p99|p50) (\S+)/).first(where: { $0.1 == name })?.2 else {
-        // The writes at risk take p99's place, and the waiting requests that of p50.
-        #expect(text.contains(name == "p99" ? /at risk/ : /╱ no answer/), "\(text)")
-        continue
-      }
+    if let shown = text.firstMatch(of: /p99 (\S+)/)?.1 {
       let period = Double(window.lowerBound) / 8..<Double(window.upperBound) / 8
-      let latency = with.latency(quantile, in: period, pendingSince: limit)
-      #expect(shows(shown, latency), "\(name) \(latency ?? -1)\n\(text)")
+      let latency = with.latency(0.99, in: period, pendingSince: limit)
+      #expect(shows(shown, latency), "\(latency ?? -1)\n\(text)")
+    } else {
+      // The writes at risk take its place.
+      #expect(text.contains("at risk"), "\(text)")
     }
     var pairs = 0
     for row in text.matches(of: /\n (\d\d):(\d\d)  .*first ([\d.]+s): (.*)/) {

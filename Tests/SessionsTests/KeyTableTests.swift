@@ -167,15 +167,15 @@ import Testing
   }
 
   @Test(arguments: ["raft-dc-outage", "failover-async", "default"])
-  func kill_inTheQuorumZoom_hitsAReplicaOnScreen(_ name: String) throws {
-    var live = try start(name + " +1 4")
-    let scene = table(live).1
-    let leader = QuorumPanel.group(scene).flatMap { scene.leaders.groupLeaders[$0] }
-    let victim = scene.name(leader ?? scene.replicas[0])
-    #expect(live.text.contains("K kill \(victim)"), "\(live.text)")
-    live.play("K +4 K")
-    #expect(
-      live.simulation.actionLog.map(\.action) == [.kill(host: victim), .restart(host: victim)])
+  func zoom_keepsTheSelection(_ name: String) throws {
+    let killed = try start(name + " +1 Down K +2")
+    for digit in 2...8 {
+      var live = killed
+      live.play("\(digit) K")
+      #expect(
+        live.simulation.actionLog.map(\.action) == [.kill(host: "n2"), .restart(host: "n2")],
+        "\(digit)")
+    }
   }
 
   @Test(arguments: [":", "/", "F"])

@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test func faultThatAddsFailures_showsBothShares() throws {
-    var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
+    var screen = try ScriptedScreen(builtIn: "one-ring", "cache.enabled=false", "workload.rate=200")
     let text = screen.text(after: "+1 P Enter +6 ':kill n2' Enter ':kill n7' Enter +6 6")
     let shares = try #require(
       text.firstMatch(of: /kill n7 +in its first 5s: failed (\d+)% → (\d+)%/), "\(text)")

@@ -166,7 +166,8 @@ import Testing
       (write: ends[$0], read: ends[$0 + 1])
     }
 
-    let band = picture.places(of: .panel(.quorum))[0]
+    let part = picture.places(of: .panel(.quorum))[0]
+    let band = Rect(x: part.x, y: part.y, width: picture.grid.width - part.x, height: part.height)
     let text = picture.text(band)
     // A tall client's box has the outcome on a second line.
     let isAcknowledged = text.contains(/1\. writes new[\s│]+✓/)
@@ -208,7 +209,7 @@ import Testing
   }
 
   @Test(arguments: [("partition data-center west", true), ("partition isolate n7", false)])
-  func partition_isOneLine_onlyBetweenFrames(_ command: String, _ isLine: Bool) throws {
+  func partition_isOneLine_whichIsDashedUnlessItIsACut(_ command: String, _ isCut: Bool) throws {
     var live = try LiveDashboard(width: 160, height: 48)
     live.command(command)
     live.play("+6")
@@ -216,7 +217,7 @@ import Testing
     let picture = try Picture(live)
     let (box, x) = (picture.frames.boxes[0], picture.frames.line(after: 0))
     let red = (box.y..<box.maxY).count { picture.grid[x, $0].style.role == .failed }
-    #expect(red == (isLine ? box.height : 0), "\(live.text)")
+    #expect(red == box.height && (picture.grid[x, box.y].scalar == "│") == isCut, "\(live.text)")
     // Gossip has declared the other side dead, so nothing is sent there.
     #expect(!picture.text(Rect(x: x, y: box.y, width: 1, height: box.height)).contains("✗"))
   }
@@ -248,7 +249,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("default", "n8", "4 Quorum test", PanelID.quorum), ("postgres", "n3", "2 Replication", .ring),
+    ("default", "n7", "4 Quorum test", PanelID.quorum), ("postgres", "n3", "2 Replication", .ring),
   ])
   func clicks_workInTheFrames(_ name: String, _ node: String, _ title: String, _ panel: PanelID)
     throws

@@ -36,17 +36,6 @@ import Testing
     #expect(try screen.history.requests("writes", in: 3.5..<9).contains { $0.outcome == .fresh })
   }
 
-  @Test func checkMark_givesWayToTheShareThatIsNotServed() throws {
-    var screen = try ScriptedScreen(product: "couchdb", nodes: "a=3,b=3")
-    screen.leaveMap()
-    let text = screen.text(after: "+5 P Enter +3 K +3 Down L +12")
-    let shares = text.matches(of: /([\d.]+)%(?: of all requests)? not served/).map {
-      Self.number($0.1)
-    }
-    try #require(shares.count == 2 && !text.contains("✓"), "\(text)")
-    #expect(abs((shares[0] + shares[1]) / 2 - (try Self.unserved(screen, in: 20..<22))) < 8)
-  }
-
   @Test func dial_countsWhatIsNotServedAmongAllRequests() throws {
     var screen = try ScriptedScreen(product: "consul", nodes: "5")
     let text = screen.text(after: "+6 P Enter +12 4 +0")

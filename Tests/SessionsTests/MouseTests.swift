@@ -57,7 +57,8 @@ import Testing
   /// The keys that have the same effect. Nil where only the mouse has it.
   private static func keys(for target: ClickTarget, _ live: LiveDashboard) -> String? {
     switch target {
-    case .gap: return "P Enter"
+    // A lesson that asks refuses both P and the click, and would take the Enter for an answer.
+    case .gap: return live.session.activeLesson == nil ? "P Enter" : "P"
     case .toggle(let intent): return intent == .cap ? "a" : "U"
     case .title(let panel):
       let isOffered = live.session.activeLesson == nil && panel != live.state.focus
@@ -121,6 +122,7 @@ import Testing
     #expect(live.simulation.settings.storage.r == 1)
     try live.click("✂")
     #expect(live.simulation.activeFaultTimelines.isEmpty, "\(live.text)")
+    live.settle()
     try live.click("N=3 R=1 W=1")
     #expect(live.state.focus == .quorum && live.state.isZoomed)
   }

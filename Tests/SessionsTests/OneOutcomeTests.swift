@@ -53,7 +53,9 @@ import Testing
     ] {
       let row = rows.first { $0.contains(word) }
       let figure = row?.firstMatch(of: /([\d.]+%)(?: of)?(?: (reads|writes))?/)
-      let requests = history.requests(figure?.2 ?? "requests", in: period).filter {
+      let requests = history.requests(
+        figure?.2 ?? (outcome == .stale ? "reads" : "requests"), in: period
+      ).filter {
         $0.hasOutcome(at: run.now)
       }
       let share = Double(requests.count { $0.outcome == outcome }) / Double(requests.count)

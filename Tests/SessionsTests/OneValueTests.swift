@@ -105,7 +105,7 @@ import Testing
 
   @Test func fewWrites_areCounted() throws {
     var screen = try ScriptedScreen(
-      builtIn: "default", "workload.read_share=99%", "storage.r=1", "storage.w=3")
+      builtIn: "one-ring", "workload.read_share=99%", "storage.r=1", "storage.w=3")
     let text = screen.text(after: "+1 ':kill n1, n2' Enter +7")
     let writes = Diagnosis(screen.simulation).outcomes[.write]
     #expect((1..<writes.total).contains(writes.failed) && writes.total < 20)

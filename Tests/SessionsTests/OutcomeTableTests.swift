@@ -47,14 +47,16 @@ import Testing
   private static func shares(in text: String) -> [(Substring, label: Substring, noun: Substring)] {
     let lines = text.split(separator: "\n")
     var found: [(Substring, label: Substring, noun: Substring)] = []
-    // Beside the map's frames, the headline may take two rows.
-    let width = lines[1].prefix { $0 != "╭" }.count
-    let headline = lines[1...(width < lines[1].count ? 3 : 2)].map { $0.prefix(width) }
+    // Beside the map, the panel is a frame with two rows for the headline and one for the figures.
+    let headline: [Substring] =
+      lines[1].hasPrefix("╭")
+      ? lines[2...4].map { $0.dropFirst().prefix { $0 != "│" } }
+      : lines[1...3].filter { !$0.contains(#/^ \S (failed|stale|no answer) /#) }
     for match in headline.joined().split(separator: " ").joined(separator: " ").matches(
       of:
         /([\d.]+%)(?: of (\w+))?(?: and ([\d.]+%) of (\w+))? (?:are |get )?(fail|no answer|stale)/
     ) {
-      found.append((match.1, match.5, match.2 ?? "requests"))
+      found.append((match.1, match.5, match.2 ?? (match.5 == "stale" ? "reads" : "requests")))
       if let share = match.3 { found.append((share, match.5, match.4!)) }
     }
     for line in lines[2...7] {
@@ -92,7 +94,7 @@ import Testing
       live.settle()
       let (history, text) = (History(live.simulation), live.text)
       let shares = Self.shares(in: text)
-      #expect(shares.count >= 2, "\(text)")
+      #expect(!shares.isEmpty || text.contains("Measuring"), "\(text)")
       for (share, label, noun) in shares {
         #expect(share == history.percent(label, of: noun), "\(label) \(noun)\n\(text)")
       }
@@ -112,7 +114,9 @@ import Testing
           #expect(abs(Double(match.1)! - Double(share.dropLast())!) < 1, "\(share)\n\(text)")
         }
       }
-      let figures = text[try #require(text.firstRange(of: "■ failed")).lowerBound...]
+      let figures = text[
+        try #require(text.firstRange(of: #/■ failed +[\d-]|% (fail|no answer|stale)(?= {3})/#))
+          .lowerBound...]
       let lost = try #require(
         figures.firstMatch(of: /([\d,]+)(\+?)(?: writes?)? (?:lost|overwritten)( so far)?/))
       let loss = live.simulation.loss

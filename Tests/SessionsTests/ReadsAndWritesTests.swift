@@ -10,7 +10,7 @@ import Testing
   private static let west = Action.partition(.dataCenter(location: "west"))
 
   private static func opening(_ changes: [String]) throws -> Scenario {
-    try Catalog.find("default", folder: nil).applying(overrides: changes)
+    try Catalog.find("one-ring", folder: nil).applying(overrides: changes)
   }
 
   /// The percentages of reads and of writes that succeed, from 5s to 10s after the fault. They are

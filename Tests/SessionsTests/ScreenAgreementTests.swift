@@ -139,11 +139,28 @@ import Testing
 
   private func checkHarms(_ screen: Shot, _ simulation: Simulation, _ history: ExportedHistory) {
     let (diagnosis, note) = (Diagnosis(simulation), screen.note)
-    let rows = screen.rows(screen.places(of: .panel(.clients))[0])
-    let headline = rows.prefix { !$0.contains(" failed ") }.joined(separator: " ")
+    let rows = screen.rows(screen.places(of: .panel(.clients))[0]).filter { !$0.contains("╰─") }
+    // With the map, the title has a legend and the last row the figures. Otherwise each figure has a row.
+    let hasMap = screen.grid.width > 150
+    let above =
+      hasMap ? Array(rows.dropFirst().dropLast()) : Array(rows.prefix { !$0.contains(" failed ") })
+    let headline = above.joined(separator: " ").replacing("│", with: "").replacing(
+      #/ +/#, with: " ")
     guard !headline.contains("Measuring") else { return }
-    let calm = /[\d,]+ (requests? )?(failed|got no answer)|No requests are failing|gray failure/
-    let claims = Claim.all(in: headline.replacing(calm, with: "").replacing(#/ +/#, with: " "))
+    let calm =
+      /[\d,]+ (requests? )?(failed|got no answer)|No requests are failing|gray failure|\d+% of its/
+    let saysWho = checkServices(headline, screen, diagnosis)
+    let figures =
+      hasMap
+      ? rows.last!
+      : rows.dropFirst(above.count).map {
+        $0.prefix(33).replacing(
+          /(failed|no answer|stale) +([\d.]+%(?: of)?(?: reads| writes| requests)?)/
+        ) { "\($0.2) \($0.1)" }
+      }.joined()
+    let claims = Claim.all(in: saysWho ? figures : headline.replacing(calm, with: "")).filter {
+      $0.percent != 0
+    }
     let period = diagnosis.start.seconds..<diagnosis.end.seconds
     for claim in claims {
       let requests = history.requests(claim.noun, in: period).filter {
@@ -177,6 +194,25 @@ import Testing
         abs(sum / Double(claim.requests(of: diagnosis.outcomes).total) - claim.percent) <= 1.5, note
       )
     }
+  }
+
+  /// Returns whether the headline says who is served. Its words must fit each data center's counts.
+  private func checkServices(_ headline: String, _ screen: Shot, _ diagnosis: Diagnosis) -> Bool {
+    let clauses = headline.matches(
+      of: /((?:\b[a-d](?:, | and )?)+) (?:is|are|gets?) (served|refused|no answer)/)
+    var named = 0
+    for clause in clauses {
+      for name in clause.1.matches(of: /\b[a-d]\b/) {
+        let outcomes = diagnosis.byLocation[Int(name.0.utf8.first!) - 97]
+        let count =
+          clause.2 == "served"
+          ? outcomes.succeeded : outcomes.count(clause.2 == "refused" ? .failed : .noAnswer)
+        #expect(count * 100 >= outcomes.total * 99, screen.note)
+        named += 1
+      }
+    }
+    #expect(clauses.isEmpty || named == diagnosis.byLocation.count, screen.note)
+    return !clauses.isEmpty
   }
 
   /// No harm that is left out is larger than all that are named. If all writes fail, that is said.
@@ -236,9 +272,8 @@ import Testing
     let prefixes = screen.grid.text.split(separator: "\n").dropFirst().compactMap {
       $0.firstMatch(of: #/(?:╭─ |│ )([✂┊→←]) [b-d] /#)?.1
     }
-    if cuts + dashed == 0 {
-      (cuts, dashed) = (prefixes.count { $0 == "✂" }, prefixes.count { $0 != "✂" })
-    }
+    cuts = max(cuts, prefixes.count { $0 == "✂" })
+    dashed = max(dashed, prefixes.count { $0 != "✂" })
     #expect(cuts == whole && dashed >= crossed.count - whole, screen.note)
     #expect(
       dashed == 0 || simulation.activeFaultTimelines.contains(where: \.action.isPartition),
@@ -249,10 +284,12 @@ import Testing
 
   /// What a screen says of a node in its list or its picture of the nodes. Nil if the node has no room there.
   private func words(for node: HostView, _ screen: Shot) -> String? {
-    let panel = screen.grid.text.contains("2 Replication") ? PanelID.ring : .nodes
-    let area = screen.places(of: .panel(panel))[0]
-    return screen.places(of: .host(node.id)).first { $0.width > 4 && area.intersection($0) == $0 }
-      .map { screen.rows($0).joined(separator: " ") }
+    let panel = screen.grid.text.contains(/3 (Failover|Election)/) ? PanelID.ring : .nodes
+    let areas = screen.places(of: .panel(panel))
+    return screen.places(of: .host(node.id)).first { place in
+      place.width > 4 && areas.contains { $0.intersection(place) == place }
+    }
+    .map { screen.rows($0).joined(separator: " ") }
   }
 
   private func checkNodes(_ screens: [Shot], _ simulation: Simulation) {
@@ -269,8 +306,16 @@ import Testing
         if text.contains(/✗|frozen/) { return .down }
         return text.contains(/≈|slow|gray|lossy/) ? .fault : .none
       }
+      // Each frame of the map has its own observer, whose beliefs may differ from another's.
+      let observers = screens.map { $0.grid.text.matches(of: /as (n\d) sees it/).map(\.1) }
+      let own =
+        observers.last!.count == simulation.locationNames.count
+        ? observers.last![node.location] : nil
+      let isComparable = observers.last!.isEmpty || own == observers[0].first
+      let alike =
+        isComparable ? signs : signs.dropLast(words(for: node, screens.last!) == nil ? 0 : 1)
       let scissors = Set(texts.map { $0.contains("✂") })
-      #expect(Set(signs).count == 1 && scissors.count == 1, "\(node.name): \(texts)\n\(note)")
+      #expect(Set(alike).count <= 1 && scissors.count == 1, "\(node.name): \(texts)\n\(note)")
       apart[node.id] = scissors.contains(true)
       if simulation.activeFaultTimelines.contains(where: {
         $0.host == node.name && !$0.action.isPartition

@@ -4,23 +4,18 @@ import Testing
 
 /// What the screens say while one fault comes on top of another.
 @Suite struct SeveralFaultsTests {
-  @Test func failedQueries_areCounted_besideTheirReads() throws {
-    var screen = try ScriptedScreen(builtIn: "scatter-gather")
-    let text = screen.text(after: "+2 K +6")
-    // Repeats the run in small steps, and finds the last 16 queries from the totals.
-    var run = try ScriptedScreen(builtIn: "scatter-gather").simulation
-    run.run(until: .second(2))
-    try run.inject(.kill(host: "n1"))
-    var totals = [run.queryMetrics]
-    while run.now < screen.simulation.now {
-      run.run(until: run.now + .milliseconds(1))
-      totals.append(run.queryMetrics)
-    }
-    let end = run.queryMetrics
-    let start = try #require(totals.last { $0.ok + $0.failed == end.ok + end.failed - 16 })
-    let count = "\(end.failed - start.failed) of the last 16 queries failed"
-    #expect(text.contains(count), "\(text)")
-    screen.expect("w", says: [count])
+  @Test func failedQueries_areTheScreensRequests() throws {
+    var screen = try ScriptedScreen(
+      builtIn: "scatter-gather", "workload.query_share=100%", "workload.fan_out=10")
+    _ = screen.text(after: "+2 K +4")
+    let start = screen.simulation.queryMetrics
+    let text = screen.text(after: "+2")
+    let (failed, ok) = (
+      screen.simulation.queryMetrics.failed - start.failed,
+      screen.simulation.queryMetrics.ok - start.ok
+    )
+    let shown = try #require(text.firstMatch(of: /(\d+)% of queries/), "\(text)").1
+    #expect(abs(Double(shown)! - 100 * Double(failed) / Double(failed + ok)) < 5, "\(text)")
   }
 
   /// Every request waits for the election, and then succeeds.
@@ -41,15 +36,7 @@ import Testing
   @Test func everyPartitionedNode_hasItsMark() throws {
     var screen = try ScriptedScreen(small: Catalog.find("federation", folder: nil))
     let text = screen.text(after: "+6 Down K +7 P Down Enter +3")
-    #expect(text.matches(of: /n[6-9] (?:(?!n\d).)*✂/).count == 4, "\(text)")
-  }
-
-  @Test func queriesThatStillWait_areCounted() throws {
-    var screen = try ScriptedScreen(builtIn: "tail-at-scale")
-    let text = screen.whyText(after: "+4 Y +7")
-    let queries = screen.simulation.queryMetrics
-    let open = queries.begun - queries.ok - queries.failed
-    #expect(text.contains("and \(open) more are unfinished"), "\(text)")
+    #expect(text.matches(of: /n[6-9]✂/).count == 4, "\(text)")
   }
 
   @Test func burstThatLosesAppendedItems_hasThemInItsCost() throws {

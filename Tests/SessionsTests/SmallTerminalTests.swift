@@ -35,7 +35,7 @@ import Testing
     live.play("H +2")
     #expect(live.simulation.storageViews.contains { $0.servedPerSecond >= 1000 })
     #expect(
-      live.text.ranges(of: /n\d +(observer|[┴─]+ alive) +\d/).count == 8, "\(live.text)"
+      live.text.ranges(of: /n\d +(itself|[┴─]+ alive) +\d/).count == 8, "\(live.text)"
     )
   }
 

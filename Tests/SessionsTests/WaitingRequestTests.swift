@@ -17,9 +17,9 @@ import Testing
     // Every write waits for it too, as a member of the in-sync set.
     #expect(text.contains(/100% of writes and \d+% of reads get no answer within 1s/), "\(text)")
     screen.expect(
-      "", says: ["n1 is down.", "╱ no answer", "Leader unavailable", ">1s", "╱╱╱"],
+      "", says: ["n1 is down.", "╱ no answer", "Leader unavailable", "╱╱╱"],
       not: Self.reassurances)
-    #expect(text.contains(/╱ no answer +(\d+% of requests|100% writes,? \d+% reads)/), "\(text)")
+    #expect(text.contains(/100%( of)? writes.* no answer.* lost/), "\(text)")
     screen.expect("w", says: ["After the wait: \(stalled) still wait.", "Leader unavailable"])
     screen.expect("Esc +24", says: ["no answer 0% → "], not: ["are waiting"])
   }

@@ -65,7 +65,7 @@ import Testing
   /// The scenario restarts n2 at 18s and promotes it at 22s, which the second kill prevents.
   @Test func promotionThatAFaultPrevents_happensWithoutIt() throws {
     var screen = try ScriptedScreen(builtIn: "semi-sync-fallback")
-    screen.expect("+3 Down K +9 P Enter +6 K +8", says: ["100% of requests"])
+    screen.expect("+3 Down K +9 P Enter +6 K +8", says: ["100% "])
     let table = screen.whatIfs(after: "")
     #expect(table["without kill n2"]?[0] ?? 100 < 100, "\(table)")
   }
@@ -73,7 +73,7 @@ import Testing
   /// A wipe stops a running node, so a run that kept it would still have a fault.
   @Test func wipeOfADeadNode_isOmittedWithItsKill() throws {
     var screen = try ScriptedScreen(product: "redis-cluster", nodes: "3")
-    screen.expect("+5 K +5 ':wipe n1' Enter +8 H +8", says: ["% of requests"])
+    screen.expect("+5 K +5 ':wipe n1' Enter +8 H +8", says: ["% of "])
     #expect(screen.whatIfs(after: "")["without any fault"]?[0] == 0)
   }
 

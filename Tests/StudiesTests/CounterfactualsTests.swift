@@ -15,7 +15,7 @@ extension ActionCost {
     var counterfactuals = Counterfactuals()
 
     init(seed: UInt64 = 1) throws {
-      var configuration = try #require(try Catalog.builtIn("default")).configuration
+      var configuration = try #require(try Catalog.builtIn("one-ring")).configuration
       configuration.seed = seed
       simulation = try Simulation(configuration)
     }

@@ -9,7 +9,7 @@ import Testing
   private static func cluster(_ overrides: [String] = [], plan: [TimedAction] = []) throws
     -> Simulation
   {
-    var configuration = try Catalog.find("default", folder: nil)
+    var configuration = try Catalog.find("one-ring", folder: nil)
       .applying(overrides: ["workload.rate=100"] + overrides).configuration
     configuration.actions = plan
     var simulation = try Simulation(configuration)

@@ -37,25 +37,17 @@ struct ScreenClaims {
   private static func clientsPanel(_ lines: ArraySlice<String>) -> (
     headline: String, numbers: [String]
   ) {
-    // The panel ends where the map's frames begin, beside it or below it.
-    let width = lines.first!.prefix { $0 != "╭" }.count
-    let rows = lines.dropFirst().prefix { !$0.hasPrefix("─") && !$0.hasPrefix("╭") }.map {
-      String($0.prefix(width))
+    // With the map, the panel has a legend in its title or is a frame, and its last row has all figures.
+    let isFrame = lines.first!.hasPrefix("╭")
+    let rows = lines.dropFirst().prefix { !"─╭╰".contains($0.first ?? " ") }.map {
+      isFrame ? String($0.dropFirst().prefix { $0 != "│" }) : $0
+    }
+    guard !isFrame, !lines.first!.contains(" stale  ") else {
+      return (rows.dropLast().joined().split(separator: " ").joined(separator: " "), [rows.last!])
     }
     let above = rows.prefix { !$0.dropFirst(2).hasPrefix(" failed ") }
-    let figures = rows.dropFirst(above.count)
-    // A short panel has its headline in the title row, and one beside the map may have it in two rows.
-    let headline =
-      above.isEmpty
-      ? lines.first!
-      : above.prefix(width < lines.first!.count ? 2 : 1).joined().split(separator: " ").joined(
-        separator: " ")
-    return (
-      headline,
-      figures.count == 1
-        ? figures.first!.split(separator: "   ").map(String.init)
-        : figures.map { String($0.prefix(32)) }
-    )
+    // A short panel has its headline in the title row.
+    return (above.first ?? lines.first!, rows.dropFirst(above.count).map { String($0.prefix(32)) })
   }
 
   var violations: [String] {
@@ -123,6 +115,9 @@ struct ScreenClaims {
       "Healthy", "No requests are failing", "Every key", "routed around",
       "delayed but succeed", "No requests have finished",
     ]
+    if isFailing, headline.contains(" served"), !headline.contains(/refused|no answer/) {
+      return "says that all are served"
+    }
     return isFailing ? claims.first { (headline + why).contains($0) }.map { "says '\($0)'" } : nil
   }
 
@@ -145,7 +140,7 @@ struct ScreenClaims {
       simulation.settings.workload.rate >= 100
     else { return nil }
     let complaints = [
-      "% of requests", "% of reads", "% of writes", "% failed", " waiting", "no answer",
+      "% of requests", "% of reads", "% of writes", "% fail", " waiting", "no answer", "refused",
     ]
     guard !complaints.contains(where: headline.contains) else { return nil }
     let record = simulation.metrics.outcomes
@@ -157,9 +152,14 @@ struct ScreenClaims {
       ? nil : "\(successes) successes, and \(expected) without the faults"
   }
 
-  /// Panel 1 always has the shares of failed requests and of stale reads, and that of any requests without
+  /// On the map, each share of panel 1 is that of a harm. Elsewhere it always has the shares of failed requests and of stale reads, and that of any requests without
   /// an answer.
   private var showsTheTable: String? {
+    guard numbers.count > 1 else {
+      let figures = [Harm.Kind.failed, .noAnswer, .stale].flatMap(shares).map(\.figure) + ["-"]
+      let wrong = numbers[0].matches(of: /[\d.]+%/).first { !figures.contains(String($0.0)) }
+      return wrong.map { "no harm has the share \($0.0)" }
+    }
     for (kind, word) in [(Harm.Kind.failed, "failed"), (.stale, "stale")] {
       let isUnmeasured = outcomes.of(kind == .stale ? .read : nil).total == 0
       let figures = isUnmeasured ? ["-"] : shares(of: kind).map(\.figure)
@@ -261,8 +261,11 @@ struct ScreenClaims {
     guard !isOutdated, let largest = harms.map(\.[0]).max(by: { $0.share < $1.share }),
       largest.share >= Self.threshold
     else { return nil }
+    let said =
+      headline.contains(/served|refused|gets? no answer[.,]/)
+      ? headline + numbers.joined() : headline
     let isNamed = harms.joined().contains {
-      $0.share >= largest.share && headline.contains($0.figure.prefix { $0 != "/" })
+      $0.share >= largest.share && said.contains($0.figure.prefix { $0 != "/" })
     }
     return isNamed ? nil : "the headline doesn't say \(largest.subject)"
   }

@@ -27,7 +27,7 @@ compare default --for 1s --vs storage.r=1 --format json
 sweep kill-one --seeds 1-2 --for 1s
 risks default --set workload.rate=10 --format json
 risks scenarios/kafka.yaml --set workload.rate=10 --format json
-risks default --set workload.rate=40 --set storage.r=1 --format json
+risks default --set storage.n=3 --set workload.rate=40 --set storage.r=1 --format json
 risks ../f87d2ca/scenarios/postgresql-from-paste.yaml --set workload.rate=10 --sequences --format json
 risks failover-async --at 11s --for 2s --set workload.rate=10 --set replication.failover=manual --format json
 risks ddia-9-6 --orders --format json

@@ -125,8 +125,10 @@ struct HelpSearch {
 
   /// What a question such as `what is a hinted handoff?` is about. Nil if the text is no question.
   static func subject(ofQuestion text: String) -> String? {
-    text.wholeMatch(of: /(?i)(?:what(?: is| are| does|'?s)|define) +(.+?)(?: means?)?\??/)
-      .map { words(of: $0.1).joined(separator: " ") }
+    text.lowercased().hasPrefix("why ")
+      ? "why"
+      : text.wholeMatch(of: /(?i)(?:what(?: is| are| does|'?s)|define) +(.+?)(?: means?)?\??/)
+        .map { words(of: $0.1).joined(separator: " ") }
   }
 
   /// The definitions of a subject, and then what else it finds. A question never changes the cluster.

@@ -68,7 +68,8 @@ struct DialView {
     if let tiles = tiles(in: inner.size) {
       canvas.inside(inner) { tiles.draw(&$0) }
       canvas.phrase(
-        1, canvas.height - 1, .longest(help(Array(figures.indices)), within: canvas.width - 2))
+        1, canvas.height - 1,
+        .longest(help(Array(figures.indices), hasStars: false), within: canvas.width - 2))
       return
     }
     let area = canvas.bounds.inset(left: 1, top: 1 + margin, right: 1, bottom: 1 + 2 * margin)
@@ -121,10 +122,12 @@ struct DialView {
   /// The line below the figures, in wordings from the most to the least useful.
   ///
   /// - Parameter shown: The indices of the values that are on the screen.
-  private func help(_ shown: [Int]) -> [Phrase] {
+  private func help(_ shown: [Int], hasStars: Bool = true) -> [Phrase] {
     let dial = open.dial
-    let starred = dial.grid == nil ? [] : open.previewed == nil ? shown : [open.cursor]
-    let footnote = starred.flatMap { figures[$0] }.compactMap(\.footnote).first.map { "* " + $0 }
+    let starred = dial.grid == nil ? [] : open.previewed == nil && hasStars ? shown : [open.cursor]
+    let footnote = starred.flatMap { figures[$0] }.compactMap(\.footnote).first.map {
+      (hasStars ? "* " : "") + $0
+    }
     let remark = dial.noEffect ?? footnote ?? figures[open.cursor].compactMap(\.remark).last
     let notes = remark.map { [Phrase($0)] } ?? []
     guard let value = open.previewed else {

@@ -79,18 +79,15 @@ struct QuorumTiles {
     canvas.phrase(1, 1, "read  " + dots(min(promise.n, promise.n - promise.r!)..<promise.n))
     // What is measured now matters more than what the sizes promise.
     let failed = figure(view.open.dial.rows[0], of: value).flatMap { $0.role == .failed ? $0 : nil }
-    let (verdict, area): (Phrase, Role) =
-      failed.map { (.bold("✗ " + $0.text, .failed), .failedArea) }
-      ?? (promise.quorumsOverlap
-        ? (.bold("overlap", .fresh), .freshArea) : (.bold("may miss", .stale), .staleArea))
-    canvas.phrase(1, 2, verdict)
-    if let count = promise.rules.tolerance, count < promise.n {
-      canvas.textRight(
-        canvas.width - 1, 2, "survives \(count)", count == 0 ? Style(.stale, .bold) : .text)
+    let role: Role = failed != nil ? .failed : promise.quorumsOverlap ? .fresh : .stale
+    let verdict =
+      failed.map { $0.text + " not served" } ?? (promise.quorumsOverlap ? "overlap" : "may miss")
+    canvas.phrase(1, 2, .bold(verdict, role))
+    if failed == nil, let count = promise.rules.tolerance, count < promise.n {
+      canvas.textRight(canvas.width - 1, 2, "survives \(count)", count == 0 ? .strong : .text)
     }
-    // A palette of 16 colors has no tints.
-    guard [.direct, .indexed].contains(canvas.palette.depth) else { return }
-    canvas.restyle(canvas.bounds) { Style($0.role, $0.attributes, on: area, backgroundShade: 2) }
+    guard canvas.hasShades else { return }
+    canvas.restyle(canvas.bounds) { Style($0.role, $0.attributes, on: role, backgroundShade: 14) }
   }
 
   private func drawFigures(_ canvas: inout Canvas) {
@@ -106,8 +103,11 @@ struct QuorumTiles {
       means.flatMap { row in dial.values.indices.compactMap { mean(row, of: $0) } }.max() ?? 0
     for (y, row) in zip(2..., dial.rows) {
       let figure = figure(row, of: cursor)
-      canvas.text(0, y, row.name, .soft)
-      guard means.contains(where: { $0.name == row.name }) else {
+      let isMean = means.contains { $0.name == row.name }
+      // Where requests fail, their share takes the place of the mean.
+      let kind = row.place == .columnTitle ? "of the reads" : "of the writes"
+      canvas.text(0, y, isMean && figure?.role != nil ? kind : row.name, .soft)
+      guard isMean else {
         canvas.text(
           x, y, figure?.text ?? view.placeholder, view.style(figure, of: cursor),
           width: canvas.width - x)
@@ -117,7 +117,9 @@ struct QuorumTiles {
       let text = own == nil ? figure?.caption : figure?.text
       canvas.text(
         x, y, text ?? view.placeholder, view.style(figure, of: cursor), width: canvas.width - x)
-      if let own, slowest > 0 { ShareBar.draw(own / slowest, .soft, &canvas, x + 7, y, width: bar) }
+      if let own, slowest > 0 {
+        canvas.hline(x + 7, y, max(1, Int(own / slowest * Double(bar))), .soft, "━")
+      }
     }
   }
 }

@@ -116,6 +116,7 @@ struct CostWording {
     // If the loss has outlasted the comparison, panel 1 has the whole of it.
     let isPart =
       simulation.lostWrites.newest.last.map { $0.at > lost.until } == true
+      && lost.actual < simulation.lostWrites.harmful
       && !simulation.faults.contains { $0.at > cost.at }
     guard !isPart || role != .failed else { return [] }
     let span = NumberFormat.trimmed((lost.until - cost.at).seconds, 1)

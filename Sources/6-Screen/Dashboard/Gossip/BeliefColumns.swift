@@ -31,7 +31,11 @@ struct BeliefColumns {
   }
 
   func drawHeader(_ canvas: inout Canvas, x: Int) {
-    if case .matrix = form { canvas.text(x, 0, "seen by", .soft) }
+    switch form {
+    case .matrix: canvas.text(x, 0, "seen by", .soft)
+    case .counts: canvas.text(x, 1, "seen by", .soft)
+    case .none: break
+    }
     drawNames(&canvas, x: x, y: 1)
   }
 
@@ -42,8 +46,7 @@ struct BeliefColumns {
         canvas.text(
           x + column * step, y, String(host.name.suffix(step - 1)), scene.colors[host].with(.bold))
       }
-    case .counts: canvas.text(x, y, "seen by", .soft)
-    case .none: break
+    case .counts, .none: break
     }
   }
 

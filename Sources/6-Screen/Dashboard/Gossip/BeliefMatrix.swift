@@ -10,20 +10,21 @@ struct BeliefMatrix {
   /// The column of the first belief.
   private let start: Int
 
-  var width: Int { max(start + columns.width + 3, Self.legend.columns + 3) }
+  var width: Int { max(start + columns.width + 13, Self.legend.columns + 3) }
 
   private static let legend = Phrase.soft("■ alive  ? suspected  ✗ dead  · no view")
 
   /// Nil if it needs more than `width` columns.
   init?(_ scene: Scene, width: Int) {
-    (self.scene, order, start) = (scene, NodesPanel.order(scene), scene.nameWidth + 14)
-    columns = BeliefColumns(scene, order, width: width - start - 3)
+    (self.scene, order, start) = (scene, NodesPanel.order(scene), scene.nameWidth + 11)
+    columns = BeliefColumns(scene, order, width: width - start - 13)
     if self.width > width { return nil }
   }
 
   func draw(_ canvas: inout Canvas) {
-    canvas.section("Who believes what", .soft("a column is one view"))
-    canvas.textRight(start - 2, 1, "heartbeat", .soft)
+    canvas.section("Who believes what")
+    let end = start + columns.width + 11
+    canvas.textRight(end, 1, "heartbeat", .soft)
     columns.drawNames(&canvas, x: start, y: 1)
     for (y, index) in zip(2..., order) {
       let node = scene.nodes[index]
@@ -32,7 +33,8 @@ struct BeliefMatrix {
       let counter = scene.viewpoint.observerID.flatMap {
         scene.simulation.belief(of: $0, about: node.id)?.counter
       }
-      canvas.textRight(start - 2, y, counter.map { NumberFormat.count(Int($0)) } ?? "-", .soft)
+      canvas.text(scene.nameWidth + 2, y, "seen by", .soft)
+      canvas.textRight(end, y, counter.map { NumberFormat.count(Int($0)) } ?? "-", .soft)
       columns.drawRow(index, &canvas, x: start, y: y)
     }
     canvas.phrase(1, 2 + order.count, Self.legend)

@@ -99,11 +99,15 @@ struct SilenceChart {
         ? verdict(first).map { [" " + $0 + .soft(", " + time), " " + $0] } ?? [
           Phrase(" silent " + time)
         ]
-        : [Phrase(" came back after " + time), Phrase(" " + time)]
+        : [Phrase(" is heard again after " + time), Phrase(" " + time)]
       let y = SilencePlot.row(of: longest, top: top, height: canvas.height)
-      labels.write(
-        ends.flatMap { end in names.map { $0 + end } } + names, x: span.column(of: first.to) + 2,
-        rows: [y, y + 1, y - 1, y + 2], &canvas)
+      let (x, rows) = (span.column(of: first.to) + 2, [y, y + 1, y - 1, y + 2])
+      guard
+        labels.write(ends.flatMap { end in names.map { $0 + end } }, x: x, rows: rows, &canvas)
+          == nil,
+        let row = labels.write(names, x: x, rows: rows, &canvas)
+      else { continue }
+      labels.write(ends, x: x - 1, rows: [row + 1], &canvas)
     }
   }
 

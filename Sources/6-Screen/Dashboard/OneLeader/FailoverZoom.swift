@@ -17,7 +17,8 @@ enum FailoverZoom {
     let title = PanelID.nodes.title(in: scene.simulation)
     let group =
       scene.leaders.groups > 1 ? scene.settings.name(ofGroup: scene.followedGroup) + "  " : ""
-    let notes = [Phrase.soft(group) + chart.legend, chart.legend]
+    let legend = chart.legend(isPlain: !canvas.hasShades)
+    let notes = [Phrase.soft(group) + legend, legend, .soft(group.trimmed)]
     NodesPanel.drawTitle(
       title, note: .longest(notes, within: canvas.width - title.columns - 9), scene, &canvas)
     ZoomFrame.draw(scene, sentences: chart.sentences, &canvas) { picture in
@@ -54,7 +55,7 @@ enum FailoverZoom {
         scene.capChoice.isStrict(in: scene.settings)
         ? ($0.strict, $0.available) : ($0.available, $0.strict)
       return [own, other].map {
-        Phrase.soft(";  a write normally takes ") + .strong(NumberFormat.duration($0))
+        Phrase.soft("; a write normally takes ") + .strong(NumberFormat.duration($0))
       }
     }
     let replayed = LogChart(Scene(replay, scene.state, status: scene.status))

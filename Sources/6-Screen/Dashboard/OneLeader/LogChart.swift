@@ -75,25 +75,30 @@ struct LogChart {
     ]
   }
 
-  var legend: Phrase {
+  func legend(isPlain: Bool) -> Phrase {
     let shown = Set(lanes.flatMap(\.fates.values))
     let names: [(Fate, String)] = [
-      (.acknowledged, "acknowledged"), (.logged, "only logged"), (.atRisk, "at risk"),
-      (.lost, "lost"),
+      (.acknowledged, "acknowledged"), (.replicated, "replicated"), (.logged, "unacknowledged"),
+      (.atRisk, "at risk"), (.lost, "lost"),
     ]
-    return names.filter { shown.contains($0.0) }.map {
-      Phrase(Self.look($0).glyph, Self.look($0).style) + .soft(" " + $1)
-    }
-    .joined("  ")
+    return names.filter { shown.contains($0.0) }.map { fate, name in
+      Phrase(String(isPlain ? Self.pattern(fate) : "■"), Self.style(fate)) + .soft(" " + name)
+    }.joined("  ")
   }
 
-  private static func look(_ fate: Fate) -> (glyph: String, style: Style) {
+  private static func style(_ fate: Fate) -> Style {
     switch fate {
-    case .logged: ("▒", Style(.soft, shade: 8))
-    case .acknowledged: ("█", Style(.freshArea, shade: StackedOutcomes.shade))
-    case .atRisk: ("█", Style(.staleArea, shade: StackedOutcomes.shade))
-    case .lost: ("█", Style(.failedArea, shade: StackedOutcomes.shade))
+    case .replicated: Style(.fresh, shade: 13)
+    case .logged: Style(.soft, shade: 9)
+    case .acknowledged: Style(.freshArea, shade: StackedOutcomes.shade)
+    case .atRisk: Style(.staleArea, shade: StackedOutcomes.shade)
+    case .lost: Style(.failedArea, shade: StackedOutcomes.shade)
     }
+  }
+
+  /// What tells a fate where there are no shades of color. A canvas gives the areas their own patterns.
+  private static func pattern(_ fate: Fate) -> Unicode.Scalar {
+    fate == .replicated ? "▒" : fate == .logged ? "░" : "█"
   }
 
   // MARK: The picture
@@ -102,15 +107,16 @@ struct LogChart {
   func rows(laneHeight: Int) -> Int { lanes.count * (laneHeight + 1) + 1 }
 
   func draw(since: Instant, _ canvas: inout Canvas) {
-    let height = [3, 2, 1].first { rows(laneHeight: $0) <= canvas.height - ($0 == 3 ? 8 : 0) }
-    let (laneHeight, step) = (height ?? 1, height.map { $0 + 1 } ?? 1)
-    let shown = fitting(rows: height == nil ? canvas.height - 2 : lanes.count)
+    let step = max(1, min(7, (canvas.height - 1) / max(1, lanes.count)))
+    let laneHeight = [1, 1, 2, 2, 3, 3, 4][step - 1]
+    let shown = fitting(rows: step == 1 ? canvas.height - 2 : lanes.count)
     let places = scene.simulation.shortLocationNames
     let placeWidth =
       places.count > 1 && canvas.width >= 70 ? min(8, places.map(\.columns).max()!) + 1 : 0
     let left = scene.nameWidth + placeWidth + 2
     let span = TimeSpan(
       last: (scene.now - since).seconds, before: scene.now, width: canvas.width - left)
+    guard span.width > 8 else { return }
     for (index, lane) in shown.enumerated() {
       let (host, y) = (scene.simulation.host(lane.host), index * step)
       canvas.clickable(y: y, rows: laneHeight, .host(lane.host))
@@ -123,7 +129,8 @@ struct LogChart {
         draw(lane, span, &$0)
       }
       guard index > 0, step > laneHeight else { continue }
-      canvas.inside(Rect(x: left, y: y - 1, width: span.width, height: 1)) {
+      canvas.inside(Rect(x: left, y: y - (step - laneHeight + 1) / 2, width: span.width, height: 1))
+      {
         drawPartitions(between: shown[index - 1].host, and: lane.host, span, &$0)
       }
     }
@@ -158,25 +165,27 @@ struct LogChart {
     let (served, stops) = (
       led.flatMap(periods), faults.filter { $0.action.stopsHost && $0.host == host.name }
     )
+    func isStopped(at time: Instant) -> Bool {
+      stops.contains { $0.at <= time && time < $0.endedAt ?? scene.now }
+    }
     let length = LogLane.resolution.nanoseconds
     // A log's growth is noted when a slot ends, so the last one stands for the one that is under way.
     let current = Int(scene.now.nanoseconds / length)
     let fates: [Fate?] = (0..<span.width).map { x in
       let (from, to) = (span.time(of: x).nanoseconds, span.time(of: x + 1).nanoseconds - 1)
-      guard to >= 0 else { return nil }
+      guard to >= 0, !isStopped(at: span.time(of: x)) else { return nil }
       return (Int(max(0, from) / length)...Int(to / length)).compactMap {
         lane.fates[$0] ?? ($0 == current && host.state == .up ? lane.fates[$0 - 1] : nil)
       }.map { scene.hidesCause ? min($0, .acknowledged) : $0 }.max()
     }
     for (x, fate) in fates.enumerated() {
       let time = span.time(of: x)
-      if let (glyph, style) = fate.map(Self.look) {
-        canvas.vline(x, 0, canvas.height, style, glyph.unicodeScalars.first!)
+      if let fate {
+        canvas.vline(
+          x, 0, canvas.height, Self.style(fate), canvas.hasShades ? "█" : Self.pattern(fate))
       } else if served.contains(where: { $0.contains(time) }) {
         canvas.put(x, bottom, "━", scene.colors[host])
-      } else if time >= .zero,
-        !stops.contains(where: { $0.at <= time && time < $0.endedAt ?? scene.now })
-      {
+      } else if time >= .zero, !isStopped(at: time) {
         canvas.put(x, bottom, "·", Style(.rule))
       }
     }
@@ -188,11 +197,10 @@ struct LogChart {
       canvas.phrase(x, y, text)
       // On an area, the label takes its color as a background.
       for column in x..<x + text.columns {
-        guard let area = fates[column].map({ Self.look($0).style.role }), area != .soft else {
-          continue
-        }
+        guard let style = fates[column].map(Self.style), canvas.hasShades || style.role.isArea
+        else { continue }
         canvas.restyle(Rect(x: column, y: y, width: 1, height: 1)) { _ in
-          Style(.strong, .bold, on: area, backgroundShade: StackedOutcomes.shade)
+          Style(.strong, .bold, on: style.role, backgroundShade: style.shade)
         }
       }
     }
@@ -219,10 +227,25 @@ struct LogChart {
           (time(ofSlot: numbers[first]), 1, wordings.map { .bold(" \($0) \(fate) ", role) }))
       }
     }
+    let waits = lane.fates.filter { $0.value == .logged && time(ofSlot: $0.key) >= span.start }.keys
+      .sorted()
+    if let first = waits.first(where: { slot in
+      (1...4).allSatisfy { lane.fates[slot + $0] == .logged }
+    }) {
+      events.append(
+        (time(ofSlot: first), 1, [" these writes aren't acknowledged ", " unacknowledged "]))
+    }
     for leadership in led.reversed() where leadership.until ?? scene.now > span.start {
       let name = " ★ " + scene.leaders.word
       let wordings = (origin(of: leadership).map { [name + ", " + $0] } ?? []) + [name, "★"]
-      events.append((leadership.from, 0, wordings.map { .strong($0 + " ") }))
+      // Only the latest leader's label may outlast it.
+      let room =
+        leadership.until.map { span.column(of: $0) - span.column(of: leadership.from) } ?? .max
+      events.append(
+        (
+          leadership.from, 0,
+          wordings.filter { $0.columns < max(2, room) }.map { .strong($0 + " ") }
+        ))
       guard let end = leadership.servedUntil, end > span.start,
         !stops.contains(where: { $0.at == end })
       else { continue }
@@ -239,7 +262,7 @@ struct LogChart {
     for stop in stops.reversed() where stop.endedAt ?? scene.now > span.start {
       events.append(
         (
-          stop.at + LogLane.resolution, 0,
+          stop.at + LogLane.resolution, 1,
           [.bold(stop.action.isCrash ? " ✗ down" : " frozen", .failed)]
         ))
     }

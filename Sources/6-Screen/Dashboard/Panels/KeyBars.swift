@@ -27,7 +27,7 @@ struct KeyBars {
   init(_ scene: Scene, width: Int) {
     let preview = scene.hidesFigures ? nil : scene.dial?.previewed
     let whatIf = preview.flatMap { scene.zooms.cache.run(with: $0, of: scene.simulation) }
-    previewed = whatIf == nil ? nil : preview?.label
+    previewed = whatIf == nil ? nil : "\(scene.dial!.dial.title) \(preview!.label)"
     let (simulation, memo) = (whatIf ?? scene.simulation, scene.pictures.keys)
     let location = scene.selectedHost?.location ?? 0
     let workload: [any Equatable] = [

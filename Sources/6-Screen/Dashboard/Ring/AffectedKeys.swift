@@ -42,7 +42,7 @@ struct AffectedKeys {
     return [
       "reaches \(lack) of \(amount) of the keys.", "lacks \(needs) of \(amount) of the keys.",
       "lacks \(needs) of \(amount) of keys.", "lacks \(needs) of \(amount).",
-    ].map { side + .strong(" " + $0) }
+    ].map { (scene.shortages.count > 1 ? side : .strong("This side")) + .strong(" " + $0) }
   }
 
   /// Where the replicas of these keys are, and those of no others. Empty if there is no such place.

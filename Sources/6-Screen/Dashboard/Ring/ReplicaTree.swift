@@ -74,7 +74,7 @@ struct ReplicaTree {
     let source = leader ?? members.first(where: \.leads)
     let isPartitioned = source.map { !scene.simulation.reachable($0.host, replica.host) } ?? false
     canvas.put(1, y, isPartitioned ? "✂" : "─", isPartitioned ? Style(.failed, .bold) : .soft)
-    let lag = replica.lagWords.first { $0.columns <= 10 } ?? .soft("lag -")
+    let lag = replica.lagWords.first { $0.columns <= 10 } ?? ""
     guard canvas.height > 1 else { return drawName(replica, note: lag, &canvas, x: 2, y: y) }
     drawName(replica, &canvas, x: 2, y: y)
     replica.drawLagBar(&canvas, 3, y + 1, width: canvas.width - 15)

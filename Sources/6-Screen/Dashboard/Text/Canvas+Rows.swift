@@ -32,6 +32,9 @@ extension Canvas {
     phrase((width - text.columns) / 2, y, text)
   }
 
+  /// Whether the terminal can show a color in several shades. One of 16 colors can't.
+  var hasShades: Bool { [.direct, .indexed].contains(palette.depth) && !glyphs.isASCII }
+
   /// Gives a background to the cells in `rect` that have none of their own.
   mutating func shade(_ rect: Rect, _ background: Role) {
     restyle(rect) { $0.background == .page ? $0.on(background) : $0 }

@@ -23,12 +23,14 @@ struct Labels {
     return nil
   }
 
-  /// Writes the label in the first of these rows that has room.
-  mutating func write(_ wordings: [Phrase], x: Int, rows: [Int], _ canvas: inout Canvas) {
+  /// Writes the label in the first of these rows that has room, and returns that row.
+  @discardableResult
+  mutating func write(_ wordings: [Phrase], x: Int, rows: [Int], _ canvas: inout Canvas) -> Int? {
     for y in rows {
       guard let (start, text) = place(wordings, x: x, y: y) else { continue }
       canvas.phrase(start, y, text)
-      return
+      return y
     }
+    return nil
   }
 }

@@ -4,7 +4,7 @@
 /// This per-second history is kept only if the cluster is small enough for all pairs of nodes to
 /// fit on a screen. For larger clusters, only the time since the last heartbeat is tracked.
 public struct HeartbeatRecord: Sendable {
-  public static let maxNodes = 64
+  public static let maxNodes = Moments.maxPairedNodes
   /// The number of seconds of history kept.
   public static let seconds = 32
 

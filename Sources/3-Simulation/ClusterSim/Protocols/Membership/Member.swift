@@ -5,8 +5,9 @@ package struct Member {
   private var heartbeat = HeartbeatGossip()
   package private(set) var phi = PhiAccrual()
   private(set) var swim: Swim
-  /// When each peer's counter rose, by `NodeID.index`, in slots of `Silence.resolution`. Empty in a large cluster.
+  /// When each peer's counter rose, by `NodeID.index`, in slots of `arrivalSlot`. Empty in a large cluster.
   private(set) var arrivals: [Moments] = []
+  static let arrivalSlot = SimDuration(nanoseconds: 62_500_000)
 
   init(table: MembershipTable, stream: RandomStream) {
     self.table = table
@@ -98,12 +99,12 @@ package struct Member {
     }
   }
 
-  private var keepsArrivals: Bool { table.width <= HeartbeatRecord.maxNodes }
+  private var keepsArrivals: Bool { table.width <= Moments.maxPairedNodes }
 
   private mutating func noteArrivals(
     of risen: [Rise], now: Int64, settings: Settings.Membership
   ) {
-    let slot = Silence.resolution.nanoseconds
+    let slot = Self.arrivalSlot.nanoseconds
     for rise in risen where keepsArrivals {
       while arrivals.count <= rise.node.index { arrivals.append(Moments()) }
       if arrivals[rise.node.index].isEmpty {

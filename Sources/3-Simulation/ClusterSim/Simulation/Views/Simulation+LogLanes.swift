@@ -2,7 +2,9 @@
 public struct LogLane: Sendable {
   /// What became of the writes of one slot of time. A later case hides an earlier one.
   public enum Fate: Comparable, Sendable {
-    /// The log has grown, and no client was told so by this server.
+    /// The log has grown by another server's entries.
+    case replicated
+    /// The log of a leader has grown, and no client was told that its write is saved.
     case logged
     case acknowledged
     /// No server that could be promoted has them.
@@ -27,11 +29,37 @@ extension Simulation {
     let lost = lostWrites.acknowledgments(inGroup: group)
     let atRisk = state.writesAtRisk(inGroup: group)
     let slot = LogLane.resolution.nanoseconds
-    return groups.servers.present(group).map { server in
+    let (servers, leaders) = (
+      groups.servers.present(group), leaderships.filter { $0.group == group }
+    )
+    func activity(_ server: Int) -> LogActivity {
+      server < groups.activity.count ? groups.activity[server] : LogActivity()
+    }
+    func serving(inSlot number: Int) -> [Leadership] {
+      leaders.filter {
+        $0.from.nanoseconds / slot <= number && ($0.servedUntil ?? now).nanoseconds / slot >= number
+      }
+    }
+    // Under Raft, any server may pass on the answer of the latest leader.
+    let isRaft = settings.storage.engine == .raft
+    let acknowledged = servers.flatMap { server in
+      activity(server).acknowledged.slots.map { number in
+        (
+          slot: number,
+          host: isRaft ? serving(inSlot: number).last?.host : groups.servers[server].host
+        )
+      }
+    }
+    return servers.map { server in
       var lane = LogLane(host: groups.servers[server].host)
-      let activity = server < groups.activity.count ? groups.activity[server] : LogActivity()
-      for slot in activity.grew.slots { lane.fates[slot] = .logged }
-      for slot in activity.acknowledged.slots { lane.fates[slot] = .acknowledged }
+      for number in activity(server).grew.slots {
+        let host = lane.host
+        lane.fates[number] =
+          serving(inSlot: number).contains { $0.host == host } ? .logged : .replicated
+      }
+      for (number, host) in acknowledged where host == lane.host {
+        lane.fates[number] = .acknowledged
+      }
       for write in atRisk where write.coordinator == lane.host.rawValue {
         lane.atRisk[Int(write.at / slot), default: 0] += 1
       }

@@ -14,7 +14,7 @@ public struct Silence: Equatable, Sendable {
   public var group: GroupID?
 
   /// How exactly the times of past heartbeats are known.
-  public static let resolution = SimDuration(nanoseconds: 62_500_000)
+  public static let resolution = Member.arrivalSlot
 
   init(
     _ duration: SimDuration?, thresholds: [SimDuration], passed: Int, progress: SimDuration? = nil

@@ -1,6 +1,8 @@
 /// The slots of time in which something has happened: the latest 512, and the last one before those. It has a fixed
 /// size, is only for display, and is no part of the state hash.
 struct Moments: Sendable {
+  /// In a larger cluster, nothing is recorded for each pair of nodes.
+  static let maxPairedNodes = 64
   private static let capacity = 512
   private var bits = SIMD8<UInt64>.zero
   private var latest: Int32 = -1
