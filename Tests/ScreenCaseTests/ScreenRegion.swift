@@ -38,7 +38,12 @@ enum ScreenRegion {
 
   private func frame(in bounds: Rect, _ dashboard: HeadlessDashboard) -> Rect? {
     func frame(of target: ClickTarget) -> Rect? {
-      dashboard.regions.first { $0.meaning as? ClickTarget == target }?.frame
+      // On the map, a panel has one region in each frame.
+      let frames = dashboard.regions.filter { $0.meaning as? ClickTarget == target }.map(\.frame)
+      return frames.first.map { first in
+        let end = frames.filter { $0.y == first.y }.map(\.maxX).max()!
+        return Rect(x: first.x, y: first.y, width: end - first.x, height: first.height)
+      }
     }
     switch self {
     case .screen: return bounds

@@ -106,9 +106,10 @@ struct CostRows {
   private static func actions(_ scene: Scene, rows: Int, _ extent: Extent) -> [ActionRows.Row] {
     guard extent != .zoomed else { return ActionRows.rows(scene, limit: max(12, rows)) }
     // A repair without a cost of its own gives way to the fault that it ended.
-    let latest = ActionRows.rows(scene, limit: 2).filter { $0.isFree || $0.hasDetails }.prefix(1)
-    return latest.filter(\.saysSomething)
-  }
+    let rows = ActionRows.rows(scene, limit: 2)
+    let givesWay = rows.count == 2 && !rows[0].isFree && !rows[0].hasDetails && rows[1].hasEnded
+    return (givesWay ? rows.suffix(1) : rows.prefix(1)).filter(\.saysSomething)
+}
 }
 
 extension ActionRows.Row {
