@@ -1,9 +1,9 @@
 name: raft-one-way
 about: >
-  Two nodes get no messages from their leader. They keep starting elections and disrupt the
-  others. From 10s to 20s nothing that the east sends reaches the west. So the west starts
-  elections, and the east's healthy leaders step down each time. With raft.pre_vote=true nodes
-  first ask whether they would win, and the leaders stay.
+  Two nodes get no messages from their leader, and depose it when they return. From 10s to 20s
+  nothing that the east sends reaches the west. The west calls one election after another, which
+  the east ignores while it hears its leader. At the heal, the west's higher terms depose the
+  leaders. With raft.pre_vote=true nodes first ask whether they would win, and the leaders stay.
 for: 30s
 cluster:
   nodes: {east: 3, west: 2}

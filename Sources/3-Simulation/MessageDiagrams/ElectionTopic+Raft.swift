@@ -88,7 +88,7 @@ extension ElectionTopic {
   ) -> String {
     let isPoll = request.kind == .preVote
     if node.hearsLeader(simulation.world.clock(of: host)),
-      isPoll || node.options.sticky && !request.isTransfer
+      isPoll || !request.isTransfer
     {
       return "\(name) still hears a leader, so it gives no vote."
     }

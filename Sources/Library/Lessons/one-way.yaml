@@ -14,23 +14,39 @@ lesson:
   show: gossip
   steps:
     - say: >
-        In basic Raft, a node that hears no leader calls an election, and its call deposes any leader. The
-        east has the leader and a majority. Block only the east's messages to the west.
+        In Raft, a node that hears no leader calls an election, in a higher term. The east has the leader
+        and a majority. Block only the east's messages to the west.
       predict:
         ask: What happens in the east?
         choices:
-          nothing at all: elections(step) < 1
+          its leader stays: elections(step) < 1
           one election, then calm: elections(step) >= 1 and elections(step) < 2
           one election after another: elections(step) >= 2
       goal:
         east can't reach west: not reaches(n1, n5)
         west can reach east: reaches(n5, n1)
-      for: 12s
-      expect: elections(step) >= 2 and availability(east, step) < 95%
+      for: 6s
+      expect: elections(step) < 1 and availability(east, step) > 99%
       hint: P, choose "one way", Enter.
       conclude: >
-        The west hears no leader, and keeps calling elections. Each higher term deposes the east's healthy
-        leader. With pre-vote, a node raises its term only if it could win. The topic Availability measures that.
+        The west keeps calling elections, and its term keeps rising. The east ignores the calls, because it
+        still hears its leader.
       act: [{partition: one-way}]
       instead:
         a clean partition: [{partition: halves}]
+    - say: >
+        The west is now in a far higher term than the leader. Heal the link.
+      predict:
+        ask: What happens when the west hears the leader again?
+        choices:
+          it follows that leader: elections(step) < 1
+          the leader steps down: elections(step) >= 1
+      goal:
+        east reaches west: reaches(n1, n5)
+      for: 4s
+      expect: elections(step) >= 1
+      hint: U heals everything.
+      conclude: >
+        The west answers the leader with its higher term, and the leader steps down. With pre-vote, a node
+        raises its term only if it could win, so it returns calmly. The topic Availability measures that.
+      act: [{heal: }]

@@ -23,9 +23,9 @@ review:
     one-way:
       term: Asymmetric partition
       keywords: [one-way partition, pre-vote]
-      takeaway: Without pre-vote, a node that speaks but can't hear is worse than a dead one.
+      takeaway: Without pre-vote, a node that couldn't hear deposes the leader when it returns.
       advice: Turn pre-vote on, and test links in both directions.
-      try: U heal it, then try a clean partition with P.
+      try: P try a clean partition, and U heal it.
     cloudflare-2020:
       term: Partial partition
       keywords: [Cloudflare, etcd, pre-vote, postmortem, flapping]
@@ -74,7 +74,7 @@ review:
         no hints: {storage.hints: false, do: [{kill: n2}, {at: 5s, restart: n2}]}
         hinted handoff: {do: [{kill: n2}, {at: 5s, restart: n2}]}
       larger: no hints
-    - pro: With pre-vote, a node that can't hear doesn't depose the leader.
+    - pro: With pre-vote, a node that couldn't hear returns without deposing the leader.
       id: pre-vote-keeps-leader
       why: The west hears nothing, so it never learns that it could win, and never raises its term.
       setup:
@@ -82,8 +82,8 @@ review:
         storage: {engine: raft, n: 5, shards: 1}
         raft: {start_with_leader: true}
         workload: {rate: 100}
-      do: [{partition: one-way}]
-      for: 5s
+      do: [{partition: one-way}, {at: 3s, heal: }]
+      for: 6s
       measure: {elections: elections}
       compare:
         basic Raft: {raft.pre_vote: false}

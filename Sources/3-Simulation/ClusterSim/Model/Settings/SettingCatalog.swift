@@ -150,8 +150,7 @@ public enum SettingCatalog {
       "a server checks that it could win an election before it increments its term"),
     flag(
       "raft.ticks", \.raft.ticks,
-      "as in etcd, measure timeouts in ticks of one heartbeat interval, "
-        + "and ignore vote requests right after a heartbeat",
+      "as in etcd, measure timeouts in ticks of one heartbeat interval",
       live: false),
     flag(
       "raft.start_with_leader", \.raft.startsWithLeader,

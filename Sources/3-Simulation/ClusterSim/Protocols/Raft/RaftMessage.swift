@@ -73,8 +73,7 @@ package struct RaftOptions {
   /// Whether a server asks for votes before it increments its term (Pre-Vote, in section 9.6 of
   /// Ongaro's dissertation).
   var preVote = false
-  /// Whether servers measure time in whole heartbeat ticks, as in etcd. After hearing from its
-  /// leader, a server ignores vote requests for the minimum election timeout. Servers tick at
+  /// Whether servers measure time in whole heartbeat ticks, as in etcd. Servers tick at
   /// different moments, so one may start an election while the others are still ignoring vote
   /// requests.
   var ticks = false
@@ -85,10 +84,6 @@ package struct RaftOptions {
   var batch = 64
   /// The number of applied entries after which the log is compacted into a snapshot.
   var snapshotAfter = 1024
-
-  /// Whether a server refuses to vote as long as it is in contact with its leader (Ongaro's
-  /// dissertation, sections 4.2.3 and 6.4.1).
-  package var sticky: Bool { preVote || ticks || reads == .lease }
 
   package var stepDownTime: Int64 { stepDown ?? electionMax }
   var shortestTicks: Int64 { max(1, electionMin / heartbeat) }

@@ -201,7 +201,8 @@ package struct RaftNode {
         if hasWon { campaign(now, transfer: false, &effects) }
       }
       return
-    case .vote where options.sticky && !message.isTransfer && hearsLeader(now): return
+    // A server that hears its leader ignores vote requests (the Raft paper, section 6).
+    case .vote where !message.isTransfer && hearsLeader(now): return
     case .vote, .voteReply, .append, .appendReply, .snapshot, .timeoutNow: break
     }
     if message.term > term { becomeFollower(message.term, now, &stream, &effects) }
