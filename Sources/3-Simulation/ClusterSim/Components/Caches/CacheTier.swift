@@ -233,7 +233,8 @@ extension CacheTier {
     }
     if entry.version < world.ledger.acknowledged.frontier(key) { servers[index].staleFills += 1 }
     servers[index].store.fill(
-      key, entry, now: since, capacity: world.capacity(ofCache: servers[index].host))
+      key, entry, now: since, capacity: world.capacity(ofCache: servers[index].host),
+      keepsNewer: world.settings.cache.mode != .cacheAside)
     servers[index].record(.set, of: key, &world)
     if servers[index].store.recordsEvictions { flushEvicted(index, &world) }
   }

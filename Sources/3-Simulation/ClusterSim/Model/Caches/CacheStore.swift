@@ -54,12 +54,15 @@ package struct CacheStore {
   }
 
   /// Stores an object that was fetched after a miss. Its TTL starts at `now`.
+  ///
+  /// - Parameter keepsNewer: Whether a late reply leaves a newer version in place. A plain `set` doesn't.
   @inline(__always)
-  mutating func fill(_ key: UInt32, _ entry: Versioned, now: Int64, capacity: Int) {
+  mutating func fill(
+    _ key: UInt32, _ entry: Versioned, now: Int64, capacity: Int, keepsNewer: Bool = true
+  ) {
     let present = slotIndex(of: key)
     if present != Self.none {
-      // A late reply must not replace a newer version.
-      if entry.version < slots[Int(present)].entry.version { return }
+      if keepsNewer, entry.version < slots[Int(present)].entry.version { return }
       slots[Int(present)].entry = entry
       slots[Int(present)].since = now
       return
