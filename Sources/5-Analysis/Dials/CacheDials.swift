@@ -154,12 +154,12 @@ public struct CacheDials: Sendable {
       costs: [.init(.staleReads, "keeps stale ones too")], compared: ("FIFO", "LFU"))
     let values = policies.map {
       var value = Dial.Value($0.rawValue.uppercased(), setting: [("cache.policy", $0.rawValue)])
-      if $0 == .lfu { value.about = "This LFU never forgets a request, unlike Redis's." }
+      if $0 == .lfu { value.about = "This LFU's counts don't decay, unlike Redis's." }
       return value
     }
     let keys = simulation.settings.workload.keys
     var measured = dial("Policy", trade, values, rows: [evictions, .p99])
-    measured.scope = "LFU never forgets, unlike Redis's"
+    measured.scope = "LFU's counts don't decay, unlike Redis's"
     return (longRunDial("Policy", trade, values, rows: [evictions]) ?? measured).pointless(
       if: simulation.cacheServers.indices.allSatisfy { simulation.cache($0).capacity >= keys },
       "Every key fits in this cache, so the policy has nothing to evict.")

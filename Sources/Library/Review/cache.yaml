@@ -241,7 +241,7 @@ review:
       means: The rule by which a full cache chooses the key to drop, such as LRU.
       see: a-tenth-of-the-goods
     LFU:
-      means: The eviction policy that drops the least frequently used key. Ours never forgets, unlike Redis's.
+      means: The eviction policy that drops the least frequently used key. Its counts don't decay here, unlike Redis's.
       synonyms: [least frequently used]
       see: cache --help
     FIFO:

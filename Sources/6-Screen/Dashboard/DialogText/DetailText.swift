@@ -193,7 +193,7 @@ enum DetailText {
     writer.pair("state", truth.word, truth.style)
     writer.pair(
       "policy", scene.settings.cache.policy.rawValue + ", ttl \(scene.settings.cache.ttl)")
-    if scene.settings.cache.policy == .lfu { writer.pair("", "never forgets, unlike Redis's LFU") }
+    if scene.settings.cache.policy == .lfu { writer.pair("", "counts don't decay, unlike Redis's") }
     writer.pair(
       "objects", "\(NumberFormat.count(cache.objects)) of \(NumberFormat.count(cache.capacity))")
     writer.pair("hit ratio", "\(NumberFormat.percent(cache.hitRatio, decimals: 1)) since the start")

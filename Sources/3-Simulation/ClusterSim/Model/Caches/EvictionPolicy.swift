@@ -115,7 +115,7 @@ extension Settings.Policy {
     switch self {
     case .lru: "evicts the least recently used object"
     case .fifo: "evicts the oldest object"
-    case .lfu: "evicts the least requested object; never forgets a request, unlike Redis's LFU"
+    case .lfu: "evicts the least requested object; counts don't decay, unlike in Redis's LFU"
     case .clock: "like fifo, but an object that had a hit gets a second chance"
     case .sieve:
       "scans from oldest to newest, and evicts objects that had no hit since the last scan"
