@@ -54,6 +54,18 @@ public struct Assumption: Equatable, Sendable {
     return "\(note.dropLast(note.hasSuffix(".") ? 1 : 0)) (\(setting))."
   }
 
+  /// That all data centers use the same keys, if several have clients and keys have no home.
+  public static func sharedKeys(in simulation: Simulation) -> [Assumption] {
+    let workload = simulation.settings.workload
+    let count = simulation.configuration.locations.count {
+      $0.weight > 0 || workload.remoteShare > 0
+    }
+    guard count > 1, workload.homeShare == 0, workload.hasTraffic else { return [] }
+    let note =
+      "The clients of all data centers are assumed to use the same keys, so no key has a home."
+    return [Assumption(note, setting: "workload.home_share", value: "0%")]
+  }
+
   /// The lines that list `assumptions` in a text report.
   public static func lines(_ assumptions: [Assumption]) -> [String] {
     assumptions.isEmpty ? [] : ["", "Assumptions"] + assumptions.map { "  \($0.text)" }

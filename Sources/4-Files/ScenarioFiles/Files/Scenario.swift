@@ -90,6 +90,7 @@ public struct Scenario: Equatable, Sendable {
     where configuration.locations.count == 1 && settings.cache.invalidate != .none:
       "with one data center, own is the same as all"
     case "storage.relay_writes" where configuration.locations.count == 1 && product == nil,
+      "workload.home_share" where configuration.locations.count == 1,
       "network.between" where configuration.locations.count == 1 && product == nil:
       "only with several data centers"
     case "network.zone" where configuration.nodes.allSatisfy { $0.zone == nil }: "only with zones"

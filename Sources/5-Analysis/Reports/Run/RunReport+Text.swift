@@ -19,7 +19,7 @@ extension RunReport {
     let verdict = run.verdict
     lines += ["", "Verdict"] + summary(run, linearizable: verdict.linearizable)
     lines += run.reservations.map { "  \($0)" }
-    lines += Assumption.lines(scenario.currentAssumptions)
+    lines += Assumption.lines(run.assumptions)
     lines += ["", "Clients"] + clients(simulation) + cacheText(run)
     lines += [
       "", "Results by location and phase (answerable = a quorum for the key is reachable)",
@@ -185,7 +185,9 @@ extension RunReport {
   /// The cache's settings, and what its hit ratio leaves unsaid.
   private static func cacheText(_ run: ScenarioRun) -> [String] {
     let cache = run.simulation.settings.cache
-    let notes = [run.unknownLongRunNote, run.repeatedTraceNote].compactMap { $0 }
+    let notes = [run.unknownLongRunNote, run.repeatedTraceNote, run.cacheWorkersNote].compactMap {
+      $0
+    }
     guard cache.enabled else { return notes.map { "  " + $0 } }
     var lines = [
       "  cache: \(cache.policy.rawValue), \(counted(cache.capacity, "object")) per server, "

@@ -59,7 +59,7 @@ public enum RunReport {
       ("actions", .array(simulation.actionLog.map(action))),
       ("actions_not_done", .array(simulation.refusedActions.map(notDone) + notReached(run))),
       ("objectives", .array(run.objectives.map(objective))),
-      ("assumptions", .strings(run.caveats + run.scenario.currentAssumptions.map(\.note))),
+      ("assumptions", .strings(run.caveats + run.assumptions.map(\.note))),
       ("depends_on", .strings(run.review?.reversals ?? [])),
       ("warnings", .strings(run.warnings)),
     ]

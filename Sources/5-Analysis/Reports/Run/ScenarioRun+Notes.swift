@@ -30,6 +30,20 @@ extension ScenarioRun {
       + "adds hits; `trace_end: stop` plays it once"
   }
 
+  var cacheWorkersNote: String? {
+    let longest =
+      simulation.cacheServers.indices.map { simulation.cache($0).longestQueue }.max() ?? 0
+    guard longest > 0 else { return nil }
+    return "up to \(counted(longest, "request")) waited for one of a cache's "
+      + "\(simulation.settings.cache.workers) workers (cache.workers), which limits concurrent misses"
+  }
+
+  var assumptions: [Assumption] {
+    let isHarmed =
+      simulation.metrics.total.stale > 0 || simulation.lostWrites.causes.contains(.conflict)
+    return scenario.currentAssumptions + (isHarmed ? Assumption.sharedKeys(in: simulation) : [])
+  }
+
   var refusals: [String] {
     simulation.refusedActions.map {
       "planned action refused at \($0.at): \($0.action): \($0.reason)"
@@ -49,7 +63,8 @@ extension ScenarioRun {
   var notes: [String] {
     let isSettled = simulation.areLostWritesSettled && simulation.areLostItemsSettled
     let facts = [
-      unknownLongRunNote, repeatedTraceNote, isSettled ? nil : simulation.unsettledLossText,
+      unknownLongRunNote, repeatedTraceNote, cacheWorkersNote,
+      isSettled ? nil : simulation.unsettledLossText,
       simulation.promisesOfRun.database.freshReads.unmodeled?.reason, simulation.strandedWritesText,
       simulation.lostWrites.causes.contains(.conflict)
         ? "\(LostWrite.Cause.conflict.summary) \(LostWrite.Cause.conflictCaveat)" : nil,
@@ -59,7 +74,7 @@ extension ScenarioRun {
     notes +=
       facts.compactMap { $0 } + TierCatalog.all.compactMap { simulation.emptyStartNote(of: $0) }
     notes += simulation.workLostInTiers.map { "\(NumberFormat.count($0.count)) \($0.text)." }
-    return notes + reservations + scenario.currentAssumptions.map(\.text)
+    return notes + reservations + assumptions.map(\.text)
   }
 
   /// What the run shows of linearizability.

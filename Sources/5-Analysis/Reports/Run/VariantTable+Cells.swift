@@ -48,7 +48,7 @@ extension VariantTable.Cell {
     let parts: [[Self]] = [
       availability(simulation), cache(run),
       latencies("read", total.readLatency), latencies("write", total.writeLatency),
-      consistency(run), detection(simulation), tiers(simulation),
+      latenciesByLocation(simulation), consistency(run), detection(simulation), tiers(simulation),
       [
         Self(
           label: "messages/operation",
@@ -62,6 +62,21 @@ extension VariantTable.Cell {
   private static func latencies(_ kind: String, _ histogram: LatencyHistogram) -> [Self] {
     [("p50", 0.5), ("p99", 0.99)].map {
       Self("\(kind) \($0)", histogram.milliseconds($1), .milliseconds)
+    }
+  }
+
+  /// The means, which get their rows if the data centers or the runs differ.
+  private static func latenciesByLocation(_ simulation: Simulation) -> [Self] {
+    guard simulation.locationNames.count > 1 else { return [] }
+    return RequestKind.allCases.flatMap { kind in
+      let means = simulation.metrics.locations.map {
+        (kind == .read ? $0.readLatency : $0.writeLatency).mean.map { $0 / 1e6 }
+      }
+      let known = means.compactMap { $0 }
+      let areUnlike = known.max() ?? 0 > 1.2 * (known.min() ?? 0)
+      return zip(simulation.locationNames, means).map {
+        Self("mean \(kind) in \($0)", $1, .milliseconds).shown(areUnlike ? .always : .ifDifferent)
+      }
     }
   }
 
@@ -101,7 +116,19 @@ extension VariantTable.Cell {
     let measured = run.simulation.metrics.total.hitRatio
     var longRun = Self("long-run hit ratio", run.longRun?.hitRatio, .share)
     if run.unknownLongRunNote != nil { longRun = Self(label: longRun.label, text: "unknown") }
-    return [Self("hit ratio", measured, .share), longRun]
+    let simulation = run.simulation
+    let fetches = simulation.cacheServers.indices.map(simulation.cache).reduce(0) {
+      $0 + $1.misses - $1.coalesced
+    }
+    // Without a cache, all reads reach the database, unless a tier before it answers some.
+    let reads =
+      measured != nil ? fetches : simulation.hasWebTier ? nil : simulation.metrics.total.reads
+    return [
+      Self("hit ratio", measured, .share), longRun,
+      Self(
+        label: "database reads", text: reads.map(NumberFormat.count) ?? "-",
+        interest: measured == nil ? .never : .ifDifferent),
+    ]
   }
 
   private static func consistency(_ run: ScenarioRun) -> [Self] {

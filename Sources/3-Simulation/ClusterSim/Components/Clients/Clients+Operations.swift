@@ -78,6 +78,7 @@ extension Clients {
         greedyRate > 0 && workloadStream.unit() * totalRate(world.settings.workload) < greedyRate
       let isStatic = isRead && world.settings.tiers.cdn.staticShare > 0 && readsStaticFile(&world)
       guard key != mutedKey else { return scheduleArrival(location: location, &world) }
+      let location = world.settings.workload.homeShare > 0 ? origin(of: key, &world) : location
       if !isRead, world.settings.workload.readModifyWrite,
         !splits.contains(where: { $0.key == key })
       {

@@ -4,7 +4,9 @@ import Consistency
 package struct Clients {
   var workloadStream: RandomStream
   var splitStream: RandomStream
-  var sampler: KeySampler
+  var sampler: KeySampler { didSet { homes = nil } }
+  /// Nil until a request needs them.
+  var homes: KeyHomes?
   /// The number of requests taken from the workload trace so far.
   var tracePosition = 0
   /// Hot keys that are split into subkeys.

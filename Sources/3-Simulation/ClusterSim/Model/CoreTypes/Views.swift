@@ -101,6 +101,8 @@ public struct CacheView: Sendable {
   /// The number of cache misses that waited for another request's database fetch instead of
   /// starting their own.
   public let coalesced: Int
+  /// The most requests that have waited for one of the server's workers at once.
+  public let longestQueue: Int
   /// The number of times that this cache server stored a stale value, meaning that a newer write of
   /// the key had already been acknowledged.
   public let staleFills: Int

@@ -58,6 +58,19 @@ extension ClusterConfiguration {
           "storage.engine \(storage.engine.rawValue) ignores what cluster.members says about \(name)"
         ))
     }
+    let addsCache = actions.contains {
+      if case .add(.cache, _, _) = $0.action { true } else { false }
+    }
+    if settings.cache.enabled, settings.cache.servers > 1 || addsCache,
+      settings.ring.scheme != .ring
+    {
+      warnings.append(
+        (
+          ["ring.scheme", "cache.servers"],
+          "ring.scheme doesn't place keys on cache servers, which always use consistent hashing; "
+            + "`clustertop ring --scheme` shows how many keys another scheme moves"
+        ))
+    }
     if workload.families, workload.usersShare + workload.ordersShare > 1 {
       warnings.append(
         (

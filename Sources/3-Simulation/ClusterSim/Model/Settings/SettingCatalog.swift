@@ -495,6 +495,10 @@ extension SettingCatalog {
       "workload.remote_share", \.workload.remoteShare,
       "share of operations that come from remote locations, "
         + "which a scenario marks with a weight of 0"),
+    share(
+      "workload.home_share", \.workload.homeShare,
+      "share of a key's reads and writes that come from its home data center; 0%: keys have no home"
+    ),
     integer(
       "workload.keys", \.workload.keys, 1...1_000_000, "number of distinct keys", live: false),
     choice(

@@ -375,6 +375,8 @@ public struct Settings: Equatable, Sendable {
     /// The share of `rate` that comes from remote locations. A scenario marks a location as remote
     /// by giving it a weight of 0.
     public var remoteShare = 0.0
+    /// The share of a key's requests that come from its home location. Zero if keys have no home.
+    public var homeShare = 0.0
     public var readShare = 0.9
     public var readModifyWrite = false
     public var keys = 1000

@@ -48,6 +48,7 @@ extension Simulation {
       hits: cache.store.hits,
       misses: cache.store.misses, evictions: cache.store.evictions, expired: cache.store.expired,
       invalidated: cache.store.invalidated, coalesced: cache.coalesced,
+      longestQueue: world.hosts[cache.host.index].workers.maxQueueLength,
       staleFills: cache.staleFills, dirty: cache.dirty.count, flushes: cache.flushes)
   }
 
