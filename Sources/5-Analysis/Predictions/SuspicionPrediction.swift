@@ -67,7 +67,7 @@ enum SuspicionPrediction {
     let settings = simulation.settings.membership
     let weight = Simulation.weightOfFirstGap(
       of: simulation.now.seconds / settings.gossipInterval.seconds, window: settings.phiWindow)
-    let off = settings.phiFirst.seconds - gaps.mean
+    let off = settings.longestPhiGap.seconds - gaps.mean
     return weight * off * off < 0.05 * gaps.deviation * gaps.deviation
   }
 

@@ -141,11 +141,6 @@ extension Swarm {
     {
       set(["replication.heartbeat": "\(SimDuration.microseconds(options.leaseHeld / 4000))"])
     }
-    let membership = simulation.settings.membership
-    if membership.detector == .phi, membership.gossipInterval > membership.phiFirst {
-      let interval = SimDuration.microseconds(membership.phiFirst.nanoseconds / 2000)
-      set(["membership.gossip_interval": "\(interval)"])
-    }
   }
 
   /// Lengthens the leaders' timers if the run's own diagnosis is that a majority is too far away.

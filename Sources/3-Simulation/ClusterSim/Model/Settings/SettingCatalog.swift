@@ -295,7 +295,7 @@ public enum SettingCatalog {
       "phi accrual: number of recent heartbeat intervals in the detector's sliding window"),
     span(
       "membership.phi_first", \.membership.phiFirst,
-      "phi accrual: initial estimate of the heartbeat interval. "
+      "phi accrual: initial estimate of the heartbeat interval, at least twice the gossip interval. "
         + "The detector also ignores any measured interval that is longer than this"),
     span(
       "membership.phi_min_deviation", \.membership.phiMinDeviation,

@@ -9,30 +9,14 @@ extension Settings {
   ///   - nodes: each node's data center.
   ///   - dataCenters: all of them, also those that have only clients.
   func obstacles(replicas: ClosedRange<Int>, nodes: [String], dataCenters: [String]) -> [Obstacle] {
-    let ofEngine: [Obstacle] =
-      switch storage.engine {
-      case .leaderless:
-        quorumObstacles(replicas: replicas.lowerBound)
-          + localityObstacles(nodes: nodes, in: dataCenters.filter(nodes.contains))
-      case .primaryReplica: primaryObstacles(replicas: replicas.lowerBound)
-      case .raft: raftObstacles(replicas: replicas.upperBound)
-      default: []
-      }
-    return ofEngine + detectorObstacles
-  }
-
-  /// The phi detector keeps the gaps that it measured earlier if it has to ignore all new ones.
-  private var detectorObstacles: [Obstacle] {
-    guard membership.detector == .phi, membership.gossipInterval > membership.phiFirst else {
-      return []
+    switch storage.engine {
+    case .leaderless:
+      quorumObstacles(replicas: replicas.lowerBound)
+        + localityObstacles(nodes: nodes, in: dataCenters.filter(nodes.contains))
+    case .primaryReplica: primaryObstacles(replicas: replicas.lowerBound)
+    case .raft: raftObstacles(replicas: replicas.upperBound)
+    default: []
     }
-    return [
-      (
-        ["membership.gossip_interval", "membership.phi_first"],
-        "membership.gossip_interval is \(membership.gossipInterval), but the detector ignores gaps "
-          + "over \(membership.phiFirst) (membership.phi_first), so it may declare healthy nodes dead"
-      )
-    ]
   }
 
   private func quorumObstacles(replicas: Int) -> [Obstacle] {

@@ -4,7 +4,7 @@
 /// `phi_suspect` and dead above `phi_threshold`.
 ///
 /// The `exponential` model is Cassandra's (`FailureDetector.java`): `phi = silence / (mean * ln
-/// 10)`. The setting `phi_first` is both the initial estimate of the gap and the longest gap that
+/// 10)`. `longestPhiGap` is both the initial estimate of the gap and the longest gap that
 /// is recorded. If a node was itself paused for longer than `phi_local_pause`, it waits another
 /// `phi_local_pause` before it resumes detection.
 ///
@@ -18,7 +18,7 @@ package struct PhiAccrual {
   /// Records a heartbeat that arrived at `now`. `width` is the number of hosts to track.
   mutating func arrived(_ rise: Rise, now: Int64, width: Int, settings: Settings.Membership) {
     arrivals.widen(to: width)
-    let first = settings.phiFirst.nanoseconds
+    let first = settings.longestPhiGap.nanoseconds
     let node = rise.node.index
     // A peer's first heartbeat has no predecessor to measure an interval from, so use the default
     // interval.
@@ -37,7 +37,7 @@ package struct PhiAccrual {
 
   /// The suspicion level of `node` after `silence` nanoseconds without a heartbeat.
   package func phi(of node: NodeID, silence: Int64, settings: Settings.Membership) -> Double {
-    let gaps = gaps(of: node) ?? (Double(settings.phiFirst.nanoseconds), 0)
+    let gaps = gaps(of: node) ?? (Double(settings.longestPhiGap.nanoseconds), 0)
     switch settings.phiModel {
     case .exponential: return Double(silence) / (gaps.mean * Self.ln10)
     case .normal:
@@ -52,7 +52,7 @@ package struct PhiAccrual {
   func silence(
     of node: NodeID, at level: (phi: Double, deviations: Double), settings: Settings.Membership
   ) -> SimDuration {
-    let gaps = gaps(of: node) ?? (Double(settings.phiFirst.nanoseconds), 0)
+    let gaps = gaps(of: node) ?? (Double(settings.longestPhiGap.nanoseconds), 0)
     let deviation = max(gaps.deviation, Double(settings.phiMinDeviation.nanoseconds))
     let silence =
       switch settings.phiModel {
@@ -113,4 +113,9 @@ package struct PhiAccrual {
     for k in stride(from: 60.0, through: 1, by: -1) { fraction = z + k / fraction }
     return (PortableMath.log(fraction) - density) / ln10
   }
+}
+
+extension Settings.Membership {
+  /// `phi_first`, but at least two rounds of gossip, from which Cassandra derives it.
+  public var longestPhiGap: SimDuration { max(phiFirst, gossipInterval * 2) }
 }
