@@ -255,7 +255,7 @@ struct RisksCommand {
       ("lost_writes_exact", .bool(cost.areLostWritesExact)),
       ("depends_on", .strings(results.conditions(of: risk))),
       ("basis", .string(evidence?.basis.rawValue)), ("difference", .string(evidence?.difference)),
-      ("noticed_s", .number(scenario.modelsDetection ? cost.detectionTime?.seconds : nil)),
+      ("noticed_s", .number(cost.detectionTime?.seconds)),
       ("recovered_s", .number(risk.byRequest.recoveryTime?.seconds)),
       ("recovered_s_by_location", .object(recoveries)),
       ("worst", cost.worstJSON), ("end", cost.endJSON), ("queries", risk.cost!.queriesJSON),

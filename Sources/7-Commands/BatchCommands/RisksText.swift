@@ -92,15 +92,7 @@ struct RisksText {
   }
 
   private func detection(_ cost: Risk.Cost) -> String {
-    if cost.isWatched, !results.scenario.modelsDetection { return "not modeled" }
-    return cost.detectionTime.map { NumberFormat.duration(seconds: $0.seconds) }
+    cost.detectionTime.map { NumberFormat.duration(seconds: $0.seconds) }
       ?? (cost.isWatched ? "never" : "-")
-  }
-}
-
-extension Scenario {
-  /// False if the scenario's failure detector only stands in for that of a product.
-  var modelsDetection: Bool {
-    !currentAssumptions.contains { $0.setting == "membership.detector" }
   }
 }

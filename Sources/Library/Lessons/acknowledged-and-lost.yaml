@@ -94,7 +94,7 @@ lesson:
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
         Both sides had a primary: split brain. Only one history survived, so {lost_writes(step)} acknowledged writes
-        are gone. Fencing the old primary, as PostgreSQL's lease did, limits that loss. Only waiting for a replica
+        are gone. Fencing the old primary, as Patroni's lease did, limits that loss. Only waiting for a replica
         prevents it.
       diagram: lost-write
       act: [{partition: data-center east}, {at: 10s, heal: }]

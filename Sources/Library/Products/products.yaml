@@ -44,8 +44,7 @@
 #                            Here a target counts in each of its roles, not only in the first
 #   differs    how the real product differs from the model, whatever happens
 #   settings   what follows from its defaults: the value, then the product's name for it
-#   assumes    a sentence on some of those settings, which every report repeats. One on
-#              membership.detector makes `risks` say that detection is not modeled. With
+#   assumes    a sentence on some of those settings, which every report repeats. With
 #              `assuming`, `otherwise`, `try` and `after`, it also follows the verdicts that it decides.
 #              The key `cluster` is about no setting
 #   terms      its names for the settings that a fix may change, and for its levels (write.ID). A fix
@@ -223,6 +222,8 @@ riak:
   sources:
     - https://docs.riak.com/riak/kv/latest/learn/concepts/buckets/
     - https://github.com/OpenRiak/riak_kv (allow_mult in priv/riak_kv.schema)
+    - https://github.com/OpenRiak/riak_core (nodedown in src/riak_core_node_watcher.erl)
+    - https://github.com/basho/riak-java-client (RiakNode.java)
     - https://github.com/basho/bitcask (sync_strategy in ebin/bitcask.app)
   known:
     - events: crash, partition, crash|outage > restart, partition > heal
@@ -231,15 +232,13 @@ riak:
     - events: crash, partition
       cluster: storage.quorum=strict
       documented: https://docs.riak.com/riak/kv/latest/developing/app-guide/replication-properties/
-    - events: outage
-      differs: how soon the client leaves a node without power is assumed
     - events: crash|outage|pause|partition|partial-partition fallbacks-only
       differs: in real Riak, an empty fallback answers "not found" for a key that exists, and that counts toward r (notfound_ok)
     - events: empty-return, replication-factor
       needs: storage.fill_new_replicas
       differs: real Riak's active anti-entropy also refills keys that nobody reads
   differs:
-    An untyped bucket. A strict quorum stands for pr and pw together. Not modeled are dw, active anti-entropy, Riak's failure detector,
+    An untyped bucket. A strict quorum stands for pr and pw together. Not modeled are dw, active anti-entropy,
     and that a write which carries its context wins whatever the clocks say.
   settings:
     storage.quorum: sloppy, r and w count any healthy node, unless pr and pw are set
@@ -252,11 +251,12 @@ riak:
     storage.fill_new_replicas: false, a higher n_val relies on repairs
     client.pool: true, as in Riak's Java client
     client.down_after: 600s, the Java client has no read timeout, and leaves a node only when connections fail
-    client.ack_timeout: 1200ms, assumed, for connections to an unreachable node to fail
+    client.ack_timeout: 60s, it leaves a node after two failed connections, and Netty's connect timeout is 30s
     client.timeout: 60s, the default timeout of a request
-    membership.detector: heartbeat, stands in for Erlang's connections
-  assumes:
-    membership.detector: Riak's failure detection is not modeled; gossip stands in for it.
+    membership.detector: heartbeat, stands in for Erlang's ticks
+    membership.watch_connections: true, Erlang reports a closed connection at once
+    membership.suspect_after: 60s, net_ticktime
+    membership.dead_after: 5s, assumed, as measured for CouchDB on the same runtime
   terms:
     storage.versions=vector: allow_mult true
     storage.quorum=strict: pr and pw quorum
@@ -1039,8 +1039,7 @@ couchdb:
       cluster: nodes=3 read=quorum write=quorum
       measured: CouchDB 3.3
     - events: pause
-      cluster: nodes=3 read=quorum write=quorum
-      documented: https://github.com/apache/couchdb/blob/main/rel/haproxy.cfg
+      differs: the proxy is assumed to have no connection limit; with the maxconn 512 of rel/haproxy.cfg, the waiting requests stop all others
     - events: crash
       cluster: read=quorum|one write=quorum|one
       documented: https://docs.couchdb.org/en/3.5.1/cluster/theory.html

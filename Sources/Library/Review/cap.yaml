@@ -88,14 +88,14 @@ review:
     - con: "CP: during a partition, some requests fail."
       id: cp-during-partition
       why: >
-        The west has one of three replicas, and a quorum is two. It refuses, because it can't know what
+        The west has one of three replicas, and Raft needs two. It refuses, because it can't know what
         the east has written.
+      setup: {storage: {engine: raft, shards: 1}, raft: {start_with_leader: true}}
       measure: {availability: availability}
       compare:
         healthy: {}
         partitioned: {do: [{partition: data-center west}]}
       larger: healthy
-      try: a switch to R=1 W=1.
     - con: "AP: during a partition, requests succeed, but reads may be stale."
       id: ap-during-partition
       why: Each side knows only its own writes.

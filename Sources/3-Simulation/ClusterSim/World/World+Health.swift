@@ -47,7 +47,7 @@ extension World {
   /// packets, so `client.ack_timeout` doesn't notice that.
   private func givesUp(on server: NodeID, location: Int) -> Bool {
     let silence = now.nanoseconds - clients[location].lastPong[server.index]
-    if silence > settings.client.downAfter.nanoseconds { return true }
+    if let patience = settings.client.patience, silence > patience.nanoseconds { return true }
     let (most, timeout) = (settings.client.maxUnanswered, settings.client.ackTimeout)
     if most > 0, clients[location].unanswered[server.index] >= most { return true }
     return timeout > .zero && silence > timeout.nanoseconds

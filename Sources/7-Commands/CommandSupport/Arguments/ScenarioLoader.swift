@@ -36,6 +36,7 @@ public enum ScenarioLoader {
   {
     let isUserDefined =
       !Catalog.allNames.contains(name) && !NamedCluster.engines.contains { $0.rawValue == name }
+    let product = scenario.product.flatMap(Product.find)
     var messages = scenario.notes
     for change in changes {
       let path = String(change.prefix { $0 != "=" })
@@ -50,7 +51,11 @@ public enum ScenarioLoader {
     }
     for (setting, reason) in scenario.ignoredSettings {
       let given = paths.first { SettingCatalog.find($0)?.path == setting.path }
-      guard isUserDefined || given != nil || planned.contains(setting.path) else { continue }
+      let isOwn =
+        isUserDefined
+        && product?.setting(setting.path)?.value
+          != setting.text(in: scenario.configuration.settings)
+      guard isOwn || given != nil || planned.contains(setting.path) else { continue }
       messages.append("\(given ?? setting.path) has no effect here: \(reason)")
     }
     for warning in scenario.configuration.warnings

@@ -434,7 +434,7 @@ extension SettingCatalog {
     span("client.ping_interval", \.client.pingInterval, "time between a client's health pings"),
     span(
       "client.down_after", \.client.downAfter,
-      "clients stop using a server that hasn't responded for this long"),
+      "clients stop using a server that hasn't responded for this long; 600s: never"),
     span(
       "client.ack_timeout", \.client.ackTimeout,
       "like client.down_after, for a server that is unreachable or has no power, and so "

@@ -339,6 +339,9 @@ public struct Settings: Equatable, Sendable {
     public var pingInterval = SimDuration.milliseconds(500)
     /// Clients stop using a server that has not responded for this long, until it responds again.
     public var downAfter = SimDuration.milliseconds(1200)
+    /// `downAfter`, or nil at its upper limit, which stands for never.
+    var patience: SimDuration? { downAfter < Self.never ? downAfter : nil }
+    private static let never = SettingCatalog.timer.upperBound
     /// Like `downAfter`, for a server whose host doesn't even acknowledge packets. Zero turns it off.
     public var ackTimeout = SimDuration.zero
     /// Clients also stop using a server once this many requests in a row have timed out there.

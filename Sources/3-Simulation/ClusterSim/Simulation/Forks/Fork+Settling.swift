@@ -217,7 +217,7 @@ extension Settings {
   /// DNS record to expire and for queues to drain.
   public var settleLimit: SimDuration {
     let inSyncTimeout = replication.tracksInSyncSet ? replication.inSyncTimeout : .zero
-    let longest = max(reactionTime, inSyncTimeout, client.downAfter)
+    let longest = max(reactionTime, inSyncTimeout, client.patience ?? .zero, client.ackTimeout)
     return min(.seconds(600), .seconds(30) + reactionTime + longest + tiers.dns.ttl)
   }
 }
