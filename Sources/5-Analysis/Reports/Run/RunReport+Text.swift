@@ -298,7 +298,9 @@ extension RunReport {
         "\(timeline.falseSuspicions)",
       ])
     }
+    let total = simulation.falseSuspicions
     return table.lines
+      + (total > 0 ? ["  \(counted(total, "false suspicion")) in the whole run"] : [])
   }
 
   private static func audits(_ simulation: Simulation) -> String {

@@ -155,7 +155,29 @@ extension InjectedFaults {
     }
     if expected || hasStopped(subject, for: observer, &world) { return }
     falseSuspicions += 1
-    for index in activeFaults.indices { activeFaults[index].timeline.falseSuspicions += 1 }
+    guard let late = endedFault(silencing: subject, for: observer, &world) else {
+      for index in activeFaults.indices { activeFaults[index].timeline.falseSuspicions += 1 }
+      return
+    }
+    endedFaults[late].timeline.falseSuspicions += 1
+    if endedFaults[late].timeline.firstSuspicion == nil {
+      endedFaults[late].timeline.firstSuspicion = world.now
+    }
+  }
+
+  /// The index of the fault that is over, but that separated the two nodes during the observer's present silence.
+  private func endedFault(silencing subject: NodeID, for observer: NodeID, _ world: inout World)
+    -> Int?
+  {
+    let membership = world.settings.membership
+    let silentSince =
+      membership.detector == .swim
+      ? (world.now - membership.swimPeriod).nanoseconds
+      : world.members[observer.index]?.table.rose(subject) ?? .max
+    return endedFaults.lastIndex {
+      $0.timeline.endedAt!.nanoseconds >= silentSince
+        && ($0.hides(subject, from: observer) || $0.hides(observer, from: subject))
+    }
   }
 
   private mutating func sawDeath(of subject: NodeID, by observer: NodeID, _ world: inout World) {

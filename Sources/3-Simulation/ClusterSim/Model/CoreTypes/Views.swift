@@ -143,7 +143,7 @@ public struct FaultTimeline: Sendable {
   /// this fault.
   public internal(set) var lostWrites = 0
   /// The number of times during the fault that a host was suspected although it was up and
-  /// reachable.
+  /// reachable. That includes suspicions after the fault's end, if the silence began before it.
   public internal(set) var falseSuspicions = 0
   /// Whether this is a restart that leaves the machine smaller, so that its effect outlasts it.
   public internal(set) var isDownsize = false
