@@ -57,7 +57,7 @@ extension Command {
       "owners_after", and the last line has "moves".
       A number after --join is a count. If a node's name is a number too, it is a name, unless that \
       node exists. To name a node 3 in any case, write 3=1.
-      With --replicas, a node's share is that of the keys of which it stores a replica.
+      With several replicas, a node's share is that of the keys of which it stores a replica.
       Without --keys, moves are counted over \
       \(NumberFormat.count(RingCommand.sampleSize)) generated keys.
       --bound uses consistent hashing with bounded loads (Mirrokni et al.) and counts a repeated key \
@@ -84,8 +84,6 @@ struct RingCommand {
   private let hash: KeyHash?
   private let virtualNodes: Int
   private let replicas: Int
-  /// Whether the user asked for several replicas, so that the shares are of those.
-  private let showsReplicas: Bool
   private let bound: Double?
   private let path: String?
   private let column: String?
@@ -145,7 +143,6 @@ struct RingCommand {
         nil
       }
     replicas = soleOwner == nil ? wanted ?? (isCachePool ? 1 : 3) : 1
-    showsReplicas = arguments.has(.replicas) && replicas > 1
     bound = try arguments.number(.bound, in: 1...1000)
     path = arguments.text(.keys)
     column = arguments.text(.column)
@@ -305,7 +302,7 @@ struct RingCommand {
   /// estimated from evenly spread 8-byte sample keys.
   private func shares() throws(Failure) -> RingReport {
     var tally = try self.tally(keys: nil, count: 0)
-    if nodesAfter != nil || showsReplicas && scheme != .ring {
+    if nodesAfter != nil || replicas > 1 && scheme != .ring {
       tally.placeSample(of: Self.sampleSize)
     }
     return report(tally, isSample: true)
@@ -314,7 +311,7 @@ struct RingCommand {
   private func report(_ tally: RingTally, isSample: Bool) -> RingReport {
     RingReport(
       tally: tally, product: product, virtualNodes: virtualNodes, joinNumber: joinNumber,
-      showsReplicas: showsReplicas, isSample: isSample)
+      isSample: isSample)
   }
 }
 

@@ -11,8 +11,6 @@ struct RingReport {
   let product: ProductPlacement?
   let virtualNodes: Int
   let joinNumber: JoinNumber?
-  /// Whether the shares are of stored replicas, beside those of first owners.
-  let showsReplicas: Bool
   /// True if the user gave no keys. The report then shows each node's share of the whole key space.
   let isSample: Bool
 
@@ -41,7 +39,7 @@ struct RingReport {
 
   /// The share of the keys of which each node stores a replica. Nil if only first owners are shown.
   private func stored(_ placement: Placement, counts: [Int]) -> ReplicaShares? {
-    guard showsReplicas, hasAny else { return nil }
+    guard tally.replicas > 1, hasAny else { return nil }
     let exact = isSample ? placement.replicaShares(count: tally.replicas) : nil
     return ReplicaShares(
       exact ?? counts.map { Double($0) / Double(tally.count) }, of: placement.nodes,
@@ -64,17 +62,31 @@ struct RingReport {
       text += "each key has \(replicas), and a node's share counts all that it stores\n"
     }
     text += "\n" + table(stored).text
-    if let spread {
-      text += "\nratio of actual to target share: "
-      if let spread = stored?.spread {
-        text += "standard deviation \(formatted(spread.deviation)), largest "
-        text += "\(formatted(spread.largest))\nas first owner: "
-      }
-      text += "standard deviation \(formatted(spread.deviation))"
-      if let expectedDeviation { text += " (expected \(formatted(expectedDeviation)))" }
-      text += ", largest \(formatted(spread.largest))\n"
-    }
+    if let spread { text += "\n" + summary(spread, stored, expected: expectedDeviation) }
     return text + hashText + movesText
+  }
+
+  private func summary(_ owned: ShareSpread, _ stored: ReplicaShares?, expected: Double? = nil)
+    -> String
+  {
+    func words(_ spread: ShareSpread, _ expected: Double?) -> String {
+      "standard deviation \(formatted(spread.deviation))"
+        + (expected.map { " (expected \(formatted($0)))" } ?? "")
+        + ", largest \(formatted(spread.largest))\n"
+    }
+    return "ratio of actual to target share: "
+      + (stored.map { words($0.spread, nil) + "as first owner: " } ?? "")
+      + words(owned, expected)
+  }
+
+  /// How evenly the keys are spread after the change.
+  private var balanceAfter: (owned: ShareSpread, stored: ReplicaShares?)? {
+    guard let after = tally.after, hasAny else { return nil }
+    let amounts = isSample ? after.shares : tally.ownedAfter.map(Double.init)
+    return (
+      ShareSpread(amounts, weights: after.nodes.map(\.weight)),
+      stored(after, counts: tally.replicaCountsAfter)
+    )
   }
 
   /// A warning that nearly all keys will land on one server, because the hash function has too few
@@ -153,7 +165,8 @@ struct RingReport {
     return "\n" + (joinNumber.map { $0.text + "\n" } ?? "") + words("join", names.joined)
       + words("leave", names.left)
       + words("change weight", reweighted) + words("move to the end of the list", reordered) + "\n"
-      + tableAfter(after).text + "\n" + (caveat.map { "\($0)\n\n" } ?? "") + table.text
+      + tableAfter(after).text + "\n" + (balanceAfter.map { summary($0, $1) + "\n" } ?? "")
+      + (caveat.map { "\($0)\n\n" } ?? "") + table.text
   }
 
   /// Each node's share after the change.
@@ -245,20 +258,24 @@ struct RingReport {
             ])
           })
       ),
-      (
-        "spread",
-        .object([
-          ("deviation", .number(spread?.deviation)),
-          ("expected_deviation", .number(expectedDeviation)),
-          ("largest", .number(spread?.largest)),
-          ("replica_deviation", .number(stored?.spread.deviation)),
-          ("replica_largest", .number(stored?.spread.largest)),
-        ])
-      ),
+      ("spread", json(spread, stored, expected: expectedDeviation)),
     ]
+    if let (owned, stored) = balanceAfter {
+      fields.append(("spread_after", json(owned, stored, expected: nil)))
+    }
     if let hash = before.hash { fields.append(("hash", .string(hash.function.rawValue))) }
     if let movesJSON { fields.append(("moves", movesJSON)) }
     return .object(fields)
+  }
+
+  private func json(_ owned: ShareSpread?, _ stored: ReplicaShares?, expected: Double?) -> JSONValue
+  {
+    .object([
+      ("deviation", .number(owned?.deviation)), ("expected_deviation", .number(expected)),
+      ("largest", .number(owned?.largest)),
+      ("replica_deviation", .number(stored?.spread.deviation)),
+      ("replica_largest", .number(stored?.spread.largest)),
+    ])
   }
 
   var movesJSON: JSONValue? {
