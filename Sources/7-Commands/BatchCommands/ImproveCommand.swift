@@ -151,6 +151,8 @@ private struct ImproveCommand {
         ? "Capacity is the jobs/s that the consumers finish when they are always busy."
         : "Capacity is the highest req/s at which \(study.goal.words), and no \(backlog) keeps growing."
     )
+    lines += paragraph(
+      "Each trial starts from the system at \(at), with its caches as they are then.")
     if advice.rows.contains(where: { $0.isLowerBound }) {
       lines.append(
         "A plus sign after a capacity means the goal was met at the highest rate tested.")

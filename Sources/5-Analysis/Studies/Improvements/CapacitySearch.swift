@@ -31,8 +31,9 @@ struct CapacitySearch {
   static let maxRate = 1_000_000.0
   private static let resolution = 1.05
 
-  /// The starting state for every test: the system with no backlog.
-  private var system: Simulation
+  /// The starting state for every test: the system with no backlog. A test that began where another
+  /// ended would find warmer caches, and so a capacity that the system can't reach from here.
+  private let system: Simulation
   private let goal: LoadGoal
   /// The range of request rates to test. A system that misses its goal at the lowest rate has a
   /// capacity of zero.
@@ -46,7 +47,7 @@ struct CapacitySearch {
   /// overload is a good estimate of capacity.
   private var hasSeenThroughput: Bool
   /// The number of requests needed to warm up the system's caches, or 0 if they are already warm.
-  private var coldRequests: Int
+  private let coldRequests: Int
   /// The rate that the system must sustain to be better than the baseline, if there is a baseline.
   private let rateToBeat: Double?
   /// The result of running the system at the demand.
@@ -79,14 +80,9 @@ struct CapacitySearch {
       // The baseline's tests are twice as long. Its capacity must be accurate, because every change is
       // compared with it.
       let length = rateToBeat == nil ? LoadTest.length(at: rate) * 2 : nil
-      let (result, end) = try test(at: rate, for: length, work)
+      let result = try test(at: rate, for: length, work)
       if result.holds {
         carried = result
-        // If the system passed this load test with room to spare, start later tests from the state in
-        // which it ended. The caches in that state are already warm.
-        if result.verdict.strain < 0.8, !result.isLagGrowing, goal.burst == nil {
-          (system, coldRequests) = (end, 0)
-        }
       } else {
         missed = result
         hasSeenThroughput = hasSeenThroughput || !result.window.hasCollapsed
@@ -97,18 +93,19 @@ struct CapacitySearch {
     // Short tests can show a small gain by chance, so a longer one confirms it.
     let found = capacity
     guard let rate = rateToBeat, found.limit != nil, (rate..<rate * 1.15).contains(found.rate),
-      try !test(at: rate, for: LoadTest.length(at: rate) * 3, work).result.holds
+      try !test(at: rate, for: LoadTest.length(at: rate) * 3, work).holds
     else { return found }
     return Capacity(rate: rate * 0.98, limit: found.limit)
   }
 
   private func test(at rate: Double, for length: SimDuration?, _ work: Work) throws
-    -> (result: LoadTest.Result, end: Simulation)
+    -> LoadTest.Result
   {
     let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
     return try LoadTest.run(
       system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)),
-      length: length, work)
+      length: length, work
+    ).result
   }
 
   private func nextRate(after last: LoadTest.Result, expected: Double? = nil) -> Double? {
