@@ -142,7 +142,8 @@ struct RisksCommand {
           "at worst: the largest share of the requests sent in one period; times count from the failure; to wait is to take over 1s",
           "in the end: the share in the last 5s of the run, with the fault still in place",
           "lost writes: acknowledged by \(at + span), and gone once the cluster has settled, or replaced at a heal",
-        ] + missed + text.furtherFix + Assumption.lines(scenario.currentAssumptions)
+        ] + missed + text.furtherFix
+        + Assumption.lines(scenario.currentAssumptions + study.sharedKeys)
         + SequenceFinding.lines(findings, scenario)
       try Descriptor.print(lines.map { $0 + "\n" }.joined())
     }
@@ -233,7 +234,7 @@ struct RisksCommand {
       ("actions_applied", .array(applied.map { .string($0.action.text) })),
       ("actions_refused", .array(refused.map { .string($0.action) })),
       ("actions_left_out", .array(plannedActions(before: false).map { .string($0.action.text) })),
-      ("assumptions", .array(scenario.currentAssumptions.map { .string($0.note) })),
+      ("assumptions", .strings((scenario.currentAssumptions + study.sharedKeys).map(\.note))),
       ("not_tried", .strings(results.notTried.map(\.rawValue))),
       ("risks", .array(risks.map { json($0, results) })),
     ]

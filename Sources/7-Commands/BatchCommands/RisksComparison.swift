@@ -5,6 +5,7 @@ import Formatting
 import Platform
 import Products
 import Reports
+import ScenarioFiles
 import Studies
 
 /// `clustertop risks A B C`: a row for each failure, by role, and a column for each cluster.
@@ -21,6 +22,7 @@ struct RisksComparison {
     /// The trials of each row, the worst first.
     var trials: [String: [Risk]] = [:]
     var missedObjectives: [String] = []
+    var sharedKeys: [Assumption] = []
   }
 
   private var columns: [Column] = []
@@ -69,6 +71,7 @@ struct RisksComparison {
     try study.measure(work)
     let risks = study.results.risks.filter { $0.cost != nil }.worstFirst { $0 }
     (column.results, column.health) = (study.results, study.risks.baseline?.health)
+    column.sharedKeys = study.sharedKeys
     column.trials = isOneFailure ? Dictionary(grouping: risks, by: \.text) : study.results.byRole
     column.missedObjectives = column.command.missedObjectives(
       risks, inBaseline: study.risks.baseline!.missedObjectives)
@@ -88,17 +91,13 @@ struct RisksComparison {
   private func cell(_ failure: String, _ column: Column) -> String {
     guard let trials = column.trials[failure], let cost = trials[0].cost else { return "-" }
     func unbroken(_ words: String) -> String { words.replacing(" ", with: Self.noBreak) }
-    var parts = cost.harms.compactMap(\.end?.text)
-    if cost.isLasting {
-      if parts.isEmpty { parts = [cost.symptom == nil ? cost.lastingText : cost.effect] }
-      let lasting = trials.count { $0.cost!.isLasting }
-      if lasting < trials.count {
-        parts[parts.count - 1] += " " + unbroken("in \(lasting) of \(trials.count) cases")
-      }
-    } else if let time = trials[0].recoveryTime, time > .zero {
-      parts.insert(NumberFormat.duration(seconds: time.seconds), at: 0)
-    } else if parts.isEmpty {
-      parts = [cost.worstHarm == nil ? "ok" : cost.effect]
+    var parts = cost.harms.map(\.briefText)
+    if parts.isEmpty {
+      parts = [cost.symptom != nil ? cost.effect : cost.isLasting ? cost.lastingText : "ok"]
+    }
+    let lasting = trials.count { $0.cost!.isLasting }
+    if cost.isLasting, lasting < trials.count {
+      parts[parts.count - 1] += " " + unbroken("in \(lasting) of \(trials.count) cases")
     }
     if cost.lostWritesText != "0" { parts.append(unbroken("\(cost.lostWritesText) lost")) }
     let isGeneric = column.results?.evidence(for: trials[0])?.basis == .generic
@@ -108,7 +107,21 @@ struct RisksComparison {
   private var rows: [[String]] {
     zip(["Healthy mean read", "Healthy mean write"], 0...).map { name, index in
       [name] + columns.map { NumberFormat.duration(milliseconds: $0.health?.means[index]) }
-    } + failures.map { failure in [failure] + columns.map { cell(failure, $0) } }
+    } + [["Healthy cluster"] + columns.map { $0.health.map(Self.cell) ?? "-" }]
+      + failures.map { failure in [failure] + columns.map { cell(failure, $0) } }
+  }
+
+  private static func cell(_ health: Health) -> String {
+    let shares = [
+      ("failing", health.outcomes.share(\.failed)), ("waiting", health.outcomes.share(\.waited)),
+      ("stale", health.outcomes[.read].share(\.stale)),
+    ]
+    let parts =
+      shares.filter { $1 >= RiskStudy.notableFailedShare }.map {
+        "\($0) \(NumberFormat.percent($1))"
+      }
+      + (health.lostWrites > 0 ? ["\(NumberFormat.count(health.lostWrites)) lost"] : [])
+    return parts.isEmpty ? "ok" : parts.joined(separator: ", ")
   }
 
   private var notes: [String] {
@@ -121,11 +134,12 @@ struct RisksComparison {
     ]
     let instant = columns.flatMap(\.trials.values).contains { $0[0].restartsAtOnce }
     return [
-      "Simulated, for the clients of all data centers. A time is how soon service recovers without "
-        + "a repair, at worst. A share is of the requests that stay harmed until the repair. "
+      "Simulated, for the clients of all data centers. Each cell is the worst case, without "
+        + "a repair. To wait is to take over 1s, and stale is a share of the reads. "
         + "Lost are acknowledged writes. Failures start at \(command.at), and counts cover "
         + "\(command.span). `clustertop risks` with one scenario adds its assumptions and fixes."
     ] + marks.filter { mark in cells.contains { $0.contains(mark.0) } }.map(\.1)
+      + columns.flatMap(\.sharedKeys).map(\.text).uniqued
       + RisksCommand.untried(columns.flatMap { $0.results?.notTried ?? [] }.uniqued)
       + (instant ? ["No time is assumed before the restart; put `wait 2s` between the two."] : [])
       + columns.flatMap { column in

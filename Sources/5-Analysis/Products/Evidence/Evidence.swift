@@ -27,8 +27,18 @@ public struct Evidence: Equatable, Sendable {
   public let sentence: String
   /// How the real product is known to differ, or what the file lacks, as clauses.
   let differences: [String]
-  /// Words that follow the verdict if it depends on a placement of replicas that we made up.
-  private(set) var placementCaveat: String?
+  /// The placement of replicas, if we made it up.
+  private var placement: String?
+  private var losesSeveralNodes = false
+
+  /// Words that follow the verdict if it depends on that placement. For one node, only a lasting share does.
+  func placementCaveat(for risk: Risk) -> String? {
+    let losesKeys =
+      risk.action.host != nil
+      && risk.cost.map { $0.endShare > 0 && $0.endShare < 0.95 && !$0.usesSilentNode } == true
+    return losesSeveralNodes || losesKeys && risk.action.stopsHost
+      ? placement.map { "with \($0)" } : nil
+  }
 
   public var difference: String? { differences.isEmpty ? nil : differences.joined(separator: "; ") }
 
@@ -114,10 +124,9 @@ extension Evidence {
     let lacking = needs.compactMap(product.setting).first {
       SettingCatalog.find($0.path)?.text(in: settings) != $0.value
     }
-    let invented =
-      events[recent...].contains(where: \.losesSeveralNodes)
-      ? cluster.inventedPlacement(assuming: assumptions) : nil
-    placementCaveat = invented.map { "with \($0)" }
+    losesSeveralNodes = events[recent...].contains(where: \.losesSeveralNodes)
+    placement = cluster.inventedPlacement(assuming: assumptions)
+    let invented = losesSeveralNodes ? placement : nil
     let isStandIn = assumptions.contains { $0.isGeneric || $0.isContradicted }
     let hasEngine = settings.storage.engine == product.engine
     let limit = hasEngine && lacking == nil ? product.brokenLimit(in: cluster) : nil

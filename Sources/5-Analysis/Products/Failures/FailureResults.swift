@@ -84,6 +84,14 @@ public struct FailureResults: Equatable, Sendable {
           ? "In the generic model, there is no outage or loss to fix."
           : "There is no outage or loss to fix.")
     }
+    let standIn = scenario.currentAssumptions.first {
+      $0.isGeneric && $0.setting == "replication.mode"
+        && $0.doubt?.concerns(row.worst.actions) == true
+    }
+    // How writes are acknowledged decides what the loss of a follower costs.
+    if let standIn, row.failures[0].kind.subject == .follower {
+      return .nothing("No fix is tried for what may be the simulation's harm. " + standIn.note)
+    }
     return fixes[row.worst.text]
   }
 
@@ -91,7 +99,7 @@ public struct FailureResults: Equatable, Sendable {
   /// the data nodes: 100% fail from then on)`.
   public func conditions(of risk: Risk) -> [String] {
     reversals.filter { $0.failure == risk.text }.map(\.text)
-      + [evidence(for: risk)?.placementCaveat, risk.instantRestart].compactMap { $0 }
+      + [evidence(for: risk)?.placementCaveat(for: risk), risk.instantRestart].compactMap { $0 }
   }
 
   /// The conditions of all failures in a row.
@@ -100,7 +108,7 @@ public struct FailureResults: Equatable, Sendable {
       reversals.filter { $0.failure == failure.risk.text }
     }
     return assumed.uniqued(by: \.assuming).map(\.text)
-      + row.allEvidence.compactMap(\.placementCaveat).uniqued
+      + row.failures.compactMap { $0.evidence?.placementCaveat(for: $0.risk) }.uniqued
       + row.risks.compactMap(\.instantRestart)
   }
 }

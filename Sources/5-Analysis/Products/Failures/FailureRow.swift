@@ -197,7 +197,7 @@ extension Risk.Cost {
   /// Whether a reader would call the two outcomes the same.
   fileprivate func isAbout(_ other: Risk.Cost) -> Bool {
     endsLike(other) && abs(worstShare - other.worstShare) <= 0.1
-      && (staleReads == nil) == (other.staleReads == nil)
+      && (secondHarm == nil) == (other.secondHarm == nil)
   }
 
   /// Whether a harm that is no milder hits more requests here: by over two points, or by over ten if it

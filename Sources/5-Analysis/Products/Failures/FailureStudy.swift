@@ -54,6 +54,14 @@ public struct FailureStudy: Sendable {
 
   private var start: Instant { hasHistory ? Self.faultTime : origin.now }
 
+  /// That data centers share their keys, if reads were stale or writes conflicted in any run.
+  public var sharedKeys: [Assumption] {
+    let isHarmed = results.risks.compactMap(\.cost).contains {
+      $0.clients.share(\.stale) >= RiskStudy.notableFailedShare || $0.loss.conflicts > 0
+    }
+    return isHarmed ? Assumption.sharedKeys(in: origin) : []
+  }
+
   /// Measures the single failures.
   ///
   /// - Parameter show: Gets the study after each of them.

@@ -93,9 +93,22 @@ extension FailureVerdict {
         !stuck.isEmpty
         ? "The cluster survives losing"
         : isBad || cost.mayMissLoss ? "It recovers from losing" : "You can lose"
-      conclusion = "\(verb) \(which)" + (others.map { ", but not \($0)." } ?? ".")
+      conclusion =
+        "\(verb) \(which)" + (stuck.isEmpty ? Self.price(cost) : "")
+        + (others.map { ", but not \($0)." } ?? ".")
       tone = isBad ? .bad : .reassuring
     }
+  }
+
+  /// Such as `, with 26s of failures`. Empty if no request fails, waits or is stale.
+  private static func price(_ cost: Risk.Cost) -> String {
+    guard let harm = cost.harms.first(where: \.kind.isOutage) ?? cost.harms.first,
+      harm.kind != .slow
+    else { return "" }
+    let noun = harm.kind == .stale ? "stale reads" : harm.kind == .waited ? "waits" : "failures"
+    return ", with "
+      + (harm.until == nil ? "" : NumberFormat.duration(seconds: harm.duration.seconds) + " of ")
+      + noun
   }
 
   /// Names the worst failure that the cluster survives while its clients stay with the failed node.

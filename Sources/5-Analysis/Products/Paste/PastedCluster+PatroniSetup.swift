@@ -22,7 +22,8 @@ extension PastedCluster {
         "quorum commit is simulated with a fixed choice of synchronous standbys",
         Doubt(
           assuming: "a fixed synchronous standby",
-          otherwise: "quorum commit promotes nobody if a lost standby may have the only other copy",
+          otherwise:
+            "quorum commit waits for any standby, and promotes nobody if a lost one may have the only other copy",
           verbs: ["kill|wipe|freeze|outage|partition"]), while: ("replication.mode", "sync"),
         isGeneric: true)
     }

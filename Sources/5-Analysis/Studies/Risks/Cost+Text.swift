@@ -29,9 +29,9 @@ extension Risk.Cost {
     return clients.failed > 0 && loss.failed == clients.failed ? .fewFail : nil
   }
 
-  /// The clauses of any other verdict: queries first, then failures and waits, and then stale reads.
+  /// The clauses of any other verdict: queries first, and then each kind of harm to requests.
   public var harms: [WorstHarm] {
-    symptom == nil ? [worstHarm, requestHarm, staleReads].compactMap { $0 } : []
+    symptom == nil ? [worstHarm, requestHarm, secondHarm].compactMap { $0 } : []
   }
 
   /// Whether the worst period has an end that packet loss decided by chance.

@@ -3,8 +3,8 @@ import Formatting
 
 /// What clients get from a cluster into which no failure is injected.
 public struct Health: Equatable, Sendable {
-  private let outcomes: Outcomes
-  private let lostWrites: Int
+  public let outcomes: Outcomes
+  public let lostWrites: Int
   /// The median and the p99 of reads and of writes, in milliseconds.
   private let latencies: [[Double?]]
   /// The mean latencies of reads and of writes, in milliseconds. Unlike a median, a mean doesn't jump

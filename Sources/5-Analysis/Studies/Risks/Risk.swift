@@ -120,8 +120,8 @@ public struct Risk: Equatable, Sendable {
     public internal(set) var worstHarm: WorstHarm?
     /// If `worstHarm` is that of queries, the harm to requests, where each key of a query is one.
     var requestHarm: WorstHarm?
-    /// The stale reads, if they outlast the fault, or outnumber or outlast the requests of `worstHarm`.
-    public internal(set) var staleReads: WorstHarm?
+    /// The stale reads if `worstHarm` is another harm, and otherwise any failures or waits.
+    public internal(set) var secondHarm: WorstHarm?
     /// The outcomes of the requests that began in each second of the trial.
     public internal(set) var seconds: [Outcomes] = []
     /// Whether requests fail or wait without the failure too.

@@ -171,33 +171,24 @@ struct RiskTrial {
         slices[index] = Outcomes()
       }
     }
-    func worstHarm(among kinds: Harm.Kind..., lastAction: Int = 0) -> WorstHarm? {
+    func worstHarm(among kinds: Harm.Kind...) -> WorstHarm? {
       WorstHarm(
         slices, span: cost.span, usual: usual, recoveryTime: cost.recoveryTime,
-        lastAction: lastAction, among: kinds,
+        among: kinds,
         isRising: baseline.outage?.isRising == true, dropsPackets: cost.dropsPackets)
     }
     cost.seconds = stride(from: 0, to: slices.count, by: HarmSeries.second).map {
       slices[$0...].prefix(HarmSeries.second).reduce(Outcomes(), +)
     }
-    cost.isHarmedAnyway = usual.share(harm) >= Diagnosis.failingThreshold
     cost.worstHarm = worstHarm(among: .failedOrWaited, .failed, .stale)
-    let lastAction = Diagnosis.slice(at: risk.schedule(from: .zero).last!.at)
-    guard cost.worstHarm?.kind != .stale,
-      let stale = worstHarm(among: .stale, lastAction: lastAction), stale.kind == .stale
-    else { return }
-    guard let first = cost.worstHarm else {
-      cost.worstHarm = stale
-      return
-    }
-    let all = self.slices.reduce(Outcomes(), +)
-    let staleEnd = stale.until ?? stale.observed
-    let outlasts =
-      stale.end?.kind == .stale && first.until != nil
-      || lastAction > 0 && staleEnd > OutcomeRecord.slice * (lastAction + HarmSeries.second)
-    if outlasts || all.stale > all.failed + all.waited {
-      cost.staleReads = stale
-    }
+    let second =
+      cost.worstHarm?.kind == .stale
+      ? worstHarm(among: .failedOrWaited, .failed) : worstHarm(among: .stale)
+    if second?.kind != .slow { cost.secondHarm = second }
+    if cost.worstHarm == nil { swap(&cost.worstHarm, &cost.secondHarm) }
+    cost.isHarmedAnyway =
+      usual.share(harm) >= Diagnosis.failingThreshold
+      || cost.harms.contains { $0.worst.usualShare != nil }
   }
 
   /// Puts the harm to multi-key queries first, unless they are only slow while other requests fare worse.

@@ -10,6 +10,8 @@ public struct WorstHarm: Equatable, Sendable {
     public let harms: [Harm]
     /// The harmed share of all requests, or of the reads if they are stale.
     public let share: Double
+    /// The share of stale reads without the failure, if these are stale reads and that share shows.
+    let usualShare: Double?
     /// Whether the harm lasts, and its requests wait for several seconds before they fail.
     public let failsAfterWait: Bool
     /// Whether the shares are of whole multi-key queries.
@@ -48,6 +50,11 @@ public struct WorstHarm: Equatable, Sendable {
     return "\(first), and \(subject) \(end.kind.verb) at the end\(end.afterWait)"
   }
 
+  /// The text for a narrow column, such as `stale 11% → 15% for 20s`.
+  public var briefText: String {
+    kind == .stale ? "stale \(worst.rise) \(period)" : text(isBrief: true)
+  }
+
   /// The two facts as the cells of a table.
   func cells(isBrief: Bool) -> Risk.Cost.Cells {
     let last = end.map { "\($0.subject(isBrief)) \($0.kind.verb)\($0.afterWait)" }
@@ -75,14 +82,13 @@ extension WorstHarm {
   /// the failure, and `usual` those without it.
   ///
   /// - Parameters:
-  ///   - span: The period after the failure over which a harm must be frequent enough to count.
-  ///   - lastAction: The slice of the last action of a series, such as a heal. Stale reads also count if
-  ///     they are frequent from then on, however long the fault was.
+  ///   - span: The period after the failure over which a harm must be frequent enough to count. Stale
+  ///     reads also count if they are frequent for a second or more, as after a restart.
   ///   - kinds: The harms to look for, the gravest first. Slowness comes after all of them.
   ///   - isRising: Whether ever more requests fail even without the failure.
   init?(
     _ slices: [Outcomes], span: SimDuration, usual: Outcomes, recoveryTime: SimDuration?,
-    lastAction: Int = 0, among kinds: [Harm.Kind], isRising: Bool = false,
+    among kinds: [Harm.Kind], isRising: Bool = false,
     dropsPackets: Bool = false, isOfQueries: Bool = false
   ) {
     func series(_ kind: Harm.Kind) -> HarmSeries {
@@ -94,12 +100,14 @@ extension WorstHarm {
     let ranges = [all.prefix(Diagnosis.slice(at: .zero + span)), all]
     let frequent = (kinds.map(series) + [slow]).first { series in
       ranges.contains { series.isNoticed(in: $0, isShort: false) }
-        || series.kind == .stale && lastAction > 0
-          && series.isNoticed(in: all.dropFirst(lastAction))
+        || kinds == [.stale] && series.kind == .stale && series.isClear(in: all)
+          && series.worstPeriod.count >= HarmSeries.second
+          && series.isNoticed(in: series.worstPeriod)
     }
     // A few failures must not hide a slowness that a hundred times as many requests have.
     let isBrief =
-      recoveryTime != .zero && [nil, .slow].contains(frequent?.kind) && outage.isClear(in: all)
+      kinds != [.stale] && recoveryTime != .zero && [nil, .slow].contains(frequent?.kind)
+      && outage.isClear(in: all)
       && outage.rise(in: all) > (frequent?.rise(in: all) ?? 0) / 100
     guard let series = isBrief ? outage : frequent,
       case var period = series.continued(series.worstPeriod),
@@ -160,14 +168,23 @@ extension WorstHarm.Fact {
     }
     self.kind = narrower ?? kind
     isOfQueries = series.isOfQueries
+    let usual = series.usual[.read].share(\.stale)
+    usualShare = kind == .stale && usual >= 0.005 ? usual : nil
     let latest = series.sum(slices.indices.suffix(6 * second))
     failsAfterWait = isOpen && narrower == .failed && latest.stalled > latest.failed
   }
 
   fileprivate func subject(_ isBrief: Bool) -> String {
     guard !isOfQueries else { return NumberFormat.percent(harms[0].share) + " of queries" }
+    if kind == .stale { return rise + " of reads" }
     return isBrief && harms[0].requests == nil
       ? NumberFormat.percent(harms[0].share) : harms.map(\.subject).listed
+  }
+
+  /// Such as `15%`, or `11% → 15%` if reads are stale anyway.
+  fileprivate var rise: String {
+    [usualShare, harms[0].share].compactMap { $0 }.map { NumberFormat.percent($0) }.joined(
+      separator: " → ")
   }
 
   /// Such as `33% fail` or `100% of writes wait`.
