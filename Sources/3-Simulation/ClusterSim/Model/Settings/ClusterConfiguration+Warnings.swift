@@ -71,6 +71,13 @@ extension ClusterConfiguration {
             + "`clustertop ring --scheme` shows how many keys another scheme moves"
         ))
     }
+    if workload.valueSize != Settings().workload.valueSize, settings.tiers.proxy.servers == 0 {
+      warnings.append(
+        (
+          ["workload.value_size"],
+          "workload.value_size changes no request's latency; it counts only where data is copied in bulk"
+        ))
+    }
     if workload.families, workload.usersShare + workload.ordersShare > 1 {
       warnings.append(
         (

@@ -35,6 +35,9 @@ extension SettingDefinition {
   /// Returns nil if the setting does have an effect.
   public func ignored(in settings: Settings) -> String? {
     if let reason = settings.storage.engine.ignores(path) { return reason }
+    if path.hasPrefix("membership."), !settings.actsOnGossip, settings.client.routing == .direct {
+      return "neither the failover nor the clients go by gossip"
+    }
     for (paths, requirement) in Self.requirements
     where paths.contains(path) && !requirement.holds(in: settings) {
       return requirement.text
