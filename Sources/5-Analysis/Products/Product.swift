@@ -96,6 +96,9 @@ public struct Product: Equatable, Sendable {
   public var isFullyReplicated: Bool { replicasSource == nil }
   public var replicasFrom: String { replicasSource ?? "each node stores all keys" }
 
+  /// The value that follows from the product's defaults, if they give the setting one.
+  public func value(of path: String) -> String? { setting(path)?.value }
+
   func setting(_ path: String) -> Setting? { settings.first { $0.path == path } }
 
   func levels(_ access: ConsistencyChoice.Access) -> [ConsistencyChoice] {

@@ -53,7 +53,7 @@ public enum ScenarioLoader {
       let given = paths.first { SettingCatalog.find($0)?.path == setting.path }
       let isOwn =
         isUserDefined
-        && product?.setting(setting.path)?.value
+        && product?.value(of: setting.path)
           != setting.text(in: scenario.configuration.settings)
       guard isOwn || given != nil || planned.contains(setting.path) else { continue }
       messages.append("\(given ?? setting.path) has no effect here: \(reason)")
