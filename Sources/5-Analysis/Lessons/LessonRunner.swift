@@ -46,6 +46,8 @@ public struct LessonRunner {
     var forks: ShiftForks?
     var twinRuns: TwinRuns?
     var replays: [StepReplay] = []
+    /// The run of the step's row, if that was done beforehand.
+    var preparedRow: [StepReplay]?
     /// The metrics that the previous step's conclusion quoted, if this step has the same cluster.
     var earlierQuotes: [Metric] = []
   }

@@ -1,6 +1,7 @@
 import ClusterSim
 import Formatting
 import ScenarioFiles
+import Studies
 import Synchronization
 
 /// A row of a lesson's table, as its run turned out.
@@ -21,24 +22,19 @@ public struct MeasuredRow: Equatable, Sendable {
   /// What was measured instead of what the label expects.
   let miss: String?
 
+  /// - Parameter requests: The planned request of each moment that a column names.
   fileprivate init(
-    _ row: Lesson.Table.Row, of table: Lesson.Table, from start: Simulation, to run: Simulation
+    _ row: Lesson.Table.Row, of table: Lesson.Table, from start: Simulation, to run: Simulation,
+    requests: [Instant: OperationTrace]
   ) {
     name = row.name
     miss = row.expectation.miss(in: run, since: start)
     label = miss == nil ? row.label : nil
-    /// The requests of one action. An append reads before it writes.
-    func requests(at moment: Instant) -> [OperationTrace] {
-      let next = row.cluster.actions.map(\.at).filter { $0 > moment }.min() ?? run.now
-      return (0..<run.traces.count).compactMap { run.traces.trace($0 + 1) }.filter {
-        (moment.nanoseconds..<next.nanoseconds).contains($0.invoked)
-      }
-    }
     cells = table.columns.map { column in
       switch column.measure {
-      case .outcome(let moment): return requests(at: moment).last.map(Self.outcome) ?? .none
+      case .outcome(let moment): return requests[moment].map(Self.outcome) ?? .none
       case .latency(let moment):
-        guard let last = requests(at: moment).last else { return .none }
+        guard let last = requests[moment] else { return .none }
         return last.outcome == .ok
           ? .latency(SimDuration(nanoseconds: last.ended - moment.nanoseconds)) : Self.outcome(last)
       case .items:
@@ -55,13 +51,23 @@ public struct MeasuredRow: Equatable, Sendable {
 
 extension Lesson.Table {
   /// Runs one row. Returns nil if its cluster can't be built.
-  func run(_ index: Int, seed: UInt64?) -> (row: MeasuredRow, run: Simulation)? {
+  func run(_ index: Int, seed: UInt64?, _ work: Work = Work()) throws -> (
+    row: MeasuredRow, run: Simulation
+  )? {
     var cluster = rows[index].cluster
     cluster.seed = seed ?? cluster.seed
     guard let start = try? Simulation(cluster) else { return nil }
-    var run = start
-    run.run(until: .zero + length)
-    return (MeasuredRow(rows[index], of: self, from: start, to: run), run)
+    var (run, requests) = (start, [Instant: OperationTrace]())
+    // Traffic pushes old traces out, so the planned ones are copied in time.
+    let stride = SimDuration.seconds(min(1, 500 / max(1, cluster.settings.workload.rate)))
+    while run.now < .zero + length {
+      try work.run(&run, until: min(.zero + length, run.now + stride))
+      for index in run.requestsByHand.indices {
+        let (sent, number) = run.lastOperation(ofRequestByHand: index)
+        if let trace = run.traces.trace(number) { requests[sent] = trace }
+      }
+    }
+    return (MeasuredRow(rows[index], of: self, from: start, to: run, requests: requests), run)
   }
 
   /// A page asks again for each key, and the runs stay the same.
@@ -71,7 +77,7 @@ extension Lesson.Table {
   public func measured() -> [MeasuredRow] {
     Self.known.withLock { known in
       if let same = known.first(where: { $0.table == self }) { return same.rows }
-      let measured = rows.indices.compactMap { run($0, seed: nil)?.row }
+      let measured = rows.indices.compactMap { try? run($0, seed: nil)?.row }
       known.append((self, measured))
       return measured
     }

@@ -1,10 +1,11 @@
 import ClusterSim
 import MessageDiagrams
 import ScenarioFiles
+import Studies
 
 /// The learner's run, repeated with a puzzle's remedy or with one of a step's changes, or else the prepared
 /// run of a table's row.
-public struct StepReplay {
+public struct StepReplay: Sendable {
   /// The change, worded to follow "with".
   public let name: String
   /// The replay at its end.
@@ -76,13 +77,24 @@ extension LessonRunner {
     rowRuns.prefix(lesson.steps.prefix(results.count).count { $0.row != nil }).compactMap(\.row)
   }
 
+  /// The run of the step's row, for any thread. Nil if the step has no row, or if that is prepared.
+  public func rowStudy(seed: UInt64) -> (@Sendable (Work) throws -> [StepReplay])? {
+    guard let index = step?.row, let table = lesson.table, attempt.preparedRow == nil else {
+      return nil
+    }
+    return { try table.run(index, seed: seed, $0).map { [StepReplay($0, $1)] } ?? [] }
+  }
+
+  /// Takes the result of `rowStudy`, so that the step's conclusion needn't wait for it.
+  public mutating func prepare(row: [StepReplay]) { attempt.preparedRow = row }
+
   /// Runs the step's replays, or its row. The earlier rows then follow that as replays.
   mutating func runReplays(of step: Lesson.Step, after end: Simulation) {
     guard let index = step.row else {
       attempt.replays = StepReplay.all(of: step, from: start, to: end)
       return
     }
-    let own = lesson.table?.run(index, seed: end.configuration.seed).map { [StepReplay($0, $1)] }
+    let own = attempt.preparedRow ?? (try? rowStudy(seed: end.configuration.seed)?(Work()))
     let earlier = Array(rowRuns.prefix(index))
     (rowRuns, attempt.replays) = (earlier + (own ?? []), (own ?? []) + earlier)
   }

@@ -3,6 +3,7 @@ import CommandSupport
 import Dashboard
 import Lessons
 import MessageDiagrams
+import Platform
 import ScenarioFiles
 import Studies
 
@@ -73,6 +74,11 @@ struct ActiveLesson {
       start = Timeline(simulation, product: entry.lesson.steps.first?.database)
       runner = LessonRunner(entry.lesson.drawn(forPlay: play), in: simulation)
     } catch { throw Failure("\(id): \(error.message)") }
+  }
+
+  fileprivate var awaitsRow: Bool {
+    runner.rowStudy(seed: 0) != nil
+      && runner.lesson.table!.rows[runner.step!.row!].cluster.settings.workload.hasTraffic
   }
 
   /// Advances to the next step, which may replace the cluster.
@@ -251,6 +257,29 @@ struct DesignOutcomeJob: BackgroundJob {
   }
 }
 
+/// Runs the row of a lesson's table on another thread, and then performs the command that needs it.
+private struct RowJob: Job {
+  private let command: LessonCommand
+  private var row = Measurement<[StepReplay]>()
+
+  init(_ command: LessonCommand, _ study: @escaping @Sendable (Work) throws -> [StepReplay]) {
+    self.command = command
+    row.ask { $1(try study($0)) }
+  }
+
+  mutating func advance(_ session: Session) -> JobProgress {
+    guard row.update() != .waiting else {
+      Clock.sleep(milliseconds: 1)
+      return .waiting
+    }
+    session.activeLesson?.runner.prepare(row: row.answer ?? [])
+    session.perform(command)
+    return .finished
+  }
+
+  func status(_ session: Session) -> String? { "Running the table's row" }
+}
+
 // Runs the current lesson.
 extension Session {
   func perform(_ command: LessonCommand) {
@@ -258,6 +287,10 @@ extension Session {
     guard var activeLesson else { return }
     switch command {
     case .start: break
+    // With traffic, a row can take many seconds.
+    case .predict where activeLesson.awaitsRow, .skip where activeLesson.awaitsRow:
+      workspace.awaitedJob = RowJob(
+        command, activeLesson.runner.rowStudy(seed: timeline.simulation.configuration.seed)!)
     case .predict(let answer): activeLesson.runner.predict(answer)
     case .build(let values)
     where activeLesson.runner.step?.design?.isAffordable(

@@ -63,7 +63,7 @@ extension Simulation.State {
       injected.promiseRecord.incidents.insert(.replicaRead)
     }
     clients.userOperations.append(trace)
-    clients.requestsByHand.append((issued.action, trace))
+    clients.requestsByHand.append((issued.action, trace, world.now))
     world.log.append(
       LogEntry(at: world.now, kind: issued.source, text: issued.action.text, operation: trace))
     if sender.client == 0 { world.clients[location].offerReservedProcess() }

@@ -32,7 +32,7 @@ package struct Clients {
   /// The trace numbers of the unfinished reads and writes that the user issued manually.
   package var userOperations: [UInt64] = []
   /// Every request by hand of the run, with its trace number.
-  var requestsByHand: [(action: Action, trace: UInt64)] = []
+  var requestsByHand: [(action: Action, trace: UInt64, sent: Instant)] = []
 
   init(_ configuration: ClusterConfiguration) {
     let seed = configuration.seed

@@ -16,6 +16,13 @@ extension Simulation {
   /// The run's reads, writes and appends by hand, in the order in which they began.
   public var requestsByHand: [Action] { clients.requestsByHand.map(\.action) }
 
+  /// When one of `requestsByHand` was sent, and its trace number. For an append, that is the number of its
+  /// write, once that has begun.
+  public func lastOperation(ofRequestByHand index: Int) -> (sent: Instant, trace: UInt64) {
+    let (_, first, sent) = clients.requestsByHand[index]
+    return (sent, world.items.appends.last { $0.read == first }?.write ?? first)
+  }
+
   /// Whether the named client has a request without a result.
   public func isWaiting(client name: String) -> Bool {
     world.operations.contains { world.namedClients.name(ofProcess: $0.process) == name }
