@@ -58,7 +58,7 @@ struct LearnerRecordTests {
 
   /// The earliest releases stored only the steps that were done.
   @Test(arguments: ["finished", "progress"])
-  func courseOfTwelveLessons_onceFinished_hasOnlyTheShopLeft(file: String) {
+  func courseOfTwelveLessons_onceFinished_hasOnlyItsUnplayedStepsLeft(file: String) {
     let steps = [
       "prove-cap": 3, "two-coasts": 2, "answer-anyway": 1, "where-is-my-milk": 2,
       "only-a-timeout": 2,
@@ -72,7 +72,19 @@ struct LearnerRecordTests {
       echo '\(lines)' > $state/\(file)
       "$CT" lessons cap | grep ' min' | grep -v ', done$\\|clustertop\\| lessons,' | awk '{print $1}'
       """)
-    #expect(output == "run-the-shop\n")
+    #expect(output == "acknowledged-and-lost\nrun-the-shop\n")
+  }
+
+  @Test func mergedLesson_creditsOneStep_andATourFindsItsSuccessor() {
+    let output = Self.output(
+      """
+      echo two-captains > $state/finished; echo 'answer-anyway 1' > $state/progress
+      mkdir wk; echo 'review: {topic: W, path: week9, tour: [answer-anyway, two-captains]}' > wk/path.yaml
+      "$CT" lessons ./wk --format json | grep -oE '"(id|done|steps_done)": [^,]*' | tr '\n' ' '
+      """)
+    for id in ["two-coasts", "acknowledged-and-lost"] { #expect(output.contains(id), "\(output)") }
+    #expect(
+      output.ranges(of: "\"steps_done\": 1").count == 2 && !output.contains("true"), "\(output)")
   }
 
   @Test func miss_isDropped_whenItsStepHasAnotherQuestion() {

@@ -102,7 +102,9 @@ public struct Course: Sendable {
     topic.tour.isEmpty
       ? lessons.filter { $0.topic == topic.name }
       : topic.tour.compactMap { stop in
-        var entry = lessons.first { $0.isNamed(stop.lesson) }
+        var entry =
+          lessons.first { $0.isNamed(stop.lesson) }
+          ?? lessons.first { $0.id == Migration.lesson(stop.lesson) }
         entry?.isAddition = topic.additions.contains(stop.lesson)
         return entry
       }.uniqued(by: \.id)

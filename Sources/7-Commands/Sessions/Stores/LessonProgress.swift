@@ -64,13 +64,13 @@ package struct LessonProgress {
       progress.plays[id] = count
     }
     for (name, steps) in lines(.progress).compactMap(count) {
-      let id = Migration.lesson(name)
+      let id = Self.key(ofStored: name)
       progress.record(steps, of: id)
       if progress.plays[name] == nil, Migration.wasFinished(name, steps: steps) {
         progress.finished.insert(id)
       }
     }
-    progress.finished.formUnion(lines(.finished).map { Migration.lesson(String($0)) })
+    progress.finished.formUnion(lines(.finished).map { Self.key(ofStored: String($0)) })
     for line in lines(.predictions) {
       let fields = line.split(separator: "\t").map { Sanitized.line(String($0)) }
       guard fields.count == 6, let step = Int(fields[1]),
@@ -101,6 +101,10 @@ package struct LessonProgress {
     }
     progress.failure = failure
     return progress
+  }
+
+  private static func key(ofStored id: String) -> String {
+    mergedSteps.values.contains { $0.0 == id } ? id : Migration.lesson(id)
   }
 
   private static func count(_ line: Substring) -> (id: String, count: Int)? {
@@ -170,10 +174,18 @@ package struct LessonProgress {
     }
   }
 
-  /// Returns how many steps of the lesson the learner has completed. `count` is the lesson's
+  /// Returns how many of the lesson's first steps the learner has completed. `count` is the lesson's
   /// current number of steps.
   func stepsDone(of id: String, outOf count: Int) -> Int {
-    finished.contains(id) ? count : min(count, steps[id] ?? 0)
+    let own = steps[id] ?? 0
+    return finished.contains(id) ? count : min(count, own + (mergedStep(of: id) == own ? 1 : 0))
+  }
+
+  /// The index of the step that the learner has played in a lesson which was merged into this one.
+  private func mergedStep(of id: String) -> Int? {
+    Self.mergedSteps[id].flatMap { old, index in
+      steps[old] != nil || finished.contains(old) ? index : nil
+    }
   }
 
   /// Returns the lesson's menu entry with the learner's progress and predictions filled in.
@@ -193,6 +205,7 @@ package struct LessonProgress {
         default: nil
         }
     }
+    if let step = mergedStep(of: id), step >= entry.stepsDone { entry.stepsDone += 1 }
     var answers = self.answers(of: id)
     if let (old, offset) = Self.mergedSteps[id] {
       // An answer to the same question in its new place is the later one.
@@ -207,7 +220,7 @@ package struct LessonProgress {
     return entry
   }
 
-  /// By successor, the lesson whose steps it has taken in, and the index at which they now begin. Their
+  /// By successor, the lesson whose first step it has taken in, and the index of that step now. Its
   /// records stay under the old ID, because the successor may have its own at that index.
   private static let mergedSteps = [
     "two-coasts": ("answer-anyway", 1), "acknowledged-and-lost": ("two-captains", 3),
