@@ -145,11 +145,14 @@ import Testing
       try run.inject(.kill(host: "leader"))
       run.run(for: 12)
       return lost(slack: 3)
-    } else if let match = name.wholeMatch(
-      of: /(?:a )?(\d+)s (?:split in halves |without peers )?loses/)
-    {
-      let hasPrimary = start.settings.storage.engine == .primaryReplica
-      try run.inject(.partition(hasPrimary ? .peers(node: "leader") : .halves))
+    } else if name == "a primary without peers loses" {
+      try run.inject(.partition(.peers(node: "leader")))
+      run.run(for: 20)
+      try run.inject(.heal(fault: nil))
+      run.run(for: 8)
+      return lost(slack: 6)
+    } else if let match = name.wholeMatch(of: /(?:a )?(\d+)s (?:split in halves )?loses/) {
+      try run.inject(.partition(.halves))
       run.run(for: Double(match.1)!)
       try run.inject(.heal(fault: nil))
       run.run(for: 8)
@@ -292,7 +295,7 @@ import Testing
       "replication.mode", Self.product("postgresql"), product: "postgresql")
     #expect(dial.grid?.columns == ["async", "sync", "strict"])
     let (lost, stalls) = (
-      try #require(rows["40s without peers loses"]),
+      try #require(rows["a primary without peers loses"]),
       try #require(rows["stall if a replica dies"])
     )
     #expect(lost[0].value ?? 0 > 100 && lost[1].text == "nothing")

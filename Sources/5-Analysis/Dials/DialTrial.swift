@@ -37,7 +37,10 @@ struct DialTrial {
         figures.append(nil)
         continue
       }
-      let found = try experiment.isLongRun ? forecast(experiment, work) : measure(experiment, work)
+      let found =
+        try experiment.isLongRun
+        ? forecast(experiment, work)
+        : experiment.isRisk ? risk(experiment, work) : measure(experiment, work)
       figures.append(found ?? experiment.rows.map { _ in .unknown })
     }
   }
@@ -74,6 +77,22 @@ struct DialTrial {
     guard let forecast = try settle(work).flatMap(CacheForecast.init) else { return nil }
     let longRun = try forecast.figures { _ in try work.check() }
     let run = Experiment.Run(start: cluster, end: cluster, settings: settings, longRun: longRun)
+    return experiment.rows.map { $0.figure(run) }
+  }
+
+  private mutating func risk(_ experiment: Experiment, _ work: Work) throws -> [Figure]? {
+    // The present value starts where `x` does, and so gets the same figure.
+    let isPresent = settings == cluster.settings && cluster.reactionEnd == nil
+    guard let start = try isPresent ? cluster : settle(work) else { return nil }
+    let faults = experiment.faults(start, 0)
+    guard let last = faults.last?.after else { return nil }
+    let waits = faults.indices.dropFirst().map { ($0, faults[$0].after - faults[$0 - 1].after) }
+    var study = RiskStudy(
+      start, simultaneous: faults.map(\.action), waits: Dictionary(uniqueKeysWithValues: waits),
+      for: RiskStudy.span + last)
+    try study.measure(work)
+    let run = Experiment.Run(
+      start: start, end: start, settings: settings, cost: study.risks[0].cost)
     return experiment.rows.map { $0.figure(run) }
   }
 

@@ -13,6 +13,8 @@ public struct Experiment: Sendable {
     var draw = 0
     /// What the caches give in the long run. Only a `longRun` experiment has it.
     var longRun: CacheForecast.Figures?
+    /// What `x` measures for the faults. Only a `risk` experiment has it.
+    var cost: Risk.Cost?
 
     var seconds: Double { (end.now - start.now).seconds }
 
@@ -51,6 +53,7 @@ public struct Experiment: Sendable {
   let isOver: (@Sendable (Run) -> Bool)?
   let rows: [Dial.Row]
   public private(set) var isLongRun = false
+  private(set) var isRisk = false
 
   static let checkInterval = SimDuration.milliseconds(250)
 
@@ -78,6 +81,15 @@ public struct Experiment: Sendable {
   static func longRun(_ rows: [Dial.Row]) -> Experiment {
     var experiment = Experiment(rows: rows)
     experiment.isLongRun = true
+    return experiment
+  }
+
+  /// A figure from the trial with which `x` measures these faults.
+  static func risk(_ row: Dial.Row, faults: @escaping @Sendable (Simulation, Int) -> [Fault])
+    -> Experiment
+  {
+    var experiment = Experiment(faults: faults, rows: [row])
+    experiment.isRisk = true
     return experiment
   }
 

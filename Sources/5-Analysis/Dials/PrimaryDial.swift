@@ -145,25 +145,22 @@ struct PrimaryDial {
       }, rows: [row])
   }
 
-  /// Separates the primary from its peers, but not from its clients, for as long as a failover takes.
+  /// Separates the primary from its peers, but not from its clients.
   private var partition: Experiment {
-    var settings = simulation.settings
-    settings.replication.mode = .async
-    let length = SimDuration.round(atLeast: settings.reactionTime.seconds)
-    let name = "\(length) without peers"
-    let row = Dial.Row("\(name) loses", .incidents(noun: "writes"), at: .belowColumn) { run in
-      guard let primary = run.victim else { return .unknown }
-      guard run.takeover(from: primary) != nil else { return Figure("no failover") }
-      return Self.lost(run, despite: [.powerFailure, .crash])
+    let row = Dial.Row(
+      "a primary without peers loses", .incidents(noun: "writes"), at: .belowColumn
+    ) { run in
+      guard let cost = run.cost else { return .unknown }
+      guard cost.hasFailover else { return Figure("no failover") }
+      return .lost(
+        cost.loss.writes, run.start.promises.database.durability,
+        despite: [.powerFailure, .crash] + Hazard.allCases.filter(\.onlyOverwrites))
     }
-    return Experiment(
-      for: { _ in length + .seconds(4) }, draws: .times(3, eachOver: .seconds(5)),
-      faults: { cluster, draw in
-        guard let primary = cluster.victim(draw) else { return [] }
-        return [(.zero, .partition(.peers(node: cluster.host(primary.host).name)))]
-          + Self.promotion(after: primary, cluster, at: length - .seconds(2))
-          + [(length, .heal(fault: cluster.nextFaultNumber)), (length, .rate(0))]
-      }, until: { $0.victim == nil }, rows: [row])
+    return .risk(row) { cluster, draw in
+      guard let primary = cluster.victim(draw) else { return [] }
+      return [(.zero, .partition(.peers(node: cluster.host(primary.host).name)))]
+        + Self.promotion(after: primary, cluster, at: .seconds(5))
+    }
   }
 
   /// Whether a group's writes stall even if nothing more fails.

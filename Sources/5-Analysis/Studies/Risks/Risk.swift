@@ -126,6 +126,8 @@ public struct Risk: Equatable, Sendable {
     public internal(set) var seconds: [Outcomes] = []
     /// Whether requests fail or wait without the failure too.
     var isHarmedAnyway = false
+    /// Whether a replica was promoted during the trial.
+    public internal(set) var hasFailover = false
     /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.
     var canLoseWrites = false
     /// Whether the baseline overwrites writes too, so that a few more are not counted.

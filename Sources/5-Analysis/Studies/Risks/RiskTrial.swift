@@ -139,7 +139,7 @@ struct RiskTrial {
       written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
       || cost.laggingSuccessor?.properties.isSeeded == false
     cost.overwritesAnyway = anyway.count(.conflict) > fork.start.lostWrites.count(.conflict)
-    cost.canLoseWrites = canLoseWrites
+    (cost.canLoseWrites, cost.hasFailover) = (canLoseWrites, hasFailover)
   }
 
   /// Adds the state in which the cluster has settled.
@@ -209,14 +209,16 @@ struct RiskTrial {
     (cost.worstHarm, cost.requestHarm) = (harm, cost.worstHarm)
   }
 
+  private var hasFailover: Bool {
+    fork.simulation.failovers.contains { $0.promotedAt >= fork.start.now }
+  }
+
   /// The hazards of a failover count only if there was one, or if the cluster still needs one.
   private var canLoseWrites: Bool {
     let ofFailover: [Hazard] = [
       .failover, .unacknowledgedVoter, .uncleanElection, .splitBrain, .lateFencing,
     ]
-    let failsOver =
-      fork.settlement.staysDown
-      || fork.simulation.failovers.contains { $0.promotedAt >= fork.start.now }
+    let failsOver = fork.settlement.staysDown || hasFailover
     return fork.simulation.promisesOfRun.clients.durability.hazards.contains {
       failsOver || !ofFailover.contains($0)
     }
