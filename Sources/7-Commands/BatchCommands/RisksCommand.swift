@@ -108,20 +108,14 @@ struct RisksCommand {
     }
     StopSignal.watch()
     let (simulation, tested, refused) = try prepare()
-    var study = try Work.run("risks of \(scenario.name)") {
+    let (wantsFixes, wantsSequences) = (!arguments.wantsJSON, arguments.has(.sequences))
+    let study = try Work.run("risks of \(scenario.name)") {
       [blank = try study(of: simulation, tested)] work in
       var study = blank
-      try study.measure(work)
+      try study.complete(
+        fixing: { wantsFixes ? RisksText.rowsToFix($0) : [] }, searchesSequences: wantsSequences,
+        work)
       return study
-    }
-    study.results.reversals = try Work.run("assumptions of \(scenario.name)") { [study] in
-      try study.reversals($0)
-    }
-    if arguments.has(.sequences) {
-      study.results.sequences = try Work.run("sequences of \(scenario.name)") { [study] in
-        try study.sequences($0)
-      }
-      study.results.hasSearchedSequences = true
     }
     let risks = study.results.risks.filter { $0.cost != nil }.worstFirst { $0 }
     let missed = missedObjectives(risks, inBaseline: study.risks.baseline!.missedObjectives)
@@ -129,11 +123,6 @@ struct RisksCommand {
     if arguments.wantsJSON {
       try Descriptor.print(json(risks, study, findings, refused: refused))
     } else {
-      let rows = RisksText.rowsToFix(study.results)
-      let fixes = try Work.run("fixes for \(scenario.name)") { [study] in
-        try $0.map(rows) { try study.fix(for: $0, $1) }
-      }
-      for (row, fix) in zip(rows, fixes) { study.results.fixes[row.worst.text] = fix }
       let text = RisksText(results: study.results, isOneFailure: arguments.has(.failure))
       let refusals = refused.map(Self.text(ofRefused:))
       let lines =

@@ -17,6 +17,7 @@ public struct FailureStudy: Sendable {
   private let hasHistory: Bool
   /// For each failure in `results`, its index in `risks`.
   private let indices: [Int]
+  private var hasReversals = false
 
   /// - Parameters:
   ///   - risks: The failures to measure, on `origin`. Changes of the cluster among them get no row.
@@ -75,6 +76,34 @@ public struct FailureStudy: Sendable {
     try study.findCures(work)
     (risks, results.isMeasured) = (study, true)
     collect()
+  }
+
+  /// Finds whatever is still missing, in this order: the single failures, the fixes of some rows, the
+  /// outcomes that an assumption decides, and the sequences.
+  ///
+  /// - Parameter show: Gets the study after each answer.
+  public mutating func complete(
+    fixing rows: (FailureResults) -> [FailureRow], searchesSequences: Bool, _ work: Work,
+    show: (FailureStudy) -> Void = { _ in }
+  ) throws {
+    if !results.isMeasured { try measure(work.part(0.8), show: show) }
+    show(self)
+    try work.part(0.1).forEach(rows(results)) { [self] in
+      try fix(for: $0, $1)
+    } each: { row, fix in
+      results.fixes[row.worst.text] = fix
+      show(self)
+    }
+    if !hasReversals { (results.reversals, hasReversals) = (try reversals(work.part(0.05)), true) }
+    show(self)
+    guard searchesSequences, !results.hasSearchedSequences else { return }
+    var partial = self
+    results.sequences = try sequences(work.part(0.05)) {
+      partial.results.sequences = $0
+      show(partial)
+    }
+    results.hasSearchedSequences = true
+    show(self)
   }
 
   private mutating func collect() {

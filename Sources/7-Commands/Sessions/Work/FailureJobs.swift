@@ -55,15 +55,20 @@ struct ProposalJob: BackgroundJob {
   mutating func advance(_ session: Session) -> JobProgress { page.update(&session.state) }
 }
 
-/// Asks what a page of failures needs, in this order: the single failures, the selected row's fix, the
-/// assumptions, and the sequences.
+/// Completes the study of a page of failures, and starts over from what it has when another row needs a fix.
 private struct FailureMeasurements {
+  private struct Question: Equatable {
+    /// The list of all faults needs the titles of the rows, and none of their results.
+    var wantsResults = false
+    var searchesSequences = false
+    /// The failure of the latest selected row that lacked its fix.
+    var fixed: String?
+  }
+
   private let kind: Overlay.Kind
   private let prepare: @Sendable (Work) throws -> FailureStudy
-  private var failures = Measurement<FailureStudy>()
-  private var fix = Measurement<(failure: String, result: FixSearch.Result)>()
-  private var reversals = Measurement<[AssumptionStudy.Reversal]>()
-  private var sequences = Measurement<(findings: [SequenceFinding], isOver: Bool)>()
+  private var question = Question()
+  private var measurement = Measurement<FailureStudy>()
   /// All that has been found.
   @Indirect private var study: FailureStudy?
 
@@ -74,45 +79,36 @@ private struct FailureMeasurements {
   mutating func update(_ state: inout AppState) -> JobProgress {
     guard kind == .proposal || !state.shows(.proposal) else {
       // The page on top gets the cores.
-      reversals.interrupt()
-      sequences.interrupt()
+      measurement.interrupt()
       return .idle
     }
     ask(state)
-    let progress = [failures.update(), fix.update(), reversals.update(), sequences.update()]
-    guard progress.contains(.found) else { return JobProgress(progress.max()!) }
-    if progress[0] == .found, let found = failures.answer { study = found }
-    if let (failure, result) = fix.answer { study?.results.fixes[failure] = result }
-    if progress[2] == .found, let found = reversals.answer { study?.results.reversals = found }
-    if progress[3] == .found, let (findings, isOver) = sequences.answer {
-      study?.results.sequences = findings
-      if isOver { study?.results.hasSearchedSequences = true }
+    let progress = measurement.update()
+    if progress == .found, let found = measurement.answer {
+      study = found
+      state.show(found, in: kind)
     }
-    if let study { state.show(study, in: kind) }
-    return JobProgress(progress.max()!)
+    return JobProgress(progress)
   }
 
   private mutating func ask(_ state: AppState) {
-    // The list of all faults needs the titles of the rows, and none of their results.
-    let wantsResults = failures.isAnswering(true) || !state.showsFaultList
-    failures.ask(wantsResults) { [prepare] work, show in
-      var study = try prepare(work)
+    let measured = study?.results.isMeasured == true ? study : nil
+    if !state.showsFaultList { question.wantsResults = true }
+    if let results = measured?.results, !state.showsFaultList {
+      let chosen = state.selectedFailure(in: kind)
+      if let chosen, chosen.worst.cost != nil, results.fix(for: chosen) == nil {
+        question.fixed = chosen.worst.text
+      }
+      // The search for sequences takes seconds, so only a user's own database gets it unasked.
+      if chosen == nil || results.scenario.product != nil { question.searchesSequences = true }
+    }
+    measurement.ask(question) { [prepare, question] work, show in
+      var study = try measured ?? prepare(work)
       show(study)
-      guard wantsResults else { return }
-      try study.measure(work, show: show)
-      show(study)
+      guard question.wantsResults else { return }
+      try study.complete(
+        fixing: { $0.rows.filter { $0.worst.text == question.fixed } },
+        searchesSequences: question.searchesSequences, work, show: show)
     }
-    guard let study, !failures.isRunning, !state.showsFaultList else { return }
-    let chosen = state.selectedFailure(in: kind)
-    if let chosen, chosen.worst.cost != nil, study.results.fix(for: chosen) == nil {
-      fix.ask(chosen.worst.text) { $1((chosen.worst.text, try study.fix(for: chosen, $0))) }
-    }
-    guard !fix.isRunning else { return }
-    reversals.ask { $1(try study.reversals($0)) }
-    // The search for sequences takes seconds, so only a user's own database gets it unasked.
-    guard !reversals.isRunning, chosen == nil || study.results.scenario.product != nil else {
-      return
-    }
-    sequences.ask { work, show in show((try study.sequences(work) { show(($0, false)) }, true)) }
   }
 }
