@@ -62,6 +62,9 @@ public enum DatabaseComparison {
       configuration.settings = option.applied(to: configuration.settings)
     }
     configuration.settings.observe.verdict = false
+    // Only writes are shown, so the reads needn't be sent.
+    configuration.settings.workload.rate *= 1 - configuration.settings.workload.readShare
+    configuration.settings.workload.readShare = 0
     configuration.actions = [
       TimedAction(at: partitionTime, action: .partition(.dataCenter(location: "east"))),
       TimedAction(at: healTime, action: .heal(fault: nil)),
@@ -69,7 +72,7 @@ public enum DatabaseComparison {
     return configuration
   }
 
-  /// Takes most of a second. Returns nil if there is no such run.
+  /// Returns nil if there is no such run.
   public static func measure(_ run: Run, _ work: Work) throws -> Result? {
     guard var simulation = try? configuration(of: run).map(Simulation.init) else { return nil }
     var writes: [OperationTrace] = []
