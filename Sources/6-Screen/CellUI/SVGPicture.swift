@@ -19,6 +19,14 @@ public struct SVGPicture {
     private var indexByColor: [RGB: Int] = [:]
     private(set) var all: [(color: RGB, boxes: [Box])] = []
 
+    var paths: String {
+      all.map { color, boxes in
+        "<path fill=\"#\(color.description)\" d=\""
+          + boxes.map { "M\($0.x) \($0.y)h\($0.width)v\($0.height)h-\($0.width)z" }.joined()
+          + "\"/>\n"
+      }.joined()
+    }
+
     mutating func add(_ box: Box, _ color: RGB) {
       let index = indexByColor[color] ?? all.count
       if index == all.count {
@@ -49,6 +57,7 @@ public struct SVGPicture {
   private let theme: Theme
   private var backgrounds = Shapes()
   private var foregrounds = Shapes()
+  private var lines = Shapes()
   private var dots = Shapes()
   private var texts: [Text] = []
 
@@ -84,7 +93,12 @@ public struct SVGPicture {
       }
     } else if let parts = Self.parts(code) {
       for (x, y, width, height) in parts {
-        foregrounds.add(Box(x: left + x, y: top + y, width: width, height: height), foreground)
+        let box = Box(x: left + x, y: top + y, width: width, height: height)
+        if min(width, height) <= 3 {
+          lines.add(box, foreground)
+        } else {
+          foregrounds.add(box, foreground)
+        }
       }
     } else {
       addText(cell, x, y, foreground)
@@ -162,15 +176,10 @@ public struct SVGPicture {
 
   /// The SVG elements drawn on top of the background.
   var shapes: String {
-    var svg = "<g shape-rendering=\"crispEdges\">\n"
-    for (color, boxes) in backgrounds.all + foregrounds.all {
-      svg += "<path fill=\"#\(color.description)\" d=\""
-      for box in boxes {
-        svg += "M\(box.x) \(box.y)h\(box.width)v\(box.height)h-\(box.width)z"
-      }
-      svg += "\"/>\n"
-    }
-    svg += "</g>\n<g stroke-width=\"2.6\" stroke-linecap=\"round\">\n"
+    // Crisp edges avoid seams between areas, but would drop a line that is thinner than a pixel.
+    var svg =
+      "<g shape-rendering=\"crispEdges\">\n" + backgrounds.paths + foregrounds.paths + "</g>\n"
+    svg += lines.paths + "<g stroke-width=\"2.6\" stroke-linecap=\"round\">\n"
     for (color, boxes) in dots.all {
       svg += "<path stroke=\"#\(color.description)\" d=\""
       for box in boxes { svg += "M\(box.x) \(box.y)h0" }
