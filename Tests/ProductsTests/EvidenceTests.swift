@@ -5,6 +5,7 @@ import Testing
 @testable import Products
 @testable import Reports
 @testable import ScenarioFiles
+@testable import Studies
 
 /// A verdict claims no more than a recorded trial or a source supports.
 @Suite struct EvidenceTests {
@@ -426,7 +427,8 @@ import Testing
     let evidence = try #require(
       Evidence(for: ProductFailure.actions(failure), in: Self.start(scenario), of: scenario))
     #expect((evidence.basis == .generic) == isInvented)
-    #expect((evidence.placementCaveat != nil) == isInvented)
+    let risk = Risk(target: "", action: try ProductFailure.actions(failure)[0])
+    #expect((evidence.placementCaveat(for: risk) != nil) == isInvented)
     #expect(scenario.currentAssumptions.contains { $0.note.contains("invented") } || !isInvented)
   }
 }

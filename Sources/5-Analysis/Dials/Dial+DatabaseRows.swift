@@ -65,7 +65,7 @@ extension Dial.Row {
 
   /// What the settings promise about reads, under the present faults. In the cell of a grid, a
   /// measured share of stale reads takes its place.
-  static var freshness: Dial.Row {
+  public static var freshness: Dial.Row {
     Dial.Row("reads", .outcome) { run in
       let promise = run.end.promises.database.freshReads
       let missesPastWrites = run.missesEarlierWrites || run.missesLostWrites

@@ -140,10 +140,9 @@ enum HelpDialog {
     for index in page.indices {
       page[index].row.group = title ?? HelpRows.Group.essentials.rawValue
     }
-    let count = all.count { !$0.row.isHiddenUntilSearch }
     let rest = ListRow(
       group: page.first?.row.group ?? "", key: "…", name: "",
-      text: "Show all \(count) keys. Or type what to do, or a word to define.")
+      text: "Show all keys. Or type what to do, or a word to define.")
     return page + [
       Entry(row: rest) { $0.state.overlays.append(Overlay(.help, state: State(showsAll: true))) }
     ]

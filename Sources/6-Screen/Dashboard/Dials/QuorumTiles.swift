@@ -79,9 +79,9 @@ struct QuorumTiles {
     canvas.phrase(1, 1, "read  " + dots(min(promise.n, promise.n - promise.r!)..<promise.n))
     // What is measured now matters more than what the sizes promise.
     let failed = figure(view.open.dial.rows[0], of: value).flatMap { $0.role == .failed ? $0 : nil }
-    let role: Role = failed != nil ? .failed : promise.quorumsOverlap ? .fresh : .stale
-    let verdict =
-      failed.map { $0.text + " not served" } ?? (promise.quorumsOverlap ? "overlap" : "may miss")
+    let isFresh = promise.quorumsOverlap && figure(.freshness, of: value)?.role != .stale
+    let role: Role = failed != nil ? .failed : isFresh ? .fresh : .stale
+    let verdict = failed.map { $0.text + " not served" } ?? (isFresh ? "overlap" : "may miss")
     canvas.phrase(1, 2, .bold(verdict, role))
     if failed == nil, let count = promise.rules.tolerance, count < promise.n {
       canvas.textRight(canvas.width - 1, 2, "survives \(count)", count == 0 ? .strong : .text)

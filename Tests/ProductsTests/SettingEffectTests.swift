@@ -1,3 +1,5 @@
+import Products
+import TestSupport
 import Testing
 
 @testable import ClusterSim
@@ -200,6 +202,41 @@ import Testing
       }
       #expect(changesRun != isIgnored, "\(setting.path)")
     }
+  }
+
+  /// The state hash has gossip too, so a setting with a note is judged by what clients get.
+  @Test(arguments: Depth.sample(NamedCluster.names + ["default", "multi-primary"], quick: 1))
+  func everySetting_changesADatabasesRun_orHasItsNote(_ name: String) throws {
+    var cluster = try NamedCluster.find(name, folder: nil).configuration
+    let (first, second) = (cluster.nodes[0].name, cluster.nodes[1].name)
+    let plan: [(Double, Action)] = [
+      (0.5, .slow(host: second, factor: 100)), (1, .kill(host: first)), (2, .recover(host: second)),
+      (45, .restart(host: first)), (47, .partition(.halves)), (51, .heal(fault: nil)),
+    ]
+    cluster.actions = plan.map { TimedAction(at: .zero + .seconds($0), action: $1) }
+    (cluster.settings.workload.rate, cluster.settings.workload.readShare) = (15, 0.6)
+    func run(_ settings: Settings) -> (hash: String, outcomes: Outcomes)? {
+      var changed = cluster
+      changed.settings = settings
+      guard var run = try? Simulation(changed) else { return nil }
+      run.run(until: .second(55))
+      return (run.stateHash, run.metrics.outcomes.total)
+    }
+    let usual = try #require(run(cluster.settings))
+    var wrong: [String] = []
+    for setting in SettingCatalog.all where !setting.path.hasPrefix("observe.") {
+      let isIgnored = setting.ignored(in: cluster.settings) != nil
+      guard isIgnored || !Self.dormant.contains(setting.path) else { continue }
+      let runs = Self.values(of: setting, in: cluster.settings).lazy.compactMap { value in
+        var changed = cluster.settings
+        return (try? changed.set(setting.path, to: value)) == nil ? nil : run(changed)
+      }
+      let differs = runs.contains {
+        isIgnored ? $0.outcomes != usual.outcomes : $0.hash != usual.hash
+      }
+      if differs == isIgnored { wrong.append((isIgnored ? "+" : "") + setting.path) }
+    }
+    #expect(wrong == [], "\(name)")
   }
 
   @Test func everySection_isTried_exceptTheOneThatOnlyObserves() {
