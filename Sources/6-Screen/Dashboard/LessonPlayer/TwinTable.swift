@@ -34,14 +34,17 @@ struct TwinTable {
   }
 
   /// How each answer fares in each run.
-  init(answersOf twins: TwinRuns) {
+  ///
+  /// - Parameter given: The text of the learner's answer, which is marked.
+  init(answersOf twins: TwinRuns, given: String? = nil) {
     let rows = twins.answers.map { answer in
       let cells = twins.namedRuns.map { named -> Phrase in
         answer.flaw(in: named.run).map {
           .bold($0.rawValue, $0 == .stale ? .stale : .failed)
         } ?? .bold("right", .fresh)
       }
-      return (label: twins.text(of: answer), cells: cells)
+      let text = twins.text(of: answer)
+      return (label: text + (text == given ? " ◀ yours" : ""), cells: cells)
     }
     self.init("if the \(twins.side) answers", rows, twins)
   }

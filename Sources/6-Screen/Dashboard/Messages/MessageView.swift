@@ -175,11 +175,10 @@ struct MessageView {
     return picture
   }
 
-  /// The table of the proof's step. While its question is open, the two runs say the same if both are drawn.
+  /// The evidence for the proof's open question. The two runs say the same if both are drawn.
   private func table(hasBothRuns: Bool) -> TwinTable? {
     guard let lesson = scene.lesson, let twins = lesson.twinRuns else { return nil }
-    guard lesson.stage == .asking else { return TwinTable(answersOf: twins) }
-    return hasBothRuns ? nil : TwinTable(evidenceOf: twins)
+    return hasBothRuns || lesson.stage != .asking ? nil : TwinTable(evidenceOf: twins)
   }
 
   /// Draws the run with its title, or the two that the lesson's step compares, and the proof's table below.
