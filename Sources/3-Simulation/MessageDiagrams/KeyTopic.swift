@@ -140,8 +140,9 @@ final class KeyTopic: MessageTopic {
         var short = items.count > 1 ? "…\(items.last!)" : value
         let siblings = simulation.world.values(in: entry).sorted()
         if !items.isEmpty, (2...3).contains(siblings.count) {
-          value = siblings.map { text($0, simulation) }.joined(separator: " + ")
-          short = siblings.map { simulation.items.name(of: $0) ?? "\($0)" }.joined(separator: "+")
+          value = siblings.map { text($0, simulation) }.joined(separator: " | ")
+          short = siblings.map { "…" + (simulation.items.name(of: $0) ?? "\($0)") }.joined(
+            separator: "|")
         }
         let prefix = isHint(entry, at: host, simulation) ? "hint " : ""
         return HostLabel(host, prefix + value, short: short, .fresh)

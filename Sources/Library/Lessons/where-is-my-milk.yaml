@@ -26,6 +26,7 @@ lesson:
       - {at: 12s, read: cart via west}
       - {at: 15s, append: cart eggs via west}
       - {at: 20s, heal: }
+      - {at: 30s, read: cart via west}
     for: 40s
     columns:
       west reads: {outcome: 12s}
@@ -123,5 +124,5 @@ lesson:
       expect: lost_items = 0
       hint: Does either cart replace the other?
       conclude: >
-        AP again, and nothing is lost. So last-write-wins lost the milk, and AP didn't. If you answer anyway,
-        plan the merge.
+        AP again, and nothing is lost: each replica keeps both carts, and the last read merges them. So
+        last-write-wins lost the milk, and AP didn't. If you answer anyway, plan the merge.
