@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import ScenarioFiles
 
 /// The subject of a lesson step that is not about the database, such as a queue, a bank or a feed.
@@ -6,14 +7,9 @@ import ScenarioFiles
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
     public let label: String
-    let name: String
+    public let metric: Metric
     /// Whether the value is shown per second rather than as a running total.
     public let isRate: Bool
-
-    /// A median of the whole run would hardly follow the load.
-    public var metric: Metric {
-      .measured(name: name, of: .part(nil, name == "p50" ? .recent : .run))
-    }
   }
   public let title: String
   /// The values to show, at most three.
@@ -29,8 +25,33 @@ public struct LessonSubject: Sendable {
   ) {
     self.isBacklog = isBacklog
     self.title = title
-    self.values = values.map { Value(label: $0.label, name: $0.name, isRate: $0.isRate) }
+    self.values = values.map { label, name, isRate in
+      // A median of the whole run would hardly follow the load.
+      Value(
+        label: label, metric: .measured(name: name, of: .part(nil, name == "p50" ? .recent : .run)),
+        isRate: isRate)
+    }
     self.main = main
+  }
+
+  /// The subject of a step on the cluster whose conclusion expects a recent median, beside a share.
+  private init?(latencyIn step: Lesson.Step) {
+    let labels = ["p50": "median latency", "stale_share": "stale reads", "availability": "succeed"]
+    let expected = step.expectation?.alternatives.joined().map(\.metric) ?? []
+    values = expected.compactMap { metric -> Value? in
+      guard case .measured(let name, .part(let place, let window)) = metric,
+        let label = labels[name],
+        name != "p50" || window == .recent
+      else { return nil }
+      return Value(
+        label: label + (place.map { " in " + $0 } ?? ""),
+        metric: .measured(name: name, of: .part(place, .recent)),
+        isRate: false)
+    }.uniqued(by: \.label).suffix(3)
+    guard step.instrument == .cluster,
+      let main = values.firstIndex(where: { $0.metric.unit == .milliseconds })
+    else { return nil }
+    (title, self.main, isBacklog) = ("The latency", main, false)
   }
 
   /// Returns the system that a lesson step is about, such as a queue or a bank. A system whose main
@@ -43,10 +64,12 @@ public struct LessonSubject: Sendable {
     func tier(_ name: String) -> Substring { name.prefix { $0 != "." } }
     let tiers = named.filter { $0.contains(".") }.map(tier)
     return all.first { named.contains($0.mainName) }
-      ?? all.first { tiers.contains(tier($0.mainName)) }
+      ?? all.first { tiers.contains(tier($0.mainName)) } ?? LessonSubject(latencyIn: step)
   }
 
-  private var mainName: String { values[main].name }
+  private var mainName: String {
+    if case .measured(let name, _) = values[main].metric { name } else { "" }
+  }
 
   /// The subject of a step that is about the queue of a database node.
   private static let server = LessonSubject(

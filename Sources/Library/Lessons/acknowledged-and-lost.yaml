@@ -33,6 +33,7 @@ lesson:
         a replica is promoted: promotions > 0
       for: 2s
       expect: lost_writes >= 50
+      show: gossip
       hint: P, then Enter. Watch the writes that only n1 has.
       conclude: >
         {lost_writes} writes that clients were told are saved exist only on n1. The new primary goes
@@ -69,6 +70,7 @@ lesson:
         the west elects a leader: elections(step) > 0
       for: 4s
       expect: lost_writes = 0
+      show: gossip
       hint: P, then Enter.
       conclude: >
         {lost_writes} writes are lost. Alone, n1 is no majority, so it acknowledges nothing. Any two majorities
@@ -76,7 +78,7 @@ lesson:
         because etcd's client also uses n1.
       act: [{partition: data-center east}]
     - setup: {}
-      show: cluster
+      show: gossip
       say: >
         Last, a primary that never stops by itself: n1, in the west. After three silent seconds, its replicas promote
         another, and can't tell n1. Partition the regions, and heal them after the promotion.

@@ -31,6 +31,7 @@ lesson:
         east and west are partitioned: reachable(n1, n2) and not reachable(n1, n3) and reachable(n3, n5)
       for: 6s
       expect: promotions(step) >= 1 and lost_writes(step) > 0
+      show: gossip
       hint: P, then Enter.
       conclude: >
         A western replica is promoted, as at GitHub. The old primary accepted writes until it noticed, so

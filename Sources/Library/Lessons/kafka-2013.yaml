@@ -27,6 +27,7 @@ lesson:
         only the leader runs: nodes.up(n1) = 1 and nodes.up = 1
       for: 8s
       expect: availability(recent) > 90%
+      show: gossip
       hint: The arrow keys select a node, and K kills it.
       conclude: >
         {availability(recent)} succeed. The leader has dropped both followers from the in-sync set, so acks=all
@@ -45,6 +46,7 @@ lesson:
         only the followers run: nodes.up(n1) = 0 and nodes.up = 2
       for: 6s
       expect: promotions(step) >= 1 and lost_writes >= 50
+      show: gossip
       hint: K kills n1. Then select each follower with the arrow keys, and K restarts it.
       conclude: >
         This is an unclean election: the new leader lacks whatever only n1 had, so those writes are lost. The

@@ -25,6 +25,7 @@ lesson:
         then the network is healed: promotions(step) >= 1 and reachable(n1, n3)
       for: 4s
       expect: lost_writes(step) > 20
+      show: gossip
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
         {lost_writes(step)} acknowledged writes are rolled back: those that the primary took before it
@@ -50,6 +51,7 @@ lesson:
         the east elected a primary: promotions(step) >= 1
       for: 5s
       expect: lost_writes(step) = 0 and availability(west, recent) < 10%
+      show: gossip
       hint: P, then Enter.
       conclude: >
         The west has only two nodes, so n1 acknowledged nothing more, and has no acknowledged write to roll

@@ -14,7 +14,7 @@ lesson:
   source: ["DDIA 6: Partitioning of Key-Value Data"]
   topic: Sharding
   review: [Sharding, Partitioning]
-  show: cluster
+  show: ring
   steps:
     - say: >
         Four shards each hold a range of order numbers, the shard key. Each has one node, which serves 350 req/s
@@ -67,7 +67,7 @@ lesson:
       hint: + adds range queries.
       conclude: >
         The hash has scattered the neighbors, so each query sends a subquery to all four shards: scatter-gather.
-        The panels count subqueries, which have tripled. A query fails if any of its four does, so only
+        Every node is saturated. A query fails if any of its four subqueries does, so only
         {queries.availability(step)} of queries succeed.
       act: [{set: workload.query_share 70%}]
     - say: >

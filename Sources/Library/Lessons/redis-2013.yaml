@@ -26,6 +26,7 @@ lesson:
         partitioned: reachable(n1, n2) and not reachable(n1, n3) and reachable(n3, n5)
       for: 10s
       expect: split_groups > 0
+      show: gossip
       hint: P, then Enter.
       conclude: >
         The east's Sentinels are a majority, and promoted a replica. Nothing tells the old master to stop,
@@ -68,6 +69,7 @@ lesson:
         a second master was promoted: promotions(step) >= 1
       for: 6s
       expect: lost_writes(step) > 0 and write_availability(west, recent) < 10%
+      show: gossip
       hint: P, then Enter.
       conclude: >
         The old master took {lost_writes(step)} writes in its first 3s, and those are lost. Since then, it

@@ -25,6 +25,7 @@ lesson:
         a replica was promoted: promotions(step) >= 1
       for: 4s
       expect: lost_writes.failover(step) > 0
+      show: gossip
       hint: K kills n1. Then wait for the failover.
       conclude: >
         The failover lost {lost_writes.failover(step)} sales from the last 100ms, which no replica had received.
@@ -63,6 +64,7 @@ lesson:
         a replica was promoted: promotions(step) >= 1
       for: 4s
       expect: lost_writes.failover(step) = 0
+      show: gossip
       hint: K kills n1. Then wait for the failover.
       conclude: >
         None is lost, because every acknowledged sale was on two nodes: semi-synchronous replication. Sales

@@ -21,6 +21,7 @@ lesson:
         two are dead: nodes.up = 3
       for: 8s
       expect: availability(recent) > 99%
+      show: gossip
       hint: K kills the selected node, and the arrow keys select another.
       conclude: >
         Three of five are a majority, so they elected a new leader, and {availability(recent)} of requests
@@ -38,6 +39,7 @@ lesson:
         three are dead: nodes.up = 2
       for: 8s
       expect: availability(recent) < 1%
+      show: gossip
       hint: Select a live node, and press K.
       conclude: >
         Availability is {availability(recent)}. Two of five can neither keep a leader nor elect one, however
