@@ -51,7 +51,11 @@ extension World {
     let (most, timeout) = (settings.client.maxUnanswered, settings.client.ackTimeout)
     if most > 0, clients[location].unanswered[server.index] >= most { return true }
     return timeout > .zero && silence > timeout.nanoseconds
-      && (hosts[server.index].isPoweredOff || !reachable(clients[location].host, server))
+      && acknowledgesNothing(server, location: location)
+  }
+
+  func acknowledgesNothing(_ server: NodeID, location: Int) -> Bool {
+    hosts[server.index].isPoweredOff || !reachable(clients[location].host, server)
   }
 
   /// Whether clients avoid a silent node. Web servers and multi-key queries have health checks.

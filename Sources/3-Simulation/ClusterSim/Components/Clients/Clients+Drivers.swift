@@ -106,6 +106,24 @@ extension Clients {
     for handle in stuck { failAttempt(handle, .noAnswer, &world) }
   }
 
+  /// Finds other nodes for the requests of a pool whose own connection was never accepted, because the host
+  /// acknowledges no packet. That is no retry, since nothing was sent.
+  private mutating func connectElsewhere(
+    than node: NodeID, location: Int, _ groups: inout ReplicaGroups, _ world: inout World
+  ) {
+    let (client, lastHeard) = (world.settings.client, world.clients[location].lastPong[node.index])
+    guard client.hasPool, client.ackTimeout > .zero, !world.driver.seeksLeader,
+      world.acknowledgesNothing(node, location: location),
+      !world.clients[location].coordinators.isEmpty
+    else { return }
+    let unsent = world.operations.handles {
+      $0.location == location && $0.stage.isSent && !$0.holds && !$0.isPinned
+        && $0.server == node.rawValue
+        && $0.invoked > lastHeard
+    }
+    for handle in unsent { route(handle, &groups, &world) }
+  }
+
   /// Finds another node for a request whose connection was refused. That is no retry, since nothing
   /// was sent. Returns false if the driver has nowhere else to look.
   @inline(never)
@@ -214,9 +232,9 @@ extension Clients {
     let silent = world.pingServers(location: location)
     guard world.settings.client.routing == .direct else { return }
     if world.hasLeaders { drivers.connect(location, &groups, &world) }
-    for node in silent
-    where world.driver.closesOnSilence && world.hosts[node.index].kind == .storage {
-      closeConnection(to: node, location: location, &world)
+    for node in silent where world.hosts[node.index].kind == .storage {
+      connectElsewhere(than: node, location: location, &groups, &world)
+      if world.driver.closesOnSilence { closeConnection(to: node, location: location, &world) }
     }
     guard world.driver.search == .heartbeats, world.hasLeaders else { return }
     for group in groups.servers.groups.groupIDs {
