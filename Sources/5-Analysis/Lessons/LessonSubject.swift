@@ -48,8 +48,7 @@ public struct LessonSubject: Sendable {
         metric: .measured(name: name, of: .part(place, .recent)),
         isRate: false)
     }.uniqued(by: \.label).suffix(3)
-    guard step.instrument == .cluster,
-      let main = values.firstIndex(where: { $0.metric.unit == .milliseconds })
+    guard let main = values.firstIndex(where: { $0.metric.unit == .milliseconds })
     else { return nil }
     (title, self.main, isBacklog) = ("The latency", main, false)
   }
@@ -57,14 +56,17 @@ public struct LessonSubject: Sendable {
   /// Returns the system that a lesson step is about, such as a queue or a bank. A system whose main
   /// metric appears in the step is preferred. Otherwise, a system matches if the step mentions any
   /// metric of that system's tier.
-  public static func of(_ step: Lesson.Step) -> LessonSubject? {
+  ///
+  /// - Parameter shown: The picture that the step or its lesson asks for.
+  public static func of(_ step: Lesson.Step, shown: Instrument? = nil) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
     if named.contains("nodes.queue") { return server }
     func tier(_ name: String) -> Substring { name.prefix { $0 != "." } }
     let tiers = named.filter { $0.contains(".") }.map(tier)
     return all.first { named.contains($0.mainName) }
-      ?? all.first { tiers.contains(tier($0.mainName)) } ?? LessonSubject(latencyIn: step)
+      ?? all.first { tiers.contains(tier($0.mainName)) }
+      ?? (shown == .cluster ? LessonSubject(latencyIn: step) : nil)
   }
 
   private var mainName: String {
