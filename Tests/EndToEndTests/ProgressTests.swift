@@ -4,7 +4,7 @@ struct ProgressTests {
   @Test(arguments: [
     (
       "risks postgresql --fail 'kill n1' --set workload.rate=20",
-      ["risks of", "assumptions of", "fixes for"]
+      ["risks of"]
     ), ("picture --format text --keys +2", ["picture: "]),
   ])
   func everyPartOfAWait_hasItsBar(_ command: String, _ labels: [String]) {

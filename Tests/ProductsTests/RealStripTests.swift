@@ -96,12 +96,12 @@ import Testing
     return lines.joined(separator: "\n")
   }
 
-  @Test func manual_hasThePictureAndTheShares() throws {
-    let page = RecordedFile("Sources/Manual/model.md")
+  @Test func documents_haveThePictureAndTheShares() throws {
+    let page = RecordedFile("Tests/RealSystems/failover/README.md")
     let picture = "```text\n\(try Self.picture())\n```"
     #expect(page.holds(page.text.replacing(/```text\npostgresql: [^`]*```/, with: picture)))
-    let manual = page.text.replacing("\n", with: " ")
-    #expect(manual.contains(picture.replacing("\n", with: " ")))
+    #expect(page.text.contains(picture))
+    let manual = RecordedFile("Sources/Manual/model.md").text.replacing("\n", with: " ")
     for (count, name) in [(1, "one real run"), (2, "either of two")] {
       let shares = try Self.shares(against: count)
       let row = "| \(name) | \(shares.simulated) | \(shares.real) |"
