@@ -114,6 +114,9 @@ riak:
       enabled: false
     membership:
       detector: heartbeat
+      watch_connections: true
+      suspect_after: 60s
+      dead_after: 5s
     network:
       between: 7ms
       between_jitter: exponential 350us
@@ -123,7 +126,7 @@ riak:
       routing: direct
       pool: true
       down_after: 600s
-      ack_timeout: 1200ms
+      ack_timeout: 60s
       timeout: 60s
     workload:
       rate: 600
