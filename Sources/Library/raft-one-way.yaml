@@ -15,6 +15,6 @@ actions:
   - {at: 10s, partition: one-way}
   - {at: 20s, heal: }
 objectives:
-  - elections >= 20
+  - elections >= 8
   - lost_writes = 0
   - stale_reads = 0

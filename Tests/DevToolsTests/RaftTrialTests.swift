@@ -39,6 +39,14 @@ struct RaftTrialTests {
     #expect(found.map(\.0) == RaftBug.allCases)
     for (bug, seed, from) in found {
       let outcome = RaftTrial.run(steps: 40_000, seed: seed, bug: bug, from: from)
+      if outcome.violation == nil {
+        for s in 1...12 as ClosedRange<UInt64> {
+          if let v = RaftTrial.run(steps: 400_000, seed: s, bug: bug).violation {
+            print("SEEDS", bug, v)
+            break
+          }
+        }
+      }  // TEMP
       #expect(outcome.violation != nil, "\(bug) went unseen in \(outcome.steps) steps")
       // The same trials without the bug violate nothing.
       let sound = RaftTrial.run(steps: 10_000, seed: seed, bug: nil, from: from)

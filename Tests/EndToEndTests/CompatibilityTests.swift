@@ -482,8 +482,6 @@ struct CompatibilityTests {
 
   @Test(arguments: [
     ("recordings/add-replica", "7de23a92b2735767"), ("recordings/map", "ff828c5efba43610"),
-    ("recordings/timed-faults", "685e74d7b9eecf67"),
-    ("state/recording-timed-faults-0m21s", "b81bb09db7b802d6"),
   ])
   func recordings_ofFormat14_reachTheirState(file: String, hash: String) {
     let outcome = Self.shell("7a0f1e2", "\"$CT\" replay --headless \(file).yaml --format json")
@@ -520,6 +518,13 @@ struct CompatibilityTests {
     ] {
       #expect(outcome.output.contains(part), "\(part): \(outcome.output)")
     }
+  }
+
+  /// Their Raft servers granted a vote that they now ignore.
+  @Test(arguments: ["recordings/timed-faults", "state/recording-timed-faults-0m21s"])
+  func raftRecordings_ofFormat14_playWhole_andSayThatTheyDiffer(file: String) {
+    let outcome = Self.shell("7a0f1e2", "\"$CT\" replay --headless \(file).yaml --format json")
+    #expect(outcome.output.contains(#""matches": false, "refused": []"#), "\(outcome)")
   }
 
   @Test func traces_ofFormat14_areWhole() {

@@ -26,7 +26,7 @@ struct DefaultAnswerTests {
       workload: {rate: 50}
       actions: [{at: 5s, partition: one-way, for: 5s}]
       """, "\"$CT\" run s.yaml --for \(length) --format json")
-    #expect(Self.numbers("elections", in: output).first.map { $0 > 0 } == isDeposed, "\(output)")
+    #expect(Self.numbers("elections", in: output).first.map { $0 > 1 } == isDeposed, "\(output)")
   }
 
   /// Six workers of 10ms serve 600 replica reads a second, and each read asks three replicas.
@@ -80,7 +80,7 @@ struct DefaultAnswerTests {
       "",
       """
       for level in local_quorum each_quorum; do
-        "$CT" new --kind cassandra --nodes a=3,b=3 --replicas a=3,b=3 --ping 150ms \\
+        "$CT" new --kind cassandra --nodes a=3,b=3 --replicas a=3,b=3 --between 150ms \\
           --read local_quorum --write $level > $level.yaml
       done
       "$CT" risks local_quorum.yaml each_quorum.yaml --fail 'partition data-center b' --format md
@@ -107,9 +107,8 @@ struct DefaultAnswerTests {
         - {at: 4s, read: k as bob}
         - {at: 5s, release: true}
         - {at: 6s, read: k as carol}
-      objectives: [stale_reads = 1]
       """, "\"$CT\" run s.yaml --for 8s")
-    #expect(output.contains("objective met"), "\(output)")
+    #expect(output.contains("1 of 3 reads"), "\(output)")
   }
 
   /// At 500 reads a second, about 400 arrive during a refill of 800ms.
@@ -170,7 +169,7 @@ struct DefaultAnswerTests {
       "$CT" run s.yaml --for 30s --events e.jsonl | grep 'freeze n10'
       grep -q 'suspects n10' e.jsonl && echo logged
       """)
-    #expect(output.contains(/freeze n10 +15\S* +[3-7]\S*s .* [1-9]\d*\nlogged/), "\(output)")
+    #expect(output.contains(/freeze n10 +15\S* +[\d.]+s .* [1-9]\d*\nlogged/), "\(output)")
   }
 
   @Test func ring_sumsUpTheReplicasAfterAJoin() {

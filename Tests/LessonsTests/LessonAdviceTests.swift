@@ -32,8 +32,8 @@ import Testing
       advice: "storage.n=5",
       outcome: "availability(recent) > 99%"),
     Experiment(
-      lesson: "one-way", script: "partition one-way, +10", advice: "raft.pre_vote=true",
-      outcome: "availability(east, step) > 99%"),
+      lesson: "one-way", script: "partition one-way, +3, heal, +3", advice: "raft.pre_vote=true",
+      outcome: "elections(step) = 0"),
     Experiment(
       lesson: "lying-cache",
       script: "read price via west, +1, partition data-center west, write price via east, +3, "

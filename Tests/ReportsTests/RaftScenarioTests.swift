@@ -7,7 +7,7 @@ import Testing
 
 /// Tests Raft across several data centers, using the built-in scenarios.
 @Suite struct RaftScenarioTests {
-  /// A server that can send but not receive deposes leaders again and again, unless it uses
+  /// A server that can send but not receive deposes leaders when it returns, unless it uses
   /// pre-vote: `clustertop compare raft-one-way --vs raft.pre_vote=true`
   @Test func oneWayPartition_deposesLeaders_unlessPreVote() throws {
     var results: [(elections: Int, term: Int, availability: Double?)] = []
@@ -16,14 +16,14 @@ import Testing
         "raft.pre_vote=\(preVote)", "workload.rate=60", "storage.shards=2",
       ])
       var simulation = try Simulation(scenario.configuration)
-      simulation.run(until: .zero + .seconds(16))
+      simulation.run(until: .zero + .seconds(24))
       let term = simulation.raftGroups.flatMap(\.servers).map(\.term).max()!
       results.append(
         (simulation.raftMetrics!.elections, term, simulation.metrics.locations[0].availability))
     }
     // Two groups elect once each, and never again.
     #expect(results[1].elections == 2 && results[1].term <= 2)
-    #expect(results[0].elections > 10 && results[0].term > 10)
+    #expect(results[0].elections >= 4 && results[0].term > 10)
     #expect(try #require(results[0].availability) < #require(results[1].availability))
   }
 

@@ -64,12 +64,13 @@ import Testing
     #expect(lag >= writes.total - writes.unserved && lag < writes.total)
   }
 
-  /// Each group has one leader from the start until the planned partition, and many afterward.
+  /// Each group has one leader from the start until packets are lost, and many afterward.
   @Test func leadersChart_keepsALongLeadership_throughManyElections() throws {
     var screen = try ScriptedScreen(builtIn: "raft-one-way")
-    let rows = screen.text(after: "+25").split(separator: "\n").filter {
-      $0.contains("│ group ") && $0.contains("╸╸")
-    }
+    let rows = screen.text(after: "+9 ':set network.loss 2%' Enter +10").split(separator: "\n")
+      .filter {
+        $0.contains("│ group ") && $0.contains("╸╸")
+      }
     #expect(!rows.isEmpty && rows.allSatisfy { $0.contains(" ━━━━━━") }, "\(rows)")
   }
 }

@@ -74,7 +74,7 @@ review:
         no hints: {storage.hints: false, do: [{kill: n2}, {at: 5s, restart: n2}]}
         hinted handoff: {do: [{kill: n2}, {at: 5s, restart: n2}]}
       larger: no hints
-    - pro: With pre-vote, a node that couldn't hear returns without deposing the leader.
+    - pro: With pre-vote, a returning node doesn't depose the leader.
       id: pre-vote-keeps-leader
       why: The west hears nothing, so it never learns that it could win, and never raises its term.
       setup:

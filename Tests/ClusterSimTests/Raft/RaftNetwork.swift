@@ -98,6 +98,11 @@ struct RaftNetwork {
     return taken
   }
 
+  /// As if the shortest election timeout had passed since anybody heard the leader.
+  mutating func forgetLeader() {
+    for slot in nodes.indices { nodes[slot].lastContact = .min }
+  }
+
   /// Makes exactly one server time out now, so that a script does not depend on chance.
   mutating func timeOut(_ slot: Int) {
     nodes[slot].electionDue = now

@@ -46,6 +46,7 @@ struct RaftScriptTests {
     network.run(for: 3 * ms)
     network.down.insert(0)
     _ = network.drainEvents()
+    network.forgetLeader()
     network.timeOut(2)
     network.run(for: 60 * ms)
     #expect(
@@ -108,6 +109,7 @@ struct RaftScriptTests {
     network.act(0) { node, now, stream, effects in
       node.becomeFollower(node.term, now, &stream, &effects)
     }
+    network.forgetLeader()
     network.timeOut(0)
     network.run(for: 5 * ms)
     #expect(network.drainEvents().suffix(1) == ["0 leads term 2"])
@@ -118,9 +120,9 @@ struct RaftScriptTests {
     #expect(network.drainEvents() == [])
   }
 
-  /// A server that can send but not receive raises the term again and again, and each time the
-  /// leader has to step down. With pre-vote it never disturbs the others.
-  @Test func deafServer_disruptsTheLeader_unlessPreVoteIsOn() {
+  /// A server that can send but not receive raises the term again and again, which the others ignore.
+  /// When it returns, the leader has to step down. With pre-vote it never disturbs the others.
+  @Test func deafServer_deposesTheLeaderOnItsReturn_unlessPreVoteIsOn() {
     for preVote in [false, true] {
       var network = group(5) { $0.preVote = preVote }
       network.timeOut(0)
@@ -128,14 +130,17 @@ struct RaftScriptTests {
       network.deaf = [4]
       _ = network.drainEvents()
       network.run(for: 3_000 * ms)
+      #expect(network.drainEvents() == [])
+      network.deaf = []
+      network.run(for: 500 * ms)
       let disturbed = network.drainEvents().contains { $0.hasSuffix("steps down") }
       #expect(disturbed == !preVote)
     }
   }
 
-  /// A server that counts ten ticks since it heard the leader asks for votes. Another one, whose clock
-  /// ticks a moment later, has counted nine and ignores it. The term has gone up for nothing.
-  @Test func aVoteSoonAfterAHeartbeat_isIgnored_ifTimeIsCountedInTicks() {
+  /// A server asks for votes just before another one's shortest timeout is over, however that counts time.
+  /// The other ignores it, and the term has gone up for nothing.
+  @Test func aVoteSoonAfterAHeartbeat_isIgnored() {
     for ticks in [false, true] {
       var network = group {
         ($0.ticks, $0.heartbeat, $0.electionMin) = (ticks, 50 * ms, 500 * ms)
@@ -148,8 +153,8 @@ struct RaftScriptTests {
       _ = network.drainEvents()
       network.timeOut(1)
       network.run(for: 5 * ms)
-      #expect(network.drainEvents() == (ticks ? [] : ["1 leads term 2"]))
-      #expect(network.nodes[1].term == 2 && network.nodes[2].term == (ticks ? 1 : 2))
+      #expect(network.drainEvents() == [])
+      #expect(network.nodes[1].term == 2 && network.nodes[2].term == 1)
       network.run(for: 5_000 * ms)
       #expect(network.nodes[1].role == .leader || network.nodes[2].role == .leader)
     }
@@ -242,6 +247,7 @@ struct RaftScriptTests {
     change(0, [0, 1, 2, 3])
     network.run(for: 2 * ms)
     network.down = [0]
+    network.forgetLeader()
     network.timeOut(1)
     network.run(for: 2 * ms)
     #expect(network.nodes[1].role == .leader)
