@@ -9,6 +9,15 @@ struct IdleSettingTests {
     #expect(!Program.run("run stampede --for 1s").errors.contains("no effect"))
   }
 
+  @Test(arguments: [
+    ("redis", "membership.suspect_after=5s"), ("etcd", "membership.detector=phi"),
+    ("default", "workload.value_size=4096"), ("mysql", "replication.lease=5s"),
+  ])
+  func settingThatSuggestsAnEffect_getsANote(name: String, change: String) {
+    #expect(Program.run("run \(name) --for 1s --set \(change)").errors.contains("note: "))
+    #expect(Program.run("run \(name) --for 1s").errors == "")
+  }
+
   /// The manual compares these times with Serf's, which gossips between its pings.
   @Test func swim_takesTheManualsTime_howeverFastTheGossip() {
     let outcome = Program.shell(

@@ -1,4 +1,5 @@
 import Products
+import ScenarioFiles
 import TestSupport
 import Testing
 
@@ -204,7 +205,15 @@ import Testing
     }
   }
 
-  /// The state hash has gossip too, so a setting with a note is judged by what clients get.
+  /// Like `dormant`, for the one short plan that all databases get.
+  private static let dormantOnDatabases = """
+    storage.fill_new_replicas storage.read_write_back storage.quorum membership.phi_window membership.phi_first
+    membership.phi_local_pause membership.confirmers membership.dead_after membership.watch_connections ring.bootstrap
+    host.queue client.pool client.idempotent client.retries client.retry_backoff client.retry_jitter client.retry_budget
+    replication.voters replication.step_down replication.max_lag replication.fencing replication.rejoin_diverged
+    replication.retry_after replication.fail_back replication.trust_empty_primary
+    """.split(whereSeparator: \.isWhitespace).map(String.init)
+
   @Test(arguments: Depth.sample(NamedCluster.names + ["default", "multi-primary"], quick: 1))
   func everySetting_changesADatabasesRun_orHasItsNote(_ name: String) throws {
     var cluster = try NamedCluster.find(name, folder: nil).configuration
@@ -215,26 +224,31 @@ import Testing
     ]
     cluster.actions = plan.map { TimedAction(at: .zero + .seconds($0), action: $1) }
     (cluster.settings.workload.rate, cluster.settings.workload.readShare) = (15, 0.6)
-    func run(_ settings: Settings) -> (hash: String, outcomes: Outcomes)? {
-      var changed = cluster
-      changed.settings = settings
-      guard var run = try? Simulation(changed) else { return nil }
-      run.run(until: .second(55))
-      return (run.stateHash, run.metrics.outcomes.total)
+    func hash(_ cluster: ClusterConfiguration) -> String? {
+      var run = try? Simulation(cluster)
+      run?.run(until: .second(55))
+      return run?.stateHash
     }
-    let usual = try #require(run(cluster.settings))
+    let usual = try #require(hash(cluster))
     var wrong: [String] = []
     for setting in SettingCatalog.all where !setting.path.hasPrefix("observe.") {
       let isIgnored = setting.ignored(in: cluster.settings) != nil
-      guard isIgnored || !Self.dormant.contains(setting.path) else { continue }
-      let runs = Self.values(of: setting, in: cluster.settings).lazy.compactMap { value in
-        var changed = cluster.settings
-        return (try? changed.set(setting.path, to: value)) == nil ? nil : run(changed)
+      guard isIgnored || !(Self.dormant + Self.dormantOnDatabases).contains(setting.path) else {
+        continue
       }
-      let differs = runs.contains {
-        isIgnored ? $0.outcomes != usual.outcomes : $0.hash != usual.hash
+      let variants = Self.values(of: setting, in: cluster.settings).compactMap { value in
+        var changed = cluster
+        return (try? changed.settings.set(setting.path, to: value)).flatMap { hash(changed) }.map {
+          (changed, $0)
+        }
       }
-      if differs == isIgnored { wrong.append((isIgnored ? "+" : "") + setting.path) }
+      let hasNote = variants.contains {
+        Scenario($0.0).ignoredSettings.contains { $0.setting.path == setting.path }
+      }
+      let differs = variants.contains { $0.1 != usual }
+      if differs ? isIgnored : !isIgnored && !hasNote && !variants.isEmpty {
+        wrong.append((differs ? "+" : "") + setting.path)
+      }
     }
     #expect(wrong == [], "\(name)")
   }

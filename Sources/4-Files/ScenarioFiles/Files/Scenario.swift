@@ -93,6 +93,11 @@ public struct Scenario: Equatable, Sendable {
       "workload.home_share" where configuration.locations.count == 1,
       "network.between" where configuration.locations.count == 1 && product == nil:
       "only with several data centers"
+    case "storage.sharding" where settings.storage.shards == 1,
+      "replication.full_coverage" where settings.storage.shards == 1:
+      "only with several shards"
+    case "ring.spread" where settings.storage.n >= configuration.nodes.count:
+      "every node has every key"
     case "network.zone" where configuration.nodes.allSatisfy { $0.zone == nil }: "only with zones"
     case "workload.remote_share" where configuration.locations.allSatisfy { $0.weight > 0 }:
       "only with a location of weight 0"

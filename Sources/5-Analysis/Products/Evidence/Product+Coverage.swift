@@ -6,7 +6,6 @@ struct HarmlessSetting: Sendable {
   let paths: [String]
   var isWithinBounds: @Sendable (ClusterConfiguration, Product) -> Bool = { _, _ in true }
 
-  /// The manual repeats this list, with the reasons.
   static let all: [HarmlessSetting] = [
     // These decide what is recorded, not what happens.
     .init(paths: ["observe."]),
@@ -72,6 +71,7 @@ extension Product {
     return SettingCatalog.all.filter {
       $0.get(settings) != $0.get(reference) && !$0.isAmong(Self.scopePaths)
         && $0.ignored(in: settings) == nil
+        && (settings.actsOnGossip || !$0.isAmong(["membership."]))
     }
   }
 

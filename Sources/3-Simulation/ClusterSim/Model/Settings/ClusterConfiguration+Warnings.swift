@@ -71,6 +71,16 @@ extension ClusterConfiguration {
             + "`clustertop ring --scheme` shows how many keys another scheme moves"
         ))
     }
+    var usual = Settings()
+    usual.membership.suspectAfter = defaultSuspectAfter
+    if !settings.actsOnGossip, membership != usual.membership {
+      warnings.append(
+        (
+          SettingCatalog.all.map(\.path).filter { $0.hasPrefix("membership.") },
+          "the membership settings have no effect on this cluster's failover, which has timers of its own; "
+            + "gossip only helps a node to forward a request"
+        ))
+    }
     if workload.valueSize != Settings().workload.valueSize, settings.tiers.proxy.servers == 0 {
       warnings.append(
         (

@@ -35,9 +35,6 @@ extension SettingDefinition {
   /// Returns nil if the setting does have an effect.
   public func ignored(in settings: Settings) -> String? {
     if let reason = settings.storage.engine.ignores(path) { return reason }
-    if path.hasPrefix("membership."), !settings.actsOnGossip, settings.client.routing == .direct {
-      return "neither the failover nor the clients go by gossip"
-    }
     for (paths, requirement) in Self.requirements
     where paths.contains(path) && !requirement.holds(in: settings) {
       return requirement.text
@@ -135,6 +132,26 @@ extension SettingDefinition {
         "replication.unclean_election", "replication.fetch_timeout", "replication.report_timeout",
       ], .not("replication.decider", "replicas")
     ),
+    (
+      [
+        "replication.voters", "replication.step_down", "replication.full_coverage",
+        "replication.fencing",
+        "replication.lease",
+      ], .not("replication.decider", "nobody")
+    ),
+    (
+      ["replication.min_in_sync", "replication.max_in_sync"],
+      .condition("only with replication.mode sync or replication.decider controllers") {
+        $0.replication.tracksInSyncSet
+      }
+    ),
+    (
+      ["replication.in_sync_timeout"],
+      .condition("only with a set of in-sync replicas, or with replication.min_replicas") {
+        $0.replication.tracksInSyncSet || $0.replication.minReplicas > 0
+      }
+    ),
+    (["host.sync_service"], .setting("storage.fsync", ["true"])),
     (["replication.min_replicas"], .setting("replication.mode", ["async", "semi-sync"])),
     (
       ["replication.max_lag", "replication.rejoin_diverged"],
@@ -280,7 +297,7 @@ extension Settings.Engine {
     "storage.blocking_read_repair", "storage.partial_quorum", "storage.client_timestamps",
     "ring.size", "ring.hash", "ring.bootstrap", "ring.scheme", "ring.ranges", "ring.range_limit",
     "storage.fill_new_replicas", "storage.hint_window_keeps", "storage.shared_fallbacks",
-    "storage.relay_writes",
+    "storage.relay_writes", "network.replica_delays",
   ]
 }
 
