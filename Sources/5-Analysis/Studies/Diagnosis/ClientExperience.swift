@@ -42,11 +42,12 @@ public struct ClientExperience: Sendable {
     harms = named + (isLarge || isLargest ? [stale] : [])
   }
 
-  /// Whether one share of all requests would hide that only one kind is harmed, or that one has stopped.
+  /// Whether one share of all requests would hide that one kind is harmed far more, or that one has stopped.
   private static func hidesAKind(_ part: Outcomes, of all: Outcomes) -> Bool {
     guard let worse = part.worseKind else { return false }
     return part[worse].share(\.unserved) >= nearlyAll
-      || all[worse.other].share(\.unserved) < Diagnosis.failingThreshold
+      || all[worse.other].share(\.unserved)
+        < max(Diagnosis.failingThreshold, all[worse].share(\.unserved) / 5)
   }
 
   /// What other requests get, in the same terms: those of one data center, or of another run.
