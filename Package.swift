@@ -335,7 +335,7 @@ let package = Package(
       dependencies: [
         "CellUI", "ClusterSim", "CommandSupport", "Consistency", "Dashboard", "Dials",
         "FileFormats",
-        "Formatting", "Lessons", "MessageDiagrams", "Platform", "Products", "Reports",
+        "Formatting", "Lessons", "MessageDiagrams", "Platform", "Plots", "Products", "Reports",
         "ScenarioFiles", "Sessions", "Studies", "TestSupport",
       ], exclude: ["hard-screens.txt"], swiftSettings: tests),
     .testTarget(

@@ -266,7 +266,7 @@ struct HeadlessTests {
 
   @Test func version_asked_namesTheBuild() {
     let first = Program.run("--version")
-    #expect(first.output.hasPrefix("clustertop 0.13.0+"))
+    #expect(first.output.hasPrefix("clustertop 0.14.0+"))
     #expect(first.output == Program.run("--version").output)
   }
 

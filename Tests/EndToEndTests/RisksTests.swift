@@ -88,7 +88,9 @@ struct RisksTests {
   @Test func comparison_ofOneFailure_saysWhichClusterCannotHaveIt() {
     let command = "risks etcd cassandra --set workload.rate=50 --at 4s --for 5s --fail "
     let outcome = Program.run(command + "'kill leader' --format md")
-    #expect(outcome.output.contains(/\| kill leader \| [0-9.]+m?s \| - \|/), "\(outcome)")
+    #expect(
+      outcome.output.contains(/\| kill leader \| 100% fail or wait for [0-9.]+m?s \| - \|/),
+      "\(outcome)")
     #expect(outcome.code == 0 && outcome.output.contains("cassandra: --fail: "))
     #expect(Program.run(command + "'kill n99'").code == 2)
   }
@@ -101,7 +103,10 @@ struct RisksTests {
       "$CT" new --kind mongodb --nodes a=1,b=1,c=1 > three.yaml
       "$CT" risks two.yaml three.yaml --set workload.rate=50 --at 4s --for 5s --format md
       """)
-    outcome.expect("Data center is partitioned", near: [50, 33], within: 7)
+    let shares = outcome.cells("Data center is partitioned").compactMap {
+      $0.matches(of: /(\d+)%/).last.flatMap { Int($0.1) }
+    }
+    #expect(shares.count == 2 && abs(shares[0] - 50) <= 7 && abs(shares[1] - 33) <= 7, "\(outcome)")
     #expect(outcome.output.contains("Healthy mean read"))
   }
 

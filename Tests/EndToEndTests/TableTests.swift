@@ -83,8 +83,8 @@ struct TableTests {
         """)
     #expect(abs((outcome.numbers("partition data-center c").last ?? 0) - 33) < 3, "\(outcome)")
     let cells = outcome.cells("partition data-center c")
-    #expect(cells.first?.contains(/stale, \d+\+? lost/) == true, "\(outcome)")
-    #expect(outcome.output.contains(": \(cells.last ?? "?") from then on"), "\(outcome)")
+    #expect(cells.first?.contains(/stale \d+% .*, \d+\+? lost/) == true, "\(outcome)")
+    #expect(outcome.output.contains(": \(cells.last ?? "?")"), "\(outcome)")
     let three = Program.run("risks postgres mysql mongodb --set workload.rate=20 --at 3s --for 5s")
     #expect(three.code == 0 && three.output.split(separator: "\n").allSatisfy { $0.count <= 80 })
   }
@@ -126,12 +126,12 @@ struct TableTests {
     outcome.expect("query availability", near: [84, 42, 0.5], within: 6)
   }
 
-  /// Heartbeats come every 10s, and phi waits 3s and a few deviations longer.
+  /// Heartbeats come every 10s, and phi waits 3s and a few deviations longer. Its first estimate is 20s.
   @Test func phi_withSlowHeartbeats_detectsACrash() {
     let table = Program.withTables(
       #""$CT" compare slow-heartbeats.yaml --vs membership.phi_local_pause=60s --format md"#)
     let times = table.numbers("crash detected after")
-    #expect(times.count == 2 && times[0] == times[1] && (5...30).contains(times[0]), "\(table)")
+    #expect(times.count == 2 && times[0] == times[1] && (5...45).contains(times[0]), "\(table)")
   }
 
   @Test(arguments: [#"[\n  {\n    "key": "a"\n  }\n]"#, #"[{"key": "a"}]"#])

@@ -121,7 +121,7 @@ struct ToolTests {
 
   @Test func ring_keepsBounds() {
     let outcome = Program.shell(#"seq 1 4000 | "$CT" ring --nodes a,b,c,d --bound 1.02 --keys -"#)
-    let rows = outcome.output.split(separator: "\n").suffix(5).dropLast()
+    let rows = outcome.output.split(separator: "\n").suffix(6).dropLast(2)
     for row in rows {
       let cells = row.split(separator: " ")
       // ceil(1.02 * 4000 / 4)

@@ -18,19 +18,23 @@ import Testing
       results.rows.flatMap(\.risks).map(\.text).sorted()
         == results.risks.filter { $0.cost != nil }.map(\.text).sorted())
     #expect(2 * results.rows.count < results.risks.count)
-    #expect(results.verdict?.conclusion == "You can lose any one node.")
+    #expect(results.verdict?.conclusion == "You can lose any one node, with 1.0s of failures.")
   }
 
   @Test(arguments: [
     ("--kind mysql --nodes 3", "You can't lose the primary."),
     ("--kind etcd --nodes 2", "You can't lose even one node."),
-    ("--kind consul --nodes a=2,b=1", "You can lose any one node, but not all of a."),
-    ("--kind postgresql --nodes 3", "It recovers from losing any one node."),
+    (
+      "--kind consul --nodes a=2,b=1",
+      "You can lose any one node, with T of waits, but not all of a."
+    ),
+    ("--kind postgresql --nodes 3", "It recovers from losing any one node, with T of failures."),
   ])
   func verdict_saysWhatCanBeLost(_ options: String, _ expected: String) throws {
     // At this rate, every failover catches a write that has not been replicated.
     let scenario = try ProductFailure.scenario(options, overrides: ["replication.ship_delay=1s"])
-    #expect(try ProductFailure.study(scenario).results.verdict?.conclusion == expected)
+    let conclusion = try ProductFailure.study(scenario).results.verdict?.conclusion
+    #expect(conclusion?.replacing(/[\d.]+m?s of/, with: "T of") == expected)
   }
 
   /// The deposed primary serves until its lease runs out, so the outage begins late.

@@ -62,7 +62,7 @@ import Testing
     ),
     ("--kind etcd --nodes 3 --no-vote n3", "kill n2", down),
     ("--kind etcd --nodes 3 --no-vote n3", "kill n3", "no errors"),
-    ("--kind riak --nodes 3", "kill n1,kill n2", "100% wait if sent in the first "),
+    ("--kind riak --nodes 3", "kill n1,kill n2", "no errors"),
     ("--kind postgresql-plain --nodes 3 --write sync", "kill n1,promote n2", " for "),
   ])
   func failure_hasTheProductsOutcome(_ text: String, _ failure: String, _ expected: String) throws {

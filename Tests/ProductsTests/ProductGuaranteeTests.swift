@@ -131,7 +131,7 @@ import Testing
 
   @Test func riak_keepsOnlyOneSideOfAPartition() throws {
     let after = try Self.run(
-      "--kind riak --nodes a=3,b=3", [], ("partition data-center a", 20), ("heal", 5))
+      "--kind riak --nodes a=3,b=3", [], ("partition data-center a", 80), ("heal", 15))
     #expect(after.overwrittenWrites > 0 && after.keysWithSiblings() == 0)
   }
 

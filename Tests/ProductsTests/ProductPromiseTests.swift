@@ -80,6 +80,10 @@ import Testing
 
   private static let quorum = "--nodes 3 --read quorum --write quorum"
   private static let split: [(String, Double)] = [("partition data-center a", 15), ("heal", 15)]
+  /// Outlasts Erlang's `net_ticktime`.
+  private static let longSplit: [(String, Double)] = [
+    ("partition data-center a", 80), ("heal", 15),
+  ]
   private static let deposed: [(String, Double)] = [("partition peers n1", 40), ("heal", 5)]
 
   private static let cases: [Case] = [
@@ -88,10 +92,11 @@ import Testing
       steps: split),
     Case(
       hazard: .conflicts, broken: .durability, options: "cassandra --nodes a=2,b=2", steps: split),
-    Case(hazard: .sloppyQuorum, broken: .freshReads, options: "riak --nodes a=3,b=3", steps: split),
+    Case(
+      hazard: .sloppyQuorum, broken: .freshReads, options: "riak --nodes a=3,b=3", steps: longSplit),
     Case(
       hazard: .droppedHints, broken: .durability, options: "riak --nodes a=3,b=3",
-      overrides: ["storage.hint_window=2s", "storage.versions=vector"], steps: split),
+      overrides: ["storage.hint_window=2s", "storage.versions=vector"], steps: longSplit),
     Case(
       hazard: .partialQuorum, broken: .freshReads, options: "couchdb --nodes a=1,b=2",
       steps: [("partition data-center a", 75)]),

@@ -243,7 +243,9 @@ import Testing
         }
       }
       let hasNote = variants.contains {
-        Scenario($0.0).ignoredSettings.contains { $0.setting.path == setting.path }
+        Scenario($0.0, product: nil, assumptions: []).ignoredSettings.contains {
+          $0.setting.path == setting.path
+        }
       }
       let differs = variants.contains { $0.1 != usual }
       if differs ? isIgnored : !isIgnored && !hasNote && !variants.isEmpty {

@@ -65,9 +65,9 @@ import Testing
     var screen = try ScriptedScreen(lesson: "run-the-shop")
     let text = screen.text(
       after: "n Enter n Enter " + String(repeating: "Right ", count: choice) + "Enter +21")
-    #expect(text.contains("Only bob's purchase") == (choice == 1), "\(text)")
+    #expect(text.contains("Not yet.") == (choice != 1), "\(text)")
     #expect(
-      text.contains(/✗ read-replicas +The ticket was sold twice/) && text.contains("✓ Raft"),
+      text.contains(/✗ read-replicas.*\n? *The ticket was sold twice/) && text.contains("✓ Raft"),
       "\(text)")
   }
 

@@ -28,7 +28,9 @@ import Testing
     let screen = dashboard.draw().text
     let panel = screen.split(separator: "\n").drop { !$0.contains("─ 6 ") }.dropLast()
     let text = panel.joined(separator: "\n")
-    let headline = try #require(screen.firstMatch(of: /(\d+)% (?:of reads|stale)/), "\(screen)").1
+    let headline = try #require(
+      screen.firstMatch(of: /(\d+)% (?:of reads|stale +0 lost)/), "\(screen)"
+    ).1
     #expect(text.matches(of: /(\d+)% stale/).map(\.1) == [headline], "\(screen)")
     #expect(!text.contains(/stale \S+ →|U heal/), "\(text)")
     #expect(screen.contains(/─ 6 CAP trade-off .* V both runs/), "\(screen)")

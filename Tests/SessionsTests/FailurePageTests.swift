@@ -122,7 +122,7 @@ import Testing
     live.play("1")
     Self.measure(&live)
     #expect(live.text.contains("3 nodes, with the fix"), "\(live.text)")
-    #expect(live.text.contains("You can lose any one node."), "\(live.text)")
+    #expect(live.text.contains("You can lose any one node, with "), "\(live.text)")
     live.play("Esc 2")
     #expect(live.session.activeLesson?.id == "three-of-five")
     live.play("Esc")

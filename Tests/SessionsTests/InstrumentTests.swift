@@ -40,9 +40,10 @@ import Testing
 
   @Test func heartbeatTree_holdsStill_andFollowsTheFaults() throws {
     func tree(_ keys: String) throws -> String {
-      try Self.text(keys).split(separator: "\n").compactMap {
-        $0.firstMatch(of: /│ (.*)/)?.1
-      }.joined(separator: "\n")
+      var screen = try ScriptedScreen(builtIn: "default")
+      let rows = screen.text(after: keys + " +0").split(separator: "\n")
+      return rows.drop { !$0.contains("Who believes what") }.prefix(11).map { $0.dropFirst(50) }
+        .joined(separator: "\n")
     }
     #expect(try tree("+3 3").contains("All 8 knew after"))
     #expect(try tree("+3 3 +1") == tree("+3 3 +1 +1 +1"))
@@ -55,7 +56,8 @@ import Testing
   /// With a fanout of 1, the tree is at its deepest.
   @Test(arguments: [1, 3])
   func heartbeatTree_saysWhenEachNodeKnew(fanout: Int) throws {
-    var live = try LiveDashboard("default", ["workload.rate=20", "membership.fanout=\(fanout)"])
+    var live = try LiveDashboard(
+      "default", ["workload.rate=20", "membership.fanout=\(fanout)"], width: 160, height: 48)
     live.play("+3 3 +1")
     live.settle()
     let spread = try #require(live.session.workspace.drawCache.heartbeat)

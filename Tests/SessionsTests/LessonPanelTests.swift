@@ -21,7 +21,7 @@ import Testing
   @Test(arguments: [80, 120]) func passItOn_drawsTheTree_ofTheNodeThatWasKilled(width: Int) throws {
     var screen = try ScriptedScreen(lesson: "pass-it-on", width: width)
     screen.expect(
-      "n +0 Enter 2 Enter K +10", says: ["How n3's last heartbeat spread", "All 16 knew after"])
+      "n +0 Enter 2 Enter K +10", says: ["n3's last heartbeat", "All 16 knew after"])
   }
 
   @Test(arguments: ["a-tenth-of-the-goods", "old-prices", "empty-shelf"], [(80, 24), (120, 40)])

@@ -170,8 +170,8 @@ import Testing
     let band = Rect(x: part.x, y: part.y, width: picture.grid.width - part.x, height: part.height)
     let text = picture.text(band)
     // A tall client's box has the outcome on a second line.
-    let isAcknowledged = text.contains(/1\. writes new[\s│]+✓/)
-    let read = try #require(text.firstMatch(of: /2\. reads[\s│]+(.)/), note).1
+    let isAcknowledged = text.contains(/1\. writes new[\s│┊]+✓/)
+    let read = try #require(text.firstMatch(of: /2\. reads[\s│┊]+(.)/), note).1
     var acknowledged: HistoryValue?
     let alike = tries.filter {
       if $0.write.kind == .ok { acknowledged = $0.write.value }
@@ -217,7 +217,10 @@ import Testing
     let picture = try Picture(live)
     let (box, x) = (picture.frames.boxes[0], picture.frames.line(after: 0))
     let red = (box.y..<box.maxY).count { picture.grid[x, $0].style.role == .failed }
-    #expect(red == box.height && (picture.grid[x, box.y].scalar == "│") == isCut, "\(live.text)")
+    // The write and the read of the quorum's test cross a dashed line.
+    #expect(
+      red >= box.height - (isCut ? 0 : 2) && (picture.grid[x, box.y].scalar == "│") == isCut,
+      "\(live.text)")
     // Gossip has declared the other side dead, so nothing is sent there.
     #expect(!picture.text(Rect(x: x, y: box.y, width: 1, height: box.height)).contains("✗"))
   }

@@ -109,6 +109,6 @@ import Testing
     let text = screen.text(after: "+1 ':kill n1, n2' Enter +7")
     let writes = Diagnosis(screen.simulation).outcomes[.write]
     #expect((1..<writes.total).contains(writes.failed) && writes.total < 20)
-    #expect(text.contains(" \(writes.failed)/\(writes.total) "), "\(text)")
+    #expect(text.contains(" \(writes.failed) of \(writes.total) writes"), "\(text)")
   }
 }

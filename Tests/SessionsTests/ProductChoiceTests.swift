@@ -51,12 +51,13 @@ import Testing
     #expect(dashboard.simulation.metrics.outcomes.recent(.seconds(2)).unserved == 0)
   }
 
-  /// The partition outlasts every product's failover timer.
+  /// The partition outlasts every product's failover timer. Riak, which would take a minute, gets a quick one.
   @Test(arguments: choosing, [true, false])
   func minority_isRejected_orReadsStaleData(id: String, isStrict: Bool) throws {
     var configuration = try Self.scenario(withLeaderSafe: id).configuration
     // etcd's own client would also send the majority's requests to the minority.
     if id == "etcd" { configuration.settings.client.discovery = .monitor }
+    if id == "riak" { configuration.settings.membership = Settings().membership }
     let options = try #require(Product.find(id)).choices().usual.options
     for (path, value) in isStrict ? [] : options[1].settings {
       try configuration.settings.set(path, to: value)
@@ -151,7 +152,11 @@ import Testing
     ("scylladb", ["storage.read_level=local_quorum", "storage.write_level=quorum"]),
     ("scylladb", ["storage.read_level=local_quorum", "storage.write_level=all"]),
     ("scylladb", ["storage.read_level=local_quorum", "storage.write_level=local_quorum"]),
-    ("kafka", []), ("riak", ["storage.quorum=sloppy"]), ("etcd", ["raft.reads=any"]),
+    ("kafka", []),
+    (
+      "riak",
+      ["storage.quorum=sloppy", "membership.suspect_after=1.5s", "membership.dead_after=1.5s"]
+    ), ("etcd", ["raft.reads=any"]),
     ("postgres", ["replication.reads=any"]), ("redis", []), ("multi-primary", []),
   ])
   func staleWarning_isWhereReadsAreStale(name: String, changes: [String]) throws {

@@ -3,7 +3,7 @@ import Platform
 
 /// The version and build ID of the running program.
 public enum Build {
-  static let version = "0.13.0"
+  static let version = "0.14.0"
 
   /// The version plus 12 hexadecimal digits of the linker's hash of the program. Different code has
   /// a different ID, and stripping the executable doesn't change it.
