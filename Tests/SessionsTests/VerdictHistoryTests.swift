@@ -53,7 +53,9 @@ private struct Clause {
         + "(?:, and (\(share)) (?:still )?(\(verb)) at the end)?"
         + #"(?:, after a wait|, then service is back)?(?: \(noisy\))?"#)
     // The share before an arrow is that of the run without the failure.
-    guard let match = text.replacing(/[\d.]+% → /, with: "").wholeMatch(of: pattern) else { return nil }
+    guard let match = text.replacing(/[\d.]+% →\s/, with: "").wholeMatch(of: pattern) else {
+      return nil
+    }
     let parts = match.output.map(\.substring)
     period = Self.template(parts[3]!)
     guard Self.periods.contains(period) else { return nil }
@@ -263,7 +265,8 @@ private struct Clause {
       .applying(overrides: ["workload.rate=200", "workload.keys=100", "cache.ttl=10s"])
       .configuration
     let effect = try Self.checkRow(of: "partition data-center west", in: cluster)
-    #expect(effect.contains(/^\d+% fail from [\d.]+s on \(fewer at other times\); .* stale/), "\(effect)")
+    #expect(
+      effect.contains(/^\d+% fail from [\d.]+s on \(fewer at other times\); .* stale/), "\(effect)")
   }
 
   /// The failover comes after 31s, and only the writes of the first 20s are counted.

@@ -251,7 +251,7 @@ public struct LessonRunner {
       return
     }
     if step.cluster != nil { trace = LessonTrace() }
-    trace.begin(LessonSubject.of(step, shown: step.instrument ?? lesson.instrument), simulation)
+    trace.begin(LessonSubject.of(step), simulation)
     stage = step.predict == nil ? .acting : .asking
     switch step.kind {
     case .task, .replay: break

@@ -1,5 +1,4 @@
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 /// The subject of a lesson step that is not about the database, such as a queue, a bank or a feed.
@@ -7,9 +6,14 @@ import ScenarioFiles
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
     public let label: String
-    public let metric: Metric
+    let name: String
     /// Whether the value is shown per second rather than as a running total.
     public let isRate: Bool
+
+    /// A median of the whole run would hardly follow the load.
+    public var metric: Metric {
+      .measured(name: name, of: .part(nil, name == "p50" ? .recent : .run))
+    }
   }
   public let title: String
   /// The values to show, at most three.
@@ -25,40 +29,14 @@ public struct LessonSubject: Sendable {
   ) {
     self.isBacklog = isBacklog
     self.title = title
-    self.values = values.map { label, name, isRate in
-      // A median of the whole run would hardly follow the load.
-      Value(
-        label: label, metric: .measured(name: name, of: .part(nil, name == "p50" ? .recent : .run)),
-        isRate: isRate)
-    }
+    self.values = values.map { Value(label: $0.label, name: $0.name, isRate: $0.isRate) }
     self.main = main
-  }
-
-  /// The subject of a step on the cluster whose conclusion expects a recent median, beside a share.
-  private init?(latencyIn step: Lesson.Step) {
-    let labels = ["p50": "median latency", "stale_share": "stale reads", "availability": "succeed"]
-    let expected = step.expectation?.alternatives.joined().map(\.metric) ?? []
-    values = expected.compactMap { metric -> Value? in
-      guard case .measured(let name, .part(let place, let window)) = metric,
-        let label = labels[name],
-        name != "p50" || window == .recent
-      else { return nil }
-      return Value(
-        label: label + (place.map { " in " + $0 } ?? ""),
-        metric: .measured(name: name, of: .part(place, .recent)),
-        isRate: false)
-    }.uniqued(by: \.label).suffix(3)
-    guard let main = values.firstIndex(where: { $0.metric.unit == .milliseconds })
-    else { return nil }
-    (title, self.main, isBacklog) = ("The latency", main, false)
   }
 
   /// Returns the system that a lesson step is about, such as a queue or a bank. A system whose main
   /// metric appears in the step is preferred. Otherwise, a system matches if the step mentions any
   /// metric of that system's tier.
-  ///
-  /// - Parameter shown: The picture that the step or its lesson asks for.
-  public static func of(_ step: Lesson.Step, shown: Instrument? = nil) -> LessonSubject? {
+  public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
     if named.contains("nodes.queue") { return server }
@@ -66,12 +44,9 @@ public struct LessonSubject: Sendable {
     let tiers = named.filter { $0.contains(".") }.map(tier)
     return all.first { named.contains($0.mainName) }
       ?? all.first { tiers.contains(tier($0.mainName)) }
-      ?? (shown == .cluster ? LessonSubject(latencyIn: step) : nil)
   }
 
-  private var mainName: String {
-    if case .measured(let name, _) = values[main].metric { name } else { "" }
-  }
+  private var mainName: String { values[main].name }
 
   /// The subject of a step that is about the queue of a database node.
   private static let server = LessonSubject(

@@ -84,7 +84,7 @@ lesson:
         setup: {storage: {engine: raft, shards: 1}}
         is: CP
         expect: linearizable and failed(west) > 0
-      expect: linearizable and availability(west) < 50%
+      expect: linearizable and failed(west) > 1
       hint: Can the west's node reach a majority?
       conclude: >
         The west served nobody, so every answer was that of a single copy. That is CP. It costs on a normal day,

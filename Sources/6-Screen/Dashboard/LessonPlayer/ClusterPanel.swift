@@ -102,6 +102,14 @@ enum ClusterPanel: Panel {
         .value(in: scene.simulation, since: start)
       }.first
     }
+    func before(_ kind: RequestKind, in place: String) -> Double? {
+      start.flatMap {
+        Metric.measured(name: kind.plural + ".p50", of: .part(place, .recent)).value(in: $0)
+      }
+    }
+    let names = scene.simulation.locationNames
+    let slowest = names.flatMap { name in RequestKind.allCases.compactMap { before($0, in: name) } }
+      .max()
     for (row, kind) in RequestKind.allCases.enumerated() {
       let room = canvas.width - canvas.text(0, row, kind.plural, .soft) - 1
       var failure: Phrase?
@@ -115,7 +123,20 @@ enum ClusterPanel: Panel {
       }
       let latency = median(kind.plural).map { milliseconds -> Phrase in
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
-        return .longest([.soft("median ") + text, text], within: room)
+        var wordings = [.soft("median ") + text, text]
+        // A latency that the step has at least halved is drawn over the one that it began with.
+        if let earlier = before(kind, in: names[location]), earlier > max(10, 2 * milliseconds),
+          room > 40
+        {
+          let cells = [milliseconds, earlier].map { max(1, Int($0 / slowest! * Double(room - 26))) }
+          let bar =
+            .strong(String(repeating: "━", count: cells[0]))
+            + .soft(String(repeating: "╌", count: max(0, cells[1] - cells[0])))
+          let change = .soft("median \(NumberFormat.duration(milliseconds: earlier)) → ") + text
+          wordings.insert(
+            bar.leftAligned(room - kind.plural.count % 2 - change.columns) + change, at: 0)
+        }
+        return .longest(wordings, within: room)
       }
       canvas.phraseRight(canvas.width, row, failure ?? latency ?? .soft("-"))
     }

@@ -354,9 +354,11 @@ struct LessonLines {
         first += [blank] + slider(guess, maxValue, "your prediction", actual: actual)
       }
       if let twins = lesson.twinRuns {
-        first += TwinTable(answersOf: twins, given: score.guessed).lines(width: width).map {
-          Line(text: $0)
-        }
+        first +=
+          (width < 60 ? [blank] : [])
+          + TwinTable(answersOf: twins, given: score.guessed).lines(width: width).map {
+            Line(text: $0)
+          }
       }
     } else {
       first = lines("Done.", .strong)

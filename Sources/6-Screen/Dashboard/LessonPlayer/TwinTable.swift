@@ -73,7 +73,7 @@ struct TwinTable {
       let cells = row.cells[0].leftAligned(cellWidth) + row.cells[1]
       let label = Phrase(
         isWide ? row.label.leftAligned(labelWidth) : row.label, index == 0 ? .soft : .text)
-      return isWide ? [label + cells] : [label, cells]
+      return isWide ? [label + cells] : [label, Phrase("  ") + cells]
     }
   }
 }
