@@ -159,4 +159,12 @@ import Testing
     }
     #expect(cached[0] < cached[1] && cached[1] < cached[2], "\(cached)")
   }
+
+  /// Clients send these writes through any node, and only the primary had them.
+  @Test func forwardedWrites_areLostOnThePrimarysLane() throws {
+    var screen = try ScriptedScreen(lesson: "sold-paid-gone")
+    let text = screen.text(after: "n +1")
+    let lost = screen.simulation.lostWrites.harmful
+    #expect(lost > 5 && text.contains("\(lost) writes that n1 acknowledged are lost"), "\(text)")
+  }
 }

@@ -14,7 +14,7 @@ lesson:
   source: ["DDIA 6: Partitioning of Key-Value Data"]
   topic: Sharding
   review: [Sharding, Partitioning]
-  show: ring
+  show: cluster
   steps:
     - say: >
         Four shards each hold a range of order numbers, the shard key. Each has one node, which serves 350 req/s

@@ -50,6 +50,13 @@ extension Simulation {
         )
       }
     }
+    /// The leader that took a write, which another node may have passed on. Of two, the earlier loses writes.
+    func taker(of time: Int64, via coordinator: NodeID) -> NodeID {
+      let begun = leaders.filter { $0.from.nanoseconds <= time }
+      let hosts = begun.filter { ($0.servedUntil ?? now).nanoseconds >= time }.map(\.host)
+      return hosts.contains(coordinator)
+        ? coordinator : hosts.first ?? begun.last?.host ?? coordinator
+    }
     return servers.map { server in
       var lane = LogLane(host: groups.servers[server].host)
       for number in activity(server).grew.slots {
@@ -60,10 +67,10 @@ extension Simulation {
       for (number, host) in acknowledged where host == lane.host {
         lane.fates[number] = .acknowledged
       }
-      for write in atRisk where write.coordinator == lane.host.rawValue {
+      for write in atRisk where taker(of: write.at, via: NodeID(write.coordinator)) == lane.host {
         lane.atRisk[Int(write.at / slot), default: 0] += 1
       }
-      for write in lost where write.by == lane.host {
+      for write in lost where taker(of: write.at.nanoseconds, via: write.by) == lane.host {
         lane.lost[Int(write.at.nanoseconds / slot), default: 0] += 1
       }
       for slot in Array(lane.atRisk.keys) { lane.fates[slot] = .atRisk }
