@@ -31,7 +31,6 @@ lesson:
         the edge caches for ten minutes: settings.path.cdn.ttl >= 600s
       for: 8s
       expect: p50(sydney, recent) < 30ms
-      show: messages
       hint: + raises the TTL.
       conclude: >
         Sydney now reads as fast as Oslo, and the origin's database is idle. No server got faster; the pages

@@ -92,10 +92,12 @@ struct Layout: Equatable {
     // A finished lesson has nothing more to say, and leaves its room to a zoom.
     let hasText = lesson.map { $0.stage != .done || !state.isZoomed } ?? false
     let hasMap = lesson?.hasMap(simulation) ?? true
+    // The logs need a wide pane. Without one, a named database has its own screen.
+    let lacksLogs = lesson?.database != nil && lesson?.instrument == .gossip && size.width < 110
     self.init(
       size, focus: state.focus, isZoomed: state.isZoomed, withLesson: hasText,
       Content(
-        instrument: lesson?.instrument.map(PanelID.init),
+        instrument: lacksLogs ? nil : lesson?.instrument.map(PanelID.init),
         hasCachePanel: CachePanel.hasContent(simulation),
         hasHitRatios: CachePanel.showsHitRatios(simulation), hasWebTier: simulation.hasWebTier,
         hasLeaderships: LeadershipView.isShown(simulation),
@@ -106,7 +108,8 @@ struct Layout: Equatable {
         showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
         isDesigning: DesignPicture.hidesCluster(lesson),
         headerRows: StoryHeader.rows(state, size),
-        nodeRows: lesson?.showsDatabase != false ? LeaderPicture.nodeRows(simulation) : nil,
+        nodeRows: lacksLogs || lesson?.showsDatabase != false
+          ? LeaderPicture.nodeRows(simulation) : nil,
         hasReplay: lesson?.replays.isEmpty == false,
         frames: hasMap && !simulation.isQuiet ? simulation.locationNames.count : nil))
   }
