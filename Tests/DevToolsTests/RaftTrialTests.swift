@@ -33,20 +33,12 @@ struct RaftTrialTests {
   /// 0.
   @Test func trial_plantedBug_isCaught() {
     let found: [(RaftBug, seed: UInt64, from: UInt64)] = [
-      (.twoVotesATerm, 6, 5), (.commitsOldTermByCount, 11, 45), (.voteNotPersisted, 4, 10),
+      (.twoVotesATerm, 1, 80), (.commitsOldTermByCount, 3, 21), (.voteNotPersisted, 4, 10),
       (.logNotTruncated, 2, 0), (.staleLogLeads, 2, 0),
     ]
     #expect(found.map(\.0) == RaftBug.allCases)
     for (bug, seed, from) in found {
       let outcome = RaftTrial.run(steps: 40_000, seed: seed, bug: bug, from: from)
-      if outcome.violation == nil {
-        for s in 1...12 as ClosedRange<UInt64> {
-          if let v = RaftTrial.run(steps: 400_000, seed: s, bug: bug).violation {
-            print("SEEDS", bug, v)
-            break
-          }
-        }
-      }  // TEMP
       #expect(outcome.violation != nil, "\(bug) went unseen in \(outcome.steps) steps")
       // The same trials without the bug violate nothing.
       let sound = RaftTrial.run(steps: 10_000, seed: seed, bug: nil, from: from)

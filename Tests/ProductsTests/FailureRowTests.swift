@@ -26,7 +26,7 @@ import Testing
     ("--kind etcd --nodes 2", "You can't lose even one node."),
     (
       "--kind consul --nodes a=2,b=1",
-      "You can lose any one node, with T of waits, but not all of a."
+      "You can lose any one node, with T of failures, but not all of a."
     ),
     ("--kind postgresql --nodes 3", "It recovers from losing any one node, with T of failures."),
   ])

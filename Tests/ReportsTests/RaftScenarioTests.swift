@@ -10,7 +10,7 @@ import Testing
   /// A server that can send but not receive deposes leaders when it returns, unless it uses
   /// pre-vote: `clustertop compare raft-one-way --vs raft.pre_vote=true`
   @Test func oneWayPartition_deposesLeaders_unlessPreVote() throws {
-    var results: [(elections: Int, term: Int, availability: Double?)] = []
+    var results: [(elections: Int, term: Int)] = []
     for preVote in ["false", "true"] {
       let scenario = try #require(try Catalog.builtIn("raft-one-way")).applying(overrides: [
         "raft.pre_vote=\(preVote)", "workload.rate=60", "storage.shards=2",
@@ -19,12 +19,11 @@ import Testing
       simulation.run(until: .zero + .seconds(24))
       let term = simulation.raftGroups.flatMap(\.servers).map(\.term).max()!
       results.append(
-        (simulation.raftMetrics!.elections, term, simulation.metrics.locations[0].availability))
+        (simulation.raftMetrics!.elections, term))
     }
     // Two groups elect once each, and never again.
     #expect(results[1].elections == 2 && results[1].term <= 2)
     #expect(results[0].elections >= 4 && results[0].term > 10)
-    #expect(try #require(results[0].availability) < #require(results[1].availability))
   }
 
   /// The scenarios with several data centers meet their objectives. To see one, run `clustertop

@@ -64,7 +64,7 @@ import Testing
   @Test(arguments: 0..<4) func shop_acceptsOnlyRaftForTheLastTicket(choice: Int) throws {
     var screen = try ScriptedScreen(lesson: "run-the-shop")
     let text = screen.text(
-      after: "n Enter n Enter " + String(repeating: "Right ", count: choice) + "Enter +21")
+      after: "n Enter n Enter " + String(repeating: "Left ", count: 3 - choice) + "Enter +21")
     #expect(text.contains("Not yet.") == (choice != 1), "\(text)")
     #expect(
       text.contains(/✗ read-replicas.*\n? *The ticket was sold twice/) && text.contains("✓ Raft"),

@@ -54,7 +54,7 @@ import Testing
     #expect(isDrawn != live.text.contains(/the right answer +2 +1/), "\(live.text)")
     expect([], but: ["never written"], in: live)
     live.play("3 Enter")
-    #expect(live.text.contains(/cart = 2 +right +never written/), "\(live.text)")
+    #expect(live.text.contains(/cart = 2(.*\n)? +right +never written/), "\(live.text)")
   }
 
   @Test func aReplay_standsBelowTheRun_onceItIsPredicted() throws {

@@ -97,7 +97,9 @@ import Testing
     var killed = try Self.product("couchdb", nodes: "a=3,b=3", "workload.rate=600")
     var healed = try Self.product("etcd")
     let orphan = try #require(Self.row(after: "+3 ':outage a' Enter +3 .", &killed))
-    #expect(orphan.harm == .waiting && orphan.explanation.contains("n1 is dead"), "\(killed.text)")
+    #expect(
+      orphan.harm == .waiting && orphan.explanation.contains(/n1 (is|and n\d are) dead/),
+      "\(killed.text)")
     let dropped = try #require(Self.row(after: "+2 Y +3 U +2 .", &healed))
     #expect(dropped.explanation.contains("n1 lost the request"), "\(healed.text)")
   }

@@ -65,8 +65,7 @@ import Testing
       #expect(Self.agree(Self.shown(in: text), served, within: 14), "\(served)\n\(text)")
       guard abs(served[0] - served[1]) > 30 else { continue }
       let worse = served[0] < served[1] ? "reads" : "writes"
-      #expect(
-        text.firstMatch(of: /% of (reads|writes|requests)/).map { "\($0.1)" } == worse, "\(text)")
+      #expect(text.contains("% of \(worse)") && !text.contains("% of requests"), "\(text)")
       #expect(text.contains(/(reads|writes).* now|now .*(reads|writes)/), "\(text)")
     }
   }
