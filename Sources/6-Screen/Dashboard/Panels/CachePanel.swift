@@ -60,10 +60,7 @@ enum CachePanel: Panel {
     if let tier = OtherServerPanel.tier(scene.simulation) {
       return OtherServerPanel.draw(tier, scene, &canvas)
     }
-    if LeadershipView.isShown(scene.simulation) {
-      drawTitle(id.title(in: scene.simulation), note: .soft("last 30s"), scene, &canvas)
-      return LeadershipView.draw(scene, &canvas)
-    }
+    if LeadershipView.isShown(scene.simulation) { return LeadershipView.draw(scene, &canvas) }
     if let table = CacheTable(scene) { return table.draw(&canvas) }
     let title = "Cache hit ratio"
     if scene.state.isZoomed || canvas.height >= 14 && canvas.width >= 50 {

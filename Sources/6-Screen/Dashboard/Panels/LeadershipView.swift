@@ -3,9 +3,8 @@ import ClusterSim
 import Formatting
 import Plots
 
-/// Shows which nodes were leaders during the last 30s. There is one line per node or, if there are
-/// several replica groups, one line per group. The cache panel (panel 5) shows this view if the
-/// cluster has no cache, unless the failover's panel has its one line.
+/// Shows which nodes were leaders during the last 30s, in a line for each replica group. Panel 5 has this
+/// view if the cluster has no cache, unless the failover's panel has its one line.
 enum LeadershipView {
   static func isShown(_ simulation: Simulation) -> Bool {
     let settings = simulation.settings
@@ -13,55 +12,36 @@ enum LeadershipView {
       && LeaderPicture.nodeRows(simulation) == nil
   }
 
-  /// The number of lines that the view would like to draw.
-  static func rows(_ scene: Scene) -> Int {
-    scene.leaders.groups == 1
-      ? Set(scene.simulation.leaderships.map(\.host)).count : scene.leaders.groups
-  }
-
-  /// The columns beside the lines, for the names of the nodes and the groups.
-  private static func margins(_ scene: Scene) -> (left: Int, right: Int) {
-    scene.leaders.groups == 1
-      ? (6, 1) : (scene.settings.name(ofGroup: GroupID(number: 10)).columns + 3, 5)
-  }
-
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    let isSingleGroup = scene.leaders.groups == 1
-    let leaderships = recent(scene)
-    // Each row shows one node, or one replica group if there are several groups. If the rows don't
-    // all fit, keep the nodes that became leader most recently, or the groups without a sound
-    // leader and then those that got or lost one most recently. Group rows are sorted by group number.
-    var rows: [Int] = []
-    let byChange = leaderships.sorted { $0.until ?? $0.from < $1.until ?? $1.from }
-    for leadership in isSingleGroup ? leaderships : byChange {
-      let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group.index
-      rows = rows.filter { $0 != row } + [row]
+    let isOneLine = scene.leaders.groups == 1
+    let note =
+      isOneLine ? Phrase.longest(notes(scene), within: canvas.width - 27) : .soft("last 30s")
+    CachePanel.drawTitle(PanelID.cache.title(in: scene.simulation), note: note, scene, &canvas)
+    guard !isOneLine else {
+      return drawLine(scene, &canvas, left: 1, y: 1, width: canvas.width - 2)
     }
-    if !isSingleGroup {
-      let faulty = scene.disruptions.compactMap(\.host)
-      let troubled = rows.filter { row in
-        scene.leaders.groupLeaders[row].map { faulty.contains(scene.name($0)) } ?? true
-      }
-      rows = rows.filter { !troubled.contains($0) } + troubled
+    let leaderships = recent(scene)
+    // If the rows don't all fit, keep the groups without a sound leader, and then those that got or lost one
+    // most recently.
+    var rows = leaderships.sorted { $0.until ?? $0.from < $1.until ?? $1.from }.reversed().map(
+      \.group.index
+    ).uniqued
+    let faulty = scene.disruptions.compactMap(\.host)
+    let troubled = rows.filter { row in
+      scene.leaders.groupLeaders[row].map { faulty.contains(scene.name($0)) } ?? true
     }
     let height = max(0, canvas.height - 2)
-    let hidden = isSingleGroup ? 0 : rows.count - height
-    rows = isSingleGroup ? rows.suffix(height) : rows.suffix(height).sorted()
+    let hidden = rows.count - height
+    rows = (troubled + rows).uniqued.prefix(height).sorted()
     let step = rows.count * 2 <= height ? 2 : 1
+    let left = scene.settings.name(ofGroup: GroupID(number: 10)).columns + 3
+    let width = canvas.width - left - 5
     for (index, row) in rows.enumerated() {
       let y = 1 + index * step
-      let name =
-        isSingleGroup
-        ? scene.label(NodeID(UInt16(row)))
-        : .soft(scene.settings.name(ofGroup: GroupID(index: row)))
-      canvas.phrase(2, y, name)
-      let (left, right) = margins(scene)
-      let width = canvas.width - left - right
+      canvas.text(2, y, scene.settings.name(ofGroup: GroupID(index: row)), .soft)
       guard width > 4 else { continue }
-      for x in 0..<width { canvas.put(left + x, y, "·", Style(.rule)) }
-      let own = leaderships.filter {
-        (isSingleGroup ? Int($0.host.rawValue) : $0.group.index) == row
-      }
+      canvas.hline(left, y, width, Style(.rule), "·")
+      let own = leaderships.filter { $0.group.index == row }
       for leadership in own {
         let color = scene.colors[scene.simulation.host(leadership.host)]
         // Leaders that come and go within a column must not look like one that lasts.
@@ -71,7 +51,7 @@ enum LeadershipView {
           canvas.put(left + x, y, isBrief ? "╸" : "━", color)
         }
       }
-      if !isSingleGroup, let last = own.last(where: { end(of: $0, scene) == nil }) {
+      if let last = own.last(where: { end(of: $0, scene) == nil }) {
         canvas.phrase(left + width + 1, y, scene.label(last.host))
       }
     }
@@ -80,13 +60,6 @@ enum LeadershipView {
     let wordings = (more.map { more in gaps.map { "\(more); \($0)" } } ?? []) + gaps + [more ?? ""]
     canvas.phrase(
       2, canvas.height - 1, .longest(wordings.map(Phrase.soft), within: canvas.width - 2))
-  }
-
-  /// Draws panel 5 with only the line of the followed key's group.
-  static func drawRow(_ scene: Scene, _ canvas: inout Canvas) {
-    let note = Phrase.longest(notes(scene), within: canvas.width - 27)
-    CachePanel.drawTitle(PanelID.cache.title(in: scene.simulation), note: note, scene, &canvas)
-    drawLine(scene, &canvas, left: 1, y: 1, width: canvas.width - 2)
   }
 
   /// What `drawLine` shows, with the time without a leader, from long to short.

@@ -48,17 +48,10 @@ enum QuorumZoom {
     }
   }
 
-  /// Fills the room below a group's logs with who has led it, and with its members in their frames.
+  /// Fills the room below a group's logs with its members in their frames.
   private static func drawGroup(_ scene: Scene, _ canvas: inout Canvas) {
-    var rest = canvas.bounds
-    if scene.settings.storage.engine != .multiPrimary, rest.height >= 4 {
-      let (leaders, below) = rest.splitTop(LeadershipView.rows(scene) + 2)
-      canvas.text(0, 0, "Who was \(scene.leaders.word) in the last 30s", .soft)
-      canvas.inside(leaders.inset(left: -1)) { LeadershipView.draw(scene, &$0) }
-      rest = below
-    }
-    guard rest.height >= LeaderMap.groupRows,
-      let frames = Frames(count: scene.simulation.locationNames.count, in: rest)
+    guard canvas.height >= LeaderMap.groupRows,
+      let frames = Frames(count: scene.simulation.locationNames.count, in: canvas.bounds)
     else { return }
     LeaderMap(scene, frames, canvas.glyphs).drawGroup(&canvas)
   }

@@ -27,8 +27,6 @@ struct Layout: Equatable {
     case subjectChart, subjectHosts
     /// Panels 2 to 4 of a cluster with one leader.
     case replication, failover, votes
-    /// Panel 5 with one line of who has led.
-    case leaders
   }
 
   /// What is drawn in the frames.
@@ -175,7 +173,6 @@ struct Layout: Equatable {
       case .ring where hasOneLeader: .replication
       case .nodes where hasOneLeader: .failover
       case .quorum where hasOneLeader: .votes
-      case .cache where content.isOneShard && mapKind != nil && content.hasLeaderships: .leaders
       default: .panel
       }
     return Tile(panel: panel, frame: frame, drawing: drawing, isClosed: frame.maxX < map.x)

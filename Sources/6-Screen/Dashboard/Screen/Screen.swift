@@ -92,7 +92,6 @@ public enum Screen {
     case .replication: LeaderPicture(scene, canvas.glyphs).draw(&canvas)
     case .failover: FailoverPanel.draw(scene, &canvas)
     case .votes: VotesPanel.draw(scene, &canvas)
-    case .leaders: LeadershipView.drawRow(scene, &canvas)
     }
   }
 
