@@ -17,8 +17,6 @@ public struct CacheChart {
   public let seconds: Double
   /// The spikes in the chart, oldest first.
   public let spikes: [Spike]
-  /// The median of the database's reads per second.
-  public let usualLoad: Double
   /// The reads per second at the top edge.
   public let top: Double
   /// For each column, the reads per second in each of `layers`.
@@ -48,7 +46,6 @@ public struct CacheChart {
     let limit = median(loads) + 4 * median(loads).squareRoot() + 5
     let spikes = counts.indices.filter { loads[$0] > limit }
     self.spikes = spikes.map { Spike(slice: first + $0, counts: counts[$0]) }
-    usualLoad = median(counts.map { Double($0.databaseReads) }) / OutcomeRecord.slice.seconds
     let rates = counts.map(Self.rates)
     columns = (0..<axis.width).map { column in
       let own = axis.slices(of: column).clamped(to: slices)
