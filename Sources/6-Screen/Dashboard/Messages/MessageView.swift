@@ -175,24 +175,17 @@ struct MessageView {
     return picture
   }
 
-  /// The evidence for the proof's open question. The two runs say the same if both are drawn.
-  private func table(hasBothRuns: Bool) -> TwinTable? {
-    guard let lesson = scene.lesson, let twins = lesson.twinRuns else { return nil }
-    return hasBothRuns || lesson.stage != .asking ? nil : TwinTable(evidenceOf: twins)
-  }
-
-  /// Draws the run with its title, or the two that the lesson's step compares, and the proof's table below.
+  /// Draws the run with its title, or the two that the lesson's step compares. If only one run of the proof's open
+  /// question fits, a table below it has what the other would show.
   private func drawRuns(isTall: Bool, _ canvas: inout Canvas) {
-    let width = canvas.width - 2
-    func split(_ table: TwinTable?) -> (runs: Rect, table: [Phrase]) {
-      let lines = table?.lines(width: width) ?? []
-      let rows = lines.isEmpty ? 0 : lines.count + (isTall ? 1 : 0)
-      return (canvas.bounds.inset(bottom: min(canvas.height, rows)), lines)
-    }
     let picture = picture(hasBoxes: isTall)
-    let pair = picture.flatMap { RunPair($0, view, scene) }
-      .flatMap { $0.fits(split(table(hasBothRuns: true)).runs.height) ? $0 : nil }
-    let (area, lines) = split(table(hasBothRuns: pair != nil))
+    let pair = picture.flatMap { RunPair($0, view, scene) }.flatMap {
+      $0.fits(canvas.height) ? $0 : nil
+    }
+    let twins = pair == nil && scene.lesson?.stage == .asking ? scene.lesson?.twinRuns : nil
+    let lines = twins.map { TwinTable(evidenceOf: $0).lines(width: canvas.width - 2) } ?? []
+    let area = canvas.bounds.inset(
+      bottom: lines.isEmpty ? 0 : min(canvas.height, lines.count + (isTall ? 1 : 0)))
     canvas.lines(1, canvas.height - lines.count, lines)
     if isTall, !lines.isEmpty { canvas.hline(0, area.maxY, canvas.width) }
     canvas.inside(area) { part in

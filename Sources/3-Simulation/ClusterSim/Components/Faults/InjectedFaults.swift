@@ -160,9 +160,8 @@ extension InjectedFaults {
       return
     }
     endedFaults[late].timeline.falseSuspicions += 1
-    if endedFaults[late].timeline.firstSuspicion == nil {
-      endedFaults[late].timeline.firstSuspicion = world.now
-    }
+    let first = endedFaults[late].timeline.firstSuspicion
+    endedFaults[late].timeline.firstSuspicion = first ?? world.now
   }
 
   /// The index of the fault that is over, but that separated the two nodes during the observer's present silence.
