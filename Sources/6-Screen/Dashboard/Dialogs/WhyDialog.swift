@@ -205,8 +205,7 @@ struct WhyDialog: Dialog {
             + " failed.", .failed))
     }
     if outcomes.stalled > 0 {
-      let unanswered =
-        requests(outcomes.stalled) + " got no answer within \(Outcomes.stallAfter)."
+      let unanswered = requests(outcomes.stalled) + " got no answer within \(Outcomes.stallAfter)."
       parts.append(.bold(unanswered, .failed))
     }
     if parts.isEmpty { parts.append(.strong("No requests failed.")) }

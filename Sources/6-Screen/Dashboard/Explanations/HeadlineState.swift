@@ -70,5 +70,4 @@ struct HeadlineState {
     else { return [state] }
     return [bottleneck.title.capitalizedFirst + " is the bottleneck", state]
   }
-
 }

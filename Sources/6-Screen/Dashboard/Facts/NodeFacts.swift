@@ -137,5 +137,4 @@ extension Scene {
   /// - Parameter host: One of `nodes`, or a result of `shown`.
   func facts(of host: HostView) -> NodeFacts { NodeFacts(host, self) }
   func facts(of id: NodeID) -> NodeFacts { NodeFacts(shown(id), self) }
-
 }

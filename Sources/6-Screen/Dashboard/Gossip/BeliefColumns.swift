@@ -82,5 +82,4 @@ struct BeliefColumns {
     }
     return .longest(wordings, within: width)
   }
-
 }

@@ -23,8 +23,7 @@ struct SilenceTable {
   init(_ scene: Scene, _ order: [Int], rows: Int, rowHeight: Int, width: Int) {
     (self.scene, self.rowHeight) = (scene, rowHeight)
     nodes = Self.shown(order, rows: rows, scene)
-    hasCounters =
-      scene.settings.membership.detector != .swim && width >= 76
+    hasCounters = scene.settings.membership.detector != .swim && width >= 76
     barX = scene.nameWidth + (hasCounters ? 20 : 11)
     let room = width - barX - Self.verdictWidth - 2
     beliefs = BeliefColumns(scene, order, width: room - max(20, room * 55 / 100))
@@ -49,8 +48,7 @@ struct SilenceTable {
     let beliefsX = verdictX + Self.verdictWidth
     let isSwim = scene.settings.membership.detector == .swim
     if hasCounters { canvas.textRight(barX - 10, 1, "heartbeat", .soft) }
-    canvas.textRight(
-      barX - 1, 1, isSwim ? "waited" : "silence", .soft)
+    canvas.textRight(barX - 1, 1, isSwim ? "waited" : "silence", .soft)
     drawThresholds(&canvas)
     beliefs.drawHeader(&canvas, x: beliefsX)
     for (row, index) in nodes.enumerated() {

@@ -31,8 +31,7 @@ enum FailoverPanel {
     }
     let below = canvas.bounds.inset(left: 1, top: canvas.height >= 8 ? 5 : 4, right: 1)
     guard below.height > 0 else { return }
-    canvas.lines(
-      1, below.y, RecentEvents.lines(scene, width: below.width, rows: below.height))
+    canvas.lines(1, below.y, RecentEvents.lines(scene, width: below.width, rows: below.height))
   }
 
   static func state(_ watch: FailoverWatch, _ scene: Scene) -> [Phrase] {

@@ -190,5 +190,4 @@ struct LeaderPicture {
 extension Scene {
   /// The replica group of the followed key.
   var followedGroup: GroupID { simulation.group(ofKey: state.followedKey) ?? .first }
-
 }

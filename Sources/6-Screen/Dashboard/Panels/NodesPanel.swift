@@ -232,5 +232,4 @@ enum NodesPanel: Panel {
     canvas.phrase(x + 1, y, scene.label(scene.nodes[index], width: width), end: x + 1 + width)
     canvas.phrase(x + 1 + width, y, NodeMark.scissors(scene.nodes[index], scene))
   }
-
 }
