@@ -111,13 +111,9 @@ struct PrimaryDial {
     return [(time, .promote(node: cluster.host(best.host).name, group: primary.group))]
   }
 
-  /// The writes that a draw lost, not counting those that an earlier fault had already doomed.
-  private static func lost(_ run: Experiment.Run, despite harmless: [Hazard]) -> Figure {
-    let earlier = try? run.start.fork(applying: [.rate(0)], for: .seconds(1))
-    let count = run.lostWrites - (earlier?.outcome(since: run.start).lostWrites ?? 0)
-    return .lost(
-      max(0, count), run.start.promises.database.durability,
-      despite: harmless + Hazard.allCases.filter(\.onlyOverwrites))
+  private static func lost(_ count: Int, _ run: Experiment.Run, despite own: [Hazard]) -> Figure {
+    let harmless = own + [.powerFailure] + Hazard.allCases.filter(\.onlyOverwrites)
+    return .lost(count, run.start.promises.database.durability, despite: harmless)
   }
 
   /// Kills the primary. Later requests can't change what that loses, so the clients stop.
@@ -130,7 +126,10 @@ struct PrimaryDial {
       guard run.takeover(from: primary) != nil else {
         return .noFailover("no failover", after: primary, run)
       }
-      return Self.lost(run, despite: [.powerFailure, .splitBrain, .lateFencing])
+      // An earlier fault may have doomed some writes already.
+      let earlier = try? run.start.fork(applying: [.rate(0)], for: .seconds(1))
+      let count = run.lostWrites - (earlier?.outcome(since: run.start).lostWrites ?? 0)
+      return Self.lost(max(0, count), run, despite: [.splitBrain, .lateFencing])
     }
     return Experiment(
       for: { $0.reactionTime + .seconds(5) }, draws: .times(8),
@@ -152,9 +151,7 @@ struct PrimaryDial {
     ) { run in
       guard let cost = run.cost else { return .unknown }
       guard cost.hasFailover else { return Figure("no failover") }
-      return .lost(
-        cost.loss.writes, run.start.promises.database.durability,
-        despite: [.powerFailure, .crash] + Hazard.allCases.filter(\.onlyOverwrites))
+      return Self.lost(cost.loss.writes, run, despite: [.crash])
     }
     return .risk(row) { cluster, draw in
       guard let primary = cluster.victim(draw) else { return [] }

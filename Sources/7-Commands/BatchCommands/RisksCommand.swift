@@ -109,12 +109,11 @@ struct RisksCommand {
     StopSignal.watch()
     let (simulation, tested, refused) = try prepare()
     let (wantsFixes, wantsSequences) = (!arguments.wantsJSON, arguments.has(.sequences))
-    let study = try Work.run("risks of \(scenario.name)") {
-      [blank = try study(of: simulation, tested)] work in
+    let blank = try study(of: simulation, tested)
+    let study = try Work.run("risks of \(scenario.name)") { work in
       var study = blank
-      try study.complete(
-        fixing: { wantsFixes ? RisksText.rowsToFix($0) : [] }, searchesSequences: wantsSequences,
-        work)
+      let rows = wantsFixes ? RisksText.rowsToFix : { _ in [] }
+      try study.complete(fixing: rows, searchesSequences: wantsSequences, work)
       return study
     }
     let risks = study.results.risks.filter { $0.cost != nil }.worstFirst { $0 }

@@ -92,9 +92,8 @@ struct RisksComparison {
     guard let trials = column.trials[failure], let cost = trials[0].cost else { return "-" }
     func unbroken(_ words: String) -> String { words.replacing(" ", with: Self.noBreak) }
     var parts = cost.harms.map(\.briefText)
-    if parts.isEmpty {
-      parts = [cost.symptom != nil ? cost.effect : cost.isLasting ? cost.lastingText : "ok"]
-    }
+    let other = cost.symptom != nil ? cost.effect : cost.isLasting ? cost.lastingText : "ok"
+    if parts.isEmpty { parts = [other] }
     let lasting = trials.count { $0.cost!.isLasting }
     if cost.isLasting, lasting < trials.count {
       parts[parts.count - 1] += " " + unbroken("in \(lasting) of \(trials.count) cases")

@@ -268,10 +268,8 @@ private struct RowJob: Job {
   }
 
   mutating func advance(_ session: Session) -> JobProgress {
-    guard row.update() != .waiting else {
-      Clock.sleep(milliseconds: 1)
-      return .waiting
-    }
+    Clock.sleep(milliseconds: 1)
+    guard row.update() != .waiting else { return .waiting }
     session.activeLesson?.runner.prepare(row: row.answer ?? [])
     session.perform(command)
     return .finished

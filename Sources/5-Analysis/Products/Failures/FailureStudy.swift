@@ -79,9 +79,7 @@ public struct FailureStudy: Sendable {
   }
 
   /// Finds whatever is still missing, in this order: the single failures, the fixes of some rows, the
-  /// outcomes that an assumption decides, and the sequences.
-  ///
-  /// - Parameter show: Gets the study after each answer.
+  /// outcomes that an assumption decides, and the sequences. `show` gets the study after each answer.
   public mutating func complete(
     fixing rows: (FailureResults) -> [FailureRow], searchesSequences: Bool, _ work: Work,
     show: (FailureStudy) -> Void = { _ in }

@@ -100,10 +100,7 @@ enum GossipPicture {
     canvas.inside(events) { part in
       part.section("Events")
       let lines = RecentEvents.lines(scene, width: part.width - 3, rows: part.height - 1)
-      let invites = scene.simulation.activeFaultTimelines.isEmpty && !scene.isInLesson
-      let none: Phrase =
-        invites ? .key("K") + .soft(" kills the selected node") : .soft("None yet.")
-      part.lines(2, 1, lines.isEmpty ? [none] : lines)
+      part.lines(2, 1, lines.isEmpty ? [.soft("None yet.")] : lines)
     }
   }
 }

@@ -33,9 +33,7 @@ struct TwinTable {
     self.init("the \(twins.side) received", rows, twins)
   }
 
-  /// How each answer fares in each run.
-  ///
-  /// - Parameter given: The text of the learner's answer, which is marked.
+  /// How each answer fares in each run. The one with the text `given` is marked as the learner's.
   init(answersOf twins: TwinRuns, given: String? = nil) {
     let rows = twins.answers.map { answer in
       let cells = twins.namedRuns.map { named -> Phrase in

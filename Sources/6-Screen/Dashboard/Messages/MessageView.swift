@@ -32,7 +32,8 @@ struct MessageView {
     let hasColumn = scene.lesson != nil && canvas.width >= 120 && isTall
     if scene.lesson != nil, !hasColumn {
       let banner = LessonBanner(
-        scene, width: canvas.width, maxRows: page.height - 6 - tableRows(canvas.width) - designRows)
+        scene, width: canvas.width,
+        maxRows: page.height - 6 - table(canvas.width).count - designRows)
       let (top, rest) = page.splitTop(banner.rows)
       canvas.inside(top) { banner.draw(&$0) }
       page = rest
@@ -60,14 +61,16 @@ struct MessageView {
 
   private var designRows: Int { DesignTable(scene.lesson).map { 1 + $0.count } ?? 0 }
 
-  private func tableRows(_ width: Int) -> Int {
-    table(hasBothRuns: false)?.lines(width: width - 2).count ?? 0
+  /// The evidence for the proof's open question.
+  private func table(_ width: Int) -> [Phrase] {
+    let twins = scene.lesson?.stage == .asking ? scene.lesson?.twinRuns : nil
+    return twins.map { TwinTable(evidenceOf: $0).lines(width: width - 2) } ?? []
   }
 
   /// Draws the diagram, and below it what there is to say about the selected row.
   private func drawPage(isTall: Bool, _ canvas: inout Canvas) {
     // The proof's table counts as part of the lesson's text.
-    let page = canvas.bounds.inset(bottom: tableRows(canvas.width))
+    let page = canvas.bounds.inset(bottom: table(canvas.width).count)
     let isRoomy = page.height >= 18 || canvas.width < 70
     var captionRows = isRoomy ? 3 : 2
     if let orders {
@@ -182,8 +185,7 @@ struct MessageView {
     let pair = picture.flatMap { RunPair($0, view, scene) }.flatMap {
       $0.fits(canvas.height) ? $0 : nil
     }
-    let twins = pair == nil && scene.lesson?.stage == .asking ? scene.lesson?.twinRuns : nil
-    let lines = twins.map { TwinTable(evidenceOf: $0).lines(width: canvas.width - 2) } ?? []
+    let lines = pair == nil ? table(canvas.width) : []
     let area = canvas.bounds.inset(
       bottom: lines.isEmpty ? 0 : min(canvas.height, lines.count + (isTall ? 1 : 0)))
     canvas.lines(1, canvas.height - lines.count, lines)
