@@ -126,9 +126,9 @@ enum ClusterPanel: Panel {
         var wordings = [.soft("median ") + text, text]
         // A latency that the step has at least halved is drawn over the one that it began with.
         if let earlier = before(kind, in: names[location]), earlier > max(10, 2 * milliseconds),
-          room > 40
+          room > 30
         {
-          let cells = [milliseconds, earlier].map { max(1, Int($0 / slowest! * Double(room - 26))) }
+          let cells = [milliseconds, earlier].map { max(1, Int($0 / slowest! * Double(room - 23))) }
           let bar =
             .strong(String(repeating: "━", count: cells[0]))
             + .soft(String(repeating: "╌", count: max(0, cells[1] - cells[0])))
