@@ -21,7 +21,7 @@ struct ReadmeTests {
   @Test(arguments: ["dark", "light"])
   func pictures_showTheProgramAsItIs(_ theme: String) {
     let outcome = Program.run(
-      "picture --theme \(theme) --size 120x40 --every 1s --keys '+3 P Enter +8 a +8 U +6'")
+      "picture --theme \(theme) --size 120x40 --every 1s --at 10s --keys '+3 P Enter +9 a +8 U +6'")
     let isCurrent = outcome.code == 0 && RecordedFile("Themes/\(theme).svg").holds(outcome.output)
     #expect(isCurrent, "Themes/\(theme).svg is out of date. \(outcome.errors)")
   }

@@ -32,8 +32,8 @@ extension Command {
         clustertop picture --keys "+15 P Enter +15" > split.svg
         clustertop picture reload --keys "Enter B +25" > lesson.svg
         clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg
-      If --keys has no +N wait, the keys are pressed halfway between the start and the --at time.
-      Text in single quotes is typed, as in --keys "+5 ':kill n3' Enter +5".
+      If --keys has no +N wait, the keys are pressed halfway between the start and the --at time. \
+      Otherwise an animation begins at --at. Quoted text is typed, as in --keys "+5 ':kill n3' Enter".
       """,
     run: { arguments throws(Failure) in
       var picture = try Picture(.init(operandOf: arguments), arguments)
@@ -49,6 +49,7 @@ struct Picture {
   private let theme: Theme
   private let steps: [KeyScript.Step]
   private let time: SimDuration?
+  private let firstFrame: SimDuration
   private let frameInterval: SimDuration?
   private let isText: Bool
 
@@ -59,8 +60,9 @@ struct Picture {
     title = "clustertop: \(start.lesson ?? start.scenario.name)"
     let size = try Self.size(arguments.text(.pictureSize) ?? "120x40")
     time = try arguments.duration(.pictureTime, in: .zero...Scenario.maxDuration)
-    steps = Self.timed(
-      try KeyScript(arguments.text(.pictureKeys) ?? "").steps, until: time ?? .seconds(30))
+    let keys = try KeyScript(arguments.text(.pictureKeys) ?? "").steps
+    steps = Self.timed(keys, until: time ?? .seconds(30))
+    firstFrame = steps.count == keys.count ? time ?? .zero : .zero
     let entry = try ThemeStore.find(arguments.text(.theme) ?? ThemeStore.bundledNames[0])
     theme = entry.theme
     frameInterval = try arguments.duration(
@@ -103,15 +105,13 @@ struct Picture {
     var animation = SVGAnimation(theme)
     var count = 0
     for step in steps {
-      var remaining = SimDuration.zero
-      switch step {
-      case .press(let key): dashboard.pressAndWait(key)
-      case .wait(let span): remaining = span
-      }
+      if case .press(let key) = step { dashboard.pressAndWait(key) }
+      guard case .wait(var remaining) = step else { continue }
       while remaining > .zero {
         dashboard.advance(min(remaining, frame))
         remaining = remaining - frame
         dashboard.settle()
+        guard dashboard.now >= .zero + firstFrame else { continue }
         animation.add(dashboard.draw())
         count += 1
         guard count <= Self.maxFrames else {
