@@ -37,24 +37,20 @@ public enum ScenarioLoader {
     let isUserDefined =
       !Catalog.allNames.contains(name) && !NamedCluster.engines.contains { $0.rawValue == name }
     let product = scenario.product.flatMap(Product.find)
+    let settings = scenario.configuration.settings
     var messages = scenario.notes
-    for change in changes {
-      let path = String(change.prefix { $0 != "=" })
-      let settings = scenario.configuration.settings
+    let paths = changes.map { String($0.prefix { $0 != "=" }) }
+    for (path, change) in zip(paths, changes) {
       let setting = SettingCatalog.find(path, for: String(change.dropFirst(path.count + 1)))
       guard let ignored = setting?.ignored(in: settings) else { continue }
       messages.append("\(path) has no effect here: \(ignored)")
     }
-    let paths = changes.map { String($0.prefix { $0 != "=" }) }
     let planned = scenario.configuration.actions.compactMap { planned -> String? in
       if case .set(let path, _) = planned.action { path } else { nil }
     }
     for (setting, reason) in scenario.ignoredSettings {
       let given = paths.first { SettingCatalog.find($0)?.path == setting.path }
-      let isOwn =
-        isUserDefined
-        && product?.value(of: setting.path)
-          != setting.text(in: scenario.configuration.settings)
+      let isOwn = isUserDefined && product?.value(of: setting.path) != setting.text(in: settings)
       guard isOwn || given != nil || planned.contains(setting.path) else { continue }
       messages.append("\(given ?? setting.path) has no effect here: \(reason)")
     }
