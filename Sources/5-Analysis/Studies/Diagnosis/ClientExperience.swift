@@ -23,7 +23,10 @@ public struct ClientExperience: Sendable {
   ///   - isStale: Whether the cluster's stale reads are to be reported.
   public init(_ table: [Outcomes], isStale: Bool = false) {
     let all = table.reduce(Outcomes(), +)
-    let isByKind = ([all] + table).contains { Self.hidesAKind($0, of: all) }
+    let stopsWrites = all[.write].total >= 10 && all[.write].succeeded == 0
+    let isByKind =
+      ([all] + table).contains { Self.hidesAKind($0, of: all) }
+      || stopsWrites && all.share(\.unserved) < Self.nearlyAll
     self.init(all, scopes: isByKind ? [.write, .read] : [nil], isStale: isStale)
   }
 
@@ -99,8 +102,9 @@ public struct ClientExperience: Sendable {
     guard harm.requests == .write else { return harm.share }
     let writes = outcomes[.write]
     if writes.share(\.unserved) >= Self.nearlyAll, 2 * harm.count >= writes.unserved { return 2 }
-    // Writes are usually few, and must not hide the same harm to the reads.
-    let hasTwin = harms.contains { $0.kind == harm.kind && $0.requests == .read }
-    return hasTwin ? Double(harm.count) / Double(outcomes.total) : harm.share
+    // Writes are usually few, and must not hide the same harm to the reads. The larger count stands for both.
+    let reads = harms.first { $0.kind == harm.kind && $0.requests == .read }?.count
+    let count = reads.map { harm.count + ($0 < harm.count ? $0 : 0) }
+    return count.map { Double($0) / Double(outcomes.total) } ?? harm.share
   }
 }
