@@ -109,7 +109,7 @@ struct CostRows {
     let rows = ActionRows.rows(scene, limit: 2)
     let givesWay = rows.count == 2 && !rows[0].isFree && !rows[0].hasDetails && rows[1].hasEnded
     return (givesWay ? rows.suffix(1) : rows.prefix(1)).filter(\.saysSomething)
-}
+  }
 }
 
 extension ActionRows.Row {
