@@ -147,10 +147,7 @@ struct ManualReferenceTests {
     "sources": sources,
     "partitions": table(
       "shape", "effect", PartitionShape.forms().map { (code($0.text), $0.summary) }),
-    "metrics": sections(
-      of: MetricCatalog.all.filter { !isOfEveryTier($0) || $0.name.hasPrefix("dns.") },
-      by: section(of:)
-    ) { metrics in
+    "metrics": sections(of: MetricCatalog.all, by: section(of:)) { metrics in
       table(
         ["metric", "meaning", "arguments"],
         metrics.map { metric in
@@ -272,16 +269,6 @@ struct ManualReferenceTests {
     ]
     let pages = Topic.all.prefix { $0.name != page.name } + [page]
     return pages.compactMap { groups[$0.name] }.last!
-  }
-
-  /// The manual lists these once, for DNS.
-  private static func isOfEveryTier(_ metric: ConditionMetric) -> Bool {
-    let tiers = TierCatalog.all.map { $0.name + "." }
-    return tiers.contains(where: metric.name.hasPrefix)
-      && tiers.allSatisfy {
-        MetricCatalog.find($0 + metric.name.drop { $0 != "." }.dropFirst())?.meaning
-          == metric.meaning
-      }
   }
 
   private static func section(of metric: ConditionMetric) -> String {
