@@ -53,6 +53,10 @@ let tests: [SwiftSetting] =
 
 let cWarnings: [CSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
 
+/// A module that the target doesn't import, but waits for. With two cores, the target would otherwise take
+/// one while a module waits on which the rest of the build depends.
+func after(_ name: String) -> Target.Dependency { .target(name: name) }
+
 let package = Package(
   name: "clustertop",
   products: [
@@ -100,7 +104,8 @@ let package = Package(
       name: "Isolation", dependencies: ["Formatting"], path: "Sources/3-Simulation/Isolation",
       swiftSettings: hotPath),
     .target(
-      name: "Database", dependencies: ["CSQLite", "Containers", "Formatting", "Platform"],
+      name: "Database",
+      dependencies: ["CSQLite", "Containers", "Formatting", "Platform", after("Isolation")],
       path: "Sources/3-Simulation/Database", swiftSettings: hotPath),
     .target(
       name: "ClusterSim",
@@ -116,22 +121,25 @@ let package = Package(
     // Files.
     .target(
       name: "FileFormats",
-      dependencies: ["CCompression", "Consistency", "Formatting", "HistoryFiles", "Platform"],
+      dependencies: [
+        "CCompression", "Consistency", "Containers", "Formatting", "HistoryFiles", "Platform",
+      ],
       path: "Sources/4-Files/FileFormats",
       swiftSettings: hotPath),
     .target(
-      name: "PastedText", dependencies: ["Formatting"], path: "Sources/4-Files/PastedText",
-      swiftSettings: hotPath),
+      name: "PastedText", dependencies: ["Formatting", after("FileFormats")],
+      path: "Sources/4-Files/PastedText", swiftSettings: hotPath),
     .target(
       name: "Traces",
-      dependencies: ["ClusterSim", "Containers", "FileFormats", "Formatting", "Platform"],
-      path: "Sources/4-Files/Traces",
+      dependencies: [
+        "ClusterSim", "Containers", "FileFormats", "Formatting", "Platform", after("Dials"),
+      ], path: "Sources/4-Files/Traces",
       swiftSettings: hotPath),
     .target(
       name: "ScenarioFiles",
       dependencies: [
         "CEmbedded", "CYAML", "ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform",
-        "TextSearch", "Traces",
+        "TextSearch",
       ], path: "Sources/4-Files/ScenarioFiles", swiftSettings: coldPath),
 
     // What is done with a scenario.
@@ -167,17 +175,17 @@ let package = Package(
       name: "Reports",
       dependencies: [
         "ClusterSim", "Consistency", "FileFormats", "Formatting", "HistoryFiles", "Platform",
-        "Predictions", "ScenarioFiles", "Studies",
+        "Predictions", "ScenarioFiles", "Studies", after("Dials"),
       ], path: "Sources/5-Analysis/Reports", swiftSettings: coldPath),
 
     // The screen.
     .target(
-      name: "CellUI", dependencies: ["Formatting"], path: "Sources/6-Screen/CellUI",
-      swiftSettings: hotPath,
+      name: "CellUI", dependencies: ["Formatting", after("FileFormats")],
+      path: "Sources/6-Screen/CellUI", swiftSettings: hotPath,
       // Rounding and roots in the standard library call libm, which nothing else links here.
       linkerSettings: [.linkedLibrary("m")]),
     .target(
-      name: "Plots", dependencies: ["CellUI", "ClusterSim", "Platform"],
+      name: "Plots", dependencies: ["CellUI", "ClusterSim", "Platform", after("MessageDiagrams")],
       path: "Sources/6-Screen/Plots", swiftSettings: hotPath),
     .target(
       name: "Dashboard",
@@ -198,7 +206,7 @@ let package = Package(
       name: "CommandSupport",
       dependencies: [
         "ClusterSim", "FileFormats", "Formatting", "Platform", "Products", "ScenarioFiles",
-        "Studies",
+        "Studies", after("Dials"),
       ],
       path: "Sources/7-Commands/CommandSupport",
       swiftSettings: coldPath),

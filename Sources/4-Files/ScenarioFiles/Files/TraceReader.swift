@@ -1,7 +1,6 @@
 import ClusterSim
 import FileFormats
 import Platform
-import Traces
 
 /// Reads a workload's trace file, which has one key per line or a table with a column of keys. A
 /// scenario names the file like this: `workload: {trace: FILE, trace_column: key, trace_end:
@@ -71,14 +70,14 @@ final class TraceReader {
   private func read(_ source: Source) throws(ReadError) -> KeyTrace {
     var file = KeyReader(
       try ByteSource(path: source.path, awaitsWriter: false), column: source.column,
-      columnOption: "`trace_column`", maxLines: KeyTrace.maxLines)
-    let trace = try KeyTrace(reading: &file, repeats: source.repeats)
+      columnOption: "`trace_column`", maxLines: KeySequence.maxLines)
+    let sequence = try KeySequence(reading: &file, maxKeys: KeyTrace.maxKeys)
     if let note = file.skippedLinesNote { notes.append("\(source.path): \(note)") }
     if file.layout?.hasOperations == true {
       notes.append(
         "\(source.path): only the keys are used; workload.read_share decides which requests are reads"
       )
     }
-    return trace
+    return KeyTrace(requests: sequence.requests, keys: sequence.keys, repeats: source.repeats)
   }
 }
