@@ -86,8 +86,7 @@ public struct OutcomeRecord: Equatable, Sendable {
   }
 
   mutating func addLocation() {
-    slots = ContiguousArray(
-      (0..<Self.capacity).flatMap { slots[$0 * locations..<($0 + 1) * locations] + [Slot()] })
+    for row in (1...Self.capacity).reversed() { slots.insert(Slot(), at: row * locations) }
     locations += 1
     totals.append(Outcomes())
   }
