@@ -157,14 +157,14 @@ struct RingFigure {
       }
       guard !isRepeated || model.target.form == .shards else { continue }
       let taken = labels.map(\.frame)
-      let fitting = texts.lazy.compactMap { text in
-        circle.labelFrame(
+      for text in texts {
+        let frame = circle.labelFrame(
           arc: index, atToken: positions != nil, rank: replicas.firstIndex(of: index),
-          width: text.columns, cells, avoiding: taken
-        )
-        .map { Label(arc: index, text: text, frame: $0) }
+          width: text.columns, cells, avoiding: taken)
+        guard let frame else { continue }
+        labels.append(Label(arc: index, text: text, frame: frame))
+        break
       }
-      if let label = fitting.first { labels.append(label) }
     }
     return labels
   }

@@ -207,22 +207,21 @@ public struct RingCircle {
     func isFree(_ frame: Rect) -> Bool {
       Rect(dial.size).intersection(frame) == frame
         && (frame.x..<frame.maxX).allSatisfy {
-          cells.inks[Point($0, frame.y)] == nil && dial.radius(of: Point($0, frame.y)) > outer - 1
+          dial.radius(of: Point($0, frame.y)) > outer - 1 && cells.inks[Point($0, frame.y)] == nil
         }
         && taken.allSatisfy { $0.inset(x: -1, y: 0).intersection(frame).isEmpty }
     }
-    if let frame = frames(touching: own, near: turns, width: width).first(where: isFree) {
-      return frame
-    }
+    if let frame = frame(touching: own, near: turns, width: width, where: isFree) { return frame }
     guard let rank else { return nil }
     // On a dense ring, the replicas' arcs lie at one angle, and only their ranks keep them in order.
     let angle = turns + (isDense ? Double(rank) / (2 * outer) : 0)
-    return frames(touching: Array(cells.inks.keys), near: angle, width: width).first(where: isFree)
+    return frame(touching: Array(cells.inks.keys), near: angle, width: width, where: isFree)
   }
 
-  /// The positions at which a label touches one of an arc's cells, those nearest to an angle
-  /// first.
-  private func frames(touching cells: [Point], near turns: Double, width: Int) -> [Rect] {
+  /// The free position nearest to an angle at which a label touches one of an arc's cells.
+  private func frame(
+    touching cells: [Point], near turns: Double, width: Int, where isFree: (Rect) -> Bool
+  ) -> Rect? {
     let middle = dial.location(turns, outer + 2 + Double(width) / 2)
     func distance(_ frame: Rect) -> Double {
       let x = Double(frame.x) + Double(width) / 2 - middle.x
@@ -232,6 +231,6 @@ public struct RingCircle {
     let offsets = [(-width, 0), (1, 0)] + (min(0, 1 - width)...0).flatMap { [($0, -1), ($0, 1)] }
     return cells.flatMap { cell in
       offsets.map { Rect(x: cell.x + $0.0, y: cell.y + $0.1, width: width, height: 1) }
-    }.sorted { (distance($0), $0.y, $0.x) < (distance($1), $1.y, $1.x) }
+    }.filter(isFree).min { (distance($0), $0.y, $0.x) < (distance($1), $1.y, $1.x) }
   }
 }
