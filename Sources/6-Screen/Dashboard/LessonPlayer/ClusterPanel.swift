@@ -104,7 +104,7 @@ enum ClusterPanel: Panel {
     }
     func before(_ kind: RequestKind, in place: String) -> Double? {
       start.flatMap {
-        Metric.measured(name: kind.plural + ".p50", of: .part(place, .recent)).value(in: $0)
+        Metric.measured(name: kind.plural + ".p50", of: .part(place, .phase)).value(in: $0)
       }
     }
     let names = scene.simulation.locationNames
