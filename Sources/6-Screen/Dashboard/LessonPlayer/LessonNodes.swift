@@ -6,6 +6,7 @@ import Formatting
 struct LessonNodes {
   let hosts: [HostView]
   /// Whether the rows have bars of utilization: if the lesson measures the nodes' load, or a node is over half busy.
+  /// A tenth is enough where there is neither a leader nor a link to draw.
   let showsLoad: Bool
   private let scene: Scene
   private let nameWidth: Int
@@ -14,8 +15,9 @@ struct LessonNodes {
     self.scene = scene
     hosts = Self.frontServers(scene) + scene.nodes.filter { $0.state != .left }
     nameWidth = hosts.reduce(2) { max($0, min(8, $1.name.columns)) }
+    let isAlone = scene.leaders.groups == 0 && scene.simulation.locationNames.count == 1
     showsLoad =
-      scene.nodes.contains { $0.utilization > 0.5 }
+      scene.nodes.contains { $0.utilization > (isAlone ? 0.1 : 0.5) }
       || scene.lesson?.lesson.steps.contains { $0.metricNames.contains("shards.hottest") } == true
   }
 

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 
 /// The map of a lesson under load. Each frame has its clients' chart, what their reads and writes get, and
-/// its nodes: with the wires to their leader, with their heartbeats and a quorum, or else with their load.
+/// its nodes: with the wires to their leader, with a quorum that spans the frames, or else with their load.
 enum LessonMap {
   static let leastRows = 22
 
@@ -20,22 +20,20 @@ enum LessonMap {
       isPlain && LeaderPicture.nodeRows(scene.simulation) != nil && most * 14 <= frames.width + 1
       && rows.grow(2, to: 1 + LeaderMap.pictureRows)
     let storage = scene.settings.storage
-    let (gossip, quorum) = (GossipBand(scene, frames), QuorumBand(scene, frames))
+    let quorum = QuorumBand(scene, frames)
     let hasQuorum =
-      isPlain && storage.engine == .leaderless && storage.n > 1
-      && rows.grow(2, to: gossip.leastRows)
-      && rows.grow(3, to: quorum.rows[0])
+      isPlain && storage.engine == .leaderless && storage.n > 1 && groups.count > 1
+      && rows.grow(2, to: 2 + most) && rows.grow(3, to: quorum.rows[0])
     if hasQuorum {
       rows.grow(3, to: quorum.rows[1])
-      rows.grow(2, to: gossip.roomyRows)
-      rows.grow(3, to: quorum.rows[2])
     } else if !hasWires, !rows.grow(2, to: 2 + most) {
       rows.spread(over: [2])
     }
     rows.grow(0, to: 8)
     rows.grow(1, to: 4)
+    if hasQuorum { rows.grow(3, to: quorum.rows[2]) }
     if !hasWires, !hasQuorum { rows.grow(2, to: 2 + 2 * most) }
-    rows.spread(over: hasQuorum ? [0, 2, 3] : [0, 2])
+    rows.spread(over: [0, hasQuorum ? 3 : 2])
     let bands = rows.bands(width: canvas.width)
     frames.draw(scene, linkY: bands[2].y + (hasWires ? 0 : bands[2].height / 2), &canvas)
     ClientsBand.draw(scene, frames, in: bands[0], &canvas)
@@ -43,12 +41,9 @@ enum LessonMap {
       ClusterPanel.drawLatencies(scene, location, &part)
       part.lines(0, 2, ClusterPanel.reach(scene, location, width: part.width))
     }
-    guard !hasQuorum else {
-      gossip.draw(in: bands[2], &canvas)
-      return quorum.draw(in: bands[3], &canvas)
-    }
+    if hasQuorum { quorum.draw(in: bands[3], &canvas) }
     frames.drawTitle(of: ClusterPanel.self, "Nodes", in: bands[2], scene, &canvas) {
-      .longest(ClusterPanel.notes(scene.settings, scene), within: $0)
+      hasQuorum ? "" : .longest(ClusterPanel.notes(scene.settings, scene), within: $0)
     }
     let body = bands[2].inset(top: 1)
     guard !hasWires else {
