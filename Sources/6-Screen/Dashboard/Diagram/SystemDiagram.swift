@@ -232,8 +232,8 @@ struct SystemDiagram {
     let size =
       machines.contains { $0.workers != workers } ? "mixed" : MachineSize.text(workers: workers)
     let all = machines.count == 1 ? size : "\(NumberFormat.count(machines.count)) × \(size)"
-    // A design with a budget has prices of its own.
-    guard scene.lesson?.step?.design?.budget == nil else { return [.soft(all)] }
+    // Other lessons aren't about money, or have prices of their own.
+    guard !scene.isInLesson || scene.lesson?.step?.growth != nil else { return [.soft(all)] }
     let price = NumberFormat.dollars(machines.reduce(0) { $0 + $1.price })
     return [.soft("\(all), \(price)"), .soft(all)]
   }
