@@ -20,14 +20,9 @@ public struct LessonSubject: Sendable {
   public let values: [Value]
   /// The index in `values` of the value to chart.
   public let main: Int
-  /// Whether the charted value is a backlog. If so, the panel describes its trend.
-  public let isBacklog: Bool
 
-  private init(
-    _ title: String, _ values: [(label: String, name: String, isRate: Bool)], main: Int,
-    isBacklog: Bool = false
-  ) {
-    self.isBacklog = isBacklog
+  private init(_ title: String, _ values: [(label: String, name: String, isRate: Bool)], main: Int)
+  {
     self.title = title
     self.values = values.map { Value(label: $0.label, name: $0.name, isRate: $0.isRate) }
     self.main = main
@@ -62,14 +57,14 @@ public struct LessonSubject: Sendable {
       [
         ("arrivals/s", "queue.in", true), ("queued", "queue.waiting", false),
         ("processed/s", "queue.succeeded", true),
-      ], main: 1, isBacklog: true),
+      ], main: 1),
     LessonSubject(
       "The payments",
       [
         ("processed/s", "queue.succeeded", true),
         ("redelivered", "queue.redelivered", false),
         ("processed twice", "queue.done_twice", false),
-      ], main: 2),
+      ], main: 1),
     LessonSubject(
       "The bank",
       [

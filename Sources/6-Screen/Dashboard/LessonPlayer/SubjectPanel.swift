@@ -11,7 +11,7 @@ enum SubjectPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let trace = scene.lesson?.trace, let subject = trace.subject else { return }
-    drawTitle(subject.title, note: .soft(trend(trace, subject)), scene, &canvas)
+    drawTitle(subject.title, scene, &canvas)
     let values = subject.values.enumerated().map { index, value in
       let rate = value.isRate ? trace.value(index, at: trace.samples.count - 1) : nil
       return words(value.isRate ? rate : value.metric.value(in: scene.simulation), value)
@@ -31,17 +31,6 @@ enum SubjectPanel: Panel {
   private static func words(_ value: Double?, _ of: LessonSubject.Value) -> String {
     guard let value, value.isFinite else { return "-" }
     return of.metric.unit.words(of.isRate ? value.rounded() : value)
-  }
-
-  /// Says whether the queue is growing or shrinking. The text is empty if the lesson is not about a
-  /// queue.
-  private static func trend(_ trace: LessonTrace, _ subject: LessonSubject) -> String {
-    let last = trace.samples.count - 1
-    guard subject.isBacklog, last >= 6, let now = trace.value(subject.main, at: last),
-      let before = trace.value(subject.main, at: last - 6)
-    else { return "" }
-    return now > before * 1.1 + 20
-      ? "The backlog is growing." : now < before * 0.95 - 20 ? "The backlog is shrinking." : ""
   }
 
   /// Charts the main metric over the last minute, with the user's actions marked below it.
