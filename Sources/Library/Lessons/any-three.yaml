@@ -26,6 +26,7 @@ lesson:
         east and west are partitioned: reachable(n1, n3) and reachable(n4, n6) and not reachable(n1, n4)
       for: 8s
       expect: availability(recent) > 35% and availability(recent) < 65% and stale_reads(step) = 0
+      show: ring
       hint: P, then Enter.
       conclude: >
         About half: {availability(recent)}, with {stale_reads(step)} stale reads. Neither side is "the

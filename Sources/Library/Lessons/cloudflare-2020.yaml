@@ -21,6 +21,7 @@ lesson:
   source: ["Cloudflare: A Byzantine failure in the real world (2020)"]
   topic: Availability
   review: [Availability, Consistency]
+  show: cluster
   steps:
     - say: >
         November 2, 2020. A Cloudflare switch degrades: etcd node n1 can't reach the leader, n3, but n2

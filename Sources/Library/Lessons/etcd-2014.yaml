@@ -15,6 +15,7 @@ lesson:
   source:
     - "Jepsen: etcd and Consul (Kingsbury, 2014), aphyr.com/posts/316"
     - "DDIA 9: Implementing Linearizable Systems"
+  show: cluster
   steps:
     - say: >
         2014: Jepsen tests etcd 0.4.1. Writes go through Raft. The leader, n1 in the west, answers reads

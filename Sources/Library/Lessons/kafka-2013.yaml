@@ -16,6 +16,7 @@ lesson:
   topic: Famous results
   review: [Master Slave Replication, Message Queue]
   source: ["Jepsen: Kafka (Kingsbury, 2013), aphyr.com/posts/293, second-hand"]
+  show: cluster
   steps:
     - say: >
         2013: Jepsen tests a beta of Kafka 0.8. The leader, n1, acknowledges a write when all in-sync

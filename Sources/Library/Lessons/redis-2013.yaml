@@ -14,6 +14,7 @@ lesson:
   topic: Famous results
   review: [Master Slave Replication, CAP Theorem]
   source: ["Jepsen: Redis (Kingsbury, 2013), aphyr.com/posts/283"]
+  show: cluster
   steps:
     - say: >
         2013: Jepsen tests Redis 2.6. Every node has a Sentinel. If most Sentinels can't reach the master

@@ -31,6 +31,7 @@ lesson:
         healed: reachable(n1, n3)
       for: 8s
       expect: lost_items(step) >= 25
+      diagram: lost-write
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
         On each key, the last set to be written replaced the other side's, and no client was told. Those

@@ -13,8 +13,8 @@ lesson:
   review: [Denormalizing]
   steps:
     - say: >
-        To show a feed, the database joins the posts of the ten people you follow. Precompute each feed instead,
-        and add new posts later, once a second. The first build stalls the database.
+        To show a feed, the database joins the posts of the ten people you follow, in {feed.page_time}. Precompute
+        each feed instead, and add new posts later, once a second. The first build stalls the database.
       control: {precomputed feeds: path.feed.denormalize none later}
       predict:
         ask: Afterward, what happens to the page latency?
@@ -28,9 +28,9 @@ lesson:
       expect: feed.page_time < 3ms and feed.post_time < 3ms and feed.stale_pages(step) > 0
       hint: + selects "later".
       conclude: >
-        The spike was that first build. Now a page is one lookup: denormalization. Posts are faster only because
-        they no longer queue behind joins; their fan-out runs later. The price so far: {feed.stale_pages(step)}
-        pages were stale.
+        The spike was that first build. Now a page is one lookup, in {feed.page_time}: denormalization. Posts are
+        faster only because they no longer queue behind joins; their fan-out runs later. The price so far:
+        {feed.stale_pages(step)} pages were stale.
       act: [{set: path.feed.denormalize later}]
     - say: >
         A post takes {feed.post_time}. To end the stale pages, write it to each follower's feed before you

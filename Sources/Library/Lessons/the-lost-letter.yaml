@@ -49,7 +49,7 @@ lesson:
       expect: availability(recent) > 80% and availability(recent) < 100% and p50(recent) < 10ms
       hint: + changes the transport.
       conclude: >
-        Requests that succeed are fast again, and the p99 counts only those. But a request times out if it or
-        its response is lost. A voice call wants each packet now or never. A shop wants every order, even
-        late.
+        Requests that succeed are fast again, and the p99 counts only those. But this one was lost, and timed
+        out. A voice call wants each packet now or never. A shop wants every order, even late.
+      diagram: failure
       act: [{set: network.transport udp}]
