@@ -49,7 +49,10 @@ import Testing
     dashboard.press(try #require(Key(words[0])))
     switch words[0] {
     case "x": return #expect(dashboard.draw().text.contains("hat would hurt most?"))
-    case "Q": return #expect(dashboard.draw().text.contains("Query costs"))
+    case ":":
+      for scalar in words[2].unicodeScalars { dashboard.press(.character(scalar)) }
+      dashboard.press(.enter)
+      return #expect(dashboard.draw().text.contains("Query costs"))
     case "O": return #expect(dashboard.draw().text.contains("In a simulated 40s partition"))
     case "P": dashboard.press(.enter)
     default: break

@@ -17,7 +17,7 @@ review:
       keywords: [denormalization, materialized view, news feed]
       takeaway: Reads get cheap because each write does more work, now or later.
       advice: Precompute what is read far more often than it changes.
-      try: Q see what a feed reads, joined and precomputed.
+      try: ": type queries, and see what a feed reads, joined and precomputed."
   statements:
     - pro: Denormalizing makes reads faster.
       id: denormalizing-reads

@@ -17,7 +17,7 @@ review:
       keywords: [B-tree, full table scan, EXPLAIN, query plan]
       takeaway: Without an index, the database scans thousands of rows to return twenty.
       advice: Before you buy a faster server, read the query plan.
-      try: Q see what each query reads, with the index and without.
+      try: ": type queries, and see what each query reads, with the index and without."
   statements:
     - pro: An index finds rows without reading the whole table.
       id: index-finds-rows
@@ -27,7 +27,7 @@ review:
         no index: {path.feed.index: false}
         an index: {}
       larger: no index
-      try: Q compare the plans of both queries.
+      try: ": type queries, and compare the plans of both queries."
     - con: Each index makes writes slower.
       id: index-makes-writes
       why: Each new row goes into the table and into every index.
@@ -39,7 +39,7 @@ review:
         no index: {path.feed.index: false}
         an index: {}
       larger: no index
-      try: Q see the plan, and what it reads.
+      try: ": type queries, and see the plan, and what it reads."
     - pro: The fastest query is the one you don't send.
       id: fastest-query-one
       why: Programs often ask for the same thing again and again. Fix that first, or cache the result.
