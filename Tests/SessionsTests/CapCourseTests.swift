@@ -95,7 +95,12 @@ import Testing
     #expect(live.session.activeLesson?.id == "run-the-shop")
     live.play("n Enter n Enter n Enter Enter")
     let course = Course(LessonStore.entries(live.session.progress))
-    for text in [live.text, try #require(PathNotes(path: "cap", in: course)).markdown] {
+    var notes = try #require(PathNotes(path: "cap", in: course))
+    notes.rows = try notes.plans.map { try $0.measured() }
+    #expect(live.text.contains("measuring…"))
+    while live.session.doBackgroundWork() {}
+    live.session.draw()
+    for text in [live.text, notes.markdown] {
       let places = ["What to remember", "milk lost", "Your score"].compactMap {
         text.firstRange(of: $0)?.lowerBound
       }

@@ -27,7 +27,7 @@ import Testing
 
   @Test func cells_agreeWithTheHistoryOfTheirRun() throws {
     let table = try #require(try Catalog.builtIn("where-is-my-milk")?.lesson?.table)
-    for (row, measured) in zip(table.rows, table.measured()) {
+    for (row, measured) in zip(table.rows, try table.measured()) {
       let history = try ExportedHistory(
         row.cluster, [], until: .zero + table.length, withPaths: false)
       // The west can't hear of this write, so any answer to its read is stale.

@@ -2,7 +2,6 @@ import ClusterSim
 import Formatting
 import ScenarioFiles
 import Studies
-import Synchronization
 
 /// A row of a lesson's table, as its run turned out.
 public struct MeasuredRow: Equatable, Sendable {
@@ -70,16 +69,8 @@ extension Lesson.Table {
     return (MeasuredRow(rows[index], of: self, from: start, to: run, requests: requests), run)
   }
 
-  /// A page asks again for each key, and the runs stay the same.
-  private static let known = Mutex<[(table: Lesson.Table, rows: [MeasuredRow])]>([])
-
   /// All rows, with the lesson's own seed.
-  public func measured() -> [MeasuredRow] {
-    Self.known.withLock { known in
-      if let same = known.first(where: { $0.table == self }) { return same.rows }
-      let measured = rows.indices.compactMap { try? run($0, seed: nil)?.row }
-      known.append((self, measured))
-      return measured
-    }
+  public func measured(_ work: Work = Work()) throws -> [MeasuredRow] {
+    try rows.indices.compactMap { try run($0, seed: nil, work)?.row }
   }
 }

@@ -7,11 +7,12 @@ import MessageDiagrams
 import ScenarioFiles
 import Studies
 
-/// Runs the simulations that test the statements of the open review page, and the preview of the
-/// lesson that is selected in the menu.
+/// Runs the simulations that test the statements of the open review page, the preview of the
+/// lesson that is selected in the menu, and the tables of a cheat sheet.
 struct StatementJob: BackgroundJob {
   private var sides = Measurement<[Int: StatementRun]>()
   private var preview = Measurement<LessonPreview>()
+  private var tables = Measurement<[[MeasuredRow]]>()
 
   static func owner(in state: AppState) -> PageID? { state.overlays.first?.id }
   static var pausesRun: Bool { true }
@@ -28,8 +29,13 @@ struct StatementJob: BackgroundJob {
     case .preview(let id)?:
       sides = Measurement()
       return JobProgress(measurePreview(of: id, &session.state.learn))
+    case .tables(let plans)?:
+      tables.ask(plans) { work, show in show(try plans.map { try $0.measured(work) }) }
+      let progress = tables.update()
+      session.state[page: session.state.top!.kind]?[CheatSheet.self].rows = tables.answer
+      return JobProgress(progress)
     case nil:
-      (sides, preview) = (Measurement(), Measurement())
+      (sides, preview, tables) = (Measurement(), Measurement(), Measurement())
       return session.saveSeenStatement() ? .worked : .idle
     }
   }

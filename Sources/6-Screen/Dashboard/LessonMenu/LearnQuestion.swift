@@ -7,6 +7,7 @@ public enum LearnQuestion: Equatable {
   /// The sides that are missing, the two that the claim compares first.
   case statement(Statement, sides: [Int])
   case preview(lesson: String)
+  case tables([Lesson.Table])
 
   /// No preview is wanted while the user is searching.
   public init?(_ state: AppState, _ lessons: () -> [LessonEntry]) {
@@ -18,6 +19,10 @@ public enum LearnQuestion: Equatable {
       }
       guard !sides.isEmpty else { return nil }
       self = .statement(statement, sides: sides)
+      return
+    }
+    if let path = top[CheatSheet.self].path, top[CheatSheet.self].rows == nil {
+      self = .tables(PathNotes(path, in: Course(lessons())).plans)
       return
     }
     guard top.kind == .lessons, top.filter.text.isEmpty,

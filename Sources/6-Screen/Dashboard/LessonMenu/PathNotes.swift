@@ -25,9 +25,11 @@ public struct PathNotes {
     lessons.areDone && !path.summary.isEmpty ? path.summary : lessons.compactMap(\.shownTakeaway)
   }
 
-  var tables: [DesignTable] {
-    lessons.filter(\.isDone).compactMap(\.table).map { DesignTable($0, $0.measured()) }
-  }
+  /// The tables of the finished lessons.
+  public var plans: [Lesson.Table] { lessons.filter(\.isDone).compactMap(\.table) }
+  /// The rows of each of them that has been measured.
+  public var rows: [[MeasuredRow]] = []
+  var tables: [DesignTable] { zip(plans, rows).map { DesignTable($0, $1) } }
 
   /// The wrong predictions that the learner hasn't got right since.
   var misses: [PredictionRecord] {

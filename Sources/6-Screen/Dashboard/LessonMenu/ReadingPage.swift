@@ -13,12 +13,21 @@ extension Overlay {
 
   /// The last page of a learning path: what to remember, the learner's score and the misses.
   public static func results(_ path: ReviewTopic) -> Overlay {
-    Overlay(
-      Kind("cheat sheet: \(path.name)") { overlay, scene, lessons in
-        let course = overlay.contents(lessons(), scene.state.learn.userTopics).course
-        return ReadingPage(path, in: course, first: overlay.row)
-      })
+    let kind = Kind("cheat sheet: \(path.name)") { overlay, scene, lessons in
+      let course = overlay.contents(lessons(), scene.state.learn.userTopics).course
+      return ReadingPage(path, overlay[CheatSheet.self].rows ?? [], in: course, first: overlay.row)
+    }
+    var page = Overlay(kind)
+    page[CheatSheet.self].path = path
+    return page
   }
+}
+
+public struct CheatSheet: PageState {
+  public var path: ReviewTopic?
+  public var rows: [[MeasuredRow]]?
+
+  public init() {}
 }
 
 /// A full-screen page of scrolling text. It may have a related lesson.
@@ -43,8 +52,9 @@ struct ReadingPage: PageDialog {
     if let lesson { add("\nRelated lesson: \(lesson.title)", .soft) }
   }
 
-  init(_ path: ReviewTopic, in course: Course, first: Int) {
-    let notes = PathNotes(path, in: course)
+  init(_ path: ReviewTopic, _ rows: [[MeasuredRow]], in course: Course, first: Int) {
+    var notes = PathNotes(path, in: course)
+    notes.rows = rows
     let lessons = notes.lessons
     self.notes = notes
     (subtitle, note) = (path.name, .soft(lessons.progressText + " "))
@@ -61,6 +71,7 @@ struct ReadingPage: PageDialog {
       add("\n" + table.title, .strong)
       paragraphs.append { table.lines(width: $0 - 2).map { "  " + $0 } }
     }
+    if rows.count < notes.plans.count { add("\nmeasuring…", .soft) }
     add("\n" + (lessons.score.map { "Your score: \($0)." } ?? "You have no score yet."), .strong)
     for record in notes.misses {
       add(record.question, .soft, mark: Phrase(String(record.grade.mark), Style(record.grade.role)))
@@ -96,7 +107,10 @@ struct ReadingPage: PageDialog {
       },
       .rows("scroll"),
       notes.map { notes in
-        ScreenKey("y", "save the page") { $1.commands.append(.copyPage(markdown: notes.markdown)) }
+        let refusal = notes.rows.count < notes.plans.count ? "its tables are being measured" : nil
+        return ScreenKey("y", "save the page", refusal: refusal) {
+          $1.commands.append(.copyPage(markdown: notes.markdown))
+        }
       } ?? ScreenKey(.copyScreen, "screenshot"),
       .close("back"),
     ]

@@ -7,6 +7,7 @@ import Lessons
 import Platform
 import ScenarioFiles
 import Sessions
+import Studies
 
 extension Option {
   static let notes = Option(
@@ -43,8 +44,10 @@ extension Command {
       let isJSON = arguments.wantsJSON
       if arguments.has(.notes) {
         guard !isJSON else { throw Failure("--notes prints Markdown; leave out --format json") }
-        try Descriptor.print(
-          PathNotes(path: path ?? furthestPath(course), in: course)?.markdown ?? "")
+        var notes = PathNotes(path: path ?? furthestPath(course), in: course)
+        let plans = notes?.plans ?? []
+        notes?.rows = try Work.run("tables") { work in try plans.map { try $0.measured(work) } }
+        try Descriptor.print(notes?.markdown ?? "")
         return ExitCode.success
       }
       for (_, lesson) in LessonStore.userLessons() {
