@@ -109,7 +109,11 @@ final class ExplanationCheck {
       #expect(abs(share - shown.of(requests).share(kind.count)) < 1e-9, note)
     }
     guard let bars = explanation.comparison else { return }
-    #expect(bars.period == diagnosis.window && bars.real.outcomes == shown, note)
+    // A stale read that arrives late adds to counts that no bar has.
+    func parts(_ outcomes: Outcomes) -> [[Int]] {
+      RequestKind.allCases.map { RequestOutcome.allCases.map(outcomes[$0].count) }
+    }
+    #expect(bars.period == diagnosis.window && parts(bars.real.outcomes) == parts(shown), note)
   }
 
   /// Panel 6 has its four rows, no two of them equal, and the first has the mechanism of the largest harm.

@@ -37,7 +37,10 @@ import Testing
         let headline = Self.headline(text)
         #expect(headline.contains(/n1 is down\. (\d+ requests? failed\. )?No\b/), "\(text)")
         #expect(!headline.contains("lost"), "\(text)")
-        #expect(text.contains("Why  Every key still has"), "\(text)")
+        // With R=1, a cache can be filled with an old value, and any harm comes first.
+        let isStale = text.contains(/stale +[1-9]\d*% of reads \(cache\)/)
+        let why = ["Why  Every key still has"] + (isStale ? ["Why  Cache:"] : [])
+        #expect(why.contains { text.contains($0) }, "\(text)")
         #expect(text.contains(lostWrites), "\(text)")
         screen.expect(". +0", says: ["gossip about n1", "suspect"], not: ["is lost"])
       }
