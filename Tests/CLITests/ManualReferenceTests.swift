@@ -185,6 +185,15 @@ struct ManualReferenceTests {
     "guarantees": table(["settings", "guarantees", "why not more"], GuaranteeExample.engineRows),
     "hazards": table(["with", "you lose", "because"], GuaranteeExample.hazardRows),
     "dials": dials,
+    "renames": table(
+      "kind", "dropped → replacement",
+      [
+        ("setting, and the new end of its path", Renames.settings),
+        ("in a metric's name", Renames.metricWords), ("partition", Renames.partitions),
+        ("lesson", Renames.lessons), ("theme", Renames.themes),
+      ].map { kind, names in
+        (kind, names.sorted(by: <).map { "\(code($0)) → \(code($1))" }.joined(separator: ", "))
+      }),
     "choices": table(
       ["name", "`a` switches between", "settings"],
       Product.all.flatMap { product in
@@ -341,10 +350,10 @@ struct ManualReferenceTests {
       for dial in clusters.flatMap(PanelCatalog.panel(panel).dials) {
         let name = "\(number) \(dial.title.capitalizedFirst)"
         guard !rows.contains(where: { $0[0] == name }) else { continue }
-        rows.append([name, dial.trade.sentence, dial.rows.map(\.name).joined(separator: "; ")])
+        rows.append([name, dial.trade.sentence])
       }
     }
-    return table(["panel and dial", "usual trade-off", "rows"], rows)
+    return table(["panel and dial", "usual trade-off"], rows)
   }()
 
   private static func table(_ left: String, _ right: String, _ rows: [(String, String)]) -> String {

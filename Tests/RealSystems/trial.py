@@ -4,7 +4,7 @@
     python3 Tests/RealSystems/trial.py [--bin DIR] [--clustertop FILE] [--runs N] [NAME...]
 
 Needs etcd, redis-server, postgres and nginx in PATH or in DIR, and nothing else: no root, no
-network but loopback. Measure on a quiet machine. `clustertop explain model` has the table.
+network but loopback. Measure on a quiet machine. README.md has the table.
 """
 import argparse
 import json
