@@ -15,9 +15,9 @@ public struct ZoomStudies {
     public init() {}
   }
 
-  public private(set) var dial = DialStudy()
-  public private(set) var quorum = QuorumStudy()
-  public private(set) var cache = CacheStudy()
+  @Indirect public private(set) var dial = DialStudy()
+  @Indirect public private(set) var quorum = QuorumStudy()
+  @Indirect public private(set) var cache = CacheStudy()
 
   public init() {}
 

@@ -45,8 +45,9 @@ extension LessonRunner {
     guard let delay = growth.weakestDiesAt, attempt.growth.loadedThrough ?? .zero < delay else {
       return load
     }
-    attempt.growth.weakest?.run(until: min(now, start.now + delay))
-    guard now >= start.now + delay, let name = attempt.growth.weakest?.name else { return load }
+    let death = start.now + delay
+    attempt.growth.weakest?.run(until: min(now, death))
+    guard now >= death, let name = attempt.growth.weakest?.name else { return load }
     return load + [.kill(host: name)]
   }
 

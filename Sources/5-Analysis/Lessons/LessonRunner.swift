@@ -60,7 +60,7 @@ public struct LessonRunner {
     var help: [Int: StageReport.Help] = [:]
   }
 
-  public let lesson: Lesson
+  @Indirect public private(set) var lesson: Lesson
   /// The index of the current step. Once all steps are done, it equals the number of steps.
   public private(set) var stepIndex = 0
   public internal(set) var stage = Stage.acting
@@ -72,18 +72,18 @@ public struct LessonRunner {
   /// window are measured from this state, so it doesn't matter how long the learner waited before
   /// acting.
   var since: Simulation
-  var attempt = Attempt()
+  @Indirect var attempt = Attempt()
   var record = Record()
   /// The runs of the table's rows, in their order.
   var rowRuns: [StepReplay] = []
   /// The metric history for the chart in the dashboard's first panel. It is shown when a lesson
   /// step is about a component other than the database, such as a queue.
-  public private(set) var trace = LessonTrace()
-  public private(set) var timeline: LessonTimeline
+  @Indirect public private(set) var trace = LessonTrace()
+  @Indirect public private(set) var timeline: LessonTimeline
   /// The indices of the questions that the learner has put to the interviewer, by step.
   public internal(set) var askedQuestions: [Int: [Int]] = [:]
   /// The conclusion whose picture the last page shows, once the lesson has passed it.
-  public private(set) var decisiveMoment: Moment?
+  @Indirect public private(set) var decisiveMoment: Moment?
   /// The learner's latest estimates and design choices, by name.
   public internal(set) var figures: [String: String] = [:]
 

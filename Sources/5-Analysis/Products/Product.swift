@@ -24,13 +24,13 @@ public struct Product: Equatable, Sendable {
   /// failovers but store no data. Nil if the product has none.
   public let voters: Voters?
   /// The timer after which a primary is declared dead. Nil if the product never fails over.
-  let timeout: FailoverTimer?
+  @Indirect private(set) var timeout: FailoverTimer?
   /// The product's consistency levels for reads and for writes. The first level in each list is the
   /// default.
   public private(set) var reads: [ConsistencyChoice] = []
   public private(set) var writes: [ConsistencyChoice] = []
   /// The cluster that the product's name opens, and its choice under a partition.
-  let typical: TypicalCluster
+  @Indirect private(set) var typical: TypicalCluster
   /// Where the product's defaults are documented.
   let sources: [String]
   /// What we know of the real product. The first entry that vouches for a series of events counts,

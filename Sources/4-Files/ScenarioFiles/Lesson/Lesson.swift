@@ -22,7 +22,7 @@ public struct Lesson: Equatable, Sendable {
   /// The number of the step whose picture the last page shows, or 0 for no picture. Nil unless the
   /// lesson chooses.
   public var ending: Int?
-  public var table: Table?
+  @Indirect public var table: Table?
 
   /// Whether it runs on several databases, and so ends on the table of all.
   public var comparesDatabases: Bool { Set(steps.compactMap(\.database)).count > 1 }
@@ -36,7 +36,7 @@ public struct Lesson: Equatable, Sendable {
 
   public struct Step: Equatable, Sendable {
     /// What the learner does. The last four kinds have no goals, and end with the learner's answer.
-    public enum Kind: Equatable, Sendable {
+    public indirect enum Kind: Equatable, Sendable {
       /// Acts on the running cluster until the goals hold.
       case task
       /// Takes a night on call.
@@ -65,7 +65,7 @@ public struct Lesson: Equatable, Sendable {
     /// The ID of the database product on which the step runs, if the latest `setup` names one.
     public internal(set) var database: String?
     /// The question asked before the learner acts. The simulation is paused until it is answered.
-    public var predict: Prediction?
+    @Indirect public var predict: Prediction?
     /// The setting that the learner can change in this step.
     public internal(set) var control: Control?
     /// All goals must hold together for `holdDuration` without a break.
@@ -87,18 +87,18 @@ public struct Lesson: Equatable, Sendable {
     public var instrument: Instrument?
     /// What the conclusion asserts. The step ends only when this is true, too. Unlike a goal, it is
     /// not shown, because it would give away the answer.
-    public var expectation: Condition?
+    @Indirect public var expectation: Condition?
     /// The example that the message view shows with the conclusion.
     public var diagram: DiagramEnding?
     /// The limit on the learner's actions, in a task or a stage of growth.
-    public var puzzle: Puzzle?
+    @Indirect public var puzzle: Puzzle?
     /// The changes with which the conclusion repeats the learner's run, besides a puzzle's remedy.
     public var replays: [Replay] = []
     /// The index of the row that the conclusion adds to the lesson's table.
     public internal(set) var row: Int?
     /// Whether the conclusion also tries every order of the learner's requests.
     public var triesOrders = false
-    public var published: PublishedResult?
+    @Indirect public var published: PublishedResult?
     /// The actions that the digit keys perform in this step, in order.
     public var offers: [Offer] = []
 

@@ -15,7 +15,7 @@ public struct Statement: Equatable, Sendable {
   /// the only evidence for it.
   public let why: String
   /// The experiment that verifies the claim; nil if nothing can be measured.
-  public let trial: Trial?
+  @Indirect public private(set) var trial: Trial?
   /// A note about a modeling assumption on which the size of the measured effect depends, or nil if
   /// there is none.
   public let assumed: String?

@@ -6,8 +6,8 @@ import Studies
 /// What a `FailureStudy` has found so far.
 public struct FailureResults: Equatable, Sendable {
   /// The cluster that was tested, as a scenario from which it can start again.
-  public let scenario: Scenario
-  public let product: Product?
+  @Indirect public private(set) var scenario: Scenario
+  @Indirect public private(set) var product: Product?
   /// Whether failures are tried on a sample of the nodes, because there are too many.
   public let isSampled: Bool
   /// Whether a node is down before any failure.
@@ -25,7 +25,7 @@ public struct FailureResults: Equatable, Sendable {
   /// The share that is served then, but only after a wait.
   var healthyLateShare = 0.0
   /// How the cluster is down even without a failure.
-  public internal(set) var outage: Outage?
+  @Indirect public internal(set) var outage: Outage?
   /// The failures whose outcome depends on an assumption.
   public var reversals: [AssumptionStudy.Reversal] = [] { didSet { summarize() } }
   /// For the text of a failure, what the search for a fix found.

@@ -32,7 +32,7 @@ public struct Fix: Equatable, Sendable {
 /// worst harm, and that of the failures which share its row. A remedy with which requests fail or stall
 /// even without the failure is dropped.
 public struct FixSearch: Sendable {
-  public enum Result: Equatable, Sendable {
+  public indirect enum Result: Equatable, Sendable {
     case found(Fix)
     /// A sentence that says why nothing helps.
     case nothing(String)

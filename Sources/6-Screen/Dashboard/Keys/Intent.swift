@@ -2,7 +2,7 @@ import ClusterSim
 
 /// A request from the user. It comes from a key press, a row chosen on the help screen, or a
 /// command typed at the prompt.
-public enum Intent: Hashable, Sendable {
+public indirect enum Intent: Hashable, Sendable {
   // These intents control the program itself rather than the simulated cluster.
   case quit, redraw, suspend, nextTheme, mouse, copyScreen, saveRecording
   case show(Overlay.Kind)

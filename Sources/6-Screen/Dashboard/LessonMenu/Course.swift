@@ -22,7 +22,7 @@ public struct Course: Sendable {
     }
   }
 
-  enum Row: Equatable, Sendable {
+  indirect enum Row: Equatable, Sendable {
     case lesson(LessonEntry)
     /// A row that starts a lesson at a step that the learner got wrong or skipped.
     case miss(LessonEntry, LessonEntry.Miss)

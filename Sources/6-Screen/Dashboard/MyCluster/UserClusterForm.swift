@@ -32,7 +32,7 @@ public struct UserClusterForm: Equatable, Sendable {
     var problem: String?
   }
 
-  public private(set) var cluster = UserCluster()
+  @Indirect public private(set) var cluster = UserCluster()
   private(set) var field = Field.product
   /// The text field in which the user is renaming the selected location, or nil if no name is being
   /// edited.

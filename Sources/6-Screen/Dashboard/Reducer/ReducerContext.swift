@@ -7,13 +7,13 @@ import Studies
 public struct ReducerContext {
   /// The size of the screen, which decides how far a page scrolls and where the arrow keys lead.
   public var size: Size
-  public var lesson: LessonRunner?
+  @Indirect public var lesson: LessonRunner?
   /// The regions of the frame that is on the screen, which say what the user clicked.
   public var regions: [Region] = []
   /// The forks that tell the latest action's harm from older harm.
-  public var counterfactuals = Counterfactuals()
-  public var whatIfs: WhatIfs?
-  public var status = SessionStatus()
+  @Indirect public var counterfactuals = Counterfactuals()
+  @Indirect public var whatIfs: WhatIfs?
+  @Indirect public var status = SessionStatus()
   private let list: () -> [LessonEntry]
   /// All lessons, in order.
   public var lessons: [LessonEntry] { list() }

@@ -4,7 +4,7 @@ import ScenarioFiles
 
 /// What a text that is typed after `:` or `?` asks for. A command that is valid as it stands is left
 /// alone. Any other is read word by word, and never as a sentence.
-enum TypedCommand {
+indirect enum TypedCommand {
   /// A command in the prompt's own syntax, which may still be wrong.
   case text(String)
   case changes([SettingName.Change])

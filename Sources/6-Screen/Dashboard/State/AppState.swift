@@ -4,12 +4,12 @@ import Dials
 
 /// What the user has opened, selected and typed in one cluster, lesson or figure.
 public struct AppState: Equatable, Sendable {
-  public var profile = Profile()
+  @Indirect public var profile = Profile()
 
   /// The open screens. The first is that of `home`, and is always there. The top row lists them, the
   /// last gets the keys, and Esc closes it.
   var stack: [StackEntry]
-  public var home = Home()
+  @Indirect public var home = Home()
 
   /// The host that the user last selected, in any panel. Read it through `target(in:)`.
   public var selectedHost: NodeID? { didSet { marksKey = false } }
@@ -29,8 +29,8 @@ public struct AppState: Equatable, Sendable {
   /// The requested speed in virtual seconds per second, 0.1 to 100.
   public var speed = 1.0
 
-  public var line: LineEntry?
-  public var message: Message?
+  @Indirect public var line: LineEntry?
+  @Indirect public var message: Message?
 
   /// The keyboard shortcuts that triggered the most recent actions. At most `undoLimit` are kept.
   /// Actions that were scheduled, or chosen in a menu of faults, have no entry.

@@ -4,7 +4,7 @@
 ///
 /// `text` is an action's canonical form, which the `:` prompt, scenario files and recordings all
 /// use.
-public enum Action: Hashable, Sendable {
+public indirect enum Action: Hashable, Sendable {
   // The cases from `kill` to `recover` inject or end a fault on a single host.
   case kill(host: String)
   case restart(host: String)
