@@ -169,6 +169,8 @@ extension Simulation {
 }
 
 extension Simulation.State {
+  /// A call that is not inlined would copy the whole state.
+  @inline(__always)
   var activeFaultTimelines: [FaultTimeline] { injected.activeFaults.map(\.timeline) }
 
   var hintsWaiting: Int {
