@@ -132,7 +132,7 @@ struct ScreenClaims {
   }
 
   /// If faults have cost a tenth of the successes in the diagnosed seconds, the headline must say
-  /// that something is wrong. This check uses nothing but the two runs' counts of successes.
+  /// so, unless it has room only for a larger harm. The check compares two runs' counts of successes.
   private var reportsLostThroughput: String? {
     let (now, faults) = (simulation.now, simulation.faultsAndRestarts)
     guard let latest = faults.map(\.at).max(), now - latest >= .seconds(2),
@@ -142,8 +142,10 @@ struct ScreenClaims {
     let complaints = [
       "% of requests", "% of reads", "% of writes", "% fail", " waiting", "no answer", "refused",
     ]
-    guard !complaints.contains(where: headline.contains) else { return nil }
-    let record = simulation.metrics.outcomes
+    let (record, own) = (simulation.metrics.outcomes, diagnosis.outcomes)
+    let stale = own[.read].share(\.stale)
+    let namesLarger = headline.contains("% stale") && stale > own.share(\.unserved)
+    guard !namesLarger, !complaints.contains(where: headline.contains) else { return nil }
     let successes = record.outcomes(in: window).succeeded
     // The other run can't answer many more requests than clients sent, which saves running it.
     guard successes * 100 < record.begun(in: window) * 97 else { return nil }
