@@ -173,7 +173,7 @@ import Testing
     live.command("lesson any-three")
     let lesson = location(live)
     live.play("5 z z")
-    #expect(live.state.lessonStep.typed.text == "5" && location(live) == lesson + ["Quorum"])
+    #expect(live.state.lessonStep.typed.text == "5" && location(live) == lesson + ["Hash ring"])
     live.play("Esc Enter 2 1")
     #expect(location(live) == lesson)
   }
