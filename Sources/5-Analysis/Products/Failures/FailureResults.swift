@@ -102,7 +102,6 @@ public struct FailureResults: Equatable, Sendable {
       + [evidence(for: risk)?.placementCaveat(for: risk), risk.instantRestart].compactMap { $0 }
   }
 
-  /// The conditions of all failures in a row.
   public func conditions(of row: FailureRow) -> [String] {
     let assumed = row.failures.flatMap { failure in
       reversals.filter { $0.failure == failure.risk.text }

@@ -10,7 +10,6 @@ public enum RunReport {
     value(run, build: build).text
   }
 
-  /// The report as a `JSONValue`.
   public static func value(_ run: ScenarioRun, build: String) -> JSONValue {
     let simulation = run.simulation
     let total = clients(

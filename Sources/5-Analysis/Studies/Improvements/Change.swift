@@ -16,7 +16,6 @@ public struct Change: Equatable, Sendable {
   /// The actions as they are typed at the prompt.
   public var commands: String { actions.map(\.text).joined(separator: ", ") }
 
-  /// The kinds of machine that the change adds.
   var additions: [MachineKind] {
     actions.compactMap { if case .add(let kind, _, _) = $0 { kind } else { nil } }
   }

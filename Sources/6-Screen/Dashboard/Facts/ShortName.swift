@@ -9,7 +9,6 @@ extension Scene {
     return Self.short(name, among: simulation.locationNames + nodes.map(\.name), width)
   }
 
-  /// The width of a column of node names.
   var nameWidth: Int { min(8, nodes.reduce(2) { max($0, $1.name.columns) }) }
 
   /// A host's name in its own color, shortened for a column of this width.
