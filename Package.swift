@@ -55,7 +55,7 @@ let cWarnings: [CSetting] = isStrict ? [.treatAllWarnings(as: .error)] : []
 
 /// A module that the target doesn't import, but waits for. With two cores, the target would otherwise take
 /// one while a module waits on which the rest of the build depends.
-func after(_ name: String) -> Target.Dependency { .target(name: name) }
+func after(_ name: String) -> Target.Dependency { .byName(name: name) }
 
 let package = Package(
   name: "clustertop",
