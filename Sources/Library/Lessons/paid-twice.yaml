@@ -27,7 +27,7 @@ lesson:
       goal:
         one consumer is slow: faults(step) >= 1 and faults.active = 1
       for: 20s
-      expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100
+      expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100 and queue.redelivered(step) > 2
       hint: S makes worker1 slower.
       conclude: >
         worker1 needs 600ms, so the queue redelivers its payments. But worker1 finishes them, too:
