@@ -209,7 +209,7 @@ import Testing
   private static let dormantOnDatabases = """
     storage.fill_new_replicas storage.read_write_back storage.quorum membership.phi_window membership.phi_first
     membership.phi_local_pause membership.confirmers membership.dead_after membership.watch_connections ring.bootstrap
-    host.queue client.pool client.idempotent client.retries client.retry_backoff client.retry_jitter client.retry_budget
+    storage.hint_rate cache.policy host.workers host.queue client.pool client.idempotent client.retries client.retry_backoff client.retry_jitter client.retry_budget
     replication.voters replication.step_down replication.max_lag replication.fencing replication.rejoin_diverged
     replication.retry_after replication.fail_back replication.trust_empty_primary
     """.split(whereSeparator: \.isWhitespace).map(String.init)
@@ -253,6 +253,20 @@ import Testing
       }
     }
     #expect(wrong == [], "\(name)")
+  }
+
+  @Test(arguments: [
+    ("redis-cluster", "storage.n=1", "cluster.shards"),
+    ("default", "ring.spread=location", "per data center"),
+  ])
+  func placement_thatIsGiven_makesItsSettingsIdle(_ name: String, _ change: String, _ why: String)
+    throws
+  {
+    var scenario = try NamedCluster.find(name, folder: nil)
+    #expect(scenario.ignoredSettings.isEmpty)
+    let parts = change.split(separator: "=").map(String.init)
+    try scenario.configuration.settings.set(parts[0], to: parts[1])
+    #expect(scenario.ignoredSettings.map { $0.reason.contains(why) } == [true])
   }
 
   @Test func everySection_isTried_exceptTheOneThatOnlyObserves() {

@@ -81,7 +81,7 @@ public struct Scenario: Equatable, Sendable {
 
   /// Returns why the setting has no effect on so small a cluster, or nil if it may have one.
   private func ignoredByLayout(_ setting: SettingDefinition, in settings: Settings) -> String? {
-    let peers = configuration.nodes.count - 1
+    let (peers, shards) = (configuration.nodes.count - 1, configuration.shards.map(\.count))
     let defaults = Settings().membership
     return switch setting.path {
     case "membership.packet" where peers < min(settings.membership.packet, defaults.packet):
@@ -98,6 +98,11 @@ public struct Scenario: Equatable, Sendable {
       "only with several shards"
     case "ring.spread" where settings.storage.n >= configuration.nodes.count:
       "every node has every key"
+    case "storage.n" where !shards.isEmpty && !shards.contains(settings.storage.n),
+      "ring.spread" where !shards.isEmpty && product == nil:
+      "`cluster.shards` lists each shard's nodes"
+    case "ring.spread" where product == nil && configuration.zones.isEmpty:
+      settings.storage.replicasPerLocation.isEmpty ? nil : "storage.n is given per data center"
     case "network.zone" where configuration.nodes.allSatisfy { $0.zone == nil }: "only with zones"
     case "workload.remote_share" where configuration.locations.allSatisfy { $0.weight > 0 }:
       "only with a location of weight 0"
