@@ -195,7 +195,6 @@ extension Action {
     }
   }
 
-  /// Whether the action ends this fault.
   func ends(_ fault: FaultTimeline) -> Bool {
     switch self {
     case .heal(let number?): fault.number == number

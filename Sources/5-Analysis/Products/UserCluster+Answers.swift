@@ -11,7 +11,6 @@ public struct AnswerError: Error, Equatable, Sendable, CustomStringConvertible {
 
 // Parses the answers that the user types, on the command line or at the prompts.
 extension UserCluster {
-  /// Returns the product that the user means by `text`.
   private static func product(named text: String) throws(AnswerError) -> Product {
     if let found = Product.find(text) { return found }
     let ids = Product.all.map(\.id)

@@ -92,7 +92,6 @@ public struct ScenarioRun: Sendable {
     }
   }
 
-  /// Runs the scenario to its end.
   public mutating func finish() {
     while !isFinished { advance() }
   }

@@ -61,7 +61,6 @@ extension Diagnosis {
     Int(instant.nanoseconds / OutcomeRecord.slice.nanoseconds)
   }
 
-  /// The end of the period that this diagnosis covers.
   public var end: Instant { Self.start(of: window.upperBound) }
 
   public var start: Instant { Self.start(of: window.lowerBound) }

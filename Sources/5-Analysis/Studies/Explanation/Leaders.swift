@@ -22,7 +22,6 @@ public struct Leaders {
   public let word: String
   public let shardWord: String
   public let groups: Int
-  /// The leader of each group.
   public private(set) var groupLeaders: [NodeID?] = []
 
   /// The groups that have keys. All shards of the others have moved away.

@@ -125,7 +125,6 @@ struct LoadWindow {
       .max { ($0.strain, $0.share) < ($1.strain, $1.share) } ?? Growth()
   }
 
-  /// The utilization of the busiest machine.
   var peakUtilization: Double { busiest?.utilization ?? 0 }
 
   var failedShare: Double { 1 - (clients.availability ?? 1) }
