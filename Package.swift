@@ -132,7 +132,7 @@ let package = Package(
     .target(
       name: "Traces",
       dependencies: [
-        "ClusterSim", "Containers", "FileFormats", "Formatting", "Platform", after("Dials"),
+        "ClusterSim", "Containers", "FileFormats", "Formatting", "Platform", after("Reports"),
       ], path: "Sources/4-Files/Traces",
       swiftSettings: hotPath),
     .target(
@@ -206,7 +206,7 @@ let package = Package(
       name: "CommandSupport",
       dependencies: [
         "ClusterSim", "FileFormats", "Formatting", "Platform", "Products", "ScenarioFiles",
-        "Studies", after("Dials"),
+        "Studies", after("Reports"),
       ],
       path: "Sources/7-Commands/CommandSupport",
       swiftSettings: coldPath),
