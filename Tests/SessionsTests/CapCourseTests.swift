@@ -86,6 +86,16 @@ import Testing
     #expect(live.text.contains("is lost") && live.text.contains("split brain"), "\(live.text)")
   }
 
+  /// The west's quorum needs a round trip over a link of 30ms.
+  @Test(arguments: [120, 160])
+  func pacelc_drawsTheLatencyBeforeAndAfter_andNoGossip(width: Int) throws {
+    var live = try LiveDashboard("sandbox", width: width, height: 40)
+    live.session.startLesson("pacelc")
+    live.play("n +1")
+    #expect(live.text.matches(of: /━╌+ +(median )?6\dms → 1\.\dms/).count == 2, "\(live.text)")
+    #expect(!live.text.contains("Gossip"))
+  }
+
   @Test func path_endsOnWhatToRemember_itsTable_andThenTheScore() throws {
     var live = try LiveDashboard("sandbox", width: 120, height: 40)
     for id in try #require(Catalog.review.first { $0.path == "cap" }).lessonIDs.dropLast() {

@@ -125,16 +125,16 @@ enum ClusterPanel: Panel {
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
         var wordings = [.soft("median ") + text, text]
         // A latency that the step has at least halved is drawn over the one that it began with.
-        if let earlier = before(kind, in: names[location]), earlier > max(10, 2 * milliseconds),
-          room > 30
-        {
-          let cells = [milliseconds, earlier].map { max(1, Int($0 / slowest! * Double(room - 23))) }
+        if let earlier = before(kind, in: names[location]), earlier > max(10, 2 * milliseconds) {
+          let label = room > 30 ? "median " : ""
+          let width = Double(room - label.count - 15)
+          let cells = [milliseconds, earlier].map { max(1, Int($0 / slowest! * width)) }
           let bar =
             .strong(String(repeating: "━", count: cells[0]))
             + .soft(String(repeating: "╌", count: max(0, cells[1] - cells[0])))
-          let change = .soft("median \(NumberFormat.duration(milliseconds: earlier)) → ") + text
+          let change = .soft("\(label)\(NumberFormat.duration(milliseconds: earlier)) → ") + text
           wordings.insert(
-            bar.leftAligned(room - kind.plural.count % 2 - change.columns) + change, at: 0)
+            bar.leftAligned(max(0, room - kind.plural.count % 2 - change.columns)) + change, at: 0)
         }
         return .longest(wordings, within: room)
       }
