@@ -46,7 +46,6 @@ lesson:
         pages are loading: settings.workload.query_share >= 10%
       for: 6s
       expect: queries.p50(step) < 15ms
-      show: quorum
       hint: + asks all replicas.
       conclude: >
         It falls to {queries.p50(step)}, because all three are hardly ever slow at once. The price is that each
