@@ -27,10 +27,10 @@ lesson:
       goal:
         one consumer is slow: faults(step) >= 1 and faults.active = 1
       for: 20s
-      expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100 and queue.redelivered(step) > 2
+      expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100
       hint: S makes worker1 slower.
       conclude: >
-        worker1 needs 600ms, so the queue redelivers its payments. But worker1 finishes them, too:
+        worker1 needs 600ms, so the queue redelivers {queue.redelivered(step)} payments. But worker1 finishes them, too:
         {queue.done_twice(step)} cards were charged twice. A queue can't tell late from lost, so it delivers at
         least once. SQS calls the 500ms a visibility timeout.
       act: [{slow: worker1 x10}]
