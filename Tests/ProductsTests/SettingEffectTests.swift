@@ -54,7 +54,7 @@ import Testing
 
   /// The values to try for a setting, of which one should matter.
   private static func values(of setting: SettingDefinition, in settings: Settings) -> [String] {
-    if let value = values[setting.path] { return [value] }
+    if let value = values[setting.path], value != setting.text(in: settings) { return [value] }
     return switch (setting.kind.single, setting.get(settings)) {
     case (.choice(let names), .word(let own)): names.filter { $0 != own }
     case (.flag, .flag(let own)): ["\(!own)"]
