@@ -23,7 +23,10 @@ public struct ClientExperience: Sendable {
   ///   - isStale: Whether the cluster's stale reads are to be reported.
   public init(_ table: [Outcomes], isStale: Bool = false) {
     let all = table.reduce(Outcomes(), +)
-    let isByKind = ([all] + table).contains { Self.stopsAKind($0) || Self.hidesAKind($0, of: all) }
+    let stopsWrites = all[.write].total >= 10 && all[.write].succeeded == 0
+    let isByKind =
+      ([all] + table).contains { Self.hidesAKind($0, of: all) }
+      || stopsWrites && all.share(\.unserved) < Self.nearlyAll
     self.init(all, scopes: isByKind ? [.write, .read] : [nil], isStale: isStale)
   }
 
@@ -42,23 +45,18 @@ public struct ClientExperience: Sendable {
     harms = named + (isLarge || isLargest ? [stale] : [])
   }
 
-  /// Whether the reads or the writes have stopped, and the others haven't.
-  private static func stopsAKind(_ part: Outcomes) -> Bool {
-    part.worseKind.map { part[$0].share(\.unserved) >= nearlyAll } == true
-      || part[.write].total >= 10 && part[.write].succeeded == 0
-        && part.share(\.unserved) < nearlyAll
-  }
-
-  /// Whether one share of all requests would hide that one kind is harmed far more.
+  /// Whether one share of all requests would hide that one kind is harmed far more, or that one has stopped.
   private static func hidesAKind(_ part: Outcomes, of all: Outcomes) -> Bool {
     guard let worse = part.worseKind else { return false }
-    return all[worse.other].share(\.unserved)
-      < max(Diagnosis.failingThreshold, all[worse].share(\.unserved) / 5)
+    return part[worse].share(\.unserved) >= nearlyAll
+      || all[worse.other].share(\.unserved)
+        < max(Diagnosis.failingThreshold, all[worse].share(\.unserved) / 5)
   }
 
   /// What other requests get, in the same terms: those of one data center, or of another run.
   public func alike(_ other: Outcomes) -> ClientExperience {
-    Self(other, scopes: Self.stopsAKind(other) ? [.write, .read] : scopes, isStale: isStale)
+    let hasStopped = other.worseKind.map { other[$0].share(\.unserved) >= Self.nearlyAll } ?? false
+    return ClientExperience(other, scopes: hasStopped ? [.write, .read] : scopes, isStale: isStale)
   }
 
   /// What only the reads or only the writes get.
@@ -101,13 +99,12 @@ public struct ClientExperience: Sendable {
   public func largest(of harms: [Harm]) -> Harm? { harms.max { rank($0) < rank($1) } }
 
   private func rank(_ harm: Harm) -> Double {
-    guard let kind = harm.requests, harm.kind != .stale else { return harm.share }
-    let own = outcomes[kind]
-    let hasStopped = kind == .write && own.share(\.unserved) >= Self.nearlyAll
-    if hasStopped, 2 * harm.count >= own.unserved { return 2 }
+    guard harm.requests == .write else { return harm.share }
+    let writes = outcomes[.write]
+    if writes.share(\.unserved) >= Self.nearlyAll, 2 * harm.count >= writes.unserved { return 2 }
     // Writes are usually few, and must not hide the same harm to the reads. The larger count stands for both.
-    let other = harms.first { $0.kind == harm.kind && $0.requests == kind.other }?.count
-    let count = other.map { harm.count + ($0 <= harm.count ? $0 : 0) }
+    let reads = harms.first { $0.kind == harm.kind && $0.requests == .read }?.count
+    let count = reads.map { harm.count + ($0 < harm.count ? $0 : 0) }
     return count.map { Double($0) / Double(outcomes.total) } ?? harm.share
   }
 }
