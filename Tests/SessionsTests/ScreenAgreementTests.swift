@@ -29,7 +29,8 @@ import Testing
   private static let sizes = [(80, 24), (120, 36), (180, 48)].map { Size(width: $0, height: $1) }
 
   /// The three counts have no common factor, so 252 seeds have every engine with every shape and layout.
-  @Test(arguments: 0..<Depth.seeds(quick: 18, thorough: 252))
+  /// In 205 a data center's few writes all fail. In 214 failures outnumber stale reads only if both kinds count.
+  @Test(arguments: Set(0..<Depth.seeds(quick: 18, thorough: 252)).union([205, 214]).sorted())
   func placesAndSizes_agree(seed: Int) throws {
     var random = RandomStream(seed: UInt64(seed), purpose: 225)
     let yaml = """

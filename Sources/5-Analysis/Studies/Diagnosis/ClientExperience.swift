@@ -23,10 +23,8 @@ public struct ClientExperience: Sendable {
   ///   - isStale: Whether the cluster's stale reads are to be reported.
   public init(_ table: [Outcomes], isStale: Bool = false) {
     let all = table.reduce(Outcomes(), +)
-    let stopsWrites = all[.write].total >= 10 && all[.write].succeeded == 0
-    let isByKind =
-      ([all] + table).contains { Self.hidesAKind($0, of: all) }
-      || stopsWrites && all.share(\.unserved) < Self.nearlyAll
+    let isHidden = ([all] + table).contains { Self.stopsAKind($0) || Self.hidesAKind($0, of: all) }
+    let isByKind = isHidden || Self.stopsAKind(all, unlessOver: Self.nearlyAll)
     self.init(all, scopes: isByKind ? [.write, .read] : [nil], isStale: isStale)
   }
 
@@ -45,18 +43,23 @@ public struct ClientExperience: Sendable {
     harms = named + (isLarge || isLargest ? [stale] : [])
   }
 
-  /// Whether one share of all requests would hide that one kind is harmed far more, or that one has stopped.
+  /// Whether the reads or the writes have stopped. Ten writes without a success have, although they are too few
+  /// for `worseKind`. Words by kind are long, so that is left out if `share` of all requests are unserved anyway.
+  private static func stopsAKind(_ part: Outcomes, unlessOver share: Double = 0.8) -> Bool {
+    part.worseKind.map { part[$0].share(\.unserved) >= nearlyAll } == true
+      || part[.write].total >= 10 && part[.write].succeeded == 0 && part.share(\.unserved) < share
+  }
+
+  /// Whether one share of all requests would hide that one kind is harmed far more.
   private static func hidesAKind(_ part: Outcomes, of all: Outcomes) -> Bool {
     guard let worse = part.worseKind else { return false }
-    return part[worse].share(\.unserved) >= nearlyAll
-      || all[worse.other].share(\.unserved)
-        < max(Diagnosis.failingThreshold, all[worse].share(\.unserved) / 5)
+    let (high, low) = (all[worse].share(\.unserved), all[worse.other].share(\.unserved))
+    return low < max(Diagnosis.failingThreshold, high / 5)
   }
 
   /// What other requests get, in the same terms: those of one data center, or of another run.
   public func alike(_ other: Outcomes) -> ClientExperience {
-    let hasStopped = other.worseKind.map { other[$0].share(\.unserved) >= Self.nearlyAll } ?? false
-    return ClientExperience(other, scopes: hasStopped ? [.write, .read] : scopes, isStale: isStale)
+    Self(other, scopes: Self.stopsAKind(other) ? [.write, .read] : scopes, isStale: isStale)
   }
 
   /// What only the reads or only the writes get.
@@ -102,9 +105,11 @@ public struct ClientExperience: Sendable {
     guard harm.requests == .write else { return harm.share }
     let writes = outcomes[.write]
     if writes.share(\.unserved) >= Self.nearlyAll, 2 * harm.count >= writes.unserved { return 2 }
-    // Writes are usually few, and must not hide the same harm to the reads. The larger count stands for both.
-    let reads = harms.first { $0.kind == harm.kind && $0.requests == .read }?.count
-    let count = reads.map { harm.count + ($0 < harm.count ? $0 : 0) }
-    return count.map { Double($0) / Double(outcomes.total) } ?? harm.share
+    let other = harms.first { $0.kind == harm.kind && $0.requests == .read }
+    guard let reads = other else { return harm.share }
+    // Writes are usually few. They stand for the same harm to the reads only if more, or far more often hit.
+    let isWorse = writes.total >= Harm.fewestForShare && 3 * reads.share <= harm.share
+    let count = harm.count + (isWorse || reads.count < harm.count ? reads.count : 0)
+    return Double(count) / Double(outcomes.total)
   }
 }

@@ -37,11 +37,9 @@ struct LocationHeadings {
     }
     // Panel 1 has the shares of a cluster's only location.
     guard locations.count > 1, scene.experience.isHarmed else { return plain }
-    let withShares = locations.map { location in
-      scene.experience(in: location).map {
-        .longest(wordings($0, after: name(location)), within: width)
-      }
-        ?? plain[location]
+    let withShares = locations.map { location -> Phrase in
+      guard let own = scene.experience(in: location) else { return plain[location] }
+      return .longest(wordings(own, after: name(location)), within: width)
     }
     return withShares.contains(where: \.isEmpty) ? plain : withShares
   }
