@@ -161,6 +161,19 @@ import Testing
     #expect(live.session.activeLesson != nil && Effect(live) == Effect(typed))
   }
 
+  @Test func previewInTheMenu_startsItsLesson_atADoubleClick() throws {
+    var live = try LiveDashboard(width: 120, height: 40)
+    live.play("t")
+    let y = try #require(
+      live.text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
+        $0.contains("Up next")
+      })
+    var typed = live
+    typed.play("Enter")
+    live.press(.mouse(MouseEvent(.doubleClick, x: 6, y: y + 1)))
+    #expect(live.session.activeLesson != nil && Effect(live) == Effect(typed))
+  }
+
   @Test func clientInTheMessageView_becomesTheSide() throws {
     var live = try LiveDashboard("default", ["workload.rate=0"], width: 160, height: 48)
     live.play(". w +1 Right r +1")

@@ -214,6 +214,7 @@ struct LearnMenu: PageDialog {
   private func drawTop(_ page: inout Canvas, isLarge: Bool, height: Int) {
     page.inside(Rect(x: 0, y: 0, width: page.width, height: height)) { part in
       part.fill()
+      part.clickable(part.bounds, .row(row))
       let isNext = row == course.nextRow(on: state.path)
       RowPreview(chosen: chosen, isNext: isNext, state: state).draw(&part, isLarge: isLarge)
       part.shade(part.bounds, .bar)
