@@ -1,5 +1,4 @@
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 // Builds the cluster that the learner has designed, and tests it.

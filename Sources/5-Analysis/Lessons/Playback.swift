@@ -1,5 +1,4 @@
 import ClusterSim
-import ScenarioFiles
 
 /// What a lesson is played on: a bare simulation in its proof, or a session's timeline.
 public protocol LessonRun {

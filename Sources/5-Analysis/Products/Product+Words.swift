@@ -1,5 +1,4 @@
 import ClusterSim
-import Formatting
 
 extension Product {
   /// One of the product's own settings, such as `ttl` or `acks`, and what it is in the simulation.

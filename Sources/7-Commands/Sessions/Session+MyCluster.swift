@@ -1,7 +1,6 @@
 import ClusterSim
 import CommandSupport
 import Dashboard
-import Products
 import ScenarioFiles
 
 // The "my cluster" feature, in which users describe their own cluster and test it against failures.

@@ -1,5 +1,4 @@
 import ClusterSim
-import FileFormats
 import Formatting
 import PastedText
 import ScenarioFiles

@@ -1,4 +1,3 @@
-import Consistency
 import FileFormats
 import ScenarioFiles
 

@@ -1,5 +1,4 @@
 import ClusterSim
-import Formatting
 
 /// The request outcomes during a period, and the causes of the failures, stalls and stale reads
 /// among them. The simulation records those causes as it runs. Every explanation on screen or in a

@@ -1,5 +1,4 @@
 import ClusterSim
-import Formatting
 
 /// Measures what clients would get without each recent action, and without any fault.
 ///

@@ -1,5 +1,4 @@
 import ClusterSim
-import Formatting
 import ScenarioFiles
 
 /// Answers the question "What would hurt most?". For each possible failure, it runs a fork with

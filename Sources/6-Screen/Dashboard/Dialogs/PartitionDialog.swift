@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Formatting
 import Studies
 
 /// Offers the ways to partition the network, each with a picture of which nodes stay connected.

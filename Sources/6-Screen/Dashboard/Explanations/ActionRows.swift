@@ -1,6 +1,5 @@
 import ClusterSim
 import Formatting
-import ScenarioFiles
 import Studies
 
 /// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its

@@ -1,5 +1,4 @@
 import CellUI
-import Formatting
 import Products
 import ScenarioFiles
 import Studies

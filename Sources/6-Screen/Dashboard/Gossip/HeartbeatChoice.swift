@@ -1,6 +1,5 @@
 import ClusterSim
 import Lessons
-import MessageDiagrams
 
 /// The heartbeat whose spread the gossip zoom draws: the selected node's, or the last one of a node
 /// that has just stopped. Two choices differ if their heartbeats would spread in another cluster.

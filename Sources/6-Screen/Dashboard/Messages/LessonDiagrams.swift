@@ -1,5 +1,4 @@
 import ClusterSim
-import Consistency
 import Lessons
 import MessageDiagrams
 import ScenarioFiles

@@ -1,7 +1,6 @@
 import CellUI
 import ClusterSim
 import Formatting
-import Plots
 import Studies
 
 /// The zoom of panel 3 where leaders fail over: the logs of the followed key's group and, where there is room,

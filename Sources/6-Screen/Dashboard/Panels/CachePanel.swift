@@ -1,7 +1,6 @@
 import CellUI
 import ClusterSim
 import Dials
-import Formatting
 import Plots
 import Studies
 

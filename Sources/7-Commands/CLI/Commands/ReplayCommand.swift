@@ -4,7 +4,6 @@ import CommandSupport
 import Platform
 import Reports
 import ScenarioFiles
-import Sessions
 
 extension Option {
   static let headless = Option(

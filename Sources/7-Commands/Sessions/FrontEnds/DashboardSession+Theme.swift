@@ -1,6 +1,5 @@
 import CellUI
 import CommandSupport
-import Dashboard
 
 // Switches themes.
 extension DashboardSession {

@@ -1,7 +1,6 @@
 import CellUI
 import ClusterSim
 import CommandSupport
-import Dashboard
 import ScenarioFiles
 
 /// What the dashboard opens on. The program, `--plain` and `picture` all start from this, so that a

@@ -1,6 +1,5 @@
 import ClusterSim
 import Dashboard
-import Dials
 import ScenarioFiles
 import Studies
 
